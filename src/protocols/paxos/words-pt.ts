@@ -185,8 +185,7 @@ export const words: LabTexts = {
     },
     'paella-is-next': {
       title: 'Próximo pedido',
-      caption:
-        '{Cleo} recebe seu curry, e {Emil} sua paella. Cada pedido é decidido por si, assim que dois o têm.',
+      caption: '{Cleo} recebe seu curry, e {Emil} sua paella. Cada pedido é decidido por si, assim que dois o têm.',
     },
     'taco-never-written': {
       title: 'Nunca escrito',
