@@ -35,7 +35,7 @@ export function renderLineChart({ width, series }: LineChartOptions): SVGTemplat
       return last == null ? null : yOf(last)
     }),
   )
-  return svg`<line class="ground" x1="0" x2=${end} y1=${yOf(0)} y2=${yOf(0)} />
+  return svg`<line class="axis" x1="0" x2=${end} y1=${yOf(0)} y2=${yOf(0)} />
     <line class="most" x1="0" x2=${end} y1=${yOf(maximum)} y2=${yOf(maximum)} />
     ${series.map(({ name, values }, index) => {
       const xOf = (span: number) => margin.start + ((span + 1) / values.length) * (end - margin.start)

@@ -28,7 +28,7 @@ export class SwarmCharts extends DiagramElement {
       figcaption { display: flex; flex-wrap: wrap; gap: 0 var(--space-2); font-size: var(--small); font-weight: 650; }
       figcaption small { font-weight: 400; color: var(--quiet); }
       svg { display: block; inline-size: 100%; block-size: auto; cursor: pointer; }
-      .ground, .most { stroke: var(--line); }
+      .axis, .most { stroke: var(--line); }
       .most { stroke-dasharray: 2 4; }
       .line { fill: none; stroke: var(--hue); stroke-width: 2; stroke-linejoin: round; }
       .blue { --hue: var(--blue); }

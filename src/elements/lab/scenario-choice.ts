@@ -30,5 +30,5 @@ export function renderScenarioChoice(
           html`<option value=${name} .selected=${name === current}>${labTexts.scenarioTitles[name]}</option>`,
       )}
     </select>
-    ${backend === 'simulated' ? nothing : html`<span class="badge" part="ground">${texts.backend[backend]}</span>`}`
+    ${backend === 'simulated' ? nothing : html`<span class="badge" part="backend">${texts.backend[backend]}</span>`}`
 }

@@ -1,9 +1,9 @@
-// Styles of <swarm-ground>.
+// Styles of <swarm-live-cluster>.
 
 import { css } from 'lit'
 
 export const backendStyles = css`
-  .ground { display: grid; gap: var(--space-2); padding: var(--space-3); border-block-start: 1px solid var(--line); background: var(--raised); }
+  .live-cluster { display: grid; gap: var(--space-2); padding: var(--space-3); border-block-start: 1px solid var(--line); background: var(--raised); }
   h3 { font-size: var(--text); }
   .hosts { display: flex; flex-wrap: wrap; gap: var(--space-2) var(--space-3); }
   .hosts li { display: flex; flex-wrap: wrap; align-items: center; gap: var(--space-1); min-inline-size: 0; }

@@ -1,4 +1,4 @@
-// Styles of <swarm-hand>.
+// Styles of <swarm-manual-delivery>.
 
 import { css } from 'lit'
 

@@ -1,4 +1,4 @@
-// English texts of <swarm-ground>.
+// English texts of <swarm-live-cluster>.
 
 import type { BackendTexts } from './texts.ts'
 

@@ -1,4 +1,4 @@
-// Spanish texts of <swarm-ground>.
+// Spanish texts of <swarm-live-cluster>.
 
 import type { BackendTexts } from './texts.ts'
 

@@ -1,4 +1,4 @@
-// Loads the texts of <swarm-ground> in a language. English is part of the bundle, and the fallback.
+// Loads the texts of <swarm-live-cluster> in a language. English is part of the bundle, and the fallback.
 
 import { en } from './en.ts'
 import type { BackendTexts } from './texts.ts'

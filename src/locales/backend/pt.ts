@@ -1,4 +1,4 @@
-// Brazilian Portuguese texts of <swarm-ground>.
+// Brazilian Portuguese texts of <swarm-live-cluster>.
 
 import type { BackendTexts } from './texts.ts'
 

@@ -1,4 +1,4 @@
-// Texts of <swarm-ground>: running a lab on the peers of a room.
+// Texts of <swarm-live-cluster>: running a lab on the peers of a room.
 
 export interface BackendTexts {
   readonly title: string

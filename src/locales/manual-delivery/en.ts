@@ -1,4 +1,4 @@
-// English texts of <swarm-hand>.
+// English texts of <swarm-manual-delivery>.
 
 import type { ManualDeliveryTexts } from './texts.ts'
 

@@ -1,4 +1,4 @@
-// Spanish texts of <swarm-hand>.
+// Spanish texts of <swarm-manual-delivery>.
 
 import type { ManualDeliveryTexts } from './texts.ts'
 

@@ -1,4 +1,4 @@
-// Loads the texts of <swarm-hand> in a language. English is part of the bundle, and the fallback.
+// Loads the texts of <swarm-manual-delivery> in a language. English is part of the bundle, and the fallback.
 
 import { en } from './en.ts'
 import type { ManualDeliveryTexts } from './texts.ts'

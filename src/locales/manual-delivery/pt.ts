@@ -1,4 +1,4 @@
-// Brazilian Portuguese texts of <swarm-hand>.
+// Brazilian Portuguese texts of <swarm-manual-delivery>.
 
 import type { ManualDeliveryTexts } from './texts.ts'
 

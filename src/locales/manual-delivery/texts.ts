@@ -1,4 +1,4 @@
-// Texts of <swarm-hand>: manual message delivery.
+// Texts of <swarm-manual-delivery>: manual message delivery.
 
 export interface ManualDeliveryTexts {
   readonly title: string

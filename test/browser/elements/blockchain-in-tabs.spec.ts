@@ -127,7 +127,7 @@ test('the wallet is accessible in three languages', async ({ context }) => {
   const page = await joinAs('Ann', context)
   const title = { en: 'Your miner and your coins', es: 'Tu minero y tus monedas', pt: 'Seu minerador e suas moedas' }
   await expectAccessible(page, {
-    part: { fromShadowDom: ['swarm-lab', 'swarm-ground', 'swarm-wallet'] },
+    part: { fromShadowDom: ['swarm-lab', 'swarm-live-cluster', 'swarm-wallet'] },
     async inEachLanguage(language) {
       await expect(page.getByRole('heading', { name: title[language] })).toBeVisible()
     },

@@ -13,7 +13,7 @@ test.beforeAll(async () => {
 test.afterAll(() => pages.close())
 
 const lab = (page: Page): Locator => page.locator('swarm-lab')
-const story = (page: Page): Locator => lab(page).locator('swarm-story .now p').first()
+const story = (page: Page): Locator => lab(page).locator('swarm-event-log .now p').first()
 const replica = (page: Page, name: string): Locator =>
   lab(page)
     .locator('.replicas')

@@ -54,11 +54,11 @@ test('a view shows the run of the lab that it names, or stands in, whichever of 
 }) => {
   await openElsewhere(page, embeddingSnippet('Additional views'))
   await expect(page.locator('swarm-charts figure')).not.toHaveCount(0)
-  await expect(page.locator('swarm-lab > swarm-story .now p').first()).toBeVisible()
-  const before = await page.locator('swarm-lab > swarm-story .now').textContent()
+  await expect(page.locator('swarm-lab > swarm-event-log .now p').first()).toBeVisible()
+  const before = await page.locator('swarm-lab > swarm-event-log .now').textContent()
   await openSection(page, 'Every message')
   await page.getByRole('button', { name: 'Next key event' }).click()
-  await expect(page.locator('swarm-lab > swarm-story .now')).not.toHaveText(before!)
+  await expect(page.locator('swarm-lab > swarm-event-log .now')).not.toHaveText(before!)
 })
 
 test('a module of the page shares yjs with the editor: it can undo what is written there', async ({ page }) => {

@@ -27,7 +27,7 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'who is slow looks dead, and is not',
     query: 'scenario=closed-lid',
     async follow(page, lab) {
-      await expect(lab.locator('swarm-story .now')).toContainText('n1 suspects n3.') // the lab opens there
+      await expect(lab.locator('swarm-event-log .now')).toContainText('n1 suspects n3.') // the lab opens there
       await onUntilTold(page, lab, 'n1 trusts n3.')
     },
   },
@@ -430,7 +430,7 @@ const rule = (lab: Locator, id: string): Locator =>
 /** From the start, one decision after the other: the place must move with each, or else there are no more. */
 async function onUntilTold(page: Page, lab: Locator, sentence: string): Promise<void> {
   const place = lab.locator('.place .number')
-  const told = lab.locator('swarm-story .now')
+  const told = lab.locator('swarm-event-log .now')
   const next = (await lab.getByRole('button', { name: 'Next key event' }).elementHandle())! // looked up once, as below
   await page.keyboard.press('Home')
   await expect(place).toHaveText(/^0 /)
@@ -480,6 +480,6 @@ for (const [protocol, { insight, query, follow }] of Object.entries(scripts))
     await page.goto(`${pages.origin}demo/lab.html?protocol=${protocol}&${query}`)
     const lab = page.locator('swarm-lab')
     await openByKey(page, lab, 'Every message')
-    await expect(lab.locator('swarm-story .now')).toBeVisible()
+    await expect(lab.locator('swarm-event-log .now')).toBeVisible()
     await follow(page, lab)
   })

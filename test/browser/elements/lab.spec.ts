@@ -85,7 +85,7 @@ test('on a phone, an action in a section below shows its effect in the picture',
 test('by keyboard alone: from the start to the split vote, back, and into a branch of the past', async ({ page }) => {
   await openLab(page, 'protocol=raft&scenario=split-vote&seed=7')
   const lab = page.locator('swarm-lab')
-  const caption = lab.locator('swarm-story .now p').first()
+  const caption = lab.locator('swarm-event-log .now p').first()
   await lab.locator('.lab').focus()
   await page.keyboard.press('Home')
   await lab.getByRole('button', { name: 'Next key event' }).press('Enter')
@@ -192,7 +192,7 @@ test('a thousand nodes that all speak to all do not bring the page down: it says
   await expect(lab.locator('swarm-network canvas')).toBeVisible()
   await expect(lab.locator('swarm-network .legend')).toContainText('more messages are in flight and not drawn')
   await lab.getByRole('button', { name: 'Step back' }).click()
-  await expect(lab.locator('swarm-story .now')).toBeVisible()
+  await expect(lab.locator('swarm-event-log .now')).toBeVisible()
 })
 
 test('plays on command only, and stops when asked', async ({ page }) => {
@@ -321,7 +321,7 @@ test('the same attributes give the same run in two pages, and another language l
     for (let step = 0; step < 40; step++) await page.keyboard.press('ArrowRight')
     await expect.poll(eventsIn).toBe(first + 40)
     await lab.getByRole('checkbox').first().uncheck()
-    if (language === 'en') stories.push(await lab.locator('swarm-story ol').innerText())
+    if (language === 'en') stories.push(await lab.locator('swarm-event-log ol').innerText())
     await page.evaluate(() => void (document.documentElement.lang = 'es'))
     await expect(lab.getByRole('button', { name: 'Cada mensaje' })).toBeVisible()
     expect(await eventsIn()).toBe(first + 40)

@@ -1,4 +1,4 @@
-// One lab on the second ground: tabs of one browser become its nodes, everyone sees all of it, what one does strikes
+// One lab on real peers: tabs of one browser become its nodes, everyone sees all of it, what one does strikes
 // everywhere, and what was recorded goes on in the simulator.
 
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
@@ -25,13 +25,13 @@ async function openLab(context: BrowserContext, room: string, more = '', origin 
 async function join(page: Page, name: string): Promise<void> {
   await page.locator('swarm-room input[name=name]').fill(name)
   await page.locator('swarm-room button.join').click()
-  await expect(page.locator('swarm-ground .hosts')).toBeVisible()
+  await expect(page.locator('swarm-live-cluster .hosts')).toBeVisible()
 }
 
 /** Each host and its nodes, as the lab shows them: `Ann (you): n1 n2`. */
 const hostsOf = (page: Page): Promise<string[]> =>
   page
-    .locator('swarm-ground .hosts li')
+    .locator('swarm-live-cluster .hosts li')
     .evaluateAll(hosts =>
       hosts.map(host => [...host.querySelectorAll('span')].map(part => part.textContent?.trim()).join(' ')),
     )
@@ -45,20 +45,20 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
     page.on('console', message => message.type() === 'error' && complaints.push(message.text()))
     page.on('pageerror', error => complaints.push(error.message))
   }
-  await expect(ann.locator('.badge[part=ground]')).toHaveCount(0)
+  await expect(ann.locator('.badge[part=backend]')).toHaveCount(0)
   await join(ann, 'Ann')
   await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2 n3 n4 n5'])
   await join(bob, 'Bob')
   await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2 n3', 'Bob n4 n5'])
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
-  for (const page of [ann, bob]) await expect(page.locator('.badge[part=ground]')).toHaveText('tabs of this browser')
+  for (const page of [ann, bob]) await expect(page.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
 
-  // What real peers say is in nobody's hand.
+  // Messages of real peers cannot be delivered manually.
   await openSection(ann, 'Every message')
   await expect(ann.locator('.transport')).toBeVisible()
   await openSection(ann, 'Break something')
   await expect(ann.locator('swarm-faults')).toContainText('messages cannot be controlled')
-  await expect(ann.locator('swarm-hand')).toHaveCount(0)
+  await expect(ann.locator('swarm-manual-delivery')).toHaveCount(0)
 
   // Bob ends a node that lives on Ann's page, from the list of what can be done.
   await bob.bringToFront()
@@ -82,13 +82,13 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
 
   await openSection(ann, 'Share')
   await ann.locator('button', { hasText: 'Run again in the simulator' }).click()
-  await expect(ann.locator('.badge[part=ground]')).toHaveCount(0)
-  await ann.locator('swarm-ground button', { hasText: 'Show the live run' }).click()
-  await expect(ann.locator('.badge[part=ground]')).toHaveText('tabs of this browser')
+  await expect(ann.locator('.badge[part=backend]')).toHaveCount(0)
+  await ann.locator('swarm-live-cluster button', { hasText: 'Show the live run' }).click()
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
 
-  await ann.locator('swarm-ground summary').click()
+  await ann.locator('swarm-live-cluster summary').click()
   await ann.locator('swarm-room button', { hasText: 'Leave' }).click()
-  await expect(ann.locator('.badge[part=ground]')).toHaveText('recording')
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('recording')
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n1 n2 n3 n4 n5'])
   expect(complaints).toEqual([])
 })
@@ -109,10 +109,10 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
 
   await ann.bringToFront()
   await ann.getByRole('button', { name: 'Show the previous run' }).click()
-  await expect(ann.locator('.badge[part=ground]')).toHaveText('recording')
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('recording')
   await ann.getByRole('button', { name: 'Restart for everyone…' }).click()
   await ann.getByRole('button', { name: 'Restart for all 2 participants' }).click()
-  await expect(ann.locator('.badge[part=ground]')).toHaveText('tabs of this browser')
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
 })
 
 test.describe('on laptops', () => {
@@ -135,7 +135,7 @@ test.describe('on laptops', () => {
     await join(bob, 'Bob')
     await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2 n3', 'Bob n4 n5'])
     await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
-    for (const page of [ann, bob]) await expect(page.locator('.badge[part=ground]')).toHaveText('several devices')
+    for (const page of [ann, bob]) await expect(page.locator('.badge[part=backend]')).toHaveText('several devices')
     await bob.reload()
     await expect(bob.locator('swarm-room button.join')).toBeVisible()
     await join(bob, 'Bob')
@@ -144,14 +144,14 @@ test.describe('on laptops', () => {
   })
 })
 
-test('the door and the ground are accessible in three languages, light and dark, and fit every width', async ({
+test('the join form and the live cluster are accessible in three languages, light and dark, and fit every width', async ({
   context,
 }) => {
   const page = await openLab(context, 'axe')
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await expectAccessible(page)
   await join(page, '<img src=x onerror=alert(1)>')
-  await expect(page.locator('swarm-ground .who')).toContainText('<img src=x')
+  await expect(page.locator('swarm-live-cluster .who')).toContainText('<img src=x')
   const title = { en: 'Run on real peers', es: 'Ejecutar en pares reales', pt: 'Executar em pares reais' }
   await expectAccessible(page, {
     async inEachLanguage(language) {

@@ -18,34 +18,35 @@ async function openHand(page: Page, query: string): Promise<void> {
   await page.getByRole('button', { name: 'Hold all messages' }).click()
 }
 
-const tally = (page: Page, name: string) => page.locator('swarm-hand dl div').filter({ hasText: name }).locator('dd')
+const tally = (page: Page, name: string) =>
+  page.locator('swarm-manual-delivery dl div').filter({ hasText: name }).locator('dd')
 
 test('by keyboard alone: a leader is elected, message by message, and the price is told', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft&scenario=calm&seed=1`)
-  const hand = page.locator('swarm-hand')
+  const delivery = page.locator('swarm-manual-delivery')
   await sectionButton(page, 'Every message').focus()
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Go to the start' }).focus()
   await page.keyboard.press('Enter')
-  await hand.getByRole('button', { name: 'Hold all messages' }).focus()
+  await delivery.getByRole('button', { name: 'Hold all messages' }).focus()
   await page.keyboard.press('Enter')
-  await hand.getByRole('button', { name: 'Continue to the next message' }).focus()
+  await delivery.getByRole('button', { name: 'Continue to the next message' }).focus()
   await page.keyboard.press('Enter')
-  await expect(hand.locator('li')).not.toHaveCount(0)
-  await hand.locator('li button').first().focus()
+  await expect(delivery.locator('li')).not.toHaveCount(0)
+  await delivery.locator('li button').first().focus()
   const isLed = () => page.locator('swarm-picture .node.leader').count()
   for (let deliveries = 0; deliveries < 12 && (await isLed()) === 0; deliveries++) await page.keyboard.press('d')
   expect(await isLed()).toBe(1)
   await expect(tally(page, 'Delivered manually')).not.toHaveText('0')
-  await expect(hand.locator('.safety')).toContainText('No safety rule is broken')
+  await expect(delivery.locator('.safety')).toContainText('No safety rule is broken')
 })
 
 test('what is dropped never arrives, and the focus stays in the list', async ({ page }) => {
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
-  const hand = page.locator('swarm-hand')
-  await hand.getByRole('button', { name: 'Continue to the next message' }).click()
-  const rows = hand.locator('li')
-  while ((await rows.count()) < 3) await hand.getByRole('button', { name: 'Continue to the next message' }).click()
+  const delivery = page.locator('swarm-manual-delivery')
+  await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
+  const rows = delivery.locator('li')
+  while ((await rows.count()) < 3) await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
   const before = await rows.count()
   await rows.first().getByRole('button').first().focus()
   await page.keyboard.press('x')
@@ -58,28 +59,28 @@ test('what is dropped never arrives, and the focus stays in the list', async ({ 
 
 test('a mistake lets the reader break a rule, and it is named', async ({ page }) => {
   await openHand(page, 'protocol=raft&scenario=calm&seed=1&mutant=votesTwice')
-  const hand = page.locator('swarm-hand')
-  for (let round = 0; round < 20 && (await hand.locator('.safety.broken').count()) === 0; round++) {
-    await hand.getByRole('button', { name: 'Continue to the next message' }).click()
-    if (round % 3 === 2) await hand.getByRole('button', { name: /^Deliver all/ }).click()
+  const delivery = page.locator('swarm-manual-delivery')
+  for (let round = 0; round < 20 && (await delivery.locator('.safety.broken').count()) === 0; round++) {
+    await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
+    if (round % 3 === 2) await delivery.getByRole('button', { name: /^Deliver all/ }).click()
   }
-  await expect(hand.locator('.safety.broken').first()).toContainText('is broken')
+  await expect(delivery.locator('.safety.broken').first()).toContainText('is broken')
 })
 
 test('of many messages only those of one node are shown, and a picture has them all', async ({ page }) => {
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
-  const hand = page.locator('swarm-hand')
-  await hand.getByRole('button', { name: 'Continue to the next message' }).click()
-  await hand.getByLabel('Sender or receiver').selectOption('n2')
-  for (const row of await hand.locator('li .what b').allTextContents()) expect(row).toContain('n2')
+  const delivery = page.locator('swarm-manual-delivery')
+  await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
+  await delivery.getByLabel('Sender or receiver').selectOption('n2')
+  for (const row of await delivery.locator('li .what b').allTextContents()) expect(row).toContain('n2')
   await page.locator('swarm-network').scrollIntoViewIfNeeded()
   await expect(page.locator('swarm-network .message').first()).toBeVisible()
 })
 
 test('let go, the network does its work', async ({ page }) => {
   await openHand(page, 'protocol=raft&scenario=calm&seed=1')
-  await page.locator('swarm-hand').getByRole('button', { name: 'Continue to the next message' }).click()
-  await page.locator('swarm-hand').getByRole('button', { name: 'Stop manual delivery' }).click()
+  await page.locator('swarm-manual-delivery').getByRole('button', { name: 'Continue to the next message' }).click()
+  await page.locator('swarm-manual-delivery').getByRole('button', { name: 'Stop manual delivery' }).click()
   await expect(page.getByRole('button', { name: 'Hold all messages' })).toBeVisible()
   await page.getByRole('button', { name: 'Go to the end of the scenario' }).click()
   await expect(page.locator('swarm-picture .node.leader')).toHaveCount(1)
@@ -88,6 +89,6 @@ test('let go, the network does its work', async ({ page }) => {
 test('axe finds nothing, light and dark, in three languages', async ({ page }) => {
   test.setTimeout(180_000)
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
-  await page.locator('swarm-hand .on').click()
-  await expectAccessible(page, { part: { fromShadowDom: ['swarm-lab', 'swarm-hand'] } }) // the rest of the page has tests of its own
+  await page.locator('swarm-manual-delivery .on').click()
+  await expectAccessible(page, { part: { fromShadowDom: ['swarm-lab', 'swarm-manual-delivery'] } }) // the rest of the page has tests of its own
 })

@@ -33,8 +33,8 @@ async function move(page: Page, button: string): Promise<void> {
 async function storyOf(page: Page): Promise<string> {
   const lab = page.locator('swarm-lab')
   await openSection(lab, 'Every message')
-  await lab.locator('swarm-story').getByRole('checkbox').first().uncheck()
-  return lab.locator('swarm-story ol').innerText()
+  await lab.locator('swarm-event-log').getByRole('checkbox').first().uncheck()
+  return lab.locator('swarm-event-log ol').innerText()
 }
 
 async function share(page: Page): Promise<void> {
@@ -189,12 +189,12 @@ test('a reader is asked before something decisive, answers, and is told', async 
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'Predict the next event' }).click()
   await expect(lab.locator('.guess')).toContainText('Which node will it be? “… leads term ….”')
-  await expect(lab.locator('swarm-story .now')).not.toContainText('leads term')
+  await expect(lab.locator('swarm-event-log .now')).not.toContainText('leads term')
   await expect(lab.locator('.surface.swarm-timeline')).toHaveCSS('visibility', 'hidden') // it shows what is to come
   await lab.locator('.candidates').getByRole('button', { name: 'n1', exact: true }).focus()
   await page.keyboard.press('Enter')
-  await expect(lab.locator('swarm-story .now')).toContainText('leads term')
-  const leader = (await lab.locator('swarm-story .now').textContent())!.match(/(n\d) leads term/)![1]!
+  await expect(lab.locator('swarm-event-log .now')).toContainText('leads term')
+  const leader = (await lab.locator('swarm-event-log .now').textContent())!.match(/(n\d) leads term/)![1]!
   await expect(lab.locator('.guess')).toContainText(
     leader === 'n1' ? 'Correct: it is n1' : `You chose n1, but it is ${leader}.`,
   )

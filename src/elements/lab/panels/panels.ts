@@ -20,7 +20,7 @@ import { loadElement } from '../../element-loaders.ts'
 import { FormatterController } from '../../lab-view/formatter-controller.ts'
 import { selectionOf } from '../../lab-view/selection.ts'
 import { adoptStyles, Lazy } from '../../lazy-loading.ts'
-import type { SwarmGround } from '../../live-cluster/swarm-ground.ts'
+import type { SwarmLiveCluster } from '../../live-cluster/swarm-live-cluster.ts'
 import { LocalizeController } from '../../localize-controller.ts'
 import type { ContextMenu } from '../../network/interaction/context-menu.ts'
 import type { FaultCaptions } from '../caption.ts'
@@ -172,8 +172,8 @@ export class LabPanels {
   renderBackend({ session, attributes, room, relays, meet }: ShownLab): TemplateResult | typeof nothing {
     this.#attributes = attributes
     if (room === null) return nothing
-    void loadElement('swarm-ground')
-    return html`<swarm-ground .protocol=${session.lab.name} .room=${room} .relays=${relays ?? ''} .meet=${meet ?? ''} .labAttributes=${attributes}></swarm-ground>`
+    void loadElement('swarm-live-cluster')
+    return html`<swarm-live-cluster .protocol=${session.lab.name} .room=${room} .relays=${relays ?? ''} .meet=${meet ?? ''} .labAttributes=${attributes}></swarm-live-cluster>`
   }
 
   render(shown: ShownLab): TemplateResult {
@@ -248,7 +248,7 @@ export class LabPanels {
 
   /** In a live run, a change of the set-up restarts the cluster for all participants. */
   changeAttributes(session: LabSession, change: LabAttributes, challenge: Challenge | null): void {
-    const backendElement = this.#query('swarm-ground') as SwarmGround | null
+    const backendElement = this.#query('swarm-live-cluster') as SwarmLiveCluster | null
     const kept = challenge !== null && isChangeAllowed(challenge, change) ? challenge : null
     if (!session.isLive || backendElement === null) return this.#actions.changeAttributes(change, kept)
     void this.#followLiveSession(session, change).then(() => backendElement.restartCluster())

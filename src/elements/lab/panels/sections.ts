@@ -51,11 +51,11 @@ const views: Readonly<Record<SectionName, readonly LabView[]>> = {
   ],
   messages: [
     { element: 'swarm-network', render: session => html`<swarm-network .session=${session}></swarm-network>` },
-    { element: 'swarm-story', render: session => html`<swarm-story .session=${session}></swarm-story>` },
+    { element: 'swarm-event-log', render: session => html`<swarm-event-log .session=${session}></swarm-event-log>` },
     { element: 'swarm-timeline', render: session => html`<swarm-timeline .session=${session}></swarm-timeline>` },
     {
-      element: 'swarm-hand',
-      render: session => html`<swarm-hand .session=${session}></swarm-hand>`,
+      element: 'swarm-manual-delivery',
+      render: session => html`<swarm-manual-delivery .session=${session}></swarm-manual-delivery>`,
       isAvailable: session => !session.isLive,
     },
   ],

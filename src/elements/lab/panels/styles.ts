@@ -145,6 +145,6 @@ export const panelsStyles = css`
   }
   @container (min-width: 60rem) {
     .opened { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); }
-    .steps, .swarm-timeline, .swarm-hand, .swarm-mining, .swarm-double-spend { grid-column: 1 / -1; }
+    .steps, .swarm-timeline, .swarm-manual-delivery, .swarm-mining, .swarm-double-spend { grid-column: 1 / -1; }
   }
 `

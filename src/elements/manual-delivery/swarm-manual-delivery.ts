@@ -1,4 +1,4 @@
-// The element <swarm-hand>: manual message delivery: messages stay in flight until the user delivers or drops them, by
+// The element <swarm-manual-delivery>: manual message delivery: messages stay in flight until the user delivers or drops them, by
 // button or key. Counts the interventions, and shows whether the safety rules hold.
 
 import { html, nothing, type TemplateResult } from 'lit'
@@ -31,7 +31,7 @@ type DeliveryAction = 'deliver' | 'drop' | 'duplicate'
 
 const actionForKey: Readonly<Record<string, DeliveryAction>> = { d: 'deliver', D: 'deliver', x: 'drop', X: 'drop' }
 
-export class SwarmHand extends LabViewElement {
+export class SwarmManualDelivery extends LabViewElement {
   static override readonly styles = [baseStyles, manualDeliveryStyles]
   static override readonly properties = {
     ...LabViewElement.properties,
@@ -55,7 +55,7 @@ export class SwarmHand extends LabViewElement {
     const { session } = this
     if (session === null) return nothing
     const { texts } = this.#language
-    return html`<section part="hand">
+    return html`<section part="manual-delivery">
       <h3>${texts.title}</h3>
       ${session.run.isEnded ? html`<p class="quiet">${texts.recordingReadOnly}</p>` : this.#renderWaitingMessages(session)}
       ${this.#renderSafety(session)} ${this.#renderTally(session)}

@@ -1,4 +1,4 @@
-// The element <swarm-story>: the event log of a run as sentences, latest first, with a link to each position. The
+// The element <swarm-event-log>: the event log of a run as sentences, latest first, with a link to each position. The
 // accessible alternative to the diagrams.
 
 import { css, html, nothing, type TemplateResult } from 'lit'
@@ -18,7 +18,7 @@ import { type SentenceContext, traceEventSentences } from './trace-event-sentenc
 
 const pageSize = 30
 
-export class SwarmStory extends LabViewElement {
+export class SwarmEventLog extends LabViewElement {
   static override readonly styles = [
     baseStyles,
     css`
@@ -73,7 +73,7 @@ export class SwarmStory extends LabViewElement {
     const { texts } = this.#language
     const context = { texts, labTexts, formatter: this.formatter, memberCount: session.members.length }
     const lines = this.#latestEvents(session)
-    return html`<section part="story">
+    return html`<section part="event-log">
       <header>
         <h3>${texts.title}</h3>
         <label

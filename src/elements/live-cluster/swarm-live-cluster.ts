@@ -1,4 +1,4 @@
-// The element <swarm-ground>: runs a lab on the peers of a room: join, see which participant hosts which nodes, restart
+// The element <swarm-live-cluster>: runs a lab on the peers of a room: join, see which participant hosts which nodes, restart
 // the cluster, leave. The network code is loaded on joining.
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
@@ -19,7 +19,7 @@ import { backendStyles } from './styles.ts'
 
 type LiveSessionState = 'outside' | 'opening' | 'inside' | 'over'
 
-export class SwarmGround extends LitElement {
+export class SwarmLiveCluster extends LitElement {
   static override readonly styles = [baseStyles, backendStyles]
   static override readonly properties = {
     protocol: { type: String },
@@ -123,7 +123,7 @@ export class SwarmGround extends LitElement {
     const { texts } = this.#language
     const { sessionState, trouble } = this
     const live = this.#liveSession
-    return html`<section class="ground" part="ground" aria-label=${texts.title}>
+    return html`<section class="live-cluster" part="live-cluster" aria-label=${texts.title}>
       <h3>${texts.title}</h3>
       ${live === null ? html`<p class="quiet">${sessionState === 'over' ? texts.left : texts.introduction}</p>` : this.#renderLive(live, texts)}
       ${sessionState === 'opening' ? html`<p role="status">${texts.joining}</p>` : nothing}
