@@ -18,7 +18,7 @@ const broken = files.write(
 await runCommand('simulate', 'ping', '--for', '50ms', '--trace', trace)
 
 test.each([
-  ['dance', 'COMMAND: expected one of simulate, check, replay, story, export, '],
+  ['dance', 'COMMAND: expected one of simulate, check, replay, print, export, '],
   ['simulate', 'PROTOCOL: expected one, got nothing'],
   ['simulate ping pong', "PROTOCOL: expected one, got 'pong' too"],
   ['simulate tennis', 'PROTOCOL: expected one of '],
@@ -72,7 +72,7 @@ test.each([
   [`replay ${broken}`, 'TRACE: line 1: history: no such field'],
   [`replay ${trace} --to 9999`, '--to: expected a whole number from 0 to '],
   [`replay ${trace} --node n9`, "--node: expected one of n1, n2, n3, got 'n9'"],
-  [`story ${history}`, 'TRACE: line 1: process: no such field'],
+  [`print ${history}`, 'TRACE: line 1: process: no such field'],
   [`export ${trace}`, '--shiviz: expected either --shiviz or --jepsen'],
   [`export ${trace} --shiviz --jepsen`, '--shiviz: expected either --shiviz or --jepsen'],
   ['explore', 'PROTOCOL: expected one, got nothing'],

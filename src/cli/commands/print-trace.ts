@@ -1,11 +1,11 @@
-// `tabswarm story`: prints a trace as readable text.
+// `tabswarm print`: prints a trace as readable text.
 
 import { formatTraceTitle, TracePrinter } from '../../trace/printer.ts'
 import type { Command } from '../command-definition.ts'
 import { loadTraceFile } from '../trace-file.ts'
 
 export const printTrace: Command = {
-  name: 'story',
+  name: 'print',
   description: 'Prints a recorded run, one event per line.',
   positionalsUsage: 'TRACE',
   options: {},

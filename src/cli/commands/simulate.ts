@@ -27,7 +27,7 @@ export const simulate: Command = {
     ...experimentOptions,
     seed: { valueName: 'S', description: 'Seed of all random choices; default: 1.' },
     seeds: { valueName: 'N', description: 'Runs the seeds 1 to N, on all cores.' },
-    trace: { valueName: 'FILE', description: 'Writes a trace for replay, story and export.' },
+    trace: { valueName: 'FILE', description: 'Writes a trace for replay, print and export.' },
   },
 
   async run(args, io): Promise<ExitCode> {
@@ -91,13 +91,13 @@ function printReport(
   const { rules, counts, digest, stopped, brokenSeed } = verdicts
   const full = brokenSeed === null ? null : { ...experiment, seed: brokenSeed }
   const broken = full === null ? null : minimizeWithinTimeLimit(full, rules)
-  const story = broken === null ? null : formatCounterexample(broken)
+  const events = broken === null ? null : formatCounterexample(broken)
   if (args.has('json')) {
     const header = traceHeaderOf(experiment)
     const repeat =
       broken === null
         ? null
-        : { seed: broken.seed, command: formatSimulateCommand(broken), full: formatSimulateCommand(full!), story }
+        : { seed: broken.seed, command: formatSimulateCommand(broken), full: formatSimulateCommand(full!), events }
     const verdict = (['holds', 'broken', null, 'unknown'] as const)[verdicts.exitCode]
     const { trace: _format, seed: _seed, ...run } = toJson(header) as Record<string, unknown>
     io.writeOutput(
@@ -131,7 +131,7 @@ function printReport(
   if (stopped !== null) io.writeOutput(`the protocol stopped with seed ${stopped.seed}: ${stopped.reason}`)
   if (broken !== null)
     io.writeOutput(
-      `\n${story!.join('\n')}\n\nto repeat it:\n  ${formatSimulateCommand(broken)}\nbefore minimization:\n  ${formatSimulateCommand(full!)}`,
+      `\n${events!.join('\n')}\n\nto repeat it:\n  ${formatSimulateCommand(broken)}\nbefore minimization:\n  ${formatSimulateCommand(full!)}`,
     )
 }
 

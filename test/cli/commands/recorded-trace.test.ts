@@ -71,16 +71,16 @@ test.each([
     'TRACE: line 1: options.intervalMs: expected 1 to 60000, got 0',
   ],
 ])('a trace of %s is refused', async (name, piece, by, complaint) => {
-  const { code, err } = await runCommand('story', files.write(`${name}.jsonl`, text.replace(piece, by)))
+  const { code, err } = await runCommand('print', files.write(`${name}.jsonl`, text.replace(piece, by)))
   expect(code).toBe(2)
   expect(err).toContain(complaint)
 })
 
-test('story prints each event in one line', async () => {
-  const { code, out } = await runCommand('story', path)
+test('print writes each event in one line', async () => {
+  const { code, out } = await runCommand('print', path)
   expect(code).toBe(0)
   expect(out.trimEnd().split('\n')).toHaveLength(text.trimEnd().split('\n').length)
-  expect(JSON.parse((await runCommand('story', path, '--json')).out).lines[0]).toContain('n1  starts')
+  expect(JSON.parse((await runCommand('print', path, '--json')).out).lines[0]).toContain('n1  starts')
 })
 
 test('export --shiviz gives causally valid clocks', async () => {
