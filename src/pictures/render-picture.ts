@@ -68,7 +68,7 @@ function renderContent(part: Picture, context: RenderContext): TemplateResult | 
   }
 }
 
-let rareParts: typeof import('./rare-parts.ts') | null = null
+let rareParts: typeof import('./lazy-parts.ts') | null = null
 
 /** A part or an icon, anywhere in the data of a picture. */
 export const hasRarePart = (data: unknown): boolean =>
@@ -78,7 +78,7 @@ export const hasRarePart = (data: unknown): boolean =>
 
 /** To be called before a picture with a rare part is rendered. Returns the styles of all these parts. */
 export async function loadRareParts(): Promise<readonly CSSResult[]> {
-  rareParts = await import('./rare-parts.ts')
+  rareParts = await import('./lazy-parts.ts')
   return rareParts.rarePartStyles
 }
 

@@ -1,12 +1,12 @@
 // More nodes than can have a name each: dots, the messages between them as lines, and the name of one on demand.
 
 import { css, html, nothing, svg, type TemplateResult } from 'lit'
-import { dotAt, dotRadius, dots, square } from './dots.ts'
 import type { DiagramNode, PictureMessage } from './model/marks.ts'
 import type { SwarmPart } from './model/parts.ts'
 import { describeNode } from './node.ts'
 import type { RenderContext } from './render-context.ts'
 import { styled } from './style-map.ts'
+import { dotAt, dotRadius, dots, square } from './swarm-canvas.ts'
 
 /** More lines are noise, and slow. */
 const messagesMax = 1000

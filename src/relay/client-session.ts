@@ -3,11 +3,11 @@
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import { toHex } from '../core/bytes.ts'
 import { type PeerId, peerId } from '../core/ids.ts'
-import type { RateLimiter } from '../swarm/async/rate-limiter.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../swarm/encoding/length-prefix-framing.ts'
 import { decodeOrNull, encodeWithSchema } from '../swarm/encoding/schema-codec.ts'
 import { resumeStream } from '../swarm/libp2p/unpause-stream.ts'
 import { whenWritable } from '../swarm/libp2p/when-writable.ts'
+import type { RateLimiter } from '../swarm/limits/rate-limiter.ts'
 import {
   type RelayClientMessage,
   type RelayServerMessage,

@@ -2,7 +2,7 @@
 // passes the large ones of others: so signalling arrives although somebody sends more than the member can read.
 
 import type { PeerId } from '../core/ids.ts'
-import { fairShare } from '../swarm/async/fair-share.ts'
+import { fairShare } from '../swarm/limits/fair-share.ts'
 
 export interface Sender {
   readonly peer: PeerId

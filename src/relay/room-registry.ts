@@ -1,7 +1,7 @@
 // Rooms and their members. The relay forwards messages only between members of one room.
 
 import type { PeerId } from '../core/ids.ts'
-import { evictable } from '../swarm/async/eviction.ts'
+import { evictable } from '../swarm/limits/eviction.ts'
 import type { RelayServerMessage } from '../swarm/network-adapters/relay-protocol.ts'
 import type { Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'

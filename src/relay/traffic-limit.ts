@@ -1,7 +1,7 @@
 // Limit of what the clients of a relay send: of each peer, and of all peers of a network together, since new ids cost nothing.
 
 import type { PeerId } from '../core/ids.ts'
-import { RateLimiter } from '../swarm/async/rate-limiter.ts'
+import { RateLimiter } from '../swarm/limits/rate-limiter.ts'
 import type { RelayLimits } from './limits.ts'
 
 interface Traffic {

@@ -7,8 +7,8 @@ import { ClassSession } from '../../src/elements/classroom/class-session.ts'
 import ping from '../../src/protocols/ping/lab.ts'
 import { type Relay, startRelay } from '../../src/relay/server.ts'
 import type { RoomCluster } from '../../src/swarm/cluster/cluster.ts'
-import type { ClusterLeadership } from '../../src/swarm/cluster/leadership.ts'
 import { openCluster } from '../../src/swarm/cluster/open-cluster.ts'
+import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
 import { joinRoom } from '../../src/swarm/join-room.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
@@ -78,9 +78,9 @@ async function openRun([lecturer, ...students]: readonly Member[]): Promise<read
   const epoch = { generation: 0, startedMs: Date.now(), id: 'bench' }
   const injectors = [lecturer!.room.self]
   const open = ({ room }: Member, isFounder: boolean) => {
-    const leadership: ClusterLeadership = { epoch, isFounder, injectorsOf: () => injectors }
+    const permissions: ClusterPermissions = { epoch, isFounder, injectorsOf: () => injectors }
     const protocol = () => ping.protocol({})
-    const options = { room, protocol, leadership, name: 'run', config: '', nodes: nodeCount, isObserver: isFounder }
+    const options = { room, protocol, permissions, name: 'run', config: '', nodes: nodeCount, isObserver: isFounder }
     return openCluster({ ...options, discoveryMs: isFounder ? 0 : patienceMs })
   }
   const founded = await open(lecturer!, true)

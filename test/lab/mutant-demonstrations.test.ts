@@ -6,7 +6,7 @@ import { experimentFromAttributes } from '../../src/elements/lab/session/experim
 import { goToOpeningPosition } from '../../src/elements/lab/session/opening-position.ts'
 import { type Experiment, runExperiment } from '../../src/lab/experiment.ts'
 import { LabSession } from '../../src/lab/interactive/session.ts'
-import { momentsOf, violationsOf } from '../../src/lab/run-moments.ts'
+import { momentsOf, violationsOf } from '../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
 import { loadLabTexts, translatedEvidence } from '../../src/lab/texts.ts'
 import { labFolders } from '../protocols/all-labs.ts'

@@ -1,6 +1,6 @@
 // Marzullo's algorithm, by which a node tells good time servers from wrong ones, against worked examples.
 
-import { agreedInterval } from '../../src/protocols/clocks/agreed-interval.ts'
+import { agreedInterval } from '../../src/protocols/clocks/marzullo.ts'
 import { count, listOf, number, objectOf, parseJson } from './format.ts'
 import { type CaseResult, compareValues, defineTopic } from './topic.ts'
 

@@ -2,7 +2,7 @@
 
 import { runExperiment } from '../../src/lab/experiment.ts'
 import allReduce from '../../src/protocols/all-reduce/lab.ts'
-import { modelSize } from '../../src/protocols/all-reduce/model.ts'
+import { modelSize } from '../../src/protocols/all-reduce/perceptron.ts'
 import type { AllReduce } from '../../src/protocols/all-reduce/schemas.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
 import { mapOf, number, objectOf, parseJson } from './format.ts'

@@ -12,7 +12,7 @@ import {
   mergeContents,
   valuesOf,
   writeVersion,
-} from '../../src/protocols/quorum-store/content.ts'
+} from '../../src/protocols/quorum-store/dotted-version-vectors.ts'
 import type { QuorumStoreOptions } from '../../src/protocols/quorum-store/options.ts'
 import { preferenceList } from '../../src/protocols/quorum-store/placement.ts'
 import { type QuorumStoreNode, quorumStore } from '../../src/protocols/quorum-store/protocol.ts'

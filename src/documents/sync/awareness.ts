@@ -11,8 +11,8 @@ import {
 import type { Doc } from 'yjs'
 import { ByteReader } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { LatestChanges } from '../../swarm/async/latest-changes.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
+import { Throttle } from '../../swarm/limits/throttle.ts'
 import { presenceIntervalMs } from '../limits.ts'
 import { awarenessBytesMax, type DocumentMessage } from '../network/messages.ts'
 
@@ -32,7 +32,7 @@ export class AwarenessSync {
   /** The awareness client id of each peer. */
   readonly #clientIds = new Map<PeerId, number>()
   /** Every change makes editors draw again: a peer that sends thousands would block the page. */
-  readonly #changes = new LatestChanges<PeerId, Uint8Array>(presenceIntervalMs, (bytes, from) =>
+  readonly #changes = new Throttle<PeerId, Uint8Array>(presenceIntervalMs, (bytes, from) =>
     this.#applyRemoteState(from, bytes),
   )
   readonly #stopRenewing: () => void

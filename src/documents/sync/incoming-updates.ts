@@ -2,8 +2,8 @@
 // them.
 
 import type { PeerId } from '../../core/ids.ts'
-import { RateLimiter } from '../../swarm/async/rate-limiter.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
+import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
   conflictingUpdateCost,
   documentBytesMax,

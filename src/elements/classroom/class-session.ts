@@ -4,9 +4,9 @@
 import { unreachable } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { type Infer, nullable, textOf, uint, variantOf } from '../../core/schema.ts'
-import { RateLimiter } from '../../swarm/async/rate-limiter.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { randomInteger } from '../../swarm/identity/random-id.ts'
+import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { AskError } from '../../swarm/messaging/request-response.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
 import type { Room } from '../../swarm/room/room.ts'
@@ -19,7 +19,7 @@ import {
   type SignedLesson,
   signedLesson,
   signLesson,
-} from './lesson.ts'
+} from './signed-lesson.ts'
 
 const ask = variantOf({
   /** For a lesson later than this revision. */

@@ -4,16 +4,16 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import type { RoomTexts } from '../../locales/room/texts.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
+import type { Attendance } from './attendance.ts'
 import { formatCode } from './class-keys.ts'
-import type { ClassLab } from './class-lab.ts'
 import type { ClassSession } from './class-session.ts'
+import { renderSaving } from './export-view.ts'
 import type { LabChoice } from './lab-choice.ts'
-import type { StudentRole } from './lesson.ts'
+import type { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLobby, renderRecoveryCode } from './lobby-view.ts'
-import { renderPredictions } from './question-view.ts'
-import { renderSaving } from './saving-view.ts'
+import { renderPredictions } from './prediction-poll-view.ts'
 import type { SeatMap } from './seat-map.ts'
-import type { SeatList } from './seats.ts'
+import type { StudentRole } from './signed-lesson.ts'
 
 /** One for each device, unless that is more than a run on real devices can bear. */
 const proposedNodesMax = 16
@@ -22,8 +22,8 @@ export interface LecturerViewOptions {
   readonly classCode: string
   readonly recoveryCode: string
   readonly session: ClassSession
-  readonly classLab: ClassLab
-  readonly seatList: SeatList
+  readonly labSynchronizer: LabSynchronizer
+  readonly attendance: Attendance
   readonly seatMap: SeatMap
   readonly labChoice: LabChoice
   readonly texts: ClassroomTexts
@@ -39,8 +39,8 @@ export interface LecturerViewOptions {
 }
 
 export function renderLecturerView(options: LecturerViewOptions): TemplateResult {
-  const { classCode, recoveryCode, session, seatList, texts, isLobbyOpen, toggleLobby, leave } = options
-  const students = seatList.present.length
+  const { classCode, recoveryCode, session, attendance, texts, isLobbyOpen, toggleLobby, leave } = options
+  const students = attendance.present.length
   return html`<header class="bar">
       <strong class="number">${formatCode(classCode)}</strong>
       <span role="status">${texts.studentCount(students)}</span>
@@ -56,14 +56,14 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
         <section aria-labelledby="seats"><h3 id="seats">${texts.seats}</h3>${renderSeats(options)}</section>
         <section aria-labelledby="prediction"><h3 id="prediction">${texts.prediction}</h3>
           ${renderPredictions(session, students, texts)}</section>
-        ${renderSaving({ classCode, session, seats: seatList.all, labSession: () => options.labElement()?.session ?? null, texts })}
+        ${renderSaving({ classCode, session, seats: attendance.all, labSession: () => options.labElement()?.session ?? null, texts })}
       </div>
     </div>`
 }
 
 function renderLab(options: LecturerViewOptions): TemplateResult {
-  const { session, classLab, labChoice, texts, language, trouble, lab, labElement, chooseLab } = options
-  const { run, isBusy } = classLab
+  const { session, labSynchronizer, labChoice, texts, language, trouble, lab, labElement, chooseLab } = options
+  const { run, isBusy } = labSynchronizer
   return html`<div class="row">
       ${labChoice.render(labElement()?.protocol ?? '', language, texts, chooseLab)}
       ${lab === nothing ? nothing : renderRunForm(options)}
@@ -79,35 +79,42 @@ function renderLab(options: LecturerViewOptions): TemplateResult {
     }`
 }
 
-function renderRunForm({ classLab, seatList, texts, labElement }: LecturerViewOptions): TemplateResult {
+function renderRunForm({ labSynchronizer, attendance, texts, labElement }: LecturerViewOptions): TemplateResult {
   const shown = labElement()?.session
   const hasNodePerStudent = shown?.lab.onRealPeers?.hasNodePerParticipant === true
   const start = (event: SubmitEvent) => {
     event.preventDefault()
     const nodes = Number(new FormData(event.target as HTMLFormElement).get('nodes'))
-    void classLab.startRun(nodes > 0 ? nodes : null)
+    void labSynchronizer.startRun(nodes > 0 ? nodes : null)
   }
-  const students = Math.min(seatList.present.length, proposedNodesMax)
+  const students = Math.min(attendance.present.length, proposedNodesMax)
   const nodes = Math.max(students, shown?.members.length ?? 0)
   return html`<form class="row" @submit=${start}>
     ${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}<input name="nodes" type="number" min="1" max="128" .value=${`${nodes || ''}`} /></label>`}
-    <button ?disabled=${classLab.isBusy}>${texts.runOnDevices}</button>
+    <button ?disabled=${labSynchronizer.isBusy}>${texts.runOnDevices}</button>
   </form>`
 }
 
-function renderSeats({ session, classLab, seatList, seatMap, texts, roomTexts }: LecturerViewOptions): TemplateResult {
+function renderSeats({
+  session,
+  labSynchronizer,
+  attendance,
+  seatMap,
+  texts,
+  roomTexts,
+}: LecturerViewOptions): TemplateResult {
   const setRole = (student: string, role: StudentRole | null) => {
     const others = session.lesson.roles.filter(assigned => assigned.student !== student)
-    const seat = seatList.all.find(seat => seat.student === student)
+    const seat = attendance.all.find(seat => seat.student === student)
     session.change({
       roles: role === null || seat === undefined ? others : [...others, { student: seat.student, role }],
     })
   }
   const { lesson, predictions } = session
   return seatMap.render({
-    seats: seatList.all,
+    seats: attendance.all,
     lesson,
-    run: classLab.run,
+    run: labSynchronizer.run,
     predictions,
     texts,
     roomTexts,

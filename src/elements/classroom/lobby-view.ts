@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { qrCode } from '../qr-code.ts'
 import { isLocalUrl } from '../room/shared-page-url.ts'
-import { classLink } from './class-address.ts'
 import { formatCode } from './class-keys.ts'
+import { classLink } from './join-link.ts'
 
 export function renderLobby(classCode: string, texts: ClassroomTexts): TemplateResult {
   const link = classLink(classCode)

@@ -5,10 +5,10 @@ import type { PeerId } from '../../core/ids.ts'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import type { RoomTexts } from '../../locales/room/texts.ts'
 import { stepOfPeerConnection } from '../room/connectivity-steps.ts'
-import type { ClassRun } from './class-run.ts'
-import { type Line, middleLine, type PlacedSeat, type Point, sidesOf } from './cut-line.ts'
-import { type Lesson, roleOf, type StudentRole, studentRoles } from './lesson.ts'
-import type { Seat } from './seats.ts'
+import type { Seat } from './attendance.ts'
+import type { ClassCluster } from './class-cluster.ts'
+import { type Line, middleLine, type PlacedSeat, type Point, sidesOf } from './partition-line.ts'
+import { type Lesson, roleOf, type StudentRole, studentRoles } from './signed-lesson.ts'
 
 /** A shorter line is a click on a seat. */
 const lineLengthMin = 16
@@ -17,7 +17,7 @@ const sideNames = ['A', 'B'] as const
 export interface SeatMapOptions {
   readonly seats: readonly Seat[]
   readonly lesson: Lesson
-  readonly run: ClassRun | null
+  readonly run: ClassCluster | null
   /** Those who have answered the current question. */
   readonly predictions: ReadonlyMap<PeerId, number>
   readonly texts: ClassroomTexts

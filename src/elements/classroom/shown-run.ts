@@ -2,15 +2,18 @@
 
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { serializeShareLink } from '../../lab/interactive/share-link.ts'
-import { momentsOf } from '../../lab/run-moments.ts'
+import { momentsOf } from '../../lab/player-moments.ts'
 import { SimulatedRun } from '../../lab/simulated-run.ts'
 import { openFromShareLink } from '../lab/session/open-from-share-link-or-trace.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
-import type { ClassRun } from './class-run.ts'
-import { linkBytesMax, type ShownRun } from './lesson.ts'
+import type { ClassCluster } from './class-cluster.ts'
+import { linkBytesMax, type ShownRun } from './signed-lesson.ts'
 
 /** Null while the lab loads, and for a run that the others cannot have: a recording, or one with too many manual actions. */
-export function shownRunOf({ session, playback: { isPlaying } }: SwarmLab, classRun: ClassRun | null): ShownRun | null {
+export function shownRunOf(
+  { session, playback: { isPlaying } }: SwarmLab,
+  classRun: ClassCluster | null,
+): ShownRun | null {
   if (session === null) return null
   if (classRun !== null && session === classRun.session) {
     const { epoch, attributes } = classRun

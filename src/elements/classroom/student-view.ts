@@ -6,11 +6,11 @@ import type { RoomTexts } from '../../locales/room/texts.ts'
 import { nameBytesMax } from '../../swarm/messaging/messages.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { stepOfPeerConnection } from '../room/connectivity-steps.ts'
-import type { ClassRun } from './class-run.ts'
+import type { ClassCluster } from './class-cluster.ts'
 import type { ClassSession } from './class-session.ts'
-import { roleOf } from './lesson.ts'
-import { renderBallot } from './question-view.ts'
-import { renderRunWallet } from './run-wallet.ts'
+import { renderBallot } from './prediction-poll-view.ts'
+import { roleOf } from './signed-lesson.ts'
+import { renderRunWallet } from './wallet-view.ts'
 
 /** A character has up to four bytes. */
 const nameLengthMax = nameBytesMax / 4
@@ -18,7 +18,7 @@ const nameLengthMax = nameBytesMax / 4
 export interface StudentViewOptions {
   readonly room: Room
   readonly session: ClassSession
-  readonly run: ClassRun | null
+  readonly run: ClassCluster | null
   readonly texts: ClassroomTexts
   readonly roomTexts: RoomTexts
   readonly trouble: string | null

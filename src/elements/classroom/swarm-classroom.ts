@@ -19,17 +19,17 @@ import { LocalizeController } from '../localize-controller.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
-import { classCodeInUrl, rememberedRecoveryCode, rememberRecoveryCode } from './class-address.ts'
+import { Attendance } from './attendance.ts'
 import { classCodeLength, keysFromRecoveryCode, newRecoveryCode, parseCode } from './class-keys.ts'
-import { ClassLab } from './class-lab.ts'
 import { ClassSession } from './class-session.ts'
-import { renderEntrance } from './entrance-view.ts'
 import { ClassJoinedEvent } from './events.ts'
+import { classCodeInUrl, rememberedRecoveryCode, rememberRecoveryCode } from './join-link.ts'
 import { LabChoice } from './lab-choice.ts'
+import { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLecturerView } from './lecturer-view.ts'
-import { roleOf, type ShownRun } from './lesson.ts'
 import { SeatMap } from './seat-map.ts'
-import { SeatList } from './seats.ts'
+import { roleOf, type ShownRun } from './signed-lesson.ts'
+import { renderEntrance } from './start-or-join-view.ts'
 import { renderStudentView } from './student-view.ts'
 import { classroomStyles } from './styles.ts'
 
@@ -39,8 +39,8 @@ interface JoinedClass {
   readonly recoveryCode: string | null
   readonly room: Room
   readonly session: ClassSession
-  readonly lab: ClassLab
-  readonly seats: SeatList
+  readonly lab: LabSynchronizer
+  readonly seats: Attendance
 }
 
 export class SwarmClassroom extends LitElement {
@@ -120,11 +120,11 @@ export class SwarmClassroom extends LitElement {
   }
 
   #openClass(room: Room, classCode: string, recoveryCode: string | null): JoinedClass {
-    const seats = new SeatList()
+    const seats = new Attendance()
     const secretKey = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).secretKey
     const changed = () => this.requestUpdate()
     const session = new ClassSession({ room, classCode, secretKey, changed })
-    const lab = new ClassLab({ host: this, room, session, trouble: why => this.#showTrouble(why) })
+    const lab = new LabSynchronizer({ host: this, room, session, trouble: why => this.#showTrouble(why) })
     return { classCode, recoveryCode, room, session, lab, seats }
   }
 
@@ -213,7 +213,7 @@ export class SwarmClassroom extends LitElement {
   #renderLecturer(joined: JoinedClass, recoveryCode: string): TemplateResult {
     const { classCode, session, lab, seats } = joined
     return renderLecturerView({
-      ...{ classCode, recoveryCode, session, classLab: lab, seatList: seats, trouble: this.trouble },
+      ...{ classCode, recoveryCode, session, labSynchronizer: lab, attendance: seats, trouble: this.trouble },
       ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen },
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts, language: this.#language.code },
       lab: this.#renderLab(true),

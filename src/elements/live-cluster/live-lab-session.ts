@@ -25,7 +25,7 @@ export interface LiveLabSessionListeners {
 }
 
 /** A run that somebody leads, such as a lecturer, with the same attributes on all pages. */
-export type LedRun = Required<Pick<RoomClusterOptions<any, any>, 'leadership' | 'isObserver' | 'discoveryMs'>>
+export type LedRun = Required<Pick<RoomClusterOptions<any, any>, 'permissions' | 'isObserver' | 'discoveryMs'>>
 
 export class LiveLabSession {
   readonly cluster: RoomCluster
@@ -78,7 +78,7 @@ export class LiveLabSession {
     const { text, nodes } = configReader.write(attributes)
     const cluster = await openCluster({
       room,
-      name: led === null ? `lab ${lab.name}` : `run ${led.leadership.epoch.id}`,
+      name: led === null ? `lab ${lab.name}` : `run ${led.permissions.epoch.id}`,
       config: text,
       nodes,
       hasNodePerParticipant: lab.onRealPeers?.hasNodePerParticipant ?? false,

@@ -3,8 +3,8 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { type Infer, intBetween, peer, record, uint } from '../../core/schema.ts'
-import { TokenBucket } from '../../swarm/async/token-bucket.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
+import { TokenBucket } from '../../swarm/limits/token-bucket.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
 import type { Room, RoomEvents } from '../../swarm/room/room.ts'
 

@@ -7,10 +7,10 @@ import type { TraceEvent } from '../../trace/event.ts'
 import type { ManualAction } from '../../trace/manual-actions.ts'
 import type { Lab } from '../define-lab.ts'
 import { keyMomentsOf } from '../key-moments.ts'
+import { readerActionsOf, violationsOf } from '../player-moments.ts'
 import type { ReplayedNode } from '../recording/replayed-node.ts'
 import type { RunHistory } from '../recording/run-history.ts'
 import type { Run } from '../run-interface.ts'
-import { readerActionsOf, violationsOf } from '../run-moments.ts'
 import { SimulatedRun } from '../simulated-run.ts'
 
 /** One course of the run. The first has no parent; each other one diverged from its parent by a manual action. */

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import type { Context } from '../../core/protocol.ts'
 import type { Letter } from './mailbox.ts'
-import { type Cook, roles, type Waiter } from './nodes.ts'
+import { type Cook, roles, type Waiter } from './node-state.ts'
 import type { Actors, Dish } from './schemas.ts'
 
 /** Pizza has a cook of its own, if there are two. */

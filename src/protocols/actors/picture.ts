@@ -5,7 +5,7 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { CellStatus, Hue, PictureCell } from '../../pictures/model/marks.ts'
 import type { Letter } from './mailbox.ts'
-import { type ActorNode, type Cook, roles } from './nodes.ts'
+import { type ActorNode, type Cook, roles } from './node-state.ts'
 import type { ActorOptions } from './protocol.ts'
 import type { Actors, Dish } from './schemas.ts'
 

@@ -8,7 +8,7 @@ import { handlersByRole } from '../../core/roles.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'
 import type { Random } from '../../core/seeded-random.ts'
 import { emptyMailbox, type Letter, putIntoMailbox, takeAsked, takeFromHand, type Work } from './mailbox.ts'
-import { type ActorNode, type Cook, roles, supervisor, type Waiter } from './nodes.ts'
+import { type ActorNode, type Cook, roles, supervisor, type Waiter } from './node-state.ts'
 import { finishAsCook, finishAsWaiter, returnOrder, sendAway, whoKnows } from './orders.ts'
 import { type Actors, type Dish, plateMax, vocabulary } from './schemas.ts'
 

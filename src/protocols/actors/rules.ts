@@ -4,7 +4,7 @@ import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { Ticket } from '../../core/ids.ts'
 import { isBlocked } from './mailbox.ts'
-import { type ActorNode, type Cook, roles, supervisor } from './nodes.ts'
+import { type ActorNode, type Cook, roles, supervisor } from './node-state.ts'
 import type { ActorOptions } from './protocol.ts'
 import type { Actors } from './schemas.ts'
 

@@ -3,7 +3,7 @@
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import { supervisor, waiter } from './nodes.ts'
+import { supervisor, waiter } from './node-state.ts'
 import type { ActorOptions } from './protocol.ts'
 import type { Actors, Dish } from './schemas.ts'
 

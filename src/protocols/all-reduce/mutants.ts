@@ -1,7 +1,7 @@
 // Mutants of all-reduce: each replaces one decision function by a wrong one.
 
 import type { Mutant } from '../../lab/define-lab.ts'
-import { add } from './model.ts'
+import { add } from './perceptron.ts'
 import type { AllReduceDecisions, AllReduceOptions } from './protocol.ts'
 
 export const mutants: readonly Mutant<AllReduceOptions, AllReduceDecisions>[] = [

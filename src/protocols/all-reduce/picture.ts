@@ -4,7 +4,7 @@ import type { PeerId } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { PictureCell } from '../../pictures/model/marks.ts'
-import { modelSize, recognise } from './model.ts'
+import { modelSize, recognise } from './perceptron.ts'
 import { type AllReduceNode, type AllReduceOptions, partAt } from './protocol.ts'
 import type { AllReduce } from './schemas.ts'
 

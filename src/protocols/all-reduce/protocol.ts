@@ -7,7 +7,7 @@ import { compareMembers } from '../../core/member-order.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'
-import { add, correctionsFor, idOf, modelSize, recognise, split, untrained } from './model.ts'
+import { add, correctionsFor, idOf, modelSize, recognise, split, untrained } from './perceptron.ts'
 import { type AllReduce, type Model, vocabulary } from './schemas.ts'
 
 interface RoundId {

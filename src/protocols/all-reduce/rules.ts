@@ -4,7 +4,7 @@ import { emitted } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
-import { add, correctionsFor, recognise, untrained } from './model.ts'
+import { add, correctionsFor, recognise, untrained } from './perceptron.ts'
 import type { AllReduceNode, AllReduceOptions } from './protocol.ts'
 import type { AllReduce } from './schemas.ts'
 

@@ -3,7 +3,7 @@
 import { bitmapOf } from '../../core/bitmap-schema.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import { empty, type Infer, intBetween, list, nullable, peer, record, uint } from '../../core/schema.ts'
-import { digitCount, modelSize, pixelsPerSide, weightMax } from './model.ts'
+import { digitCount, modelSize, pixelsPerSide, weightMax } from './perceptron.ts'
 
 const digit = intBetween(0, digitCount - 1)
 const pixels = bitmapOf(pixelsPerSide, pixelsPerSide)

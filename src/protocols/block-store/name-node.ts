@@ -3,7 +3,7 @@
 import type { CallContext } from '../../core/calls.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { HandlersOfRole } from '../../core/roles.ts'
-import { keyOf, type NameNode, type Operations } from './nodes.ts'
+import { keyOf, type NameNode, type Operations } from './node-state.ts'
 import type { BlockStoreDecisions, BlockStoreOptions } from './options.ts'
 import { parityCountOf } from './pieces.ts'
 import { type BlockStore, dataCount, filesMax, type StoredFile } from './schemas.ts'

@@ -3,7 +3,7 @@
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
-import { type BlockStoreNode, type DataNode, keyOf, nameNode } from './nodes.ts'
+import { type BlockStoreNode, type DataNode, keyOf, nameNode } from './node-state.ts'
 import type { BlockStoreOptions } from './options.ts'
 import { isIntact, parityCountOf } from './pieces.ts'
 import { type BlockStore, dataCount, type StoredFile } from './schemas.ts'

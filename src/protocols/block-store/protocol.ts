@@ -6,7 +6,7 @@ import type { Protocol } from '../../core/protocol.ts'
 import { handlersByRole } from '../../core/roles.ts'
 import { dataNodeHandlers } from './data-node.ts'
 import { nameNodeHandlers } from './name-node.ts'
-import { type BlockStoreNode, type Operations, roles } from './nodes.ts'
+import { type BlockStoreNode, type Operations, roles } from './node-state.ts'
 import { type BlockStoreOptions, blockStoreDecisions, options } from './options.ts'
 import { type BlockStore, vocabulary } from './schemas.ts'
 

@@ -3,7 +3,7 @@
 import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { checksumOf } from '../../core/rolling-checksum.ts'
-import { type BlockStoreNode, type DataNode, keyOf, nameNode, roles } from './nodes.ts'
+import { type BlockStoreNode, type DataNode, keyOf, nameNode, roles } from './node-state.ts'
 import type { BlockStoreOptions } from './options.ts'
 import { isIntact } from './pieces.ts'
 import { type BlockStore, dataCount } from './schemas.ts'

@@ -3,7 +3,7 @@
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario, Workload } from '../../trace/scenario.ts'
-import { nameNode } from './nodes.ts'
+import { nameNode } from './node-state.ts'
 import type { BlockStoreOptions } from './options.ts'
 import type { BlockStore } from './schemas.ts'
 

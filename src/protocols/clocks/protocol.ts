@@ -7,7 +7,7 @@ import { compareMembers } from '../../core/member-order.ts'
 import type { Context, Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'
-import { agreedInterval } from './agreed-interval.ts'
+import { agreedInterval } from './marzullo.ts'
 import { type Clocks, type Note, notesMax, type Timestamp, timestampCount, vocabulary } from './schemas.ts'
 
 export interface ClocksNode {

@@ -1,7 +1,7 @@
 // The lab of the eight fallacies without its rules and mutants: what a page loads to show a run.
 
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
-import { photoWallDecisions } from './beliefs.ts'
+import { photoWallDecisions } from './decision-functions.ts'
 import { names, picture } from './picture.ts'
 import { options, photoWall } from './protocol.ts'
 import { scenarios } from './scenarios.ts'

@@ -1,7 +1,7 @@
 // The eight fallacies as mutants of the photo wall.
 
 import type { Mutant } from '../../lab/define-lab.ts'
-import { fallacies, type PhotoWallDecisions } from './beliefs.ts'
+import { fallacies, type PhotoWallDecisions } from './decision-functions.ts'
 import type { PhotoWallOptions } from './protocol.ts'
 
 export const mutants: readonly Mutant<PhotoWallOptions, PhotoWallDecisions>[] = [

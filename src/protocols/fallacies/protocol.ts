@@ -5,7 +5,7 @@ import type { Context, Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'
-import { type Fallacy, fallacies, photoWallDecisions } from './beliefs.ts'
+import { type Fallacy, fallacies, photoWallDecisions } from './decision-functions.ts'
 import { largeBytes, type PhotoWall, type Subject, smallBytes, vocabulary } from './schemas.ts'
 
 export interface Wall {

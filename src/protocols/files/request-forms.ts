@@ -2,8 +2,8 @@
 
 import { textOf } from '../../core/schema.ts'
 import type { RequestForm, RequestForms } from '../../lab/request-forms.ts'
-import { metainfoOf, scenesOf } from './film.ts'
 import type { FilesNode } from './protocol.ts'
+import { metainfoOf, scenesOf } from './sample-films.ts'
 import type { Files } from './schemas.ts'
 
 const title = textOf(100)

@@ -3,8 +3,8 @@
 import { type PeerId, peerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import { metainfoOf, scenesOf } from './film.ts'
 import type { FilesOptions } from './protocol.ts'
+import { metainfoOf, scenesOf } from './sample-films.ts'
 import type { Files } from './schemas.ts'
 
 const film = 'Class trip'

@@ -27,8 +27,8 @@ import {
   signedContents,
 } from './node-state.ts'
 import { askForView, enterView, followNewViews, handleNewView, leaveView } from './pacemaker.ts'
+import { handleVote, propose, vote } from './proposals-and-votes.ts'
 import { type Certificate, type HotStuff, vocabulary } from './schemas.ts'
-import { handleVote, propose, vote } from './voting.ts'
 
 export function hotStuff(
   { machine, ...given }: { readonly machine: ReplicatedStateMachine } & Partial<HotStuffOptions>,

@@ -1,7 +1,7 @@
 // The lab of the partitioned log without its rules and mutants: what a page loads to show a run.
 
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
-import { partitionedLogDecisions } from './decisions.ts'
+import { partitionedLogDecisions } from './decision-functions.ts'
 import { names, picture } from './picture.ts'
 import { options, partitionedLog } from './protocol.ts'
 import { scenarios } from './scenarios.ts'

@@ -1,7 +1,7 @@
 // Mutants of the partitioned log: each replaces one decision function by a wrong one.
 
 import type { Mutant } from '../../lab/define-lab.ts'
-import type { PartitionedLogDecisions } from './decisions.ts'
+import type { PartitionedLogDecisions } from './decision-functions.ts'
 import type { PartitionedLogOptions } from './protocol.ts'
 
 export const mutants: readonly Mutant<PartitionedLogOptions, PartitionedLogDecisions>[] = [

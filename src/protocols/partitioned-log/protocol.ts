@@ -10,7 +10,7 @@ import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import { type Assignment, assignorNames, assignors } from './assignors.ts'
-import { partitionedLogDecisions } from './decisions.ts'
+import { partitionedLogDecisions } from './decision-functions.ts'
 import { partitionOf } from './partitioner.ts'
 import {
   type Note,

@@ -2,8 +2,8 @@
 
 import { keyValueWorkload } from '../../protocol-families/byzantine-replicas/workload.ts'
 import type { Scenario } from '../../trace/scenario.ts'
-import { falseClaimScenarios } from './scenarios/false-claims.ts'
-import { networkScenarios } from './scenarios/networks.ts'
+import { falseClaimScenarios } from './scenarios/forged-view-changes.ts'
+import { networkScenarios } from './scenarios/network-faults.ts'
 import { traitorScenarios } from './scenarios/traitors.ts'
 import type { Pbft } from './schemas.ts'
 import type { PbftOptions } from './server/options.ts'

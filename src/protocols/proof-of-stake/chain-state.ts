@@ -8,7 +8,7 @@ import { compareMembers } from '../../core/member-order.ts'
 import { type ProofOfStakeDecisions, proofOfStakeDecisions } from './decision-functions.ts'
 import type { ProofOfStakeOptions } from './options.ts'
 import type { ChainState, Validator } from './schemas.ts'
-import { drawByStake, littleEndian, shuffledIndexes } from './selection.ts'
+import { drawByStake, littleEndian, shuffledIndexes } from './validator-selection.ts'
 
 export interface ConsensusParameters {
   readonly options: ProofOfStakeOptions

@@ -1,7 +1,7 @@
 // Scenarios of proof of stake.
 
 import type { Workload } from '../../trace/scenario.ts'
-import { nothingToLose } from './scenarios/old-validators.ts'
+import { nothingToLose } from './scenarios/long-range-attack.ts'
 import { faultAt, n1, n2, n3, n4, n5, n6, type ProofOfStakeScenario } from './scenarios/script-lines.ts'
 import { twoHistories } from './scenarios/two-histories.ts'
 import type { ProofOfStake } from './schemas.ts'

@@ -2,7 +2,7 @@
 // is who got a coin that was spent twice.
 
 import type { BlockHash } from '../../core/blockchain/block-hash.ts'
-import { doubleSpendProbability } from '../../core/blockchain/double-spend.ts'
+import { doubleSpendProbability } from '../../core/blockchain/double-spend-probability.ts'
 import { rootOfBranch } from '../../core/blockchain/merkle-root.ts'
 import { outpointName, type Payment, paymentId } from '../../core/blockchain/transaction.ts'
 import type { PeerId } from '../../core/ids.ts'

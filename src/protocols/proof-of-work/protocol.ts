@@ -7,7 +7,6 @@ import { signatureSchemes } from '../../core/crypto/signature-scheme.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { type ProofOfWorkDecisions, proofOfWorkDecisions } from './decision-functions.ts'
-import { signAgain } from './dishonest-miner.ts'
 import type { Downloads } from './downloads.ts'
 import { type FullNode, fullNodeHandlers } from './full-node.ts'
 import { type LightClient, lightClientHandlers } from './light-client.ts'
@@ -15,6 +14,7 @@ import { nonceSearch } from './mining.ts'
 import { options, type ProofOfWorkOptions } from './options.ts'
 import { secondsPerBlock } from './scaled-time.ts'
 import { type ProofOfWork, vocabulary } from './schemas.ts'
+import { signAgain } from './sign-forged-messages.ts'
 
 export type ProofOfWorkNode = FullNode | LightClient
 

@@ -4,7 +4,7 @@ import type { VersionVector } from '../../core/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { majority } from '../../core/quorum.ts'
 import type { Indexable } from '../../core/seeded-random.ts'
-import { type Content, mergeContents } from './content.ts'
+import { type Content, mergeContents } from './dotted-version-vectors.ts'
 import type { QuorumStoreOptions } from './options.ts'
 import type { Consistency } from './schemas.ts'
 

@@ -1,7 +1,7 @@
 // The quorum-store lab.
 
 import { defineLab } from '../../lab/full-lab.ts'
-import { conflictResolutions } from './content.ts'
+import { conflictResolutions } from './dotted-version-vectors.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
 import { requestForms } from './request-forms.ts'

@@ -1,7 +1,7 @@
 // The requests that a server coordinates, until all of its calls for them have ended.
 
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import type { Content } from './content.ts'
+import type { Content } from './dotted-version-vectors.ts'
 
 export interface Write {
   readonly key: string

@@ -2,7 +2,7 @@
 
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { bool, enumOf, intBetween } from '../../core/schema.ts'
-import { conflictResolutions } from './content.ts'
+import { conflictResolutions } from './dotted-version-vectors.ts'
 
 const quorumSize = intBetween(1, 20)
 

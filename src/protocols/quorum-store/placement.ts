@@ -4,7 +4,7 @@ import { encode } from '../../core/codec.ts'
 import { leafHash, treeHash } from '../../core/crypto/merkle-tree.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { idMax, idOf } from '../../protocol-families/distributed-hash-tables/hashed-id.ts'
-import type { Content } from './content.ts'
+import type { Content } from './dotted-version-vectors.ts'
 import { type Entries, entries } from './schemas.ts'
 
 /** The first N servers are the replicas of the key, and the others stand in for them. */

@@ -16,7 +16,7 @@ import {
   record,
   textOf,
 } from '../../core/schema.ts'
-import { content, value } from './content.ts'
+import { content, value } from './dotted-version-vectors.ts'
 
 /** All entries of a server fit into one message. */
 export const entriesMax = 40

@@ -2,7 +2,7 @@
 
 import type { Durable } from '../../core/protocol.ts'
 import { deepEqual } from '../../core/state-value.ts'
-import { type Content, emptyContent } from './content.ts'
+import { type Content, emptyContent } from './dotted-version-vectors.ts'
 import { entriesMax, type Hint, type QuorumStore } from './schemas.ts'
 
 export type StoredCopies = Durable<QuorumStore>

@@ -2,7 +2,7 @@
 
 import { emptyVersionVector, type VersionVector } from '../../core/crdt/version-vector.ts'
 import type { Workload } from '../../trace/scenario.ts'
-import type { Content } from './content.ts'
+import type { Content } from './dotted-version-vectors.ts'
 import type { Consistency, QuorumStore } from './schemas.ts'
 
 interface Client {

@@ -10,6 +10,7 @@ import { handleAppendEntries } from './server/append-entries-handler.ts'
 import { sendMissingEntries } from './server/append-entries-sending.ts'
 import { raftDecisions as correctDecisions, type RaftDecisions } from './server/decision-functions.ts'
 import { firstDurableState } from './server/durable-state.ts'
+import type { RaftVariant } from './server/handler-dependencies.ts'
 import { acceptFollowerReply, broadcastHeartbeat } from './server/heartbeat-rounds.ts'
 import {
   handlePreVote,
@@ -36,7 +37,6 @@ import { handleRead, handleReadIndex, handleRequestReadIndex, onReadTimeout } fr
 import { becomeFollower, checkQuorum, heartbeat, newFollower, resetElectionTimer } from './server/role-transitions.ts'
 import { handleInstallSnapshot } from './server/snapshot-receiving.ts'
 import { handleInstallSnapshotReply } from './server/snapshot-sending.ts'
-import type { RaftVariant } from './server/variant.ts'
 
 export function raft(
   { machine, ...given }: Partial<RaftOptions> & Pick<RaftVariant, 'machine'>,

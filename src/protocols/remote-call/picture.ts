@@ -7,7 +7,7 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { DiagramNode, Hue, PictureCell, PictureMessage } from '../../pictures/model/marks.ts'
 import type { CellRow, CellsPart, ChartPart, NetworkPart } from '../../pictures/model/parts.ts'
-import { type Attempt, noCalls, type ObservedCalls, observeSave, observeStep } from './call-observer.ts'
+import { type Attempt, noCalls, type ObservedCalls, observeSave, observeStep } from './picture-memory.ts'
 import { orderOf, type RemoteCallNode, roles, server } from './protocol.ts'
 import { price, type RemoteCall } from './schemas.ts'
 

@@ -9,7 +9,7 @@ import {
   noTravellers,
   observeTravellers,
   type Travellers,
-} from '../../protocol-families/journeys/picture.ts'
+} from '../../protocol-families/travel-booking/picture.ts'
 import type { TwoPhaseCommitNode } from './protocol.ts'
 import type { TwoPhaseCommit } from './schemas.ts'
 

@@ -2,9 +2,9 @@
 
 import type { Scenario } from '../../trace/scenario.ts'
 import { elections } from './scenarios/elections.ts'
-import { joinsInTheMiddle } from './scenarios/joins-in-the-middle.ts'
-import { leaderFaintsInZab } from './scenarios/leader-faints.ts'
-import { oldList } from './scenarios/old-list.ts'
+import { joinsInTheMiddle } from './scenarios/follower-joins.ts'
+import { leaderFaintsInZab } from './scenarios/leader-crash.ts'
+import { oldList } from './scenarios/stale-read.ts'
 import type { Zab } from './schemas.ts'
 import type { ZabOptions } from './server/node-state.ts'
 import { guests } from './workload.ts'

@@ -6,13 +6,12 @@ import { decode, durableBytesMax, schemasOf } from '../../core/codec.ts'
 import { memberIds, type PeerId } from '../../core/ids.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { firstSuccess } from '../async/first-success.ts'
+import { firstSuccess } from '../async/hedged-attempts.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { randomId } from '../identity/random-id.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import type { StoredCluster } from './durable-store.ts'
-import { mayLogFault } from './leadership.ts'
 import { LocalReplica, type LocalReplicaOptions } from './local-replica.ts'
 import type { MessageRouter } from './message-routing.ts'
 import {
@@ -25,6 +24,7 @@ import {
   type ParticipantStatus,
 } from './messages.ts'
 import { ClusterError, type RoomClusterOptions } from './options.ts'
+import { mayLogFault } from './permissions.ts'
 import { fetchClusterState, type RemoteClusterState } from './remote-state.ts'
 import { SynchronizedClock } from './synchronized-clock.ts'
 
@@ -175,8 +175,8 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
   }
 
   #mayJoin(epoch: ClusterEpoch): boolean {
-    const { leadership } = this.#options.clusterOptions
-    return leadership === undefined || compareEpochs(epoch, leadership.epoch) === 0
+    const { permissions } = this.#options.clusterOptions
+    return permissions === undefined || compareEpochs(epoch, permissions.epoch) === 0
   }
 
   #waitForCluster(ms: number): Promise<void> {
@@ -208,10 +208,10 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
    */
   async #startAlone(): Promise<void> {
     const stored = this.#storedCluster
-    const { hasNodePerParticipant = false, leadership } = this.#options.clusterOptions
+    const { hasNodePerParticipant = false, permissions } = this.#options.clusterOptions
     if (stored !== null && (hasNodePerParticipant ? stored.disks.size > 0 : hasAllDisks(stored)))
       this.#resumeStored(stored, hasNodePerParticipant)
-    else if (leadership?.isFounder === false) throw new ClusterError('nobody is in this run')
+    else if (permissions?.isFounder === false) throw new ClusterError('nobody is in this run')
     else await this.#startEpoch(stored?.epoch.generation ?? 0, this.#options.clusterOptions)
   }
 
@@ -235,8 +235,8 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     generation: number,
     { config, nodes }: Pick<RoomClusterOptions<V, Node>, 'config' | 'nodes'>,
   ): Promise<void> {
-    const { leadership } = this.#options.clusterOptions
-    const epoch = leadership?.epoch ?? { generation, startedMs: Date.now(), id: randomId() }
+    const { permissions } = this.#options.clusterOptions
+    const epoch = permissions?.epoch ?? { generation, startedMs: Date.now(), id: randomId() }
     const members = memberIds(nodes)
     const replica = this.#createReplica({ epoch, config, members: new MemberList(members) }, new SynchronizedClock())
     await this.#resetStore({ epoch, config, members, disks: noDisks })
@@ -263,7 +263,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
       config,
       members,
       clock,
-      mayLogFault: (writer, fault) => mayLogFault(clusterOptions.leadership, writer, fault),
+      mayLogFault: (writer, fault) => mayLogFault(clusterOptions.permissions, writer, fault),
       callbacks: {
         forwardMessage: (from, to, bytes, cause) => router.forwardMessage(from, to, bytes, cause),
         eventMerged,

@@ -15,7 +15,6 @@ import { EventEmitter } from '../async/event-emitter.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import { randomId } from '../identity/random-id.ts'
 import { ClusterBootstrap } from './bootstrap.ts'
-import { type ClusterLeadership, mayInject } from './leadership.ts'
 import type { LocalReplica } from './local-replica.ts'
 import { MessageRouter } from './message-routing.ts'
 import {
@@ -28,6 +27,7 @@ import {
   clusterMessage,
 } from './messages.ts'
 import type { RoomClusterOptions } from './options.ts'
+import { type ClusterPermissions, mayInject } from './permissions.ts'
 
 /** Interval at which new log entries are sent to the other participants. */
 export const logBroadcastIntervalMs = 40
@@ -42,7 +42,7 @@ export interface RoomClusterEvents {
 
 export class RoomCluster<V extends Vocabulary = any, Node = any> implements Cluster<V, Node> {
   readonly self: PeerId
-  readonly #leadership: ClusterLeadership | undefined
+  readonly #permissions: ClusterPermissions | undefined
   readonly #emitter = new EventEmitter<RoomClusterEvents>()
   readonly #listeners = new TraceEventListeners<V>(error => this.#reportProblem('listener', error.message))
   readonly #router: MessageRouter<V, Node>
@@ -59,7 +59,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
       message: clusterMessage,
     })
     this.self = room.self
-    this.#leadership = options.leadership
+    this.#permissions = options.permissions
     this.#router = new MessageRouter<V, Node>({
       self: room.self,
       channel,
@@ -83,7 +83,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
     })
     this.#stopFunctions = [
       channel.onMessage((from, message) => {
-        const isForbidden = message.type === 'fault' && !mayInject(options.leadership, from, message.fault)
+        const isForbidden = message.type === 'fault' && !mayInject(options.permissions, from, message.fault)
         if (!isForbidden) this.#router.handleMessage(from, message)
       }),
       channel.answer((request, { from }) => this.#router.handleAsk(from, request)),
@@ -166,7 +166,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
 
   /** Injects the fault, wherever its node is hosted, if this participant may. */
   injectFault(fault: Fault): void {
-    if (!mayInject(this.#leadership, this.self, fault))
+    if (!mayInject(this.#permissions, this.self, fault))
       return this.#reportProblem('fault', 'this participant may not inject it')
     this.#router.injectFault(this.#openReplica, fault)
   }

@@ -9,8 +9,8 @@ import { type Outcome, refused } from '../../core/request-outcome.ts'
 import { type Fault, fault as faultSchema } from '../../faults/fault.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { LatestChanges } from '../async/latest-changes.ts'
 import { randomInteger } from '../identity/random-id.ts'
+import { Throttle } from '../limits/throttle.ts'
 import { CauseNumbers } from './cause-numbers.ts'
 import type { ClusterStore } from './durable-store.ts'
 import { LiveHostEnvironment } from './host-environment.ts'
@@ -70,7 +70,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   readonly environment: LiveHostEnvironment<V, Node>
   readonly mergedLog: MergedLog<V, Node>
   #members: MemberList
-  readonly #membersChanges = new LatestChanges<'members', number>(membersIntervalMs, cause =>
+  readonly #membersChanges = new Throttle<'members', number>(membersIntervalMs, cause =>
     this.environment.sendPeersToNodes(cause),
   )
   /** Every entry that this page wrote, for participants that missed some. */

@@ -6,7 +6,7 @@ import type { PartialChannelSchemas } from '../messaging/channel-registry.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import type { ClusterStore } from './durable-store.ts'
-import type { ClusterLeadership } from './leadership.ts'
+import type { ClusterPermissions } from './permissions.ts'
 
 export interface ClusterRoom {
   readonly self: PeerId
@@ -39,7 +39,7 @@ export interface RoomClusterOptions<V extends Vocabulary, Node> {
   /** How long to look for an existing cluster before starting one. */
   readonly discoveryMs?: number
   /** By default the participants are equal: each may start the cluster anew, and inject faults. */
-  readonly leadership?: ClusterLeadership
+  readonly permissions?: ClusterPermissions
 }
 
 export class ClusterError extends Error {

@@ -13,13 +13,13 @@ import { type KademliaNode, kademlia, valuesMax } from '../../protocols/kademlia
 import { closestPeers, recordSeen } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { evictable } from '../async/eviction.ts'
-import { RateLimiter } from '../async/rate-limiter.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { LiveHostEnvironment } from '../cluster/host-environment.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
+import { evictable } from '../limits/eviction.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import { type DhtChannel, DhtError, type DhtRoom, dhtKeyBytesMax, dhtValueBytesMax } from './limits.ts'
 
 /** Number of members that store a value (Maymounkov and Mazières 2002, section 2.3). */

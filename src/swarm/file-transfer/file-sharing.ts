@@ -4,10 +4,10 @@
 import type { PeerId } from '../../core/ids.ts'
 import { fileOf } from '../../protocols/files/hash-tree.ts'
 import { raceWithSignal } from '../async/deadline.ts'
-import { evictable } from '../async/eviction.ts'
-import { LatestChanges } from '../async/latest-changes.ts'
-import { RateLimiter } from '../async/rate-limiter.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
+import { evictable } from '../limits/eviction.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
+import { Throttle } from '../limits/throttle.ts'
 import { AskError } from '../messaging/request-response.ts'
 import { viaOtherPeers } from '../network-adapters/peer-route.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
@@ -67,7 +67,7 @@ export class FileSharing {
   readonly #channel: FilesChannel
   readonly #files = new Map<string, SharedFile>()
   readonly #messageRate = new RateLimiter<PeerId>(messageRate)
-  readonly #announcements = new LatestChanges<string, PiecesAnnouncement>(announcementIntervalMs, ({ from, message }) =>
+  readonly #announcements = new Throttle<string, PiecesAnnouncement>(announcementIntervalMs, ({ from, message }) =>
     this.#files.get(idOf(message))?.receiveAnnouncement(from, piecesIn(message.bitfield)),
   )
   #connectedPeers: ReadonlySet<PeerId> = new Set()

@@ -2,10 +2,10 @@
 // which authenticate them.
 
 import type { PeerId } from '../../core/ids.ts'
-import { RateLimiter } from '../async/rate-limiter.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { iceGatheringCompleted } from '../invitations/manual-signaling.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'

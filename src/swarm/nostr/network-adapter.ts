@@ -3,9 +3,9 @@
 import type { PrivateKey } from '@libp2p/interface'
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { TokenBucket } from '../async/token-bucket.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
+import { TokenBucket } from '../limits/token-bucket.ts'
 import {
   adapterPeersMax,
   assertMessageFits,
@@ -14,10 +14,10 @@ import {
 } from '../network-adapters/network-adapter.ts'
 import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelope.ts'
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
-import { hostsAmong, hostsMax } from './hosts.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
 import { RelayPool } from './relay-pool.ts'
 import { RemotePage } from './remote-page.ts'
+import { hostsAmong, hostsMax } from './rendezvous-hosts.ts'
 
 /** The first announcements can precede the subscription of a page that opens at the same moment. */
 export const announcementDelaysMs = [0, 500, 1000] as const

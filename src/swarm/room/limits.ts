@@ -1,7 +1,7 @@
 // Limits of a room: message and byte rates of each member, concurrent questions and streams.
 
 import type { PeerId } from '../../core/ids.ts'
-import { RateLimiter } from '../async/rate-limiter.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { RoomMessage } from '../messaging/messages.ts'
 
 export const defaultLimits = {

@@ -2,7 +2,6 @@
 // broadcast.
 
 import type { PeerId } from '../../core/ids.ts'
-import { largestAbove } from '../async/largest-above.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import {
@@ -13,6 +12,7 @@ import {
   type OpenGossipNetwork,
 } from '../gossip/broadcast.ts'
 import type { BroadcastCopies } from '../gossip/gossipsub.ts'
+import { largestAbove } from '../limits/shared-memory-limit.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
 import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { AskHandler } from '../messaging/request-response.ts'

@@ -5,7 +5,6 @@ import { utf8Length } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Protocol, Vocabulary } from '../../core/protocol.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
-import { LatestChanges } from '../async/latest-changes.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
 import type { OpenClusterOptions } from '../cluster/open-cluster.ts'
 import { DistributedHashTable } from '../dht/distributed-hash-table.ts'
@@ -14,6 +13,7 @@ import { type OpenFileStore, RoomFiles } from '../file-transfer/room-files.ts'
 import type { OpenGossipNetwork } from '../gossip/broadcast.ts'
 import type { Invitations } from '../invitations/network-adapter.ts'
 import { InvitationError } from '../invitations/text-format.ts'
+import { Throttle } from '../limits/throttle.ts'
 import { SharedMedia } from '../media/shared-media.ts'
 import type { StreamOptions } from '../messaging/byte-streams.ts'
 import { ChannelRegistry, type PartialChannelSchemas } from '../messaging/channel-registry.ts'
@@ -62,7 +62,7 @@ export class Room {
   readonly files: RoomFiles
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */
-  readonly #changes = new LatestChanges<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('changed', peer))
+  readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('changed', peer))
   readonly #membership: RoomMembership
   readonly #channels: ChannelRegistry
   readonly #media: SharedMedia

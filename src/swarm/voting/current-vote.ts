@@ -5,7 +5,7 @@ import { deepEqual } from '../../core/state-value.ts'
 import { pbftDecisions } from '../../protocols/pbft/server/decision-functions.ts'
 import { type Ballot, type BallotBoxState, type Phase, type VoteCommand, VoterCommands } from './ballot-box.ts'
 import { type Election, electionIdOf, type OwnVoter, type SignedElection, type Voter } from './election.ts'
-import { ballotBoxIn, type CertifiedState, StateVerifier, type VoteRecord } from './vote-record.ts'
+import { ballotBoxIn, type CertifiedState, StateVerifier, type VoteRecord } from './result-certificate.ts'
 import { checkCodeOf, resultOf, type VoteResult } from './vote-result.ts'
 
 export interface CurrentVoteOptions {

@@ -8,7 +8,7 @@ import { vocabulary } from '../../protocols/pbft/schemas.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { voteCommand } from './ballot-box.ts'
 import { acceptance, election, hash, signedElection, voter } from './election.ts'
-import { certifiedState } from './vote-record.ts'
+import { certifiedState } from './result-certificate.ts'
 
 const ask = variantOf({
   /** By the member that starts a vote. */

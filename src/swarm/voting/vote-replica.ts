@@ -14,7 +14,7 @@ import { randomInteger } from '../identity/random-id.ts'
 import { AskError } from '../messaging/request-response.ts'
 import { BallotBox, type VoteCommand } from './ballot-box.ts'
 import { committeeOf, type SignedElection } from './election.ts'
-import { agreementSignatures, type CertifiedState } from './vote-record.ts'
+import { agreementSignatures, type CertifiedState } from './result-certificate.ts'
 
 /** Laptops of a class answer within a tenth of a second, or within a second when they are busy. */
 const timeouts = {

@@ -7,7 +7,7 @@ import type { PeerId } from '../../core/ids.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { BallotBox } from './ballot-box.ts'
 import { type Election, electionIdOf, type Voter } from './election.ts'
-import { ballotBoxIn, problemWith, type RecordProblem, type VoteRecord, voteRecord } from './vote-record.ts'
+import { ballotBoxIn, problemWith, type RecordProblem, type VoteRecord, voteRecord } from './result-certificate.ts'
 
 export interface VoterChoice {
   readonly voter: Voter

@@ -6,10 +6,10 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Durable, Message } from '../../core/protocol.ts'
 import { faultyMax } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
-import { RateLimiter } from '../async/rate-limiter.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { browserClusterStore, type ClusterStore, memoryClusterStore } from '../cluster/durable-store.ts'
 import { randomInteger } from '../identity/random-id.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Room } from '../room/room.ts'
 import type { VoteCommand } from './ballot-box.ts'
@@ -35,10 +35,10 @@ import {
   voteChannelName,
   voteChannelSchemas,
 } from './messages.ts'
+import type { CertifiedState } from './result-certificate.ts'
 import { RollCall, type VoteDraft } from './roll-call.ts'
 import { SavedVote } from './saved-vote.ts'
 import { TwoFacedReplica } from './two-faced-replica.ts'
-import type { CertifiedState } from './vote-record.ts'
 import { type Replica, VoteReplica } from './vote-replica.ts'
 
 const followIntervalMs = 1_000

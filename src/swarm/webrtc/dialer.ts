@@ -3,9 +3,9 @@
 
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { RateLimiter } from '../async/rate-limiter.ts'
-import { TokenBucket } from '../async/token-bucket.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
+import { TokenBucket } from '../limits/token-bucket.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { TunnelPort } from '../message-ports/tunnel.ts'
 import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'

@@ -4,7 +4,12 @@ import { afterEach, describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { formatCode, keysFromRecoveryCode, parseCode } from '../../../src/elements/classroom/class-keys.ts'
 import { ClassSession } from '../../../src/elements/classroom/class-session.ts'
-import { emptyLesson, LessonVerifier, type Question, signLesson } from '../../../src/elements/classroom/lesson.ts'
+import {
+  emptyLesson,
+  LessonVerifier,
+  type Question,
+  signLesson,
+} from '../../../src/elements/classroom/signed-lesson.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { Room } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../../swarm/eventually.ts'

@@ -2,13 +2,13 @@
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
+import { Attendance, seatsMax } from '../../../src/elements/classroom/attendance.ts'
 import {
   type ClassReport,
   serializePredictions,
   serializeReport,
 } from '../../../src/elements/classroom/class-report.ts'
-import { middleLine, sidesOf } from '../../../src/elements/classroom/cut-line.ts'
-import { SeatList, seatsMax } from '../../../src/elements/classroom/seats.ts'
+import { middleLine, sidesOf } from '../../../src/elements/classroom/partition-line.ts'
 import type { RoomPeer } from '../../../src/swarm/room/room.ts'
 
 const peerOf = (id: string, name = id): RoomPeer => ({
@@ -26,7 +26,7 @@ const seats = [
 ]
 
 test('a seat stays when its student leaves, and is the same when the student returns', () => {
-  const list = new SeatList()
+  const list = new Attendance()
   list.update(peersOf('lecturer', 'ann', 'bob'), [peerId('lecturer')], 1)
   list.update(peersOf('lecturer', 'bob'), [peerId('lecturer')], 2)
   expect(list.all.map(({ name, leftMs }) => [name, leftMs])).toEqual([
@@ -41,7 +41,7 @@ test('a seat stays when its student leaves, and is the same when the student ret
 })
 
 test('students who come and go do not fill the class', () => {
-  const list = new SeatList()
+  const list = new Attendance()
   for (let number = 0; number < 2 * seatsMax; number++) list.update(peersOf(`student ${number}`), [], number)
   expect(list.all).toHaveLength(seatsMax)
   expect(list.present.map(({ name }) => name)).toEqual([`student ${2 * seatsMax - 1}`])
@@ -59,7 +59,7 @@ test('a line has the seats of each side, however short it is drawn', () => {
   expect(sidesOf({ from: { x: 90, y: 0 }, to: { x: 90, y: 9 } }, seats)).toBeNull()
 })
 
-const list = new SeatList()
+const list = new Attendance()
 list.update(new Map([[peerId('ann'), peerOf('ann', '=HYPERLINK("x")')]]), [], 0)
 const report: ClassReport = {
   classCode: 'ABCDEFGH',

@@ -5,7 +5,7 @@ import { peerId } from '../../../src/core/ids.ts'
 import type { Experiment } from '../../../src/lab/experiment.ts'
 import { branchesMax, LabSession } from '../../../src/lab/interactive/session.ts'
 import { currentChangesOf } from '../../../src/lab/interactive/state-diff.ts'
-import { readerActionsOf } from '../../../src/lab/run-moments.ts'
+import { readerActionsOf } from '../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
 

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
-import { supervisor, waiter } from '../../../src/protocols/actors/nodes.ts'
+import { supervisor, waiter } from '../../../src/protocols/actors/node-state.ts'
 import { actors } from '../../../src/protocols/actors/protocol.ts'
 import { SteppedNode } from '../stepped-node.ts'
 

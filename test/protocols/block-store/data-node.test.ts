@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { checksumOf } from '../../../src/core/rolling-checksum.ts'
-import { nameNode } from '../../../src/protocols/block-store/nodes.ts'
+import { nameNode } from '../../../src/protocols/block-store/node-state.ts'
 import { splitText } from '../../../src/protocols/block-store/pieces.ts'
 import { blockStore } from '../../../src/protocols/block-store/protocol.ts'
 import { SteppedNode } from '../stepped-node.ts'

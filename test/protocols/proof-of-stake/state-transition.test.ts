@@ -6,7 +6,7 @@ import { blockHashBytes } from '../../../src/core/blockchain/block-hash.ts'
 import { applyBlock, hashOfBlock } from '../../../src/protocols/proof-of-stake/block-validation.ts'
 import { enterSlot, proposerOf } from '../../../src/protocols/proof-of-stake/chain-state.ts'
 import type { Block, ChainState } from '../../../src/protocols/proof-of-stake/schemas.ts'
-import { drawByStake } from '../../../src/protocols/proof-of-stake/selection.ts'
+import { drawByStake } from '../../../src/protocols/proof-of-stake/validator-selection.ts'
 import { TestChain } from './test-chain.ts'
 
 const names = ['a', 'b', 'c', 'd', 'e', 'f']

@@ -10,7 +10,7 @@ import {
   mergeContents,
   valuesOf,
   writeVersion,
-} from '../../../src/protocols/quorum-store/content.ts'
+} from '../../../src/protocols/quorum-store/dotted-version-vectors.ts'
 
 const actors = ['n1', 'n2', 'n3']
 

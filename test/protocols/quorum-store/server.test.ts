@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { emptyVersionVector } from '../../../src/core/crdt/version-vector.ts'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
-import { type Content, emptyContent } from '../../../src/protocols/quorum-store/content.ts'
+import { type Content, emptyContent } from '../../../src/protocols/quorum-store/dotted-version-vectors.ts'
 import type { QuorumStoreOptions } from '../../../src/protocols/quorum-store/options.ts'
 import { preferenceList } from '../../../src/protocols/quorum-store/placement.ts'
 import { quorumStore } from '../../../src/protocols/quorum-store/protocol.ts'

@@ -10,7 +10,6 @@ import type { WebSocketLike } from '../../../src/swarm/message-ports/web-socket.
 import { adapterPeersMax } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { EnvelopeCodec } from '../../../src/swarm/nostr/envelope.ts'
 import { EventAuthor, type NostrEvent } from '../../../src/swarm/nostr/events.ts'
-import { hostsMax } from '../../../src/swarm/nostr/hosts.ts'
 import {
   hostTimeoutMs,
   type NostrAdapter,
@@ -20,6 +19,7 @@ import {
 import { signPage } from '../../../src/swarm/nostr/page-signature.ts'
 import { publicNostrRelays, rankRelays } from '../../../src/swarm/nostr/public-relays.ts'
 import { connectedRelaysMax } from '../../../src/swarm/nostr/relay-pool.ts'
+import { hostsMax } from '../../../src/swarm/nostr/rendezvous-hosts.ts'
 import { eventually } from '../eventually.ts'
 import { adapterAcceptance } from '../network-adapters/network-adapter.acceptance.ts'
 import { type NostrRelayFaults, startNostrRelay, type TestNostrRelay } from './nostr-relay.ts'

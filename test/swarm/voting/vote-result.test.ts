@@ -8,7 +8,7 @@ import { replicatedState } from '../../../src/protocol-families/byzantine-replic
 import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'
 import { BallotBox, type BallotBoxState, VoterCommands } from '../../../src/swarm/voting/ballot-box.ts'
 import { acceptElection, createVoter, type Election } from '../../../src/swarm/voting/election.ts'
-import { agreementSignatures, type VoteRecord } from '../../../src/swarm/voting/vote-record.ts'
+import { agreementSignatures, type VoteRecord } from '../../../src/swarm/voting/result-certificate.ts'
 import { checkResultFile, resultFileBytesMax, resultFileText } from '../../../src/swarm/voting/vote-result.ts'
 import { zooOrSea } from './in-memory-votes.ts'
 

@@ -2,7 +2,7 @@
 // of their own.
 
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import { momentsOf } from '../../../lab/run-moments.ts'
+import { momentsOf } from '../../../lab/player-moments.ts'
 import { connectedGroupsOf } from '../../network/state/active-partitions.ts'
 
 /** Then `play` shows what follows from it. */

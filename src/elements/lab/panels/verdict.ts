@@ -3,7 +3,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import { momentsOf, violationsOf } from '../../../lab/run-moments.ts'
+import { momentsOf, violationsOf } from '../../../lab/player-moments.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { type LabTexts, translatedEvidence } from '../../../lab/texts.ts'
 import type { LabPanelsTexts } from '../../../locales/lab-panels/texts.ts'

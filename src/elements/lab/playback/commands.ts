@@ -2,7 +2,7 @@
 
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
-import { momentsOf } from '../../../lab/run-moments.ts'
+import { momentsOf } from '../../../lab/player-moments.ts'
 import { selectionOf } from '../../lab-view/selection.ts'
 import type { PlaybackController } from './controller.ts'
 import type { PlaybackCommand } from './keyboard-shortcuts.ts'

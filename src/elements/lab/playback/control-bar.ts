@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import { violationsOf } from '../../../lab/run-moments.ts'
+import { violationsOf } from '../../../lab/player-moments.ts'
 import type { LabShellTexts } from '../../../locales/lab/texts.ts'
 import type { LabPanelsTexts } from '../../../locales/lab-panels/texts.ts'
 import type { PlaybackCommand } from './keyboard-shortcuts.ts'

@@ -4,7 +4,7 @@
 import type { ReactiveController, ReactiveControllerHost } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
-import { momentsOf, type RunMoment } from '../../../lab/run-moments.ts'
+import { momentsOf, type RunMoment } from '../../../lab/player-moments.ts'
 import { isMotionReduced } from '../../../pictures/message-layer.ts'
 
 /** Limits the jump after a tab was in the background. */

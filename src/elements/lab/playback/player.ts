@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import { type TrackMoment, trackMomentsOf } from '../../../lab/run-moments.ts'
+import { type TrackMoment, trackMomentsOf } from '../../../lab/player-moments.ts'
 import { styled } from '../../../pictures/style-map.ts'
 import { type CaptionTexts, textsOfMoment } from '../caption.ts'
 import type { PlaybackController } from './controller.ts'

@@ -2,8 +2,8 @@
 // them has the scale of its clock.
 
 import type { LabSession } from '../../../lab/interactive/session.ts'
+import { isOver, trackMomentsOf } from '../../../lab/player-moments.ts'
 import type { Run } from '../../../lab/run-interface.ts'
-import { isOver, trackMomentsOf } from '../../../lab/run-moments.ts'
 
 /** As a part of the track. Who stops so close to a moment wants this moment. */
 const snapDistance = 0.012

@@ -2,7 +2,7 @@
 
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
-import { violationsOf } from '../../../lab/run-moments.ts'
+import { violationsOf } from '../../../lab/player-moments.ts'
 import { seekToFraction } from '../playback/track-scale.ts'
 
 /** A larger run takes too long to simulate before the first paint. */

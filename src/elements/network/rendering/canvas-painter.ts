@@ -8,7 +8,7 @@ import {
   type RoleMark,
   shapePath,
 } from '../../lab-view/role-and-message-marks.ts'
-import { type DiagramGeometry, messagePathOf, pointAlong } from '../layout/diagram-geometry.ts'
+import { type DiagramGeometry, messagePathOf, pointAlong } from '../layout/node-and-link-geometry.ts'
 import type { LostMessage } from '../state/network-traffic.ts'
 import type { NodeSnapshot } from '../state/node-snapshot.ts'
 import type { LinkIndices } from './message-shape.ts'

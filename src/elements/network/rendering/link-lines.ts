@@ -5,7 +5,7 @@ import type { PeerId } from '../../../core/ids.ts'
 import { isLinkCut } from '../../../faults/network-conditions.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { DiagramTexts } from '../../../locales/diagrams/texts.ts'
-import type { DiagramGeometry } from '../layout/diagram-geometry.ts'
+import type { DiagramGeometry } from '../layout/node-and-link-geometry.ts'
 
 /** Larger clusters are drawn without links. */
 const linkedNodesMax = 9

@@ -2,7 +2,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit'
 import { type MessageTypeMark, shapePath } from '../../lab-view/role-and-message-marks.ts'
-import { type DiagramGeometry, messagePathOf, pointAlong } from '../layout/diagram-geometry.ts'
+import { type DiagramGeometry, messagePathOf, pointAlong } from '../layout/node-and-link-geometry.ts'
 import type { InFlightMessageGroup, LostMessage } from '../state/network-traffic.ts'
 import { crossPath } from './node-shape.ts'
 

@@ -4,7 +4,7 @@ import { nothing, svg, type TemplateResult } from 'lit'
 import type { LocalizedFormatter } from '../../../lab/localized-formatter.ts'
 import type { DiagramTexts } from '../../../locales/diagrams/texts.ts'
 import { arcPath, jaggedCirclePath, type RoleMark, shapePath } from '../../lab-view/role-and-message-marks.ts'
-import type { DiagramGeometry, LabelPosition } from '../layout/diagram-geometry.ts'
+import type { DiagramGeometry, LabelPosition } from '../layout/node-and-link-geometry.ts'
 import type { NodeSnapshot } from '../state/node-snapshot.ts'
 
 export interface NodeAppearance {

@@ -3,7 +3,7 @@
 import { nothing, svg, type TemplateResult } from 'lit'
 import type { Point } from '../../../lab/layout/unit-circle.ts'
 import type { DiagramTexts } from '../../../locales/diagrams/texts.ts'
-import { type DiagramGeometry, pointAlong } from '../layout/diagram-geometry.ts'
+import { type DiagramGeometry, pointAlong } from '../layout/node-and-link-geometry.ts'
 import { cutLinksOf, partitionGroupsOf } from '../state/active-partitions.ts'
 import type { NetworkViewModel } from '../view-model.ts'
 import { convexHullOf } from './convex-hull.ts'

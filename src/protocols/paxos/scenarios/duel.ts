@@ -4,7 +4,7 @@ import { linkKey } from '../../../faults/network-conditions.ts'
 import type { Scenario } from '../../../trace/scenario.ts'
 import type { PaxosOptions } from '../node-state.ts'
 import type { Paxos } from '../schemas.ts'
-import { n1, n3, n4, n5, notebooks, proposeAt } from './notebooks.ts'
+import { n1, n3, n4, n5, notebooks, proposeAt } from './script-lines.ts'
 
 const near = { lowMs: 20, highMs: 20 }
 

@@ -3,7 +3,7 @@
 import type { Scenario } from '../../../trace/scenario.ts'
 import type { PaxosOptions } from '../node-state.ts'
 import type { Paxos } from '../schemas.ts'
-import { n1, n2, n3, n4, n5, notebooks, proposeAt } from './notebooks.ts'
+import { n1, n2, n3, n4, n5, notebooks, proposeAt } from './script-lines.ts'
 
 /** Of those who know of the beach, one loses its disk and the other one sleeps for a while. */
 const lostDisk = {

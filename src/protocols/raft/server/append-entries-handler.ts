@@ -5,12 +5,12 @@ import type { Context } from '../../../core/protocol.ts'
 import type { AppendEntries, LogEntry, Raft } from '../schemas.ts'
 import { commitTo } from './apply-committed-entries.ts'
 import { updateDurableState } from './durable-state.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { appendToLog, conflictHint, lastIndex, truncateFrom } from './log.ts'
 import { configurationAt } from './membership-configuration.ts'
 import type { RaftNode } from './node-state.ts'
 import { answerFollowerReads } from './read-index.ts'
 import { recognizeLeader } from './role-transitions.ts'
-import type { RaftVariant } from './variant.ts'
 
 export function handleAppendEntries(
   node: RaftNode,

@@ -3,10 +3,10 @@
 import type { Context } from '../../../core/protocol.ts'
 import type { AppendEntries, LogEntry, Raft } from '../schemas.ts'
 import { encodedSizeOf } from './encoded-size.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { entriesFrom, entryAt, lastIndex, termAt } from './log.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import { sendSnapshotChunk } from './snapshot-sending.ts'
-import type { RaftVariant } from './variant.ts'
 
 /** Sends the entries that a follower lacks, within the limit of entries in flight. */
 export function sendMissingEntries(

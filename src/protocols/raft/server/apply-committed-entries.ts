@@ -4,10 +4,10 @@ import type { Context } from '../../../core/protocol.ts'
 import type { Raft, RaftSnapshot } from '../schemas.ts'
 import { answerClient, applyEntry } from './client-sessions.ts'
 import { updateDurableState } from './durable-state.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { compactTo, entryAt, termAt } from './log.ts'
 import { configurationAt } from './membership-configuration.ts'
 import type { RaftNode } from './node-state.ts'
-import type { RaftVariant } from './variant.ts'
 
 /** Advances the commit index, applies the entries up to it, and answers their clients. */
 export function commitTo(node: RaftNode, index: number, variant: RaftVariant, ctx: Context<Raft>): void {

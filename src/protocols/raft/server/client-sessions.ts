@@ -4,8 +4,8 @@ import type { Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import { applyOnce, type CommandResult } from '../../../protocol-families/replicated-logs/exactly-once.ts'
 import type { EntryContent, LogEntry, Raft, RaftSession } from '../schemas.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { failureReasons, type RaftNode } from './node-state.ts'
-import type { RaftVariant } from './variant.ts'
 
 export type ApplyResult = CommandResult | { readonly type: 'done' }
 

@@ -5,10 +5,10 @@ import type { Context, Milliseconds } from '../../../core/protocol.ts'
 import { jointCommittedIndex } from '../../../core/quorum.ts'
 import type { Raft } from '../schemas.ts'
 import { sendAppendOrSnapshot, sendHeartbeat } from './append-entries-sending.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import { answerLeaderReads } from './pending-reads.ts'
 import { becomeFollower, termMax } from './role-transitions.ts'
-import type { RaftVariant } from './variant.ts'
 
 /**
  * Starts a heartbeat round. A probe or snapshot chunk is not repeated by each round, as every read starts one, but after the

@@ -4,6 +4,7 @@ import type { PeerId } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
 import { updateDurableState } from './durable-state.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { appendEntry, newProgress } from './leader-replication.ts'
 import { type LogPosition, lastIndex, lastTerm } from './log.ts'
 import { isVoter, membersOf, votersOf } from './membership-configuration.ts'
@@ -19,7 +20,6 @@ import {
   resetElectionTimer,
   termMax,
 } from './role-transitions.ts'
-import type { RaftVariant } from './variant.ts'
 
 interface VoteRequest {
   readonly term: number

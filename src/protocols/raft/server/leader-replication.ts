@@ -6,13 +6,13 @@ import type { EntryContent, Raft } from '../schemas.ts'
 import { sendMissingEntries } from './append-entries-sending.ts'
 import { commitTo } from './apply-committed-entries.ts'
 import { updateDurableState } from './durable-state.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { broadcastHeartbeat } from './heartbeat-rounds.ts'
 import { lastIndex, lastIndexOfTerm, termAt } from './log.ts'
 import { isJoint, isSingleVoter, isVoter, membersOf, simpleConfiguration } from './membership-configuration.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import { answerLeaderReads } from './pending-reads.ts'
 import { becomeFollower } from './role-transitions.ts'
-import type { RaftVariant } from './variant.ts'
 
 /** Appends an entry to the leader's log and sends it to the followers. */
 export function appendEntry(

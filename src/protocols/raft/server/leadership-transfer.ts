@@ -3,13 +3,13 @@
 import type { PeerId, Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { mayCampaign, startElection } from './leader-election.ts'
 import { lastIndex } from './log.ts'
 import { isMembershipChanging } from './membership-change.ts'
 import { isVoter } from './membership-configuration.ts'
 import { failureReasons, type Leader, type RaftNode } from './node-state.ts'
 import { recognizeLeader, transferTimeout } from './role-transitions.ts'
-import type { RaftVariant } from './variant.ts'
 
 export function startTransfer(
   node: RaftNode,

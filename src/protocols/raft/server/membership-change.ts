@@ -5,12 +5,12 @@ import type { Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import { type MembershipConfiguration, membershipConfiguration, type Raft } from '../schemas.ts'
 import { sendMissingEntries } from './append-entries-sending.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { appendEntry, newProgress } from './leader-replication.ts'
 import { lastIndex } from './log.ts'
 import { isJoint, jointConfiguration, simpleConfiguration } from './membership-configuration.ts'
 import { failureReasons, type Leader, type MembershipChange, type RaftNode } from './node-state.ts'
 import { catchUpTimeout } from './role-transitions.ts'
-import type { RaftVariant } from './variant.ts'
 
 export function startMembershipChange(
   node: RaftNode,

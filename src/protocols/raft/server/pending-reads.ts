@@ -4,8 +4,8 @@
 import type { Context } from '../../../core/protocol.ts'
 import type { WireValue } from '../../../core/wire-value.ts'
 import type { Raft } from '../schemas.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import type { Leader, PendingLeaderRead, RaftNode } from './node-state.ts'
-import type { RaftVariant } from './variant.ts'
 
 /** Answers confirmed reads of clients, and sends the read index for those of followers. */
 export function answerLeaderReads(node: RaftNode, role: Leader, variant: RaftVariant, ctx: Context<Raft>): void {

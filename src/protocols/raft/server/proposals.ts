@@ -6,10 +6,10 @@ import type { Context } from '../../../core/protocol.ts'
 import { wireValue } from '../../../core/wire-value.ts'
 import { commandError } from '../../../protocol-families/replicated-logs/command-error.ts'
 import type { EntryContent, Raft } from '../schemas.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { appendEntry } from './leader-replication.ts'
 import { lastIndex } from './log.ts'
 import { failureReasons, type Leader, type RaftNode } from './node-state.ts'
-import type { RaftVariant } from './variant.ts'
 
 /** Appends an entry for a client, who is answered once it is applied. */
 export function propose(

@@ -5,10 +5,10 @@ import type { PeerId, Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import type { WireValue } from '../../../core/wire-value.ts'
 import type { Raft } from '../schemas.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { broadcastHeartbeat } from './heartbeat-rounds.ts'
 import { type Follower, failureReasons, type Leader, type PendingLeaderRead, type RaftNode } from './node-state.ts'
 import { answerLeaderReads, holdsLease, queryMachine } from './pending-reads.ts'
-import type { RaftVariant } from './variant.ts'
 
 export function handleRead(
   node: RaftNode,

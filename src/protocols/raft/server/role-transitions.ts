@@ -4,8 +4,8 @@ import type { PeerId } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
 import { updateDurableState } from './durable-state.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import { type Follower, failureReasons, type Leader, type RaftNode, type RaftRole } from './node-state.ts'
-import type { RaftVariant } from './variant.ts'
 
 export const minElectionTimeout = { type: 'minElectionTimeout' } as const
 export const electionTimeout = { type: 'electionTimeout' } as const

@@ -8,10 +8,10 @@ import type { Context, Message } from '../../../core/protocol.ts'
 import { type Raft, type RaftSnapshot, raftSnapshot } from '../schemas.ts'
 import { useLatestConfiguration } from './append-entries-handler.ts'
 import { updateDurableState } from './durable-state.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import type { IncomingSnapshot, RaftNode } from './node-state.ts'
 import { answerFollowerReads } from './read-index.ts'
 import { recognizeLeader } from './role-transitions.ts'
-import type { RaftVariant } from './variant.ts'
 
 type SnapshotChunk = Omit<Extract<Message<Raft>, { type: 'installSnapshot' }>, 'type'>
 

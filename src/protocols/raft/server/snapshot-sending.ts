@@ -2,8 +2,8 @@
 
 import type { Context } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
+import type { RaftVariant } from './handler-dependencies.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
-import type { RaftVariant } from './variant.ts'
 
 export function sendSnapshotChunk(
   node: RaftNode,

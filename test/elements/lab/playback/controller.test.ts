@@ -7,7 +7,7 @@ import { PlaybackController } from '../../../../src/elements/lab/playback/contro
 import type { Experiment } from '../../../../src/lab/experiment.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../../src/lab/key-moments.ts'
-import { momentsOf, violationsOf } from '../../../../src/lab/run-moments.ts'
+import { momentsOf, violationsOf } from '../../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import lostWrites from '../../../../src/protocols/lost-writes/lab.ts'
 import ping from '../../../../src/protocols/ping/lab.ts'

@@ -9,7 +9,7 @@ import {
 } from '../../../../src/elements/lab/playback/track-scale.ts'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../../src/lab/key-moments.ts'
-import { trackMomentsOf } from '../../../../src/lab/run-moments.ts'
+import { trackMomentsOf } from '../../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import ping from '../../../../src/protocols/ping/lab.ts'
 

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../../src/core/ids.ts'
 import { isPointInPolygon } from '../../../../src/elements/network/interaction/point-in-polygon.ts'
-import { diagramGeometryOf, labelPositionOf } from '../../../../src/elements/network/layout/diagram-geometry.ts'
+import { diagramGeometryOf, labelPositionOf } from '../../../../src/elements/network/layout/node-and-link-geometry.ts'
 import { NodeLayout } from '../../../../src/elements/network/layout/node-layout.ts'
 import { convexHullOf } from '../../../../src/elements/network/rendering/convex-hull.ts'
 import { cutLinksOf, partitionGroupsOf } from '../../../../src/elements/network/state/active-partitions.ts'

@@ -2,44 +2,44 @@
 // in the simulator or on the devices of the class.
 
 import type { LitElement } from 'lit'
-import { LatestChanges } from '../../swarm/async/latest-changes.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { randomId } from '../../swarm/identity/random-id.ts'
+import { Throttle } from '../../swarm/limits/throttle.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
-import { ClassRun } from './class-run.ts'
+import { ClassCluster } from './class-cluster.ts'
 import type { ClassSession } from './class-session.ts'
-import type { RunAttributes, ShownRun } from './lesson.ts'
 import { followClassRun, followSimulatedRun, isNews, shownRunOf } from './shown-run.ts'
+import type { RunAttributes, ShownRun } from './signed-lesson.ts'
 
 /** Between two changes of the lesson, while the lecturer drags the track of the player. */
 const publishIntervalMs = 100
 /** After this time, a page looks again for a run that it has not found. */
 const retryMs = 5_000
 
-export interface ClassLabOptions {
+export interface LabSynchronizerOptions {
   readonly host: LitElement
   readonly room: Room
   readonly session: ClassSession
   readonly trouble: (why: string | null) => void
 }
 
-export class ClassLab {
-  readonly #options: ClassLabOptions
-  readonly #published: LatestChanges<'shown', ShownRun>
+export class LabSynchronizer {
+  readonly #options: LabSynchronizerOptions
+  readonly #published: Throttle<'shown', ShownRun>
   #lab: SwarmLab | null = null
   /** What the lab shows, as far as it concerns the lesson. */
   #shown: ShownRun | null = null
-  #run: ClassRun | null = null
+  #run: ClassCluster | null = null
   #isBusy = false
 
-  constructor(options: ClassLabOptions) {
+  constructor(options: LabSynchronizerOptions) {
     this.#options = options
-    this.#published = new LatestChanges(publishIntervalMs, shown => options.session.change({ shown }))
+    this.#published = new Throttle(publishIntervalMs, shown => options.session.change({ shown }))
   }
 
   /** The run on the devices of the class, if there is one. */
-  get run(): ClassRun | null {
+  get run(): ClassCluster | null {
     return this.#run
   }
 
@@ -112,11 +112,11 @@ export class ClassLab {
 
   async #openRun(
     lab: SwarmLab,
-    about: { readonly epoch: ClassRun['epoch']; readonly attributes: RunAttributes },
+    about: { readonly epoch: ClassCluster['epoch']; readonly attributes: RunAttributes },
     isFounder: boolean,
   ): Promise<void> {
     const { host, room, session, trouble } = this.#options
-    const run = await ClassRun.open({
+    const run = await ClassCluster.open({
       ...about,
       ...{ room, isFounder, trouble, isLecturer: session.isLecturer },
       lesson: () => session.lesson,
@@ -149,5 +149,5 @@ export class ClassLab {
   }
 }
 
-const showRun = (lab: SwarmLab, { session, attributes: { protocol: _, ...attributes } }: ClassRun): Promise<void> =>
+const showRun = (lab: SwarmLab, { session, attributes: { protocol: _, ...attributes } }: ClassCluster): Promise<void> =>
   lab.openSession(Promise.resolve({ session, attributes: { ...attributes, seed: null, hasRandomFaults: false } }))

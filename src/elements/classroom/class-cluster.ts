@@ -5,17 +5,17 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import type { RoomCluster } from '../../swarm/cluster/cluster.ts'
-import type { ClusterLeadership } from '../../swarm/cluster/leadership.ts'
+import type { ClusterPermissions } from '../../swarm/cluster/permissions.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { traitorFaults } from '../faults/node-fault-actions.ts'
 import { requireLab } from '../lab/session/load-changed-experiment.ts'
 import { LiveLabSession } from '../live-cluster/live-lab-session.ts'
-import type { Lesson, RunAttributes, ShownRun } from './lesson.ts'
+import type { Lesson, RunAttributes, ShownRun } from './signed-lesson.ts'
 
 /** How long students look for the page that founds the run, or for others who are in it. */
 const discoveryMs = 10_000
 
-export interface ClassRunOptions extends Pick<Extract<ShownRun, { type: 'live' }>, 'epoch' | 'attributes'> {
+export interface ClassClusterOptions extends Pick<Extract<ShownRun, { type: 'live' }>, 'epoch' | 'attributes'> {
   readonly room: Room
   readonly isLecturer: boolean
   readonly isFounder: boolean
@@ -24,8 +24,8 @@ export interface ClassRunOptions extends Pick<Extract<ShownRun, { type: 'live' }
   readonly trouble: (why: string) => void
 }
 
-export class ClassRun {
-  readonly epoch: ClusterLeadership['epoch']
+export class ClassCluster {
+  readonly epoch: ClusterPermissions['epoch']
   readonly attributes: RunAttributes
   readonly #live: LiveLabSession
   /** Of each node while the network is cut. */
@@ -34,13 +34,13 @@ export class ClassRun {
   /** Nodes that were told to lie. */
   readonly #traitors = new Set<PeerId>()
 
-  private constructor({ epoch, attributes }: ClassRunOptions, live: LiveLabSession) {
+  private constructor({ epoch, attributes }: ClassClusterOptions, live: LiveLabSession) {
     this.epoch = epoch
     this.attributes = attributes
     this.#live = live
   }
 
-  static async open(options: ClassRunOptions): Promise<ClassRun> {
+  static async open(options: ClassClusterOptions): Promise<ClassCluster> {
     const { room, epoch, attributes, isFounder, isLecturer, lesson, changed, trouble } = options
     const lab = await requireLab(attributes.protocol)
     const hasNodePerParticipant = lab.onRealPeers?.hasNodePerParticipant === true
@@ -48,11 +48,11 @@ export class ClassRun {
       fault.type === 'join' && hasNodePerParticipant ? null : injectorsIn(lesson(), fault)
     const listeners = { clusterStarted: () => {}, changed, trouble }
     const live = await LiveLabSession.open(lab, room, attributes, listeners, {
-      leadership: { epoch, isFounder, injectorsOf },
+      permissions: { epoch, isFounder, injectorsOf },
       isObserver: isLecturer,
       discoveryMs: isFounder ? 0 : discoveryMs,
     })
-    return new ClassRun(options, live)
+    return new ClassCluster(options, live)
   }
 
   get session(): LabSession {

@@ -4,7 +4,7 @@ import { buySeat } from '../../../protocol-families/replicated-logs/theatre-seat
 import type { Scenario, ScriptLine } from '../../../trace/scenario.ts'
 import type { PaxosOptions } from '../node-state.ts'
 import type { Paxos } from '../schemas.ts'
-import { n4, n5, notebooks } from './notebooks.ts'
+import { n4, n5, notebooks } from './script-lines.ts'
 
 const buyAt = (atMs: number, node: typeof n4, client: string, seat: string): ScriptLine<Paxos> => ({
   atMs,

@@ -1,10 +1,10 @@
-// Leadership of a cluster: in a class, only the lecturer may start a run and inject faults.
+// Permissions in a cluster: in a class, only the lecturer may start a run and inject faults.
 
 import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import { type ClusterEpoch, isWriterOf } from './messages.ts'
 
-export interface ClusterLeadership {
+export interface ClusterPermissions {
   /** The only epoch in which this page takes part. */
   readonly epoch: ClusterEpoch
   /** This page starts the epoch. All others wait for it. */
@@ -14,14 +14,14 @@ export interface ClusterLeadership {
 }
 
 /** Without a leader, everybody may. */
-export const mayInject = (leadership: ClusterLeadership | undefined, participant: PeerId, fault: Fault): boolean =>
-  leadership?.injectorsOf(fault)?.includes(participant) ?? true
+export const mayInject = (permissions: ClusterPermissions | undefined, participant: PeerId, fault: Fault): boolean =>
+  permissions?.injectorsOf(fault)?.includes(participant) ?? true
 
 /**
  * Whether the fault may stand in the log of this writer. What happens to a node is written by the page that hosts it, whoever
  * has asked for it.
  */
-export function mayLogFault(leadership: ClusterLeadership | undefined, writer: string, fault: Fault): boolean {
+export function mayLogFault(permissions: ClusterPermissions | undefined, writer: string, fault: Fault): boolean {
   if ('node' in fault && fault.type !== 'join' && fault.type !== 'leave') return true
-  return leadership?.injectorsOf(fault)?.some(participant => isWriterOf(writer, participant)) ?? true
+  return permissions?.injectorsOf(fault)?.some(participant => isWriterOf(writer, participant)) ?? true
 }

@@ -5,9 +5,9 @@ import type { LabSession } from '../../lab/interactive/session.ts'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { serializeTrace } from '../../trace/json-lines.ts'
 import { downloadFile } from '../download-file.ts'
+import type { Seat } from './attendance.ts'
 import { type ClassReport, serializePredictions, serializeReport } from './class-report.ts'
 import type { ClassSession } from './class-session.ts'
-import type { Seat } from './seats.ts'
 
 export interface SavingOptions {
   readonly classCode: string

@@ -14,7 +14,7 @@ import {
   type Question,
   questionBytesMax,
   questionsMax,
-} from './lesson.ts'
+} from './signed-lesson.ts'
 
 /** A character has up to four bytes. */
 const [questionLengthMax, optionLengthMax] = [Math.floor(questionBytesMax / 4), Math.floor(optionBytesMax / 4)]

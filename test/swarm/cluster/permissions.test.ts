@@ -4,7 +4,6 @@ import { afterEach, expect, it } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import type { Fault } from '../../../src/faults/fault.ts'
 import raftLab from '../../../src/protocols/raft/lab.ts'
-import type { ClusterLeadership } from '../../../src/swarm/cluster/leadership.ts'
 import {
   type ClusterEpoch,
   clusterAnswer,
@@ -12,6 +11,7 @@ import {
   clusterMessage,
   newWriter,
 } from '../../../src/swarm/cluster/messages.ts'
+import type { ClusterPermissions } from '../../../src/swarm/cluster/permissions.ts'
 import { eventually } from '../eventually.ts'
 import { type ClusterPage, InMemoryPages } from './in-memory-pages.ts'
 
@@ -22,12 +22,12 @@ const [ann, n1] = [peerId('ann'), peerId('n1')]
 const epoch: ClusterEpoch = { generation: 0, startedMs: 5, id: 'run' }
 const cut: Fault = { type: 'cut', from: n1, to: null }
 
-function open(name: string, leadership: Partial<ClusterLeadership> = {}): Promise<ClusterPage<any, any>> {
+function open(name: string, permissions: Partial<ClusterPermissions> = {}): Promise<ClusterPage<any, any>> {
   return pages.open(name, {
     nodes: 3,
     protocol: () => raftLab.protocol({}),
     isObserver: name === 'ann',
-    leadership: { epoch, isFounder: name === 'ann', injectorsOf: () => [ann], ...leadership },
+    permissions: { epoch, isFounder: name === 'ann', injectorsOf: () => [ann], ...permissions },
   })
 }
 

@@ -11,7 +11,7 @@ import {
 import type { Scenario, ScriptLine } from '../../../trace/scenario.ts'
 import type { PaxosOptions } from '../node-state.ts'
 import type { Paxos } from '../schemas.ts'
-import { n1, n2, n3, n4, n5 } from './notebooks.ts'
+import { n1, n2, n3, n4, n5 } from './script-lines.ts'
 
 export const leaderFaints: Scenario<Paxos, PaxosOptions> = {
   ...crash,

@@ -16,7 +16,7 @@ export interface Seat {
   readonly peer: RoomPeer
 }
 
-export class SeatList {
+export class Attendance {
   readonly #seats = new Map<PeerId, Seat>()
 
   get all(): readonly Seat[] {

@@ -3,9 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { Room } from '../../swarm/room/room.ts'
 import { loadElement } from '../element-loaders.ts'
-import type { ClassRun } from './class-run.ts'
+import type { ClassCluster } from './class-cluster.ts'
 
-export function renderRunWallet(run: ClassRun | null, room: Room): TemplateResult | typeof nothing {
+export function renderRunWallet(run: ClassCluster | null, room: Room): TemplateResult | typeof nothing {
   const wallet = run?.session.lab.onRealPeers?.wallet
   if (run === null || wallet === undefined) return nothing
   void loadElement('swarm-wallet')

@@ -1,9 +1,9 @@
 // Limits how often the changes of each sender are handled: the first one at once, and of all others within the interval only the
 // latest, at its end.
 
-import { startTimeout } from './unthrottled-timers.ts'
+import { startTimeout } from '../async/unthrottled-timers.ts'
 
-export class LatestChanges<Sender, Change> {
+export class Throttle<Sender, Change> {
   readonly #intervalMs: number
   readonly #handle: (change: Change, sender: Sender) => void
   /** Senders whose change was just handled, each with the latest further one. */

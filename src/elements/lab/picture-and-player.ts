@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../core/ids.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
-import { momentsOf } from '../../lab/run-moments.ts'
+import { momentsOf } from '../../lab/player-moments.ts'
 import type { LabShellTexts } from '../../locales/lab/texts.ts'
 import type { OptionChanged } from '../../pictures/chart.ts'
 import { renderInlineMarkup } from '../../pictures/inline-markup.ts'

@@ -1,7 +1,7 @@
 // Attempts of which one has to succeed, although others are slow or fail.
 
 import { expect, it } from 'vitest'
-import { firstSuccess } from '../../../src/swarm/async/first-success.ts'
+import { firstSuccess } from '../../../src/swarm/async/hedged-attempts.ts'
 
 const never = () => new Promise<never>(() => {})
 const after = async (ms: number) => await new Promise(resolve => setTimeout(resolve, ms))

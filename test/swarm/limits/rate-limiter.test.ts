@@ -1,7 +1,7 @@
 // Rate limits of many senders, with time as an input.
 
 import { expect, it } from 'vitest'
-import { limitedSendersMax, RateLimiter } from '../../../src/swarm/async/rate-limiter.ts'
+import { limitedSendersMax, RateLimiter } from '../../../src/swarm/limits/rate-limiter.ts'
 
 it('each sender has a limit of its own, which fills up with time', () => {
   const limiter = new RateLimiter<string>({ perSecond: 10, capacity: 2 })
