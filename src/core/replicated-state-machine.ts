@@ -1,7 +1,7 @@
 // A deterministic application that every replica runs by applying the same log of commands.
 
 import type { Schema } from './schema.ts'
-import type { WireValue } from './wire-value.ts'
+import { type WireValue, wireValue } from './wire-value.ts'
 
 export interface ReplicatedStateMachine<
   State extends WireValue = any,
@@ -12,11 +12,16 @@ export interface ReplicatedStateMachine<
   /** Validated before a command is appended to the log. */
   readonly command: Schema<Command>
   readonly answer: Schema<Answer>
-  /** The schema of a snapshot. */
+  /** The schema of a snapshot. `apply` must keep the state within the limits of a `wireValue`, such as 64 KiB in all. */
   readonly state: Schema<State>
   readonly initialState: State
   /** Pure: returns a new state and leaves the old one unchanged, so that a snapshot is a reference. */
   apply(state: State, command: Command): { readonly state: State; readonly answer: Answer }
   /** Whether the command changes nothing. Then it need not go through the log where the state is known to be current. */
   isQuery(command: Command): boolean
+}
+
+/** Throws if other replicas could not read a snapshot of this state: one that needs it would stay behind forever. */
+export function checkSnapshotLimits(state: WireValue): void {
+  wireValue.check(state, 'state of the state machine')
 }

@@ -3,6 +3,7 @@
 import { encode } from '../../core/codec.ts'
 import { sha256Hex } from '../../core/crypto/hash.ts'
 import type { PeerId } from '../../core/ids.ts'
+import { checkSnapshotLimits } from '../../core/replicated-state-machine.ts'
 import { executeNext } from '../../protocol-families/byzantine-replicas/client-requests.ts'
 import {
   isEndorsed,
@@ -96,6 +97,7 @@ export function commit(node: HotStuffNode, variant: HotStuffVariant, ctx: HotStu
 const stateOf = ({ machine, clients }: HotStuffNode): ReplicatedState => ({ machine, clients })
 
 function keepState(node: HotStuffNode): void {
+  checkSnapshotLimits(node.machine)
   const height = node.lastExecuted
   node.durable = { ...node.durable, snapshot: { height, state: stateOf(node) } }
   for (const known of [...node.digests.keys()]) if (known < height) node.digests.delete(known)

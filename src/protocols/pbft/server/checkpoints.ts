@@ -4,6 +4,7 @@ import { concatBytes } from '../../../core/bytes.ts'
 import { decode, encode } from '../../../core/codec.ts'
 import { sha256Hex } from '../../../core/crypto/hash.ts'
 import type { PeerId } from '../../../core/ids.ts'
+import { checkSnapshotLimits } from '../../../core/replicated-state-machine.ts'
 import { wireValueBytesMax } from '../../../core/wire-value.ts'
 import {
   clientsMax,
@@ -28,6 +29,7 @@ const stateBytesMax = wireValueBytesMax + clientsMax * (answerBytesPerClientMax 
 
 export function takeCheckpoint(node: PbftNode, { signer }: PbftVariant, ctx: PbftContext): void {
   const { lastExecuted: sequenceNumber, machine, clients } = node
+  checkSnapshotLimits(machine)
   const state = { machine, clients }
   const digest = sha256Hex(encode(replicatedState, state))
   const checkpoint = { sequenceNumber, digest }

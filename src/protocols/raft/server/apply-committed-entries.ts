@@ -1,6 +1,7 @@
 // Applies committed entries to the state machine, and compacts the log when it is too long (§5.3, §7).
 
 import type { Context } from '../../../core/protocol.ts'
+import { checkSnapshotLimits } from '../../../core/replicated-state-machine.ts'
 import type { Raft, RaftSnapshot } from '../schemas.ts'
 import { answerClient, applyEntry } from './client-sessions.ts'
 import { updateDurableState } from './durable-state.ts'
@@ -38,6 +39,7 @@ function isCompactionDue({ role, commitIndex, log }: RaftNode, { decisions, opti
 
 /** Takes a snapshot at the commit index. The log keeps some trailing entries for followers that are slightly behind. */
 function takeSnapshot(node: RaftNode, { options, decisions }: RaftVariant, ctx: Context<Raft>): void {
+  checkSnapshotLimits(node.machine)
   const index = node.commitIndex
   const { configuration } = node.configurationIndex <= index ? node : configurationAt(node.log, node.snapshot, index)
   const snapshot: RaftSnapshot = {

@@ -1,5 +1,6 @@
 // Applies committed entries to the state machine, answers their clients, and takes snapshots.
 
+import { checkSnapshotLimits } from '../../../core/replicated-state-machine.ts'
 import { keyValue as machine } from '../../../core/replicated-state-machines/key-value-store.ts'
 import type { WireValue } from '../../../core/wire-value.ts'
 import { applyOnce, type CommandResult } from '../../../protocol-families/replicated-logs/exactly-once.ts'
@@ -68,6 +69,7 @@ export function isSameRequest(one: EntryContent, other: EntryContent): boolean {
 
 function takeSnapshot(node: ZabNode, ctx: ZabContext): void {
   const { durable, commitIndex: index, machine } = node
+  checkSnapshotLimits(machine)
   node.durable = {
     ...durable,
     snapshot: { index, zxid: zxidAt(durable, index), machine, clients: new Map(node.clients) },

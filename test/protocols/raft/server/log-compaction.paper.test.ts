@@ -47,6 +47,12 @@ describe('§7 log compaction', () => {
     expect(server.saved?.snapshot).toMatchObject({ index: 5, term: 2 })
   })
 
+  it('a server stops instead of taking a snapshot that no follower could read', () => {
+    const server = new RaftServerHarness(n1, { log: entries(1, 1, 1, 1) }, small).lead(n2)
+    server.node.machine = Array(70).fill('a'.repeat(1_000))
+    expect(() => server.acknowledge(n2)).toThrow('state of the state machine: expected at most 65536 bytes')
+  })
+
   it('[R20] more trailing entries than half of the threshold are not kept, or each entry would need a snapshot', () => {
     const options = { ...plainly, snapshotThreshold: 4, trailingEntries: 100 }
     const server = new RaftServerHarness(n1, { log: entries(1, 1, 1, 1) }, options).lead(n2).acknowledge(n2)
