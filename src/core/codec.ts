@@ -41,19 +41,23 @@ function requestVariants(questions: { readonly [name: string]: { readonly ask: F
   return Object.fromEntries(Object.entries(questions).map(([name, { ask }]) => [name, ask]))
 }
 
-export function accepts(schema: Schema<unknown>, value: unknown): boolean {
+export const accepts = (schema: Schema<unknown>, value: unknown): boolean => isValid(() => schema.check(value, 'value'))
+
+/** Real peers reject a message that does not have the form of the vocabulary, or is too large. */
+export function isWellFormed<V extends Vocabulary>(vocabulary: V, message: Message<V>): boolean {
+  const schema = schemasOf(vocabulary).message
+  return isValid(() => decode(schema, encode(schema, schema.check(message, 'message')), 'message'))
+}
+
+function isValid(validate: () => void): boolean {
   try {
-    schema.check(value, 'value')
+    validate()
     return true
   } catch (error) {
     if (error instanceof MalformedError) return false
     throw error
   }
 }
-
-/** Real peers reject a message that does not have the form of the vocabulary. */
-export const isWellFormed = <V extends Vocabulary>(vocabulary: V, message: Message<V>): boolean =>
-  accepts(schemasOf(vocabulary).message, message)
 
 export function encode<T>(schema: Schema<T>, value: T): Uint8Array {
   const to = new ByteWriter()

@@ -1,14 +1,14 @@
 // Goal: from a vocabulary to bytes and back. Method: the vocabulary of a small protocol, byte by byte.
 
 import { describe, expect, test } from 'vitest'
-import { decode, encode, messageBytesMax, schemasOf } from '../../src/core/codec.ts'
-import { bytes, list, text } from '../../src/core/schema.ts'
+import { decode, encode, isWellFormed, messageBytesMax, schemasOf } from '../../src/core/codec.ts'
+import { bytes, list, text, uintMax } from '../../src/core/schema.ts'
 import { countingVocabulary } from './counting-protocol.ts'
 
 const schemas = schemasOf(countingVocabulary)
 
-describe('the speech of a vocabulary', () => {
-  test('writes the place of the word, then its fields, and nothing else', () => {
+describe('the schemas of a vocabulary', () => {
+  test('write the index of the variant, then its fields, and nothing else', () => {
     expect([...encode(schemas.message, { type: 'added', total: 300 })]).toEqual([1, 0xac, 0x02])
     expect([...encode(schemas.request, { type: 'prove', text: 'ab' })]).toEqual([1, 2, 97, 98])
     expect([...encode(schemas.job, { type: 'prove', text: 'ab' })]).toEqual([0, 2, 97, 98])
@@ -17,7 +17,7 @@ describe('the speech of a vocabulary', () => {
     expect([...encode(schemas.durable, { total: 1 })]).toEqual([1])
   })
 
-  test('is made once for each vocabulary', () => {
+  test('are made once for each vocabulary', () => {
     expect(schemasOf(countingVocabulary)).toBe(schemas)
   })
 })
@@ -31,5 +31,20 @@ describe('decoding', () => {
 
   test('does not believe in a list that is longer than its bytes', () => {
     expect(() => decode(list(text), Uint8Array.of(0xff, 0x1f, 0), 'gossip')).toThrow('gossip.1: ends too early')
+  })
+})
+
+describe('a message is well-formed only if real peers can decode it', () => {
+  test('with numbers up to the limit', () => {
+    expect(isWellFormed(countingVocabulary, { type: 'add', amount: uintMax })).toBe(true)
+    expect(isWellFormed(countingVocabulary, { type: 'add', amount: uintMax + 1 })).toBe(false)
+  })
+
+  test('with as many bytes as fit into one message', () => {
+    const vocabulary = { ...countingVocabulary, messages: { lines: { lines: list(text) } } }
+    const withLines = (length: number) =>
+      ({ type: 'lines', lines: Array<string>(length).fill('a'.repeat(1_000)) }) as const
+    expect(isWellFormed(vocabulary, withLines(60))).toBe(true)
+    expect(isWellFormed(vocabulary, withLines(70))).toBe(false)
   })
 })
