@@ -34,7 +34,13 @@ import { failureReasons, type RaftNode } from './server/node-state.ts'
 import { options, type RaftOptions } from './server/options.ts'
 import { propose } from './server/proposals.ts'
 import { handleRead, handleReadIndex, handleRequestReadIndex, onReadTimeout } from './server/read-index.ts'
-import { becomeFollower, checkQuorum, heartbeat, newFollower, resetElectionTimer } from './server/role-transitions.ts'
+import {
+  becomeFollower,
+  checkQuorumTimer,
+  heartbeatTimer,
+  newFollower,
+  resetElectionTimer,
+} from './server/role-transitions.ts'
 import { handleInstallSnapshot } from './server/snapshot-receiving.ts'
 import { handleInstallSnapshotReply } from './server/snapshot-sending.ts'
 
@@ -99,7 +105,7 @@ export function raft(
 
       heartbeat(node, _timer, ctx) {
         if (node.role.type !== 'leader') return // stepped down since the timer was set
-        ctx.setTimer(heartbeat, variant.options.heartbeatIntervalMs)
+        ctx.setTimer(heartbeatTimer, variant.options.heartbeatIntervalMs)
         detectLostAppends(node.role)
         broadcastHeartbeat(node, node.role, variant, ctx)
       },
@@ -110,7 +116,7 @@ export function raft(
         // There may be a new leader already (thesis §6.2).
         if (!decisions.isQuorumActive(role)) return becomeFollower(node, node.term, null, variant, ctx)
         role.checkedRound = role.confirmedRound
-        ctx.setTimer(checkQuorum, variant.options.electionTimeoutMs[1])
+        ctx.setTimer(checkQuorumTimer, variant.options.electionTimeoutMs[1])
       },
 
       transferTimeout: (node, _timer, ctx) => abortTransfer(node, ctx),

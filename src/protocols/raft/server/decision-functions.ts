@@ -103,7 +103,7 @@ export const raftDecisions = {
     Math.floor((electionTimeoutMs[0] * (1000 - clockDriftPerMille)) / 1000),
 
   /** After `timeoutNow` voters no longer ignore the transferee, so it may be elected at any time (thesis §6.4.1). */
-  endsLease: (hasSentTimeoutNow: boolean): boolean => hasSentTimeoutNow,
+  endsLease: (isLeaseRevoked: boolean): boolean => isLeaseRevoked,
 
   /** The cached answer to a command that was already applied (§8, thesis §6.3). */
   cachedAnswer: findCachedAnswer,

@@ -12,9 +12,9 @@ import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import {
   becomeFollower,
   changeRole,
-  checkQuorum,
+  checkQuorumTimer,
   electionTimeout,
-  heartbeat,
+  heartbeatTimer,
   minElectionTimeout,
   refusePendingReads,
   resetElectionTimer,
@@ -187,7 +187,7 @@ function becomeLeader(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>):
     checkedRound: 0,
     unconfirmedRounds: [],
     leaseStartMs: null,
-    hasSentTimeoutNow: false,
+    isLeaseRevoked: false,
     membershipChange: null,
     leadershipTransfer: null,
   }
@@ -195,8 +195,8 @@ function becomeLeader(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>):
   node.isElectionTimerRunning = false
   ctx.cancelTimer(minElectionTimeout)
   ctx.cancelTimer(electionTimeout)
-  ctx.setTimer(heartbeat, variant.options.heartbeatIntervalMs)
-  if (variant.options.checkQuorum) ctx.setTimer(checkQuorum, variant.options.electionTimeoutMs[1])
+  ctx.setTimer(heartbeatTimer, variant.options.heartbeatIntervalMs)
+  if (variant.options.checkQuorum) ctx.setTimer(checkQuorumTimer, variant.options.electionTimeoutMs[1])
   ctx.emit({ type: 'becameLeader', term: node.term })
   appendEntry(node, role, { type: 'noOp' }, variant, ctx)
 }

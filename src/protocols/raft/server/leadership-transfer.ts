@@ -41,7 +41,7 @@ export function maybeSendTimeoutNow(
   const matchIndex = role.followers.get(leadershipTransfer.transferee)?.matchIndex ?? 0
   if (!decisions.isReadyForTransfer(matchIndex, lastIndex(node.log))) return
   leadershipTransfer.isTimeoutNowSent = true
-  role.hasSentTimeoutNow = true
+  role.isLeaseRevoked = true
   ctx.send(leadershipTransfer.transferee, { type: 'timeoutNow', term: node.term })
 }
 

@@ -70,7 +70,7 @@ export interface Leader {
   /** The start of the latest confirmed round, or null. */
   leaseStartMs: Milliseconds | null
   /** After sending `timeoutNow` the leader has no lease: another leader may be elected at any time. */
-  hasSentTimeoutNow: boolean
+  isLeaseRevoked: boolean
   membershipChange: MembershipChange | null
   leadershipTransfer: LeadershipTransfer | null
 }

@@ -25,7 +25,7 @@ export function answerLeaderReads(node: RaftNode, role: Leader, variant: RaftVar
 export function holdsLease(node: RaftNode, role: Leader, { options, decisions }: RaftVariant, now: number): boolean {
   if (options.readMode !== 'lease' || role.leaseStartMs === null) return false
   if (!options.checkQuorum) return false // voters then do not ignore candidates: a new leader may be elected at any time
-  if (decisions.endsLease(role.hasSentTimeoutNow)) return false
+  if (decisions.endsLease(role.isLeaseRevoked)) return false
   if (node.commitIndex < role.noOpIndex) return false
   return now >= role.leaseStartMs && now - role.leaseStartMs < decisions.leaseDurationMs(options)
 }

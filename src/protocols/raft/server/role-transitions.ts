@@ -9,8 +9,8 @@ import { type Follower, failureReasons, type Leader, type RaftNode, type RaftRol
 
 export const minElectionTimeout = { type: 'minElectionTimeout' } as const
 export const electionTimeout = { type: 'electionTimeout' } as const
-export const heartbeat = { type: 'heartbeat' } as const
-export const checkQuorum = { type: 'checkQuorum' } as const
+export const heartbeatTimer = { type: 'heartbeat' } as const
+export const checkQuorumTimer = { type: 'checkQuorum' } as const
 export const transferTimeout = { type: 'transferTimeout' } as const
 export const catchUpTimeout = { type: 'catchUpTimeout' } as const
 
@@ -68,7 +68,8 @@ export function becomeFollower(
   ctx: Context<Raft>,
 ): void {
   const { role } = node
-  if (variant.decisions.clearsVote(node.term, term)) updateDurableState(node, { term, votedFor: null }, ctx)
+  const votedFor = variant.decisions.clearsVote(node.term, term) ? null : node.votedFor
+  if (term !== node.term || votedFor !== node.votedFor) updateDurableState(node, { term, votedFor }, ctx)
   const hasRecentLeaderContact = leader !== null || (role.type === 'follower' && role.hasRecentLeaderContact)
   if (role.type === 'follower' && role.leader === leader) {
     role.hasRecentLeaderContact = hasRecentLeaderContact
@@ -99,7 +100,7 @@ function releaseLeadership(node: RaftNode, role: Leader, ctx: Context<Raft>): vo
   if (role.membershipChange?.catchUp === null) ctx.abandon(role.membershipChange.ticket, failureReasons.leadershipLost)
   else if (role.membershipChange !== null) ctx.refuse(role.membershipChange.ticket, failureReasons.leadershipLost)
   if (role.leadershipTransfer !== null) ctx.abandon(role.leadershipTransfer.ticket, failureReasons.leadershipLost)
-  ctx.cancelTimer(heartbeat)
-  ctx.cancelTimer(checkQuorum)
+  ctx.cancelTimer(heartbeatTimer)
+  ctx.cancelTimer(checkQuorumTimer)
   ctx.emit({ type: 'steppedDown', term: node.term })
 }

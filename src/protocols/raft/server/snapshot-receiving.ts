@@ -27,8 +27,11 @@ export function handleInstallSnapshot(
     if (term >= node.term) return
     const answeredRound = variant.decisions.answeredRound(round, term, node.term)
     ctx.send(from, {
-      ...{ type: 'installSnapshotReply', term: node.term, round: answeredRound },
-      ...{ lastIncludedIndex, offset: 0 },
+      type: 'installSnapshotReply',
+      term: node.term,
+      round: answeredRound,
+      lastIncludedIndex,
+      offset: 0,
     })
     return
   }
