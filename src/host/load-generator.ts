@@ -33,10 +33,10 @@ export interface LoadEnvironment<V extends Vocabulary> {
 export function startLoad<V extends Vocabulary>(
   workload: Workload<V>,
   environment: LoadEnvironment<V>,
-  named = 'c',
+  namePrefix = 'c',
 ): void {
   for (let number = 1; number <= workload.clientCount; number++)
-    new LoadClient(workload, `${named}${number}`, environment).scheduleNextOperation()
+    new LoadClient(workload, `${namePrefix}${number}`, environment).scheduleNextOperation()
 }
 
 class LoadClient<V extends Vocabulary> {

@@ -19,8 +19,8 @@ interface ManualControlEnvironment<V extends Vocabulary> {
 
 export class ManualControl<V extends Vocabulary> {
   readonly faults = new ManualFaults()
-  readonly #hostEnvironment: SimulatedEnvironment<V, unknown>
-  readonly #environment: ManualControlEnvironment<V>
+  readonly #environment: SimulatedEnvironment<V, unknown>
+  readonly #simulator: ManualControlEnvironment<V>
   /** Recorded actions that are still to be repeated. */
   #remainingActions: readonly TimedManualAction<V>[]
   #manualActionCount = 0
@@ -31,8 +31,8 @@ export class ManualControl<V extends Vocabulary> {
     simulator: ManualControlEnvironment<V>,
   ) {
     this.#remainingActions = manualActions
-    this.#hostEnvironment = environment
-    this.#environment = simulator
+    this.#environment = environment
+    this.#simulator = simulator
   }
 
   /** Includes the action being performed. */
@@ -41,7 +41,7 @@ export class ManualControl<V extends Vocabulary> {
   }
 
   pending(): readonly PendingEvent<V>[] {
-    const pending = this.#hostEnvironment.queue.pending.map(event => pendingEventOf(event)).filter(due => due !== null)
+    const pending = this.#environment.queue.pending.map(event => pendingEventOf(event)).filter(due => due !== null)
     return pending.sort((left, right) => left.dueMs - right.dueMs || left.id - right.id)
   }
 
@@ -49,7 +49,7 @@ export class ManualControl<V extends Vocabulary> {
     this.#remainingActions = []
     const isPerformed = this.#performNow(action)
     // So that it precedes the user's next action, also when both are repeated.
-    if (action.type === 'request') this.#environment.runTo(this.#hostEnvironment.nowUs / 1000)
+    if (action.type === 'request') this.#simulator.runTo(this.#environment.nowUs / 1000)
     return isPerformed
   }
 
@@ -57,12 +57,12 @@ export class ManualControl<V extends Vocabulary> {
   performDueAction(untilUs: number): boolean {
     const action = this.#remainingActions[0]
     if (action === undefined) return false
-    const { nextUs } = this.#hostEnvironment.queue
+    const { nextUs } = this.#environment.queue
     const atUs = Math.round(action.atMs * 1000)
     // Due after as many events as when it was recorded; by time in a run that has fewer events by then.
-    const isDue = action.afterEventCount <= this.#environment.eventCount || atUs < nextUs
+    const isDue = action.afterEventCount <= this.#simulator.eventCount || atUs < nextUs
     if (!isDue || Math.min(atUs, nextUs) > untilUs) return false
-    this.#hostEnvironment.advanceTo(atUs)
+    this.#environment.advanceTo(atUs)
     this.#remainingActions = this.#remainingActions.slice(1)
     this.#performNow(action.action)
     return true
@@ -70,17 +70,17 @@ export class ManualControl<V extends Vocabulary> {
 
   #performNow(action: ManualAction<V>): boolean {
     if ('pendingId' in action) {
-      const event = this.#hostEnvironment.queue.pending.find(({ id }) => id === action.pendingId)
+      const event = this.#environment.queue.pending.find(({ id }) => id === action.pendingId)
       if (event === undefined || !canIntervene(event, action)) return false
       this.#manualActionCount++
-      intervene(event, action, this.#hostEnvironment)
+      intervene(event, action, this.#environment)
       return true
     }
     this.#manualActionCount++
     if (action.type === 'fault') {
       this.faults.add(action.fault)
-      this.#environment.injectFault(action.fault)
-    } else this.#environment.ask(action.node, action.request)
+      this.#simulator.injectFault(action.fault)
+    } else this.#simulator.ask(action.node, action.request)
     return true
   }
 }

@@ -27,7 +27,7 @@ export type PendingEvent<V extends Vocabulary = any> = PendingEventBase &
       }
     | { readonly type: 'timer'; readonly timer: Timer<V> }
     /** A save in flight, or a running job. */
-    | { readonly type: 'saved' | 'done' }
+    | { readonly type: 'synced' | 'done' }
   )
 
 /** Null for events that are not shown. */
@@ -43,9 +43,8 @@ export function pendingEventOf<V extends Vocabulary>(event: ScheduledEvent<V>): 
     case 'alarm':
       return { ...due, type: 'timer', timer: timer!.timer }
     case 'synced':
-      return { ...due, type: 'saved' }
     case 'done':
-      return { ...due, type: 'done' }
+      return { ...due, type }
     case 'ask':
     case 'wake':
     case 'call':

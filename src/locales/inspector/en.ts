@@ -40,7 +40,7 @@ export const en: InspectorTexts = {
   duplicate: 'Duplicate',
   message: (what, from, to) => `${what} from ${from} to ${to}`,
   timer: (what, node) => `timer ${what} of ${node}`,
-  otherEvent: { saved: node => `${node} finishes writing to disk`, done: node => `${node} finishes a computation` },
+  otherEvent: { synced: node => `${node} finishes writing to disk`, done: node => `${node} finishes a computation` },
   node: 'Node',
   crash: 'Crash it',
   crashLosingDisk: 'Crash it and lose its disk',

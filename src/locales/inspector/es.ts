@@ -41,7 +41,7 @@ export const es: InspectorTexts = {
   duplicate: 'Duplicar',
   message: (what, from, to) => `${what} de ${from} a ${to}`,
   timer: (what, node) => `temporizador ${what} de ${node}`,
-  otherEvent: { saved: node => `${node} termina de escribir en el disco`, done: node => `${node} termina un cálculo` },
+  otherEvent: { synced: node => `${node} termina de escribir en el disco`, done: node => `${node} termina un cálculo` },
   node: 'Nodo',
   crash: 'Derribarlo',
   crashLosingDisk: 'Derribarlo y perder su disco',

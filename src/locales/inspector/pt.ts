@@ -41,7 +41,7 @@ export const pt: InspectorTexts = {
   duplicate: 'Duplicar',
   message: (what, from, to) => `${what} de ${from} para ${to}`,
   timer: (what, node) => `temporizador ${what} de ${node}`,
-  otherEvent: { saved: node => `${node} termina de gravar no disco`, done: node => `${node} termina um cálculo` },
+  otherEvent: { synced: node => `${node} termina de gravar no disco`, done: node => `${node} termina um cálculo` },
   node: 'Nó',
   crash: 'Derrubar',
   crashLosingDisk: 'Derrubar e perder o disco',

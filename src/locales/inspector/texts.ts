@@ -37,7 +37,7 @@ export interface InspectorTexts {
   readonly duplicate: string
   readonly message: (what: string, from: string, to: string) => string
   readonly timer: (what: string, node: string) => string
-  readonly otherEvent: Readonly<Record<'saved' | 'done', (node: string) => string>>
+  readonly otherEvent: Readonly<Record<'synced' | 'done', (node: string) => string>>
   // Node faults
   readonly node: string
   readonly crash: string
