@@ -15,10 +15,18 @@ function linesOf(readme: string, language: string): readonly string[] {
 }
 
 describe('src/cli/README.md', { timeout: 60_000 }, () => {
+  const history = [
+    { history: 1, model: 'cas-register', initial: 0 },
+    { process: 0, type: 'invoke', f: 'write', value: 1 },
+    { process: 0, type: 'ok', f: 'write', value: 1 },
+  ]
+  files.write('history.jsonl', history.map(event => JSON.stringify(event)).join('\n'))
+
   test.each(linesOf('cli/README.md', 'sh'))('%s', async line => {
-    const [program, ...typed] = line.match(/'[^']*'|\S+/g)!.map(word => word.replaceAll("'", ''))
+    const words = line.replace(/ #.*/, '').match(/'[^']*'|\S+/g)!
+    const [program, ...typed] = words.map(word => word.replaceAll("'", ''))
     expect(program).toBe('tabswarm')
-    const { code, err } = await runCommand(...typed.map(word => (word === 'run.jsonl' ? files.path(word) : word)))
+    const { code, err } = await runCommand(...typed.map(word => (word.endsWith('.jsonl') ? files.path(word) : word)))
     expect({ code, err }).toEqual({ code: 0, err: '' })
   })
 })
