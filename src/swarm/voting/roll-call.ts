@@ -136,6 +136,11 @@ export class RollCall {
     return this.#call?.signedId === electionId ? this.#call.own : null
   }
 
+  /** The vote has begun: once it is over, anybody can start the next. */
+  finish(): void {
+    this.#call = null
+  }
+
   #mayFollow(chair: PeerId): boolean {
     const { isFree, nowMs } = this.#options
     const call = this.#call

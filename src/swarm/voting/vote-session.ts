@@ -179,6 +179,7 @@ export class VoteSession {
     const mayEnter = own === null ? mayWatch : this.#isFree(signed.election.chair)
     if (id === vote?.id || id === this.#abandonedId || !mayEnter) return
     if (!isSignedElection(signed)) return
+    if (own !== null) this.#rollCall.finish()
     this.#enter(signed, own, undefined, this.#saved.save({ signed, own }))
   }
 

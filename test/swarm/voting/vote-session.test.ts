@@ -102,6 +102,15 @@ describe('a vote among four pages', () => {
     await expectResult([...pages, reloaded], [2, 2])
   })
 
+  it('can be followed at once by one that another member starts', async () => {
+    const { pages } = await openPages('ann', 'ben', 'cleo', 'dan')
+    await begin(pages)
+    await Promise.all(pages.map(page => vote(page, 0)))
+    await expectResult(pages, [4, 0])
+    await begin(pages.toReversed())
+    expect(pages.map(({ session }) => session.vote?.isVoter)).toEqual(pages.map(() => true))
+  })
+
   it('begins once when two start it at the same time', async () => {
     const { pages } = await openPages('ann', 'ben', 'cleo', 'dan')
     const [ann, , , dan] = pages as [VotingPage, VotingPage, VotingPage, VotingPage]
