@@ -25,6 +25,7 @@ export default defineConfig({
   reporter: [['list'], ['../run/playwright-reporter.ts']],
   use: {
     browserName: 'chromium',
+    actionTimeout: 90_000, // long stories have longer limits
     launchOptions: shell === null ? loopbackLaunch : { ...loopbackLaunch, executablePath: shell },
     permissions: [...loopbackPermissions],
   },

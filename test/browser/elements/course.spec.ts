@@ -35,8 +35,12 @@ test('a late read is forbidden until it overlaps the write, or returns what was 
   await element.getByRole('button', { name: 'What it forbids: Writes follow reads' }).press('Enter')
   await expect(element.getByRole('status')).toHaveText('3 of 7 models allow this.')
   await expectAccessible(page, { part: 'swarm-consistency' })
+})
 
-  // A half-seen transaction is linearizable while it overlaps the reader, and in neither set once it has ended before.
+test('a half-seen transaction is linearizable while it overlaps the reader, and no longer once it has ended before', async ({
+  page,
+}) => {
+  await page.goto(`${pages.origin}demo/course/en/consistency.html`)
   const transactions = page.locator('swarm-transactions')
   await transactions.scrollIntoViewIfNeeded()
   await expect(transactions.getByRole('button', { pressed: true })).toHaveText('only linearizable')

@@ -24,6 +24,7 @@ test('a protocol is written, broken and shared by its link', async ({ page, brow
   expect(await findAccessibilityViolations(page)).toEqual([])
 
   // A wrong type is marked, and the protocol runs nevertheless.
+  await page.locator('.cm-scroller').evaluate(editor => editor.scrollBy(0, 800)) // it renders only the lines in view
   await page.getByText('if (round !== node.round) return').click()
   await page.keyboard.press('Home')
   await page.keyboard.press('Shift+End')
