@@ -65,6 +65,7 @@ export class Playground extends LitElement {
   #show(text: string): void {
     if (this.#editor !== null) {
       this.#editor.text = text
+      clearTimeout(this.#saveTimer) // the code of a link is the reader's own only after an edit or a run
       return
     }
     this.#editor = new CodeEditor({

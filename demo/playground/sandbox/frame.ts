@@ -9,6 +9,9 @@ import { hiddenSections } from './hidden-sections.ts'
 import type { SandboxCommand, SandboxReport, WorkerTask } from './messages.ts'
 import { problemOf } from './run-protocol.ts'
 
+// Any site can frame this file without the attribute `sandbox`, and would then run its code with the origin of ours.
+if (origin !== 'null') throw new Error('this page runs only in an iframe with sandbox="allow-scripts"')
+
 const meter = new ExecutionMeter()
 const workerUrl = URL.createObjectURL(new Blob([document.getElementById('worker')!.textContent]))
 let worker: Worker | null = null

@@ -43,6 +43,15 @@ test('a protocol is written, broken and shared by its link', async ({ page, brow
   await expect(labOf(reader)).toHaveCount(0)
   await reader.getByRole('button', { name: 'Run', exact: true }).click()
   await expect(statusOf(reader)).toContainText('It runs')
+
+  // Whoever has opened the page can change its hash.
+  await reader.clock.install()
+  await reader.evaluate(code => void (location.hash = `code=${code}`), await packCode('// of a stranger'))
+  await expect(statusOf(reader)).toContainText('This protocol came with the link')
+  await reader.clock.runFor(1_000)
+  await reader.evaluate(() => void (location.hash = 'again'))
+  await expect(statusOf(reader)).toContainText('It runs')
+  await expect(reader.getByText('// of a stranger')).toHaveCount(0)
   await reader.close()
 })
 
@@ -62,4 +71,10 @@ test('code of a link reaches neither the site nor the network', async ({ page })
   await expect(labOf(page).getByRole('heading', { level: 2 })).toHaveText(
     'SecurityError SecurityError SecurityError NetworkError',
   )
+})
+
+test('the sandbox refuses to run with the origin of the site', async ({ page }) => {
+  const refusal = page.waitForEvent('pageerror')
+  await page.goto(`${pages.origin}demo/playground-sandbox.html`)
+  expect((await refusal).message).toContain('only in an iframe with sandbox')
 })
