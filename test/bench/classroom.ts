@@ -78,7 +78,12 @@ async function openRun([lecturer, ...students]: readonly Member[]): Promise<read
   const epoch = { generation: 0, startedMs: Date.now(), id: 'bench' }
   const injectors = [lecturer!.room.self]
   const open = ({ room }: Member, isFounder: boolean) => {
-    const permissions: ClusterPermissions = { epoch, isFounder, injectorsOf: () => injectors }
+    const permissions: ClusterPermissions = {
+      epoch,
+      isFounder,
+      trustedParticipant: () => lecturer!.room.self,
+      injectorsOf: () => injectors,
+    }
     const protocol = () => ping.protocol({})
     const options = { room, protocol, permissions, name: 'run', config: '', nodes: nodeCount, isObserver: isFounder }
     return openCluster({ ...options, discoveryMs: isFounder ? 0 : patienceMs })

@@ -46,9 +46,11 @@ export class ClassCluster {
     const hasNodePerParticipant = lab.onRealPeers?.hasNodePerParticipant === true
     const injectorsOf = (fault: Fault) =>
       fault.type === 'join' && hasNodePerParticipant ? null : injectorsIn(lesson(), fault)
+    const trustedParticipant = () =>
+      isLecturer ? null : (lesson().lecturers.findLast(page => room.peers.has(page)) ?? null)
     const listeners = { clusterStarted: () => {}, changed, trouble }
     const live = await LiveLabSession.open(lab, room, attributes, listeners, {
-      permissions: { epoch, isFounder, injectorsOf },
+      permissions: { epoch, isFounder, trustedParticipant, injectorsOf },
       isObserver: isLecturer,
       discoveryMs: isFounder ? 0 : discoveryMs,
     })

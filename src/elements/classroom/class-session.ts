@@ -99,7 +99,8 @@ export class ClassSession {
 
   /** By the lecturer: changes the lesson for everybody. */
   change(change: Partial<Omit<Lesson, 'revision' | 'lecturers'>>): void {
-    this.#publish({ ...this.#lesson, ...change })
+    // Later than all lessons of earlier days, which a student could send again.
+    this.#publish({ ...this.#lesson, ...change, revision: Math.max(this.#lesson.revision, Date.now()) })
   }
 
   /** The option that this student has chosen for the current question. */

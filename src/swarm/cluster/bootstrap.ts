@@ -152,11 +152,11 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
 
   /** The winning epoch of all known ones, and a participant of it. */
   #winningEpoch(askedPeers: ReadonlySet<PeerId> = new Set()): ClaimedEpoch | null {
+    const trusted = this.#options.clusterOptions.permissions?.trustedParticipant() ?? null
     let winner: ClaimedEpoch | null = null
     for (const [peer, { epoch }] of this.#statuses) {
-      if (epoch === null || askedPeers.has(peer) || (winner !== null && compareEpochs(epoch, winner.epoch) >= 0))
-        continue
-      winner = { peer, epoch }
+      if (epoch === null || askedPeers.has(peer) || (trusted !== null && peer !== trusted)) continue
+      if (winner === null || compareEpochs(epoch, winner.epoch) < 0) winner = { peer, epoch }
     }
     return winner
   }

@@ -154,7 +154,8 @@ export class LogMerger {
     const log = this.#logs.get(writer)
     const unmerged = log?.unmergedEntries.get(index)
     if (log === undefined || unmerged === undefined) return null
-    for (; log.nextIndex < index; log.nextIndex++) this.#remove(log, log.nextIndex)
+    for (const earlier of log.unmergedEntries.keys()) if (earlier < index) this.#remove(log, earlier)
+    log.nextIndex = index
     return this.#take({ log, unmerged })
   }
 

@@ -9,11 +9,13 @@ export interface ClusterPermissions {
   readonly epoch: ClusterEpoch
   /** This page starts the epoch. All others wait for it. */
   readonly isFounder: boolean
+  /** The only participant whose copy of the log a newcomer accepts, as others could forge it; null for any. */
+  readonly trustedParticipant: () => PeerId | null
   /** The participants who may inject this fault; null for all. */
   readonly injectorsOf: (fault: Fault) => readonly PeerId[] | null
 }
 
-/** Without a leader, everybody may. */
+/** Without permissions, everybody may. */
 export const mayInject = (permissions: ClusterPermissions | undefined, participant: PeerId, fault: Fault): boolean =>
   permissions?.injectorsOf(fault)?.includes(participant) ?? true
 

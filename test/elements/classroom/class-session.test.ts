@@ -8,6 +8,7 @@ import {
   emptyLesson,
   LessonVerifier,
   type Question,
+  signedLesson,
   signLesson,
 } from '../../../src/elements/classroom/signed-lesson.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
@@ -113,4 +114,19 @@ test('predictions reach only the lecturer, can be changed, and end when they are
   ann.session.predict(1)
   await new Promise(resolve => setTimeout(resolve, 50))
   expect(lecturer.session.predictions.get(ann.room.self)).toBe(0)
+})
+
+test('a lesson of an earlier day, sent again by a student, does not replace that of today', async () => {
+  const hub = new InMemoryNetwork()
+  const [lecturer, ann] = [join(hub, 'lecturer', secretKey), join(hub, 'ann')]
+  const room = new Room({ adapter: hub.adapter(peerId('eve')), name: 'eve' })
+  const channel = room.channel('class', { message: signedLesson })
+  lecturer.session.change({ shown })
+  await eventually(() => [ann.session.lesson.shown, room.peers.size]).toEqual([shown, 2])
+  const received = new Promise(resolve => ann.room.channel('done').onMessage(resolve))
+  await channel.send(ann.room.self, signLesson(secretKey, { ...emptyLesson, revision: Date.now() - 86_400_000 }))
+  await room.channel('done').send(ann.room.self, {})
+  await received
+  expect(ann.session.lesson.shown).toEqual(shown)
+  await room.leave()
 })

@@ -291,3 +291,12 @@ describe('entries that are not merged', () => {
     expect([times().length, mergedLog.isFull]).toEqual([0, true])
   })
 })
+
+it('gaps in the indexes of a copied log cost no time', () => {
+  const text = JSON.stringify({ atMs: 0, cause: null, type: 'oversized' })
+  const entries = Array.from({ length: 20_000 }, (_, number) => ({ writer: 'red', index: (number + 1) * 19_999, text }))
+  const cpuBefore = process.cpuUsage()
+  mergedLog.copyFrom(entries)
+  expect(mergedLog.nextIndexOf('red')).toBe(entries.at(-1)!.index + 1)
+  expect(process.cpuUsage(cpuBefore).user / 1000).toBeLessThan(2_000)
+})

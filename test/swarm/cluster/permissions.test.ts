@@ -11,7 +11,6 @@ import {
   clusterMessage,
   newWriter,
 } from '../../../src/swarm/cluster/messages.ts'
-import type { ClusterPermissions } from '../../../src/swarm/cluster/permissions.ts'
 import { eventually } from '../eventually.ts'
 import { type ClusterPage, InMemoryPages } from './in-memory-pages.ts'
 
@@ -22,12 +21,13 @@ const [ann, n1] = [peerId('ann'), peerId('n1')]
 const epoch: ClusterEpoch = { generation: 0, startedMs: 5, id: 'run' }
 const cut: Fault = { type: 'cut', from: n1, to: null }
 
-function open(name: string, permissions: Partial<ClusterPermissions> = {}): Promise<ClusterPage<any, any>> {
+function open(name: string, discoveryMs = name === 'ann' ? 0 : 1_000): Promise<ClusterPage<any, any>> {
   return pages.open(name, {
     nodes: 3,
+    discoveryMs,
     protocol: () => raftLab.protocol({}),
     isObserver: name === 'ann',
-    permissions: { epoch, isFounder: name === 'ann', injectorsOf: () => [ann], ...permissions },
+    permissions: { epoch, isFounder: name === 'ann', trustedParticipant: () => ann, injectorsOf: () => [ann] },
   })
 }
 
@@ -65,6 +65,28 @@ it('a participant that writes faults into its log, or claims a later run, is ign
   await eventually(() => faultsIn(leader)).toEqual(['heal'])
   expect(leader.cluster.epoch).toEqual(epoch)
   expect(leader.cluster.livenessCore).toContain(n1)
+})
+
+it('a newcomer asks only the leader for the log, although another participant answers first', async () => {
+  const eve = pages.join('eve')
+  const channel = eve.channel('cluster test', { ask: clusterAsk, answer: clusterAnswer, message: clusterMessage })
+  const writer = newWriter(eve.self)
+  const asked: string[] = []
+  channel.answer(({ type }) => {
+    asked.push(type)
+    throw new Error('refused')
+  })
+  let isHeard = false
+  channel.onMessage(async (from, { type }) => {
+    if (from !== 'bob' || type !== 'status') return
+    await channel.send(from, { type: 'status', epoch, writer, hostedNodes: [], isObserver: true, expectsReply: false })
+    isHeard = true
+  })
+  const joining = open('bob', 20_000)
+  await eventually(() => isHeard).toBe(true)
+  await open('ann')
+  expect((await joining).cluster.epoch).toEqual(epoch)
+  expect(asked).not.toContain('mergedLog')
 })
 
 it('nobody else can found it', async () => {
