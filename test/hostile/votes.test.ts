@@ -19,6 +19,7 @@ import {
   voteChannelName,
   voteChannelSchemas,
 } from '../../src/swarm/voting/messages.ts'
+import { invitationRate } from '../../src/swarm/voting/roll-call.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { openPage, openPages, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
@@ -153,3 +154,18 @@ async function signedRollWith(channel: VoteChannel, chair: OwnVoter, member: Pee
   if (signed.type !== 'signed') throw new Error('no signature')
   return { election, acceptance: signed.acceptance }
 }
+
+it('a chair cannot try one lot after the other: a draw is revealed for one roll, and invitations are limited', async () => {
+  const { network, pages } = await openPages('ann')
+  const ann = pages[0]!.room.self
+  const { room, channel } = joinRoom(network, eve)
+  await eventually(() => room.peers.size).toBe(1)
+  const invite = () => channel.ask(ann, { type: 'invite' })
+  const { voter } = (await invite()) as Extract<VoteAnswerMessage, { type: 'invited' }>
+  const signWith = ({ voter: chair }: OwnVoter) =>
+    channel.ask(ann, { type: 'sign', election: { ...zooOrSea, chair: eve, startedMs: 1, voters: [chair, voter] } })
+  expect(await signWith(hers)).toMatchObject({ type: 'signed' })
+  await expect(signWith(createVoter(eve, 'Eve'))).rejects.toThrow('this is another vote')
+  for (let count = 1; count < invitationRate.capacity; count++) await invite()
+  await expect(invite()).rejects.toThrow('too many invitations')
+})

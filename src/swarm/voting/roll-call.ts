@@ -3,6 +3,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import {
   type Acceptance,
@@ -29,6 +30,9 @@ const attemptsMax = 4
 /** A chair that does not continue within this time is forgotten. An attempt asks twice. */
 const callLifetimeMs = 3 * answerTimeoutMs
 
+/** Of one chair. Each invitation draws the committee again, and keeps a page from following others. */
+export const invitationRate = { perSecond: 1 / 60, capacity: 2 * attemptsMax }
+
 export type VoteDraft = Pick<Election, 'question' | 'options' | 'isSecret' | 'traitors'>
 
 export interface RollCallOptions {
@@ -51,6 +55,7 @@ interface Call {
 
 export class RollCall {
   readonly #options: RollCallOptions
+  readonly #invitations = new RateLimiter<PeerId>(invitationRate)
   #call: Call | null = null
 
   constructor(options: RollCallOptions) {
@@ -115,19 +120,22 @@ export class RollCall {
 
   handleInvitation(chair: PeerId): Voter {
     if (!this.#mayFollow(chair)) throw new AskError('refused', 'another vote has begun')
+    if (!this.#invitations.take(chair, 1, this.#options.nowMs())) throw new AskError('refused', 'too many invitations')
     return this.#follow(chair).own.voter
   }
 
   sign(chair: PeerId, election: Election): Acceptance {
     const call = this.#call
+    const id = electionIdOf(election)
     const isExpected =
       call?.chair === chair &&
       election.chair === chair &&
+      [null, id].includes(call.signedId) && // a signature reveals the draw, to which the chair could fit its own
       election.voters.some(voter => deepEqual(voter, call.own.voter)) &&
       isPossibleElection(election) &&
       this.#options.isAcceptable(election)
     if (!isExpected) throw new AskError('refused', 'this is another vote')
-    call.signedId = electionIdOf(election)
+    call.signedId = id
     return acceptElection(election, call.own)
   }
 
