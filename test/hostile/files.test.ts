@@ -146,6 +146,19 @@ it('the offers of a few members leave places for those of others', async () => {
   expect(list().length).toBe(offersMax)
 })
 
+it('tiny files that have been downloaded leave the places of offers to others', async () => {
+  const network = new InMemoryNetwork()
+  const victim = join(network, ann)
+  const list = watchFiles(victim)
+  const eve = join(network, peerId('eve'))
+  await eventually(() => eve.peers.size).toBe(1)
+  for (let number = 0; number <= offersPerMemberMax; number++) {
+    const id = await eve.files.share(new Blob([`${number}`]))
+    await eventually(() => list().map(offered => offered.id)).toContain(id)
+    await victim.files.download(id)
+  }
+})
+
 it('a private offer of a file that others share with everybody does not keep a member from getting it', async () => {
   const network = new InMemoryNetwork()
   const eve = joinAsAttacker(network)

@@ -6,6 +6,8 @@ import { fairShare } from '../../swarm/limits/fair-share.ts'
 
 /** Of all members together. */
 export const automaticBytesMax = 536_870_912
+/** What a smaller file counts as, so that their number is limited, too. */
+const fileBytesMin = 1_048_576
 
 export class AutomaticDownloads {
   /** Files that were downloaded without a click, or that the user has removed. */
@@ -15,14 +17,15 @@ export class AutomaticDownloads {
   /** True if the page should download this file now. Each file counts for one of the members that have it. */
   begin({ id, size, seeders }: Pick<RoomFile, 'id' | 'size' | 'seeders'>): boolean {
     if (this.#files.has(id)) return false
+    const cost = Math.max(size, fileBytesMin)
     const totalBytes = [...this.#bytesBySeeder.values()].reduce((sum, bytes) => sum + bytes, 0)
     const bytesOf = (seeder: PeerId) => this.#bytesBySeeder.get(seeder) ?? 0
     const seeder = seeders.find(
-      seeder => bytesOf(seeder) + size <= fairShare(automaticBytesMax, totalBytes - bytesOf(seeder)),
+      seeder => bytesOf(seeder) + cost <= fairShare(automaticBytesMax, totalBytes - bytesOf(seeder)),
     )
     if (seeder === undefined) return false
     this.#files.add(id)
-    this.#bytesBySeeder.set(seeder, bytesOf(seeder) + size)
+    this.#bytesBySeeder.set(seeder, bytesOf(seeder) + cost)
     return true
   }
 

@@ -220,7 +220,7 @@ export class FileSharing {
 
   /** Of the member with the most offers, one that nothing has arrived of. */
   #makePlaceFor(offerer: PeerId): boolean {
-    const offered = [...this.#files.values()].filter(({ offeredBy }) => offeredBy !== null)
+    const offered = [...this.#files.values()].filter(({ offeredBy, isComplete }) => offeredBy !== null && !isComplete)
     if (offered.filter(({ offeredBy }) => offeredBy === offerer).length >= offersPerMemberMax) return false
     if (offered.length < offersMax) return true
     const replaceable = evictable(offered, ({ offeredBy }) => offeredBy, offerer)

@@ -32,3 +32,9 @@ it('who offers the files of others, too, does not keep them from coming', () => 
   expect(downloads.begin(file('notes', 1000, eve))).toBe(false)
   expect(downloads.begin(file('notes', 1000, eve, ann))).toBe(true)
 })
+
+it('tiny files are limited in number', () => {
+  const downloads = new AutomaticDownloads()
+  const begun = Array.from({ length: 1_000 }, (_, number) => downloads.begin(file(`${number}`, 1, eve)))
+  expect(begun.filter(Boolean)).toHaveLength(256)
+})
