@@ -23,11 +23,14 @@ export interface AcceptorOptions {
 interface SocketState {
   readonly socket: WebSocket
   readonly network: string
-  isAlive: boolean
+  /** Since the latest ping. A new socket counts as having answered. */
+  pongCount: number
 }
 
 /** Browsers send a message in one frame, or a few. Each can keep 64 kB of what arrived with it in memory. */
 const fragmentsPerMessageMax = 16
+/** Browsers send one. No other limit counts them. */
+const pongsPerPingMax = 8
 
 export class Acceptor {
   readonly #options: AcceptorOptions
@@ -101,7 +104,7 @@ export class Acceptor {
 
   /** Called after a valid handshake. Others lose their place only now. */
   #accept(socket: WebSocket, address: string): void {
-    const state: SocketState = { socket, network: networkOf(address), isAlive: true }
+    const state: SocketState = { socket, network: networkOf(address), pongCount: 1 }
     const replaced = this.#isFull ? this.#replaceableBy(state.network) : undefined
     if (replaced !== undefined) {
       this.#sockets.delete(replaced.socket)
@@ -110,7 +113,7 @@ export class Acceptor {
     this.#options.metrics.increment('connections_total')
     this.#sockets.set(socket, state)
     socket.on('pong', () => {
-      state.isAlive = true
+      if (++state.pongCount > pongsPerPingMax) socket.terminate()
     })
     socket.on('close', () => this.#sockets.delete(socket))
     this.#options.onAccepted(socket, address)
@@ -118,8 +121,8 @@ export class Acceptor {
 
   #pingAll(): void {
     for (const [socket, state] of this.#sockets) {
-      if (!state.isAlive) socket.terminate()
-      state.isAlive = false
+      if (state.pongCount === 0) socket.terminate()
+      state.pongCount = 0
       socket.ping()
     }
   }

@@ -89,3 +89,11 @@ it('closes connections without a complete TLS handshake', async () => {
   await start({ joinTimeoutMs: 200 }, { tls: { cert: '', key: '' } }) // no certificate is needed to wait for one
   await once(connect(relay.port, '127.0.0.1').resume(), 'close')
 })
+
+it('closes the connection of a client that sends pongs without end', async () => {
+  await start()
+  const client = await request(upgrade)
+  const emptyPong = Buffer.of(0x8a, 0x80, 0, 0, 0, 0)
+  client.resume().write(Buffer.concat(Array(1_000).fill(emptyPong)))
+  await eventually(() => client.destroyed, { timeout: 2_000 }).toBe(true)
+})
