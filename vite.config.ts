@@ -69,6 +69,8 @@ const plainDynamicImports: Plugin = {
 /** They replace clocks, globals and modules, which other files must not see. */
 const networkTests = 'test/{documents,hostile,relay,swarm}/**/*.test.ts'
 
+const modulesWithoutBundler = /\/src\/(checkers|core|faults|host|lab|protocol-families|protocols|simulator|trace)\//
+
 const nodeTests = {
   include: ['test/**/*.test.ts'],
   testTimeout: 30_000, // a busy machine is slow, not wrong
@@ -103,6 +105,9 @@ export default defineConfig({
           name: 'node',
           exclude: ['test/**/*.browser.test.ts', networkTests],
           isolate: false, // one module graph for all files of a worker: loaded and optimized once
+          // Node loads what needs no bundler itself: Vitest reads each import through a getter, which slows simulations by a fifth.
+          execArgv: ['--import', 'tsx'],
+          server: { deps: { external: [modulesWithoutBundler] } },
         },
       },
       {
@@ -111,7 +116,7 @@ export default defineConfig({
           name: 'node-network',
           include: [networkTests],
           exclude: ['test/**/*.browser.test.ts'],
-          maxWorkers: 4, // most of them wait for timers
+          maxWorkers: 5, // most of them wait for timers
           sequence: { groupOrder: 1 },
         },
       },
