@@ -107,8 +107,12 @@ function lastStateOf({ history, position }: LabSession, id: PeerId): unknown {
 function messagesAt(session: LabSession, arrivalTimes: MessageArrivalTimes): readonly MessageMoment[] {
   const conditions = session.history.networkConditionsAt(session.position)
   const { messages, lost } = networkTrafficAt(session, message => arrivalTimes.arrivalMsOf(session.run, message))
+  // A message that is dropped as it is sent has its whole way behind it at once.
+  const travelling = messages.filter(
+    ({ message: { from, to }, progress }) => progress < 1 || !isLinkCut(conditions, from, to),
+  )
   return [
-    ...messages.map(({ message: { from, to, body, cause }, progress }) => ({
+    ...travelling.map(({ message: { from, to, body, cause }, progress }) => ({
       id: `${cause} ${to}`,
       from,
       to,
