@@ -1,6 +1,7 @@
 // How pictures show journeys that an agent books at several companies: each with whoever has its part, and the travellers.
 
 import { peerId, type Ticket } from '../../core/ids.ts'
+import { type LastReceived, observeLastReceived } from '../../lab/last-received.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, NodeMoment } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues, type IconName, type PictureMessage } from '../../pictures/model/marks.ts'
@@ -24,11 +25,13 @@ const partIcons: readonly IconName[] = ['plane', 'bed', 'car', 'bicycle']
 /** Those who have asked last. The state of the nodes tells what they have. */
 export interface Travellers {
   asked: readonly { readonly name: string; readonly hue: Hue; readonly ticket: Ticket; isRefused: boolean }[]
+  readonly received: LastReceived
 }
 
-export const noTravellers = (): Travellers => ({ asked: [] })
+export const noTravellers = (): Travellers => ({ asked: [], received: new Map() })
 
 export function observeTravellers(travellers: Travellers, event: TraceEvent): void {
+  observeLastReceived(travellers.received, event)
   if (event.type !== 'step') return
   const { input, effects } = event
   if (input.type === 'request' && input.request.type === 'book') {
@@ -44,6 +47,8 @@ export function observeTravellers(travellers: Travellers, event: TraceEvent): vo
 
 interface JourneyOptions<Node> {
   readonly moment: ClusterMoment<any, Node, Travellers>
+  /** Also shown while the agent is down. */
+  readonly agentCaption?: string | undefined
   /** Who has the part of a company for good. */
   ownerOf(state: Node): string | null
   /** Of a traveller who has this many parts, and may not have all that were wanted. */
@@ -51,7 +56,7 @@ interface JourneyOptions<Node> {
 }
 
 /** The agent above, the companies below it, and the travellers in a row of their own. */
-export function drawJourney<Node>({ moment, ownerOf, progressOf = () => null }: JourneyOptions<Node>) {
+export function drawJourney<Node>({ moment, agentCaption, ownerOf, progressOf = () => null }: JourneyOptions<Node>) {
   const { nodes, memory, text } = moment
   const companies = nodes.filter(({ id }) => id !== agent).map(({ id }) => id)
   const hueOf = (name: string) => memory.asked.find(traveller => traveller.name === name)?.hue
@@ -80,8 +85,9 @@ export function drawJourney<Node>({ moment, ownerOf, progressOf = () => null }: 
 
   function placeOf(sign: DiagramNode): NetworkPart['nodes'][number] {
     const index = companies.indexOf(peerId(sign.id))
-    if (index < 0) return { ...sign, caption: text('agent'), x: 50, y: 24, isCaptionAbove: true }
-    return { ...sign, x: (100 * (index + 0.5)) / companies.length, y: 76 }
+    if (index < 0) return { ...sign, caption: agentCaption ?? text('agent'), x: 50, y: 24, isCaptionAbove: true }
+    // Captions and rules name the company, and its icon has taken the place of that name.
+    return { detail: sign.id, ...sign, x: (100 * (index + 0.5)) / companies.length, y: 76 }
   }
 
   function travellerOf(name: string, isRefused: boolean): DiagramNode {

@@ -1,6 +1,7 @@
 // The picture of concurrent updates: a counter on a server, the doors that read and write it, and their visitors.
 
 import type { PeerId } from '../../core/ids.ts'
+import { type LastReceived, observeLastReceived, withLastReceived } from '../../lab/last-received.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { ConcurrentUpdatesNode } from './protocol.ts'
@@ -9,9 +10,10 @@ import type { ConcurrentUpdates } from './schemas.ts'
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
   counter: ['counter', 'contador', 'contador'],
+  visitor: ['visitor', 'visitante', 'visitante'],
   visitors: ['visitors', 'visitantes', 'visitantes'],
   counted: ['on the counter', 'en el contador', 'no contador'],
-  entered: ['{visits} entered', 'entraron {visits}', 'entraram {visits}'],
+  entered: ['door: {visits} came', 'puerta: {visits} dentro', 'porta: {visits} dentro'],
   hasRead: ['has read {count}', 'leyó {count}', 'leu {count}'],
   hasWritten: ['has written {count}', 'escribió {count}', 'escreveu {count}'],
   waits: ['somebody waits', 'alguien espera', 'alguém espera'],
@@ -23,14 +25,16 @@ export const names: DisplayNames = {
   outdated: ['out of date', 'ya no vale', 'desatualizado'],
 }
 
-/** What each door has read for its latest visitor. */
-interface ReadCounts {
+interface Memory {
+  /** What each door has read for its latest visitor. */
   readonly byDoor: Map<PeerId, number>
+  readonly received: LastReceived<ConcurrentUpdates>
 }
 
-export const picture: ProtocolPicture<ConcurrentUpdates, ConcurrentUpdatesNode, ReadCounts> = {
-  memory: () => ({ byDoor: new Map() }),
-  observe({ byDoor }, event) {
+export const picture: ProtocolPicture<ConcurrentUpdates, ConcurrentUpdatesNode, Memory> = {
+  memory: () => ({ byDoor: new Map(), received: new Map() }),
+  observe({ byDoor, received }, event) {
+    observeLastReceived(received, event)
     if (event.type !== 'step' || event.input.type !== 'message') return
     const { message } = event.input
     if (message.type === 'readReply' && !message.answer.isLockedByOther)
@@ -48,7 +52,7 @@ export const picture: ProtocolPicture<ConcurrentUpdates, ConcurrentUpdatesNode, 
           const badge = state?.role === 'server' && state.lockHolder !== null ? ({ badge: 'locked' } as const) : {}
           return { role: 'leader', hue: 'blue', label: `${total}`, caption: text('counter'), isChanged, ...badge }
         }
-        const caption = text('entered', { visits: enteredAt(state) })
+        const caption = text('entered', { visits: state.saved.visits })
         const count = memory.byDoor.get(id)
         if (state.visitor === null)
           return { caption, ...(count === undefined ? {} : { detail: text('hasWritten', { count: count + 1 }) }) }
@@ -66,12 +70,20 @@ export const picture: ProtocolPicture<ConcurrentUpdates, ConcurrentUpdatesNode, 
                 ? { ...sign, x: 50, y: 24, isCaptionAbove: true }
                 : { ...sign, x: (100 * (index - 0.5)) / (signs.length - 1), y: 74 },
             ),
-            messages: messages.map(({ body, ...message }) => ({ ...message, text: textOf(body, text) })),
+            messages: withLastReceived(messages, memory.received).map(({ body, ...message }) => ({
+              ...message,
+              text: textOf(body, text),
+            })),
           },
           {
             type: 'column',
             parts: [
-              { type: 'metric', value: visitors, text: text('visitors'), hue: 'vermillion' },
+              {
+                type: 'metric',
+                value: visitors,
+                text: text(visitors === 1 ? 'visitor' : 'visitors'),
+                hue: 'vermillion',
+              },
               { type: 'metric', value: total, text: text('counted'), hue: 'blue' },
             ],
           },
@@ -80,9 +92,6 @@ export const picture: ProtocolPicture<ConcurrentUpdates, ConcurrentUpdatesNode, 
     }
   },
 }
-
-const enteredAt = ({ saved, visitor }: Extract<ConcurrentUpdatesNode, { readonly role: 'door' }>): number =>
-  saved.visits - (visitor === null ? 0 : 1)
 
 type Moment = ClusterMoment<ConcurrentUpdates>
 

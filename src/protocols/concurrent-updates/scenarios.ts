@@ -71,15 +71,14 @@ export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOp
         name: 'second-refused',
         title: 'Not any more',
         caption: 'Both have read 1. {n2} was first, so the server refuses what {n3} writes: its number is out of date.',
-        when: { node: server, emits: 'conflict' },
+        when: { node: right, receives: 'writeReply' },
+        isOpening: true,
       },
       {
         name: 'reads-again',
         title: 'Read again',
         caption: '{n3} reads again, and writes 3. Nobody is lost, and nobody had to wait for a lock.',
         when: { node: right, receives: 'writeReply' },
-        count: 2, // the first one is the refusal
-        isOpening: true,
       },
     ],
   },
@@ -155,7 +154,7 @@ export const scenarios: readonly Scenario<ConcurrentUpdates, ConcurrentUpdatesOp
         title: 'Awake',
         caption:
           '{n2} wakes up, believes that it still has the lock, and writes 1. The server knows better, and refuses.',
-        when: { node: server, emits: 'conflict' },
+        when: { node: left, receives: 'writeReply' },
         isOpening: true,
       },
     ],

@@ -1,6 +1,7 @@
 // The picture of the saga: what the agent has booked so far, and whoever has the parts.
 
 import type { Message } from '../../core/protocol.ts'
+import { withLastReceived } from '../../lab/last-received.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import {
@@ -30,10 +31,9 @@ export const picture: ProtocolPicture<Saga, SagaNode, Travellers> = {
   memory: noTravellers,
   observe: observeTravellers,
   draw(moment) {
-    const { nodes, messages, text } = moment
+    const { nodes, messages, memory, text } = moment
     const agent = nodes.find(({ state }) => state?.role === 'agent')
     const journeys = agent?.state?.role === 'agent' ? [...agent.state.saved.journeys.values()] : []
-    const incomplete = journeys.filter(({ isUndoing, remaining }) => isUndoing || remaining.length > 0)
     const { signOf, cluster } = drawJourney<SagaNode>({
       moment,
       ownerOf: state => (state.role === 'company' ? (state.saved.owner?.traveller ?? null) : null),
@@ -49,14 +49,11 @@ export const picture: ProtocolPicture<Saga, SagaNode, Travellers> = {
         const owner = state?.role === 'company' ? state.saved.owner : null
         return owner?.traveller === traveller && owner.journey !== null
       })
-    const inFlight = messages.map(({ body, ...message }) => ({ ...message, text: text(nameOf(body)) }))
-    /** What the agent has told the companies stays while the journey goes on. */
-    const told = incomplete.flatMap(({ booked, isUndoing }) =>
-      booked
-        .filter(to => !inFlight.some(message => message.to === to))
-        .map(to => ({ from: agent!.id, to, text: text(isUndoing ? 'giveBack' : 'book') })),
-    )
-    return { node: signOf, cluster: signs => cluster(signs, [...inFlight, ...(agent?.status === 'up' ? told : [])]) }
+    const shown = withLastReceived(messages, memory.received).map(({ body, ...message }) => ({
+      ...message,
+      text: text(nameOf(body)),
+    }))
+    return { node: signOf, cluster: signs => cluster(signs, shown) }
   },
 }
 

@@ -64,7 +64,7 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
         name: 'no-car-left',
         title: 'No car',
         caption: 'The agent {n1} is back, and goes on where its notes end. The car is Tom’s.',
-        when: { node: agent, receives: 'bookReply' },
+        when: { node: agent, receives: 'bookReply', fields: { answer: false } },
       },
       {
         name: 'taken-back',
@@ -95,7 +95,7 @@ export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [
         name: 'agent-gives-up',
         title: 'Yes or no?',
         caption:
-          'The agent has asked three times. Silence may mean yes: so it must cancel there too, again and again, until it gets an answer.',
+          'The agent has asked three times. Silence may mean yes, so it cancels the hotel, too. That is free again, but the agent keeps cancelling until it hears so.',
         when: { node: hotel, receives: 'giveBack' },
         isOpening: true,
       },

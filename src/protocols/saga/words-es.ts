@@ -87,7 +87,7 @@ export const words: LabTexts = {
     'agent-gives-up': {
       title: '¿Sí o no?',
       caption:
-        'El agente ha preguntado tres veces. El silencio puede ser un sí: también allí debe cancelar, una y otra vez, hasta que le respondan.',
+        'El agente ha preguntado tres veces. El silencio puede ser un sí, así que cancela también el hotel. Ya está libre, pero el agente insiste hasta saberlo.',
     },
     'all-given-back': {
       title: 'Todo libre otra vez',

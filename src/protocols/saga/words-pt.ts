@@ -86,7 +86,7 @@ export const words: LabTexts = {
     'agent-gives-up': {
       title: 'Sim ou não?',
       caption:
-        'O agente perguntou três vezes. O silêncio pode ser um sim: lá também ele precisa cancelar, de novo e de novo, até ter resposta.',
+        'O agente perguntou três vezes. O silêncio pode ser um sim, então cancela também o hotel. Já está livre, mas o agente insiste até saber disso.',
     },
     'all-given-back': {
       title: 'Tudo livre de novo',

@@ -1,5 +1,6 @@
 // The picture of two-phase commit: an agent, the parts of a journey with whoever has them, and the travellers.
 
+import { withLastReceived } from '../../lab/last-received.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { PictureMessage } from '../../pictures/model/marks.ts'
@@ -16,6 +17,7 @@ import type { TwoPhaseCommit } from './schemas.ts'
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
   ...journeyNames,
+  hasCommitRecord: ['agent, wrote “book”', 'agente, anotó «reservar»', 'agente, anotou “reservar”'],
   keptFor: ['kept for {traveller}', 'para {traveller}', 'para {traveller}'],
   prepare: ['can you?', '¿puedes?', 'você pode?'],
   yes: ['yes', 'sí', 'sim'],
@@ -27,16 +29,23 @@ export const names: DisplayNames = {
 
 export const picture: ProtocolPicture<TwoPhaseCommit, TwoPhaseCommitNode, Travellers> = {
   memory: noTravellers,
-  observe: observeTravellers,
+  observe(travellers, event) {
+    // A decision stays in the picture when it has been confirmed.
+    if (event.type === 'step' && event.input.type === 'message' && isConfirmation(event.input.message)) return
+    observeTravellers(travellers, event)
+  },
   draw,
 }
 
 function draw(
   moment: ClusterMoment<TwoPhaseCommit, TwoPhaseCommitNode, Travellers>,
 ): MomentPicture<TwoPhaseCommitNode> {
-  const { nodes, messages, text } = moment
+  const { nodes, messages, memory, text } = moment
+  const inFlight = messages.filter(({ body }) => !isConfirmation(body))
+  const hasCommitRecord = nodes.some(({ state }) => state?.role === 'coordinator' && state.saved.committed.size > 0)
   const { hueOf, signOf, cluster } = drawJourney<TwoPhaseCommitNode>({
     moment,
+    agentCaption: hasCommitRecord ? text('hasCommitRecord') : undefined,
     ownerOf: state => (state.role === 'participant' ? state.saved.traveller : null),
   })
 
@@ -48,34 +57,18 @@ function draw(
       const kept = { hue: hueOf(prepared.traveller), fill: 'light', badge: 'locked' } as const
       return { ...signOf(node), ...kept, caption: text('keptFor', prepared), isChanged: false }
     },
-    cluster: signs => cluster(signs, [...messages.flatMap(messageOf), ...receivedMessages()]),
+    cluster: signs => cluster(signs, withLastReceived(inFlight, memory.received).flatMap(messageOf)),
   }
 
   function messageOf({ id, from, to, body, progress, isLost }: (typeof messages)[number]): readonly PictureMessage[] {
     const name = nameOf(body)
     return name === null ? [] : [{ id, from, to, text: text(name), progress, isLost }]
   }
-
-  /** The votes stay until the agent decides, and its decision until it is confirmed. */
-  function receivedMessages(): readonly PictureMessage[] {
-    return nodes.flatMap(({ id, status, state }) => {
-      if (state?.role !== 'coordinator' || status !== 'up') return []
-      const votes = [...state.voting.values()].flatMap(({ yesVotes }) => yesVotes)
-      const decisions = [...state.saved.committed].flatMap(([transaction, unconfirmed]) =>
-        nodes.filter(
-          ({ id, state }) =>
-            unconfirmed.has(id) && state?.role === 'participant' && state.saved.latestCommit === transaction,
-        ),
-      )
-      return [
-        ...votes.map(from => ({ from, to: id, text: text('yes') })),
-        ...decisions.map(to => ({ from: id, to: to.id, text: text('decide') })),
-      ]
-    })
-  }
 }
 
 type Body = ClusterMoment<TwoPhaseCommit>['messages'][number]['body']
+
+const isConfirmation = (body: Body): boolean => body.type === 'decideReply'
 
 /** Null for what only confirms. */
 function nameOf(body: Body): string | null {

@@ -68,7 +68,7 @@ export const scenarios: readonly Scenario<TwoPhaseCommit, TwoPhaseCommitOptions>
         name: 'all-locked',
         title: 'Locked',
         caption:
-          'Did the agent write down “book”, or not? Nobody knows, so nobody may let go. Tom wants the last car, and has to wait as well.',
+          'Did the agent write down “book”, or not? The companies cannot know, so none may let go. Tom wants the last car, and has to wait as well.',
         when: { node: car, receives: 'book' },
         isOpening: true,
       },
@@ -134,7 +134,7 @@ export const scenarios: readonly Scenario<TwoPhaseCommit, TwoPhaseCommitOptions>
         name: 'car-is-taken',
         title: 'One no',
         caption: 'The car is Tom’s, and says no. Flight and hotel keep their part for Lena until they hear of it.',
-        when: { node: car, emits: 'aborted' },
+        when: { node: agent, receives: 'prepareReply', fields: { answer: false } },
         isOpening: true,
       },
       {
@@ -142,7 +142,7 @@ export const scenarios: readonly Scenario<TwoPhaseCommit, TwoPhaseCommitOptions>
         title: 'Nothing at all',
         caption: 'One no is enough. Flight and hotel are free again, and Lena has nothing: better than half a journey.',
         when: { emits: 'aborted' },
-        count: 3,
+        count: 2,
       },
     ],
   },

@@ -55,7 +55,7 @@ export const words: LabTexts = {
     'all-locked': {
       title: 'Bloqueado',
       caption:
-        '¿Anotó el agente «reservar», o no? Nadie lo sabe, así que nadie puede soltar nada. Tom quiere el último coche, y también tiene que esperar.',
+        '¿Anotó el agente «reservar», o no? Las empresas no lo saben, y no pueden soltar nada. Tom quiere el último coche, y también tiene que esperar.',
     },
     'still-locked': {
       title: 'Reiniciado, y bloqueado',

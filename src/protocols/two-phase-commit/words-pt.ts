@@ -54,7 +54,7 @@ export const words: LabTexts = {
     'all-locked': {
       title: 'Bloqueado',
       caption:
-        'O agente anotou “reservar”, ou não? Ninguém sabe, então ninguém pode soltar nada. Tom quer o último carro, e também tem que esperar.',
+        'O agente anotou “reservar”, ou não? As empresas não sabem, então nenhuma pode soltar nada. Tom quer o último carro, e também tem que esperar.',
     },
     'still-locked': {
       title: 'Reiniciado, e bloqueado',

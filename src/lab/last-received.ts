@@ -1,0 +1,33 @@
+// The last message that each pair of nodes has exchanged. A key moment is usually an arrival: without it a picture has no arrow.
+
+import type { Vocabulary } from '../core/protocol.ts'
+import type { TraceEvent } from '../trace/event.ts'
+import type { MessageMoment } from './protocol-picture.ts'
+
+/** By pair of nodes. */
+export type LastReceived<V extends Vocabulary = any> = Map<string, MessageMoment<V>>
+
+export function observeLastReceived<V extends Vocabulary>(received: LastReceived<V>, event: TraceEvent<V>): void {
+  if (event.type === 'step' && event.input.type === 'message') {
+    const { cause, node: to } = event
+    const { from, message: body } = event.input
+    const message = { id: `${cause} ${to}`, from, to, body, progress: 1, isLost: false }
+    received.set(pairOf(message), message)
+  }
+  if (event.type === 'fault' && event.fault.type === 'crash') {
+    const { node } = event.fault
+    for (const [pair, { from, to }] of received) if (from === node || to === node) received.delete(pair)
+  }
+}
+
+/** A received message stays until another one between the same nodes has left its sender. */
+export function withLastReceived<V extends Vocabulary>(
+  inFlight: readonly MessageMoment<V>[],
+  received: LastReceived<V>,
+): readonly MessageMoment<V>[] {
+  const moving = inFlight.filter(({ progress }) => progress > 0)
+  const busyPairs = new Set(moving.map(pairOf))
+  return [...moving, ...[...received.values()].filter(message => !busyPairs.has(pairOf(message)))]
+}
+
+const pairOf = ({ from, to }: Pick<MessageMoment, 'from' | 'to'>): string => [from, to].sort().join(' ')
