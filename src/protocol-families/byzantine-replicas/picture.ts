@@ -17,7 +17,8 @@ export const replicaNames: DisplayNames = {
   traitor: ['traitor', 'traidor', 'traidor'],
   soldTo: ['sold to {buyer}', 'vendido a {buyer}', 'vendido a {buyer}'],
   wants: ['wants {leader}', 'quiere a {leader}', 'quer {leader}'],
-  reads: ['a question', 'una pregunta', 'uma pergunta'],
+  reads: ['a lookup', 'una consulta', 'uma consulta'],
+  lookedUp: ['looked a seat up', 'consultó un asiento', 'consultou um assento'],
   nobody: ['nobody', 'nadie', 'ninguém'],
   message: ['message', 'mensaje', 'mensagem'],
   messages: ['messages', 'mensajes', 'mensagens'],
@@ -35,7 +36,12 @@ export function buyerSigns(buyers: readonly string[], text: ClusterMoment['text'
     const place = buyers.indexOf(buyerOf(request))
     return place < 0 ? undefined : hues[place % hues.length]
   }
-  return { buyerOf, hueOf }
+  /** What a replica has done by executing the request. */
+  const outcomeOf = (request: ProposedRequest): string =>
+    request && buyerIn(request.command as KeyValueCommand) === null
+      ? text('lookedUp')
+      : text('soldTo', { buyer: buyerOf(request) })
+  return { buyerOf, hueOf, outcomeOf }
 }
 
 /** The messages for the latest request. */

@@ -88,7 +88,7 @@ function subjectOf(body: Message<HotStuff>): string | null {
 function draw(moment: ClusterMoment<HotStuff, HotStuffNode, Memory>): MomentPicture<HotStuffNode> {
   const { nodes, text } = moment
   const { cost, blocks, sold, buyers, received } = moment.memory
-  const { buyerOf, hueOf } = buyerSigns(buyers, text)
+  const { buyerOf, hueOf, outcomeOf } = buyerSigns(buyers, text)
   const replicas = nodes.filter(({ id, state }) => state?.replicas.includes(id))
   const honest = replicas.flatMap(({ isHonest, state }) => (isHonest && state ? state : []))
   const certified = new Set(replicas.map(({ state }) => state?.durable.highest.block.hash))
@@ -107,7 +107,7 @@ function draw(moment: ClusterMoment<HotStuff, HotStuffNode, Memory>): MomentPict
       }
       const request = sold.get(id)
       if (request === undefined || isCostShown(replicas)) return { ...sign, fill: request ? 'full' : 'light' }
-      return { ...sign, hue: hueOf(request), fill: 'full', caption: text('soldTo', { buyer: buyerOf(request) }) }
+      return { ...sign, hue: hueOf(request), fill: 'full', caption: outcomeOf(request) }
     },
 
     cluster(signs) {

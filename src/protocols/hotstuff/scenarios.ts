@@ -52,7 +52,8 @@ export const scenarios: readonly Scenario<HotStuff, HotStuffOptions>[] = [
       {
         name: 'all-tell-one',
         title: 'All tell one',
-        caption: 'They answer {n1} alone, with one signed vote each. Five votes together are a proof for everybody.',
+        caption:
+          'The others answer only their leader {n1}, with one signed vote each. Four votes and its own are a proof for everybody.',
         when: { emits: 'certified' },
         isOpening: true,
       },
@@ -101,7 +102,7 @@ export const scenarios: readonly Scenario<HotStuff, HotStuffOptions>[] = [
       {
         name: 'only-one-proof',
         title: 'Only one proof',
-        caption: 'A proof takes three signed votes. {n1} gets them for {Cleo}. For {Finn} there is one, of {n2}.',
+        caption: 'A proof takes three signed votes. With its own, {n1} has three for {Cleo}, but only two for {Finn}.',
         when: { emits: 'certified' },
         isOpening: true,
       },

@@ -67,7 +67,8 @@ export const words: LabTexts = {
     },
     'all-tell-one': {
       title: 'Todos a uno',
-      caption: 'Solo le responden a {n1}, con un voto firmado cada uno. Cinco votos juntos son una prueba para todos.',
+      caption:
+        'Los demás solo responden a su líder {n1}, con un voto firmado cada uno. Cuatro votos y el suyo son una prueba para todos.',
     },
     'three-proofs': {
       title: 'Tres pruebas',
@@ -90,7 +91,8 @@ export const words: LabTexts = {
     },
     'only-one-proof': {
       title: 'Solo una prueba',
-      caption: 'Una prueba son tres votos firmados. {n1} los recibe para {Cleo}. Para {Finn} solo hay uno, de {n2}.',
+      caption:
+        'Una prueba son tres votos firmados. Con el suyo, {n1} tiene tres para {Cleo}, pero solo dos para {Finn}.',
     },
     'the-lie-is-found': {
       title: 'La mentira se descubre',

@@ -68,7 +68,8 @@ export const words: LabTexts = {
     },
     'all-tell-one': {
       title: 'Todos a um',
-      caption: 'Eles só respondem a {n1}, com um voto assinado cada um. Cinco votos juntos são uma prova para todos.',
+      caption:
+        'Os outros só respondem ao líder {n1}, com um voto assinado cada um. Quatro votos e o dele são uma prova para todos.',
     },
     'three-proofs': {
       title: 'Três provas',
@@ -91,7 +92,7 @@ export const words: LabTexts = {
     },
     'only-one-proof': {
       title: 'Só uma prova',
-      caption: 'Uma prova são três votos assinados. {n1} os recebe para {Cleo}. Para {Finn} só há um, de {n2}.',
+      caption: 'Uma prova são três votos assinados. Com o próprio, {n1} tem três para {Cleo}, mas só dois para {Finn}.',
     },
     'the-lie-is-found': {
       title: 'A mentira é descoberta',

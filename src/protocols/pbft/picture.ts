@@ -35,7 +35,7 @@ export const names: DisplayNames = {
   heardOf: ['{buyer}?', '¿{buyer}?', '{buyer}?'],
   for: ['for {buyer}', 'para {buyer}', 'para {buyer}'],
   heard: ['{replica} heard', '{replica} oyó', '{replica} ouviu'],
-  ready: ['ready for {leader}', 'listos para {leader}', 'prontos para {leader}'],
+  ready: ['want {leader} to lead', 'quieren a {leader} de líder', 'querem {leader} como líder'],
   signedFor: ['signed for {buyer}', 'firmado para {buyer}', 'assinado para {buyer}'],
   done: ['done by', 'hecho por', 'feito por'],
   sell: ['sell', 'vende', 'venda'],
@@ -115,7 +115,7 @@ function subjectOf(body: Message<Pbft>): { readonly view: number; readonly seque
 function draw(moment: ClusterMoment<Pbft, PbftNode, Phase>): MomentPicture<PbftNode> {
   const { nodes, messages, memory: phase, text } = moment
   const { sequenceNumber } = phase
-  const { buyerOf, hueOf } = buyerSigns(phase.buyers, text)
+  const { buyerOf, hueOf, outcomeOf } = buyerSigns(phase.buyers, text)
   const replicas = nodes.filter(({ id, state }) => state?.replicas.includes(id))
   const honest = replicas.filter(({ isHonest }) => isHonest)
   const needed = pbftDecisions.quorum(replicas.length)
@@ -133,7 +133,7 @@ function draw(moment: ClusterMoment<Pbft, PbftNode, Phase>): MomentPicture<PbftN
       const hue = hueOf(request)
       const buyer = buyerOf(request)
       if (request !== undefined && state.lastExecuted >= sequenceNumber)
-        return { ...role, hue, fill: 'full', caption: text('soldTo', { buyer }) }
+        return { ...role, hue, fill: 'full', caption: outcomeOf(request) }
       const wants = isViewActive ? {} : { detail: text('wants', { leader: primaryOf(state, view) }) }
       return request === undefined
         ? { ...role, ...wants, fill: 'light' }
@@ -213,7 +213,7 @@ function draw(moment: ClusterMoment<Pbft, PbftNode, Phase>): MomentPicture<PbftN
     return { header, votes: voters.map(({ id }) => id), ...(hue ? { hue } : {}) }
   }
 
-  /** The leader counts for all that it has proposed. */
+  /** The leader counts for all that it has proposed, and a traitor for all that it has confirmed to an honest replica. */
   function proposalTallies(): QuorumPart['tallies'] {
     const supporters = new Map<string, { readonly request: ProposedRequest; readonly ids: PeerId[] }>()
     for (const { id, state } of honest) {
@@ -223,6 +223,10 @@ function draw(moment: ClusterMoment<Pbft, PbftNode, Phase>): MomentPicture<PbftN
       const leader = primaryOf(state, proposal.view)
       const known = supporters.get(proposal.digest) ?? { request, ids: [leader] }
       if (id !== leader) known.ids.push(id)
+      for (const [voter, vote] of state.votes.get(sequenceNumber)?.prepares ?? []) {
+        const isTraitor = !honest.some(({ id }) => id === voter)
+        if (isTraitor && vote.proposal.digest === proposal.digest && !known.ids.includes(voter)) known.ids.push(voter)
+      }
       supporters.set(proposal.digest, known)
     }
     return [...supporters.values()].map(({ request, ids }) =>

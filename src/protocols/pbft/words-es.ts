@@ -139,7 +139,7 @@ export const words: LabTexts = {
     'three-voices': {
       title: 'Tres voces',
       caption:
-        'Se cuentan lo que han oído. El mentiroso cuenta en ambos lados, pero hacen falta tres, y solo {Cleo} tiene tres.',
+        '{n1} prometió un asiento a dos personas. Los demás comparan lo que oyeron. El mentiroso cuenta en ambos lados, pero hacen falta tres voces: solo {Cleo} las tiene.',
     },
     'one-has-sold': {
       title: 'Uno ha vendido',

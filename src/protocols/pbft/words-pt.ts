@@ -137,7 +137,7 @@ export const words: LabTexts = {
     'three-voices': {
       title: 'Três vozes',
       caption:
-        'Eles contam uns aos outros o que ouviram. O mentiroso conta dos dois lados, mas são necessárias três, e só {Cleo} tem três.',
+        '{n1} prometeu um assento a duas pessoas. Os outros comparam o que ouviram. O mentiroso conta dos dois lados, mas são necessárias três vozes: só {Cleo} as tem.',
     },
     'one-has-sold': {
       title: 'Um vendeu',

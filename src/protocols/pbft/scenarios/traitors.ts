@@ -60,7 +60,7 @@ export const traitorScenarios: readonly Scenario<Pbft, PbftOptions>[] = [
         name: 'three-voices',
         title: 'Three voices',
         caption:
-          'They tell each other what they heard. The liar counts on both sides, but it takes three, and only {Cleo} has three.',
+          '{n1} has promised one seat to two people. The others compare what they heard. The liar counts on both sides, but it takes three voices: only {Cleo} has them.',
         when: { node: n3, emits: 'prepared' },
         isOpening: true,
       },
