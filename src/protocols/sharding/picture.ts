@@ -15,8 +15,13 @@ export const names: DisplayNames = {
   photos: ['photos', 'fotos', 'fotos'],
   photoCount: ['{count} photos', '{count} fotos', '{count} fotos'],
   ofMove: ['of {count} move', 'de {count} se mudan', 'de {count} se mudam'],
-  askedFor: ['asked for M', 'preguntados por la M', 'perguntados pelo M'],
-  work: ['Photos that each laptop has shown', 'Fotos que mostró cada portátil', 'Fotos que cada laptop mostrou'],
+  lost: ['lost', 'sin copia', 'sem cópia'],
+  askedFor: ['asked', 'consultados', 'consultados'],
+  work: [
+    'How often each laptop has shown a photo',
+    'Cuántas veces mostró una foto cada portátil',
+    'Quantas vezes cada laptop mostrou uma foto',
+  ],
 }
 
 interface Memory {
@@ -68,13 +73,15 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
     const photoCountOf = ({ id, state }: NodeMoment<ShardingNode>): number =>
       copies === 1 ? [...holders.values()].filter(holder => holder === id).length : (state?.saved.photos.size ?? 0)
     const total = [...memory.shown.values()].flatMap(photos => [...photos.values()])
+    const isWorkShown = total.length > 0 && memory.moved.size === 0
 
     return {
       node: moment => ({ hue: hueOf(moment.id), caption: text('photoCount', { count: photoCountOf(moment) }) }),
 
       cluster: signs => ({
         type: 'column',
-        parts: [total.length > 0 ? work() : ring(), { type: 'nodes', nodes: signs }],
+        ...(isWorkShown && { title: text('work') }),
+        parts: [isWorkShown ? work() : ring(), { type: 'nodes', nodes: signs }],
       }),
     }
 
@@ -99,13 +106,17 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
           hue: hueOf(holder),
           isChanged: memory.moved.has(photo) || isBrowsed(photo),
         })),
-        metric:
-          memory.asked.size > 0
-            ? { value: `${memory.asked.size}`, text: text('askedFor') }
-            : memory.moved.size > 0
-              ? { value: `${memory.moved.size}`, text: text('ofMove', { count: holders.size }) }
-              : { value: `${holders.size}`, text: text('photos') },
+        metric: metric(),
       }
+    }
+
+    function metric(): NonNullable<RingPart['metric']> {
+      const { asked, moved } = memory
+      const lost = [...moved].filter(photo => !holders.has(photo))
+      if (lost.length > 0) return { value: `${lost.length}`, text: text('lost') }
+      if (asked.size > 0) return { value: `${asked.size}`, text: text('askedFor') }
+      if (moved.size > 0) return { value: `${moved.size}`, text: text('ofMove', { count: holders.size }) }
+      return { value: `${holders.size}`, text: text('photos') }
     }
 
     function work(): WeightedVotesPart {

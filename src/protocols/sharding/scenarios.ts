@@ -96,7 +96,8 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
       {
         name: 'all-have-to-move',
         title: 'A fourth',
-        caption: '{n4} joins, and now they divide by four. Two photos out of three have to run to another laptop.',
+        caption:
+          'Each dot is a photo. {n4} joins, so their numbers are now divided by four. Two out of three, the circled ones, must move to another laptop.',
         when: { node: n4, receives: 'store' },
         isOpening: true,
       },
@@ -112,7 +113,8 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
       {
         name: 'one-arc-moves',
         title: 'One arc',
-        caption: '{n4} steps in between, and takes one arc of the ring from its neighbour. Nothing else moves.',
+        caption:
+          'Now each laptop keeps the photos of one arc of a ring. {n4} steps in between, and takes a part of its neighbour’s arc. Nothing else moves.',
         when: { node: n4, receives: 'store' },
         isOpening: true,
       },

@@ -64,11 +64,13 @@ export const words: LabTexts = {
     },
     'all-have-to-move': {
       title: 'Un cuarto',
-      caption: 'Llega {n4}, y ahora se divide entre cuatro. Dos de cada tres fotos tienen que irse a otro portátil.',
+      caption:
+        'Cada punto es una foto. Llega {n4}, y sus números se dividen ahora entre cuatro. Dos de cada tres, las marcadas, deben irse a otro portátil.',
     },
     'one-arc-moves': {
       title: 'Un arco',
-      caption: '{n4} se pone en medio, y toma de su vecino un arco del anillo. Nada más se mueve.',
+      caption:
+        'Ahora cada portátil guarda las fotos de un arco del anillo. {n4} se pone en medio, y toma parte del arco de su vecino. Nada más se mueve.',
     },
     'a-little-from-all': {
       title: 'De todos',

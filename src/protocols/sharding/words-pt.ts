@@ -64,11 +64,13 @@ export const words: LabTexts = {
     },
     'all-have-to-move': {
       title: 'Um quarto',
-      caption: '{n4} chega, e agora se divide por quatro. Duas de cada três fotos têm de ir para outro laptop.',
+      caption:
+        'Cada ponto é uma foto. {n4} chega, e os números delas agora são divididos por quatro. Duas de cada três, as circuladas, têm de ir para outro laptop.',
     },
     'one-arc-moves': {
       title: 'Um arco',
-      caption: '{n4} entra no meio, e pega do vizinho um arco do anel. Nada mais se move.',
+      caption:
+        'Agora cada laptop guarda as fotos de um arco do anel. {n4} entra no meio, e pega parte do arco do vizinho. Nada mais se move.',
     },
     'a-little-from-all': {
       title: 'De todos',
