@@ -3,7 +3,6 @@
 import { html, LitElement, type TemplateResult } from 'lit'
 import { en } from '../../locales/availability/en.ts'
 import { loadAvailabilityTexts } from '../../locales/availability/load-texts.ts'
-import type { Hue } from '../../pictures/model/marks.ts'
 import type { WeightedVotesPart } from '../../pictures/model/parts.ts'
 import { englishPictureWords, numberFormat } from '../../pictures/texts.ts'
 import { baseStyles } from '../base-styles.ts'
@@ -14,7 +13,6 @@ import { availabilityStyles } from './styles.ts'
 
 interface Part {
   readonly name: 'website' | 'database' | 'payments'
-  readonly hue: Hue
   readonly count: number
   readonly needed: number
 }
@@ -37,9 +35,9 @@ export class SwarmAvailability extends LitElement {
   constructor() {
     super()
     this.parts = [
-      { name: 'website', hue: 'blue', count: 2, needed: 1 },
-      { name: 'database', hue: 'vermillion', count: 3, needed: 2 },
-      { name: 'payments', hue: 'green', count: 1, needed: 1 },
+      { name: 'website', count: 2, needed: 1 },
+      { name: 'database', count: 3, needed: 2 },
+      { name: 'payments', count: 1, needed: 1 },
     ]
     this.daysBetweenFailures = 60
     this.hoursToRepair = 12
@@ -61,9 +59,9 @@ export class SwarmAvailability extends LitElement {
       type: 'weighted-votes',
       label: texts.hoursByPart,
       totalWeight: Math.max(...availabilities.map(availability => 1 - availability)),
-      rows: this.parts.map(({ name, hue }, index) => ({
+      rows: this.parts.map(({ name }, index) => ({
         header: texts.hoursOf(texts.parts[name], closedHours(availabilities[index]!)),
-        votes: [{ weight: 1 - availabilities[index]!, hue }],
+        votes: [{ weight: 1 - availabilities[index]!, hue: 'vermillion' }],
       })),
     }
     return html`<section part="availability" aria-labelledby="title">

@@ -16,7 +16,7 @@ export const names: DisplayNames = {
   delay: ['after {ms} ms', 'a los {ms} ms', 'após {ms} ms'],
   taken: ['“taken”', '«ocupada»', '“ocupada”'],
   tryLater: ['“try later”', '«más tarde»', '“mais tarde”'],
-  isYours: ['told that it is theirs', 'con un «es tuya»', 'com um “é sua”'],
+  isYours: ['told “yours”', 'con un «es tuya»', 'com um “é sua”'],
   unanswered: ['without an answer', 'sin respuesta', 'sem resposta'],
   reservation: ['for {rider}?', '¿para {rider}?', 'para {rider}?'],
   agreed: ['yes', 'sí', 'sim'],

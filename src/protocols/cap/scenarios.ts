@@ -93,7 +93,8 @@ export const scenarios: readonly Scenario<Cap, CapOptions>[] = [
       {
         name: 'two-times-yes',
         title: 'Two times yes',
-        caption: 'Nobody has heard of the other side, so both say yes at once. Both are wrong, and cannot know it.',
+        caption:
+          'Nobody has heard of the other side, so both say yes at once. The bike has two riders, and neither side can know it.',
         when: { node: n3, receives: 'rent' },
         isOpening: true,
       },
@@ -117,7 +118,7 @@ export const scenarios: readonly Scenario<Cap, CapOptions>[] = [
         name: 'price-of-asking',
         title: '30 ms later',
         caption:
-          'Nothing is cut, and the question stays: answer at once, or ask two others first? Each ride costs a moment, or a doubt.',
+          'Nothing is cut, and the question stays: answer at once, or ask two others first? Asking takes time. Not asking risks a wrong answer.',
         when: { node: n1, emits: 'rented' },
         isOpening: true,
       },

@@ -53,7 +53,8 @@ export const words: LabTexts = {
     },
     'two-times-yes': {
       title: 'Dos veces sí',
-      caption: 'Nadie sabe nada del otro lado, así que ambos dicen que sí. Ambos se equivocan, y no pueden saberlo.',
+      caption:
+        'Nadie sabe nada del otro lado, así que ambos dicen que sí. La bici está alquilada dos veces, y nadie puede saberlo.',
     },
     'two-riders': {
       title: 'Dos ciclistas',
@@ -62,7 +63,7 @@ export const words: LabTexts = {
     'price-of-asking': {
       title: '30 ms después',
       caption:
-        'Nada está cortado, y queda la pregunta: ¿responder ya, o preguntar antes a otros dos? Cada viaje cuesta un momento, o una duda.',
+        'Nada está cortado, y queda la pregunta: ¿responder ya, o preguntar antes a otros dos? Preguntar lleva tiempo. No preguntar arriesga un error.',
     },
     'in-both-majorities': {
       title: 'Uno en ambas',

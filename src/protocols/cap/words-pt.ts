@@ -53,7 +53,8 @@ export const words: LabTexts = {
     },
     'two-times-yes': {
       title: 'Duas vezes sim',
-      caption: 'Ninguém sabe nada do outro lado, então ambos dizem sim. Ambos erram, e não têm como saber.',
+      caption:
+        'Ninguém sabe nada do outro lado, então ambos dizem sim. A bicicleta foi alugada duas vezes, e ninguém tem como saber.',
     },
     'two-riders': {
       title: 'Dois ciclistas',
@@ -62,7 +63,7 @@ export const words: LabTexts = {
     'price-of-asking': {
       title: '30 ms depois',
       caption:
-        'Nada está cortado, e a pergunta fica: responder na hora, ou antes perguntar a outros dois? Cada viagem custa um momento, ou uma dúvida.',
+        'Nada está cortado, e a pergunta fica: responder na hora, ou antes perguntar a outros dois? Perguntar leva tempo. Não perguntar arrisca um erro.',
     },
     'in-both-majorities': {
       title: 'Um em ambas',

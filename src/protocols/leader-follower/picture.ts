@@ -11,9 +11,10 @@ import type { LeaderFollower } from './schemas.ts'
 export const names: DisplayNames = {
   leads: ['leads', 'lidera', 'lidera'],
   copies: ['copies', 'copia', 'copia'],
+  asleep: ['asleep', 'duerme', 'dorme'],
   essays: ['Essays on all servers', 'Trabajos en todos los servidores', 'Trabalhos em todos os servidores'],
   partition: ['network cut', 'red cortada', 'rede cortada'],
-  isSaved: ['“saved, {number}”', '«guardado, {number}»', '“salvo, {number}”'],
+  isSaved: ['“saved as no. {number}”', '«guardado, n.º {number}»', '“salvo, nº {number}”'],
   waits: ['waits', 'espera', 'espera'],
   sees: ['sees {count} essays', 've {count} trabajos', 'vê {count} trabalhos'],
   lost: ['lost', 'perdido', 'perdido'],
@@ -71,8 +72,10 @@ export const picture: ProtocolPicture<LeaderFollower, LeaderFollowerNode, People
     const first = Math.max(0, countMax - essaysShownMax)
     const indexes = Array.from({ length: countMax - first }, (_, place) => first + place)
     return {
-      node: ({ id, state }) =>
-        state?.saved.epoch.leader === id ? { role: 'leader', caption: text('leads') } : { caption: text('copies') },
+      node: ({ id, status, state }) =>
+        state?.saved.epoch.leader === id
+          ? { role: 'leader', caption: text('leads') }
+          : { caption: text(status === 'paused' ? 'asleep' : 'copies') },
 
       cluster: signs => ({
         type: 'column',

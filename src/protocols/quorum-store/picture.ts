@@ -155,7 +155,7 @@ export const picture: ProtocolPicture<QuorumStore, QuorumStoreNode, Memory> = {
       const values = valuesOf(content)
       const before = previousState?.saved.entries.get(key ?? '')
       return {
-        text: values.join(' '),
+        text: values.join(', '),
         hue: hueOf(values),
         status: status === 'down' ? 'unavailable' : isReplica ? 'committed' : 'pending',
         isChanged: isReplica && previousState !== undefined && before !== content,

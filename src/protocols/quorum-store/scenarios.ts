@@ -40,7 +40,7 @@ export const scenarios: readonly Scenario<QuorumStore, QuorumStoreOptions>[] = [
       {
         name: 'one-has-it',
         title: 'One has it',
-        caption: 'The 8:44 leaves from 9 today, not from 4. {n1} knows it, and Otto of the station is told: done.',
+        caption: 'The 8:44 leaves from 9 today, not from 4. {n1} knows it, and Otto, who announced it, is told: done.',
         when: { node: n1, receives: 'put', fields: { value: '9' } },
       },
       {
