@@ -1,6 +1,7 @@
 // The element <swarm-consistency>: what three clients read and write over time, and which consistency models allow it.
 
 import { html, LitElement, type TemplateResult } from 'lit'
+import { deepEqual } from '../../core/state-value.ts'
 import { en } from '../../locales/consistency/en.ts'
 import { loadConsistencyTexts } from '../../locales/consistency/load-texts.ts'
 import { baseStyles } from '../base-styles.ts'
@@ -32,7 +33,8 @@ export class SwarmConsistency extends LitElement {
     const { title, says } = texts.models[name]
     return html`<li class=${isAllowed ? 'allowed' : 'forbidden'}>
       <span class="sign" role="img" aria-label=${isAllowed ? texts.allowed : texts.forbidden}></span>
-      <div><b>${title}</b> <span>${says}</span></div>
+      <div><b>${title}</b> <span>${says}</span>
+        <p aria-live="polite">${deepEqual(this.#lanes.operations, examples[name]) ? texts.whyForbidden[name] : ''}</p></div>
       <button type="button" aria-label=${texts.showExampleOf(title)} @click=${() => void ((this.#lanes.operations = examples[name]))}>${texts.showExample}</button>
     </li>`
   }

@@ -7,12 +7,21 @@ export const es: ConsistencyTexts = {
   introduction:
     'Tres personas escriben y leen dos números, x e y, que empiezan en 0. Cada barra dura desde la pregunta hasta la respuesta. Cuanto más fuerte es una promesa, menos historias así permite.',
   operations: 'Operaciones en el tiempo',
-  keys: 'Arrastra una barra, o muévela con las flechas; con Mayús cambian su duración. Un clic en una lectura cambia lo que devuelve.',
+  keys: 'El tiempo va de izquierda a derecha. Arrastra una barra, o muévela con las flechas; con Mayús cambian su duración. Un clic en una lectura cambia lo que devuelve.',
   write: values => `escribe ${values}`,
   read: values => `lee ${values}`,
   allowed: 'lo permite',
   forbidden: 'lo prohíbe',
   allowedCount: (allowed, all) => `${allowed} de ${all} modelos lo permiten.`,
+  whyForbidden: {
+    linearizable: 'La escritura de Ana terminó antes de que Ben preguntara, y aun así él lee 0.',
+    sequential: 'Para Ana el 2 vino después del 1, y para Ben el 1 después del 2. Ningún orden sirve para ambos.',
+    causal: 'Ben escribe 2 y luego lee 1, así que en su orden el 1 es más nuevo. Entonces el 2 no puede volver.',
+    readYourWrites: 'Ana ha escrito 1, y lee 0.',
+    monotonicReads: 'Ben ha visto el 1, y luego lee el 0, que es anterior.',
+    monotonicWrites: 'Ana escribió x antes que y. Ben ve su y, pero no su x.',
+    writesFollowReads: 'Ben escribió y después de leer x = 1. Cleo ve su y, pero no esa x.',
+  },
   showExample: 'Qué prohíbe',
   showExampleOf: model => `Qué prohíbe: ${model}`,
   models: {
@@ -23,7 +32,7 @@ export const es: ConsistencyTexts = {
     sequential: { title: 'Secuencial', says: 'Un mismo orden para todos, pero puede ir por detrás del reloj.' },
     causal: {
       title: 'Causal',
-      says: 'Nadie ve una respuesta antes que su pregunta. Lo demás puede llegar en cualquier orden.',
+      says: 'Cada persona ve un orden, en el que la causa precede al efecto. Lo demás puede variar entre personas.',
     },
     readYourWrites: { title: 'Leer lo propio', says: 'Ves lo que has escrito.' },
     monotonicReads: { title: 'Lecturas monótonas', says: 'Lo que has visto no desaparece.' },

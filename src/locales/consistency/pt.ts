@@ -7,12 +7,21 @@ export const pt: ConsistencyTexts = {
   introduction:
     'Três pessoas escrevem e leem dois números, x e y, que começam em 0. Cada barra dura da pergunta até a resposta. Quanto mais forte a promessa, menos histórias assim ela permite.',
   operations: 'Operações no tempo',
-  keys: 'Arraste uma barra, ou mova com as setas; com Shift elas mudam a duração. Um clique em uma leitura muda o que ela devolve.',
+  keys: 'O tempo corre da esquerda para a direita. Arraste uma barra, ou mova com as setas; com Shift elas mudam a duração. Um clique em uma leitura muda o que ela devolve.',
   write: values => `escreve ${values}`,
   read: values => `lê ${values}`,
   allowed: 'permite isso',
   forbidden: 'proíbe isso',
   allowedCount: (allowed, all) => `${allowed} de ${all} modelos permitem isso.`,
+  whyForbidden: {
+    linearizable: 'A escrita de Ana terminou antes de Ben perguntar, e mesmo assim ele lê 0.',
+    sequential: 'Para Ana o 2 veio depois do 1, e para Ben o 1 depois do 2. Nenhuma ordem serve para os dois.',
+    causal: 'Ben escreve 2 e depois lê 1, então na ordem dele o 1 é mais novo. Assim o 2 não pode voltar.',
+    readYourWrites: 'Ana escreveu 1, e lê 0.',
+    monotonicReads: 'Ben viu o 1, e depois lê o 0, que é mais antigo.',
+    monotonicWrites: 'Ana escreveu x antes de y. Ben vê o y dela, mas não o x.',
+    writesFollowReads: 'Ben escreveu y depois de ler x = 1. Cleo vê o y dele, mas não esse x.',
+  },
   showExample: 'O que proíbe',
   showExampleOf: model => `O que proíbe: ${model}`,
   models: {
@@ -23,7 +32,7 @@ export const pt: ConsistencyTexts = {
     sequential: { title: 'Sequencial', says: 'Uma só ordem para todos, mas pode estar atrás do relógio.' },
     causal: {
       title: 'Causal',
-      says: 'Ninguém vê uma resposta antes da pergunta. O resto pode chegar em qualquer ordem.',
+      says: 'Cada pessoa vê uma ordem, em que a causa vem antes do efeito. O resto pode variar entre pessoas.',
     },
     readYourWrites: { title: 'Ler o que escreveu', says: 'Você vê o que escreveu.' },
     monotonicReads: { title: 'Leituras monotônicas', says: 'O que você viu não desaparece.' },

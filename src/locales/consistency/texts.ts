@@ -19,6 +19,8 @@ export interface ConsistencyTexts {
   readonly allowed: string
   readonly forbidden: string
   readonly allowedCount: (allowed: number, all: number) => string
+  /** About the example of each model. */
+  readonly whyForbidden: Readonly<Record<ConsistencyModel, string>>
   readonly showExample: string
   readonly showExampleOf: (model: string) => string
   readonly models: Readonly<Record<ConsistencyModel, ModelTexts>>
