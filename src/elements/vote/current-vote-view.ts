@@ -46,8 +46,10 @@ export function renderPreviousVote({
 const nameOf = ({ voters }: CurrentVote, id: PeerId): string => voters.find(voter => voter.id === id)?.name ?? id
 
 function renderClosed({ vote, texts, language, save, repeat }: CurrentVoteViewOptions): TemplateResult {
-  const { election, result, checkCode } = vote
+  const { election, result, checkCode, traitorsMax } = vote
+  const hasToleratedTraitors = election.traitors.length > 0 && election.traitors.length <= traitorsMax
   return html`${renderResult({ election, result, texts, language })}
+    ${hasToleratedTraitors ? html`<p>${texts.traitorsFailed}</p>` : nothing}
     <p class="small">${texts.checkCode(checkCode)}<br /><span class="quiet">${texts.checkCodeHint}</span></p>
     <div class="row">
       <button type="button" class="primary" part="button" @click=${save}>${texts.save}</button>

@@ -68,6 +68,7 @@ export class SwarmVote extends LitElement {
   readonly #language = new LocalizeController<VoteTexts>(this, en, loadVoteTexts)
   readonly #fileCheck = new ResultFileCheck(this)
   #session: VoteSession | null = null
+  #latestVoteId: string | null = null
   #stopListening: readonly (() => void)[] = []
 
   constructor() {
@@ -92,6 +93,16 @@ export class SwarmVote extends LitElement {
 
   protected override willUpdate(changes: PropertyValues): void {
     if (['joinedRoom', 'ownRoom', 'question'].some(name => changes.has(name))) void this.#openSession()
+  }
+
+  /** Somebody else may begin a vote while this element is outside the window, or shows a draft. */
+  protected override updated(): void {
+    const vote = this.#session?.vote
+    if (!vote || vote.id === this.#latestVoteId) return
+    this.#latestVoteId = vote.id
+    if (!vote.isVoter || vote.phase !== 'voting') return
+    this.isDraftOpen = false
+    this.scrollIntoView({ block: 'nearest' })
   }
 
   async #openSession(): Promise<void> {

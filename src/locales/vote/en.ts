@@ -22,6 +22,8 @@ export const en: VoteTexts = {
   practiceHint:
     'These laptops vote twice: half of the others hear of one ballot, and half of the other. Can they change the result?',
   traitors: names => `For practice only. Traitors: ${names}`,
+  traitorsFailed:
+    'A traitor sends two different ballots. The honest laptops have agreed to count at most one of them: compare their check codes.',
   voters: 'Who votes with you',
   alone: 'You are alone. Open this page on other laptops, in the same room.',
   tolerance: liars =>

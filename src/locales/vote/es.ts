@@ -22,6 +22,8 @@ export const es: VoteTexts = {
   practiceHint:
     'Estos portátiles votan dos veces: la mitad de los demás oye un voto, y la otra mitad el otro. ¿Pueden cambiar el resultado?',
   traitors: names => `Solo para practicar. Traidores: ${names}`,
+  traitorsFailed:
+    'Un traidor envía dos papeletas distintas. Los portátiles honestos acordaron contar como mucho una: compara sus códigos.',
   voters: 'Quién vota contigo',
   alone: 'No hay nadie más. Abre esta página en otros portátiles, en la misma sala.',
   tolerance: liars =>

@@ -22,6 +22,8 @@ export const pt: VoteTexts = {
   practiceHint:
     'Estes notebooks votam duas vezes: metade dos outros ouve um voto, e a outra metade ouve o outro. Será que conseguem mudar o resultado?',
   traitors: names => `Só para praticar. Traidores: ${names}`,
+  traitorsFailed:
+    'Um traidor envia duas cédulas diferentes. Os laptops honestos concordaram em contar no máximo uma: compare os códigos deles.',
   voters: 'Quem vota com você',
   alone: 'Não há mais ninguém. Abra esta página em outros notebooks, na mesma sala.',
   tolerance: liars =>

@@ -19,6 +19,7 @@ export interface VoteTexts {
   readonly practice: string
   readonly practiceHint: string
   readonly traitors: (names: string) => string
+  readonly traitorsFailed: string
   readonly voters: string
   readonly alone: string
   /** How many laptops may lie without changing the result. */

@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
+import { faultyMax } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
 import { pbftDecisions } from '../../protocols/pbft/server/decision-functions.ts'
 import { type Ballot, type BallotBoxState, type Phase, type VoteCommand, VoterCommands } from './ballot-box.ts'
 import { type Election, electionIdOf, type OwnVoter, type SignedElection, type Voter } from './election.ts'
@@ -45,6 +46,11 @@ export class CurrentVote {
 
   get committee(): readonly PeerId[] {
     return this.#verifier.committee
+  }
+
+  /** So many of the committee may lie. */
+  get traitorsMax(): number {
+    return faultyMax(this.committee.length)
   }
 
   /** So many of the committee must be present. */
