@@ -49,7 +49,7 @@ export const picture: ProtocolPicture<Saga, SagaNode, Travellers> = {
         const owner = state?.role === 'company' ? state.saved.owner : null
         return owner?.traveller === traveller && owner.journey !== null
       })
-    const shown = withLastReceived(messages, memory.received).map(({ body, ...message }) => ({
+    const shown = withLastReceived<Saga>(messages, memory.received).map(({ body, ...message }) => ({
       ...message,
       text: text(nameOf(body)),
     }))
