@@ -46,8 +46,8 @@ export const panelsStyles = css`
   @media (min-width: 60rem) and (min-height: 45rem) {
     .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) { display: flex; flex-direction: column; }
     .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > :is(swarm-picture, .caption) { position: sticky; inset-block-start: 0; z-index: 2; background: var(--ground); }
-    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > .caption { inset-block-start: var(--picture-block-size); box-shadow: 0 var(--space-2) var(--ground); }
-    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) .opened { scroll-margin-block-start: calc(var(--picture-block-size) + 7rem); }
+    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > .caption { inset-block-start: var(--picture-block-size); z-index: 1; box-shadow: 0 var(--space-2) var(--ground); }
+    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) .opened { scroll-margin-block-start: min(var(--picture-block-size) + 19rem, 100vh - 10rem); } /* player and verdict, too, if they fit */
   }
   .surface { min-inline-size: 0; padding: var(--space-4); border-radius: var(--radius-surface); background: var(--raised); }
   @container (inline-size < 30rem) {
