@@ -45,8 +45,8 @@ export const panelsStyles = css`
   /* Who breaks something sees and reads what it does. A small window has no room for both, nor have runs beside each other. */
   @media (min-width: 60rem) and (min-height: 45rem) {
     .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) { display: flex; flex-direction: column; }
-    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > :is(swarm-picture, .caption) { position: sticky; inset-block-start: 0; z-index: 2; background: var(--ground); }
-    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > .caption { inset-block-start: var(--picture-block-size); z-index: 1; box-shadow: 0 var(--space-2) var(--ground); }
+    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > :is(swarm-picture, .caption) { position: sticky; inset-block-start: 0; z-index: 3; background: var(--ground); }
+    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > .caption { inset-block-start: var(--picture-block-size); z-index: 2; box-shadow: 0 var(--space-2) var(--ground); }
     .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) .opened { scroll-margin-block-start: min(var(--picture-block-size) + 19rem, 100vh - 10rem); } /* player and verdict, too, if they fit */
   }
   .surface { min-inline-size: 0; padding: var(--space-4); border-radius: var(--radius-surface); background: var(--raised); }
