@@ -51,7 +51,7 @@ function renderContent(part: Picture, context: RenderContext): TemplateResult | 
     case 'column':
       return html`<div class="column">${part.title ? html`<p class="title">${part.title}</p>` : nothing}${part.parts.map(one => renderPart(one, context))}</div>`
     case 'metric':
-      return html`<p class="metric"><b>${typeof part.value === 'number' ? context.words.number(part.value) : part.value}</b> ${part.hue ? html`<i data-hue=${part.hue}></i>` : nothing}${part.text}</p>`
+      return html`<p class="metric">${part.value === undefined ? nothing : html`<b>${typeof part.value === 'number' ? context.words.number(part.value) : part.value}</b>`} ${part.hue ? html`<i data-hue=${part.hue}></i>` : nothing}${part.text}</p>`
     case 'nodes':
       return html`<p class="nodes">${part.title ? html`<span class="quiet">${part.title}</span>` : nothing}${part.nodes.map(
         (node, index) =>

@@ -36,8 +36,8 @@ export interface ColumnPart extends PartBase {
 /** One number with its meaning. */
 export interface MetricPart extends PartBase {
   readonly type: 'metric'
-  /** A number is written as the reader's language does. */
-  readonly value: number | string
+  /** A number is written as the reader's language does. Without one, the part only says what its hue means. */
+  readonly value?: number | string
   readonly text: string
   /** What it counts has this colour in the part below. */
   readonly hue?: Hue

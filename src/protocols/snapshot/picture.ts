@@ -17,6 +17,8 @@ export const names: DisplayNames = {
     'moedas: {parts}, e {coins} a caminho',
   ],
   soFar: ['{found} so far', '{found} hasta ahora', '{found} até agora'],
+  beforeCount: ['purse before its count', 'bolsa antes de contarla', 'bolsa antes da contagem'],
+  afterCount: ['purse after its count', 'bolsa después de contarla', 'bolsa depois da contagem'],
   marker: ['count!', '¡contad!', 'contem!'],
 }
 
@@ -112,6 +114,7 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
   const { nodes, memory, atMs, endMs, text } = moment
   const { events, startMs } = memory
   const onTheWay = moment.messages.flatMap(arrivalOf)
+  const latestRound = Math.max(0, ...memory.rounds.values())
 
   return {
     node: () => ({ role: 'client' }),
@@ -136,6 +139,7 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
             }),
           ],
         },
+        ...(latestRound === 0 ? [] : [legend()]),
       ],
     }),
   }
@@ -175,10 +179,12 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
       end = event.atMs
     }
     spans.unshift(spanOf(startMs, end, `${coins}`, (own[0]?.round ?? 0) - (own[0]?.counted == null ? 0 : 1)))
+    const count = own.find(({ counted, round }) => counted !== null && round === latestRound)
     return {
       header,
       spans: spans
         .filter(({ start, end }) => end > start)
+        .map(span => (count && span.end === count.atMs - startMs ? { ...span, isChanged: true } : span))
         .map(span => (startMs + span.start >= undoneFromMs ? { ...span, status: 'deleted' } : span)),
       events: [
         ...own.map(({ id, atMs, copy }) => ({
@@ -198,10 +204,19 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
     return { start: fromMs - startMs, end: toMs - startMs, text: coins, hue: hueIn(round) }
   }
 
+  function legend(): Picture {
+    return {
+      type: 'row',
+      parts: [
+        { type: 'metric', hue: hueIn(latestRound - 1), text: text('beforeCount') },
+        { type: 'metric', hue: hueIn(latestRound), text: text('afterCount') },
+      ],
+    }
+  }
+
   /** What the latest count has found so far. */
   function sumOfCount(): readonly Picture[] {
-    const round = Math.max(0, ...memory.rounds.values())
-    const own = events.filter(event => event.round === round)
+    const own = events.filter(event => event.round === latestRound)
     const parts = nodes.flatMap(
       ({ id }) => own.find(({ node, counted }) => node === id && counted !== null)?.counted ?? [],
     )

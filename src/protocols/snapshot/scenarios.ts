@@ -102,7 +102,7 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         name: 'counted-twice',
         title: 'Counted twice',
         caption:
-          'Now {n1} hears the call, and counts the four that {n2} had counted already. Three others nobody counts.',
+          '{n1} hears “count!” late, and counts four coins that {n2} had counted already. Nobody counts the three that were on their way.',
         when: { node: n1, emits: 'counted' },
         isOpening: true,
       },
@@ -132,7 +132,7 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         name: 'thirty',
         title: 'Thirty',
         caption:
-          'Nothing has overtaken the call. Ten, ten and seven, and three on the way: thirty, and nobody had to stop.',
+          'No coin has overtaken the call “count!”. Ten, ten and seven, and three written down as they arrived: thirty, and nobody had to stop.',
         when: { node: n2, emits: 'summedUp' },
         isOpening: true,
       },

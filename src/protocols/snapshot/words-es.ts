@@ -67,7 +67,7 @@ export const words: LabTexts = {
     'counted-twice': {
       title: 'Contadas dos veces',
       caption:
-        'Ahora {n1} oye la llamada, y cuenta las cuatro que {n2} ya había contado. Otras tres no las cuenta nadie.',
+        '{n1} oye «¡contad!» tarde, y cuenta cuatro monedas que {n2} ya había contado. Nadie cuenta las tres que estaban en camino.',
     },
     'first-counts': {
       title: 'n2 cuenta',
@@ -80,7 +80,7 @@ export const words: LabTexts = {
     thirty: {
       title: 'Treinta',
       caption:
-        'Nada ha adelantado a la llamada. Diez, diez y siete, y tres en camino: treinta, y nadie tuvo que pararse.',
+        'Ninguna moneda ha adelantado a la llamada «¡contad!». Diez, diez y siete, y tres anotadas al llegar: treinta, y nadie tuvo que pararse.',
     },
     'coins-bring-the-call': {
       title: 'Las monedas lo dicen',

@@ -64,7 +64,8 @@ export const words: LabTexts = {
     },
     'counted-twice': {
       title: 'Contadas duas vezes',
-      caption: 'Agora {n1} ouve a chamada, e conta as quatro que {n2} já tinha contado. Outras três ninguém conta.',
+      caption:
+        '{n1} ouve “contem!” tarde, e conta quatro moedas que {n2} já tinha contado. Ninguém conta as três que estavam a caminho.',
     },
     'first-counts': {
       title: 'n2 conta',
@@ -76,7 +77,8 @@ export const words: LabTexts = {
     },
     thirty: {
       title: 'Trinta',
-      caption: 'Nada ultrapassou a chamada. Dez, dez e sete, e três a caminho: trinta, e ninguém precisou parar.',
+      caption:
+        'Nenhuma moeda ultrapassou a chamada “contem!”. Dez, dez e sete, e três anotadas ao chegar: trinta, e ninguém precisou parar.',
     },
     'coins-bring-the-call': {
       title: 'As moedas dizem',
