@@ -95,7 +95,9 @@ export const lanesStyles = css`
   .lanes .now i { position: absolute; inset-block: 0; inline-size: calc(2 * var(--px)); background: var(--ink); }
   @container part (inline-size < 32.5em) {
     .lanes.connected { font-size: var(--small); }
+    .lanes.connected > .header { flex-direction: column; align-items: start; gap: 0; }
     .lane .cell { padding-inline: calc(2 * var(--px)); letter-spacing: -0.02em; }
+    .lane .committed > b { margin-inline: calc(-3 * var(--px)) calc(-4 * var(--px)); }
   }
   @container part (inline-size < 12em) {
     .lanes { --lane: 12px; grid-template-columns: minmax(0, 1fr); gap: 2px; }

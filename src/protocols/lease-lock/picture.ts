@@ -16,7 +16,7 @@ export const names: DisplayNames = {
   crashed: ['crashed', 'caído', 'caiu'],
   waits: ['waits', 'espera', 'espera'],
   save: ['save', 'guardar', 'salvar'],
-  saveWithNumber: ['{token}: save', '{token}: guardar', '{token}: salvar'],
+  saveWithNumber: ['save #{token}', 'guardar #{token}', 'salvar #{token}'],
 }
 
 interface Span {
@@ -195,7 +195,7 @@ function draw({
     if (type === 'work') return { text: `+${number}`, hue: hueOf(peer), status: 'pending' }
     if (type === 'slides') return { text: `${number}`, hue: hueOf(peer) }
     const isNumberShown = isFenced || lockIn === 'replicas'
-    return { text: isNumberShown ? `${peer}, ${number}` : peer, hue: hueOf(peer) }
+    return { text: isNumberShown ? `${peer} #${number}` : peer, hue: hueOf(peer) }
   }
 
   /** Both ends of each save. */

@@ -80,7 +80,8 @@ export const scenarios: readonly Scenario<LeaseLock, LeaseLockOptions>[] = [
       {
         name: 'old-number-refused',
         title: 'An old number',
-        caption: '{n3} wakes up and saves, with number 1. But the storage has seen number 2, so it refuses.',
+        caption:
+          'Each lock now has a number. {n3} wakes up and saves, with number 1. But the storage, {n2}, has seen number 2, so it refuses.',
         when: { node: n2, emits: 'refusedToken' },
         isOpening: true,
       },
@@ -118,7 +119,7 @@ export const scenarios: readonly Scenario<LeaseLock, LeaseLockOptions>[] = [
         name: 'next-to-the-slides',
         title: 'Next to the slides',
         caption:
-          'The lock is where the slides are, and {n3} overwrites them all the same: nobody has compared the two.',
+          'The lock is where the slides are, and {n3} overwrites them all the same: saving does not check who has the lock.',
         when: { node: n2, emits: 'saved' },
         count: 2,
         isOpening: true,

@@ -75,7 +75,8 @@ export const words: LabTexts = {
     },
     'old-number-refused': {
       title: 'Un número viejo',
-      caption: '{n3} se despierta y guarda, con el número 1. Pero el almacén ya ha visto el 2, así que lo rechaza.',
+      caption:
+        'Ahora cada cerrojo lleva un número. {n3} se despierta y guarda, con el número 1. Pero el almacén, {n2}, ya ha visto el 2, así que lo rechaza.',
     },
     'eleven-slides': {
       title: 'Once diapositivas',
@@ -88,7 +89,8 @@ export const words: LabTexts = {
     },
     'next-to-the-slides': {
       title: 'Junto a las diapositivas',
-      caption: 'El cerrojo está donde las diapositivas, y {n3} las sobrescribe igualmente: nadie ha comparado ambos.',
+      caption:
+        'El cerrojo está donde las diapositivas, y {n3} las sobrescribe igualmente: al guardar no se comprueba quién tiene el cerrojo.',
     },
     'nobody-lends': {
       title: 'Nadie presta',

@@ -70,7 +70,8 @@ export const words: LabTexts = {
     },
     'old-number-refused': {
       title: 'Um número velho',
-      caption: '{n3} acorda e salva, com o número 1. Mas o armazenamento já viu o 2, então recusa.',
+      caption:
+        'Agora cada trava tem um número. {n3} acorda e salva, com o número 1. Mas o armazenamento, {n2}, já viu o 2, então recusa.',
     },
     'eleven-slides': {
       title: 'Onze slides',
@@ -82,7 +83,8 @@ export const words: LabTexts = {
     },
     'next-to-the-slides': {
       title: 'Ao lado dos slides',
-      caption: 'A trava está onde estão os slides, e {n3} os sobrescreve mesmo assim: ninguém comparou os dois.',
+      caption:
+        'A trava está onde estão os slides, e {n3} os sobrescreve mesmo assim: ao salvar, ninguém confere quem tem a trava.',
     },
     'nobody-lends': {
       title: 'Ninguém empresta',

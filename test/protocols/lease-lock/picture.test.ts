@@ -25,9 +25,9 @@ test('a lock alone: one slide is left of ten', () => {
 
 test('a lock with a number: the old one is refused, and then there are eleven slides', () => {
   expect(drawnAt('lock-with-a-number', 'eleven-slides')).toEqual({
-    leases: ['n3, 1', 'n4, 2', 'n3, 3'],
+    leases: ['n3 #1', 'n4 #2', 'n3 #3'],
     slides: 'slides: 11',
-    saves: ['2: save', '1: save refused', '3: save'],
+    saves: ['save #2', 'save #1 refused', 'save #3'],
   })
 })
 
@@ -35,9 +35,9 @@ test('three lock servers: the lock and its number outlive the leader, and the sl
   const { lanes } = drawKeyMoment(lab, 'three-lock-servers', 'agreement-is-not-enough', 1).picture as LanesPart
   const locks = [0, 1, 2].map(place => lanes[place]!.spans!.map(({ text }) => text))
   expect(locks.toSorted()).toEqual([
-    ['n3, 1', 'crashed'],
-    ['n3, 1', 'n4, 2'],
-    ['n3, 1', 'n4, 2'],
+    ['n3 #1', 'crashed'],
+    ['n3 #1', 'n4 #2'],
+    ['n3 #1', 'n4 #2'],
   ])
   expect((lanes[4]!.header as DiagramNode).caption).toBe('slides: 1')
 })
