@@ -2,8 +2,8 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
-import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
-import type { Hue } from '../../pictures/model/marks.ts'
+import type { MessageMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
+import type { Hue, PictureMessage } from '../../pictures/model/marks.ts'
 import type { SirenNode } from './protocol.ts'
 import type { Siren } from './schemas.ts'
 
@@ -14,29 +14,53 @@ export const names: DisplayNames = {
   flood: ['flood', 'inundación', 'inundação'],
   storm: ['storm', 'tormenta', 'tempestade'],
   sounds: ['sounds the alarm', 'da la alarma', 'dá o alarme'],
+  lies: ['lies', 'miente', 'mente'],
   hears: ['hears “{reason}”', 'oye «{reason}»', 'ouve “{reason}”'],
   sleeps: ['sleeps', 'duerme', 'dorme'],
-  haveHeard: ['have heard it', 'la han oído', 'ouviram'],
+  haveHeard: ['of {count} have heard it', 'de {count} la han oído', 'de {count} ouviram'],
   echo: ['{reason}?', '¿{reason}?', '{reason}?'],
 }
 
 const hues: Readonly<Record<string, Hue>> = { fire: 'vermillion', drill: 'blue', flood: 'green', storm: 'purple' }
 
+type Told = Pick<MessageMoment<Siren>, 'from' | 'to' | 'body' | 'progress' | 'isLost'>
+
+/** The latest alarm. */
 interface Latest {
   source: PeerId | null
+  /** What stays in the picture, one message a link: those of the source, and those by which a node heard the alarm. */
+  told: readonly Told[]
+}
+
+const isSameLink = (one: Told, other: Told): boolean => one.from === other.from && one.to === other.to
+
+function remember(latest: Latest, message: Told): void {
+  if (message.body.type !== 'tell' || message.body.source !== latest.source) return
+  if (latest.told.some(other => isSameLink(other, message) && !other.isLost)) return
+  latest.told = [...latest.told.filter(other => !isSameLink(other, message)), message]
 }
 
 export const picture: ProtocolPicture<Siren, SirenNode, Latest> = {
-  memory: () => ({ source: null }),
+  memory: () => ({ source: null, told: [] }),
   observe(latest, event) {
-    if (event.type === 'step' && event.input.type === 'request') latest.source = event.node
+    if (event.type === 'lost' && event.from === latest.source)
+      remember(latest, { from: event.from, to: event.to, body: event.message, progress: 0.7, isLost: true })
+    if (event.type !== 'step') return
+    const { node, input, effects } = event
+    if (input.type === 'request') Object.assign(latest, { source: node, told: [] })
+    if (input.type !== 'message') return
+    const hears = effects.some(effect => effect.type === 'emit' && effect.event.type === 'hears')
+    if (hears || input.from === latest.source)
+      remember(latest, { from: input.from, to: node, body: input.message, progress: 1, isLost: false })
   },
-  draw({ nodes, messages, partitions, memory: { source }, text, translated }) {
+  draw({ nodes, messages, partitions, memory: { source, told }, text, translated }) {
     const heardBy = (state: SirenNode | undefined) =>
       source === null ? null : (state?.saved.alarms.get(source)?.heard ?? null)
     const count = nodes.filter(({ state }) => heardBy(state) !== null).length
+    const onTheWay = messages.filter(message => message.progress > 0 && !told.some(other => isSameLink(other, message)))
     return {
-      node({ id, state, previousState }) {
+      node({ id, isHonest, state, previousState }) {
+        if (!isHonest) return { caption: text('lies') }
         const role = id === source ? 'leader' : 'member'
         const heard = heardBy(state)
         if (heard === null) return { role, ...(source === null ? {} : { caption: text('sleeps') }) }
@@ -47,12 +71,12 @@ export const picture: ProtocolPicture<Siren, SirenNode, Latest> = {
       cluster: signs => ({
         type: 'column',
         parts: [
-          { type: 'metric', value: count, text: text('haveHeard') },
+          { type: 'metric', value: count, text: text('haveHeard', { count: nodes.length }) },
           {
             type: 'network',
-            nodes: signs,
+            nodes: signs.map((sign, index) => ({ ...sign, isCaptionAbove: index === 0 })), // clear of its messages
             partitions,
-            messages: messages.flatMap(({ body, ...message }) => {
+            messages: [...told, ...onTheWay].flatMap(({ body, ...message }): readonly PictureMessage[] => {
               if (body.type !== 'tell') return []
               const reason = translated(body.reason)
               return [
