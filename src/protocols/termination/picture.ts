@@ -1,34 +1,51 @@
 // The picture of termination detection: who works and who sits, the calls between them, and the token on its way.
 
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
-import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
+import type { MessageMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { Picture } from '../../pictures/model/parts.ts'
 import type { TerminationNode, TerminationOptions } from './protocol.ts'
 import type { Termination } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
-  works: ['works: {tasks}', 'trabaja: {tasks}', 'trabalha: {tasks}'],
-  sits: ['sits', 'sentado', 'sentado'],
+  works: ['tasks: {tasks}', 'tareas: {tasks}', 'tarefas: {tasks}'],
+  sits: ['sits idle', 'sin tareas', 'sem tarefas'],
   ended: ['says: all done', 'dice: terminado', 'diz: acabou'],
-  worksWithToken: ['works: {tasks} + token', 'trabaja: {tasks} + testigo', 'trabalha: {tasks} + bastão'],
-  counted: ['calls on their way', 'llamadas en camino', 'pedidos a caminho'],
-  clean: ['the token is clean', 'el testigo está limpio', 'o bastão está limpo'],
-  stained: ['the token is stained', 'el testigo está manchado', 'o bastão está manchado'],
+  worksWithToken: ['tasks: {tasks} + token', 'tareas: {tasks} + testigo', 'tarefas: {tasks} + bastão'],
+  ownBalance: ['balance: {balance}', 'saldo: {balance}', 'saldo: {balance}'],
+  counted: [
+    'last balance: calls sent − received',
+    'último saldo: llamadas enviadas − recibidas',
+    'último saldo: pedidos enviados − recebidos',
+  ],
+  clean: ['the token came back clean', 'el testigo volvió limpio', 'o bastão voltou limpo'],
+  stained: ['the token came back stained', 'el testigo volvió manchado', 'o bastão voltou manchado'],
   call: ['help!', '¡ayuda!', 'ajuda!'],
-  token: ['token: {balance}', 'testigo: {balance}', 'bastão: {balance}'],
+  token: ['token', 'testigo', 'bastão'],
+  notBack: ['the token has not come back yet', 'el testigo aún no ha vuelto', 'o bastão ainda não voltou'],
 }
 
-/** What the token said when it came back last. */
+type Hop = Pick<MessageMoment<Termination>, 'from' | 'to' | 'body'>
+
 interface Memory {
+  /** The way of the token in its latest round. */
+  hops: readonly Hop[]
+  /** What the token said when it came back last. */
   latest: { readonly balance: number; readonly isStained: boolean } | null
 }
 
 export const picture: ProtocolPicture<Termination, TerminationNode, Memory> = {
-  memory: () => ({ latest: null }),
+  memory: () => ({ hops: [], latest: null }),
 
   observe(memory, event) {
-    for (const effect of event.type === 'step' ? event.effects : [])
+    if (event.type !== 'step') return
+    const { node, input, effects } = event
+    if (input.type === 'timer' && input.timer.type === 'nextRound') memory.hops = []
+    if (input.type === 'message' && input.message.type === 'token') {
+      const hop = { from: input.from, to: node, body: input.message }
+      memory.hops = [...memory.hops.filter(({ to }) => to !== node), hop]
+    }
+    for (const effect of effects)
       if (effect.type === 'emit' && (effect.event.type === 'ended' || effect.event.type === 'notYet')) {
         const { balance, isStained } = effect.event
         memory.latest = { balance, isStained }
@@ -42,10 +59,8 @@ export const picture: ProtocolPicture<Termination, TerminationNode, Memory> = {
       const works = state.token === null ? 'works' : 'worksWithToken'
       const caption = hasEnded ? text('ended') : tasks > 0 ? text(works, { tasks }) : text('sits')
       return {
-        caption:
-          balance === 0 || !countsCalls(moment.options)
-            ? caption
-            : `${caption} (${balance > 0 ? '+' : '−'}${Math.abs(balance)})`,
+        caption,
+        ...(balance !== 0 && countsCalls(moment.options) && { detail: text('ownBalance', { balance }) }),
         ...(tasks > 0 ? { hue: 'blue' } : hasEnded && { hue: 'green', fill: 'light' }),
         ...(tasks === 0 && isStained && countsCalls(moment.options) && { hue: 'purple', fill: 'light' }),
       }
@@ -58,13 +73,9 @@ export const picture: ProtocolPicture<Termination, TerminationNode, Memory> = {
         {
           type: 'network',
           nodes,
-          messages: messages.map(({ id, from, to, progress, isLost, body }) => ({
-            id,
-            from,
-            to,
-            progress,
-            isLost,
-            text: text(body.type, body.type === 'token' ? { balance: body.balance } : {}),
+          messages: [...messages.map(withRoomForText), ...memory.hops].map(({ body, ...message }, index) => ({
+            ...message,
+            ...(index <= messages.length && { text: text(body.type) }), // of the hops, only the first
             hue: body.type === 'call' ? 'vermillion' : body.isStained ? 'purple' : 'green',
           })),
         },
@@ -73,6 +84,10 @@ export const picture: ProtocolPicture<Termination, TerminationNode, Memory> = {
   }),
 }
 
+/** A call is drawn from the middle of its way on: a shorter arrow has no room for its word. */
+const withRoomForText = (message: MessageMoment<Termination>): MessageMoment<Termination> =>
+  message.body.type === 'call' ? { ...message, progress: (1 + message.progress) / 2 } : message
+
 const countsCalls = (options: unknown): boolean => (options as TerminationOptions).method === 'whoSitsAndCalls'
 
 function latestRound({ latest }: Memory, text: (name: string) => string): Picture {
@@ -80,13 +95,10 @@ function latestRound({ latest }: Memory, text: (name: string) => string): Pictur
   return {
     type: 'row',
     parts: [
-      { type: 'metric', value: balance, text: text('counted') },
-      {
-        type: 'metric',
-        value: isStained ? '●' : '○',
-        text: text(isStained ? 'stained' : 'clean'),
-        ...(isStained && { hue: 'purple' }),
-      },
+      { type: 'metric', value: latest ? balance : '?', text: text('counted') },
+      latest
+        ? { type: 'metric', hue: isStained ? 'purple' : 'green', text: text(isStained ? 'stained' : 'clean') }
+        : { type: 'metric', text: text('notBack') },
     ],
   }
 }

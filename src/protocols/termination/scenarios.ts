@@ -58,14 +58,15 @@ export const scenarios: readonly Scenario<Termination, TerminationOptions>[] = [
       {
         name: 'all-sit',
         title: 'All done?',
-        caption: 'The token has found all four sitting. {n1} says: we are done. The call of {n3} is still on its way.',
+        caption:
+          'A token has gone round, and found all four sitting idle. {n1} says: we are done. But a call for help from {n3} is still on its way.',
         when: { node: first, emits: 'ended' },
         isOpening: true,
       },
       {
         name: 'gets-up-again',
         title: 'Not at all',
-        caption: 'It arrives. {n2} gets up, and works, while {n1} has switched off the light.',
+        caption: 'The call arrives. {n2} gets up, and works, although {n1} has said that all are done.',
         when: { node: n2, receives: 'call' },
       },
     ],

@@ -42,11 +42,11 @@ export const words: LabTexts = {
     'all-sit': {
       title: '¿Acabado?',
       caption:
-        'El testigo ha encontrado a los cuatro sentados. {n1} dice: hemos acabado. La llamada de {n3} sigue en camino.',
+        'Un testigo ha dado la vuelta, y encontró a los cuatro sentados sin trabajo. {n1} dice: hemos acabado. Pero {n3} pidió ayuda, y su llamada sigue en camino.',
     },
     'gets-up-again': {
       title: 'Nada de eso',
-      caption: 'Llega. {n2} se levanta, y trabaja, cuando {n1} ya ha apagado la luz.',
+      caption: 'La llamada llega. {n2} se levanta, y trabaja, aunque {n1} ha dicho que todos han acabado.',
     },
     'one-is-missing': {
       title: 'Falta una',

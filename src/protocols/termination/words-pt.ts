@@ -40,11 +40,12 @@ export const words: LabTexts = {
     },
     'all-sit': {
       title: 'Acabou?',
-      caption: 'O bastão encontrou os quatro sentados. {n1} diz: acabamos. O pedido de {n3} ainda está a caminho.',
+      caption:
+        'Um bastão deu a volta, e encontrou os quatro sentados sem trabalho. {n1} diz: acabamos. Mas um pedido de ajuda de {n3} ainda está a caminho.',
     },
     'gets-up-again': {
       title: 'Nada disso',
-      caption: 'Ele chega. {n2} se levanta, e trabalha, quando {n1} já apagou a luz.',
+      caption: 'O pedido chega. {n2} se levanta, e trabalha, embora {n1} tenha dito que todos acabaram.',
     },
     'one-is-missing': {
       title: 'Falta um',
