@@ -42,18 +42,6 @@ export const displayNames: DisplayNames = {
   // Options
   fallacy: ['believes that', 'cree que', 'acredita que'],
   'fallacy.none': ['nothing of all this is true', 'nada de esto es cierto', 'nada disso é verdade'],
-  'fallacy.reliable': ['the network is reliable', 'la red es fiable', 'a rede é confiável'],
-  'fallacy.noLatency': ['latency is zero', 'la latencia es cero', 'a latência é zero'],
-  'fallacy.endlessBandwidth': [
-    'bandwidth is infinite',
-    'el ancho de banda es infinito',
-    'a largura de banda é infinita',
-  ],
-  'fallacy.secure': ['the network is secure', 'la red es segura', 'a rede é segura'],
-  'fallacy.fixedTopology': ['topology does not change', 'la topología no cambia', 'a topologia não muda'],
-  'fallacy.oneAdministrator': ['there is one administrator', 'hay un solo administrador', 'há um só administrador'],
-  'fallacy.noCost': ['transport cost is zero', 'el coste de transporte es cero', 'o custo de transporte é zero'],
-  'fallacy.homogeneous': ['the network is homogeneous', 'la red es homogénea', 'a rede é homogênea'],
   askMs: ['between two rounds (ms)', 'entre dos rondas (ms)', 'entre duas rodadas (ms)'],
   patienceMs: ['patience of a visitor (ms)', 'paciencia de un visitante (ms)', 'paciência de um visitante (ms)'],
 }

@@ -3,6 +3,7 @@
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { PictureCell } from '../../pictures/model/marks.ts'
+import type { Picture } from '../../pictures/model/parts.ts'
 import { type PhotoWallNode, type PhotoWallOptions, wall } from './protocol.ts'
 import type { PhotoWall, Subject } from './schemas.ts'
 
@@ -17,8 +18,21 @@ const subjects: Readonly<Record<Subject, DisplayNames[string]>> = {
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
   ...Object.fromEntries(Object.entries(subjects).map(([subject, words]) => [`subject.${subject}`, words])),
+  'fallacy.reliable': ['the network is reliable', 'la red es fiable', 'a rede é confiável'],
+  'fallacy.noLatency': ['latency is zero', 'la latencia es cero', 'a latência é zero'],
+  'fallacy.endlessBandwidth': [
+    'bandwidth is infinite',
+    'el ancho de banda es infinito',
+    'a largura de banda é infinita',
+  ],
+  'fallacy.secure': ['the network is secure', 'la red es segura', 'a rede é segura'],
+  'fallacy.fixedTopology': ['topology does not change', 'la topología no cambia', 'a topologia não muda'],
+  'fallacy.oneAdministrator': ['there is one administrator', 'hay un solo administrador', 'há um só administrador'],
+  'fallacy.noCost': ['transport cost is zero', 'el coste de transporte es cero', 'o custo de transporte é zero'],
+  'fallacy.homogeneous': ['the network is homogeneous', 'la red es homogénea', 'a rede é homogênea'],
+  believes: ['The wall believes: “{fallacy}”', 'El mural cree: «{fallacy}»', 'O mural acredita: “{fallacy}”'],
   wall: ['wall', 'mural', 'mural'],
-  taken: ['taken', 'foto', 'foto'],
+  taken: ['photo', 'foto', 'foto'],
   photos: ['photos on the wall', 'fotos en el mural', 'fotos no mural'],
   sentPhotos: ['photos sent', 'fotos enviadas', 'fotos enviadas'],
   kilobytes: ['kilobytes sent', 'kilobytes enviados', 'kilobytes enviados'],
@@ -48,7 +62,8 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
   },
 
   draw({ nodes, messages, memory, text, ...moment }) {
-    const isHidden = (moment.options as PhotoWallOptions).fallacy === 'homogeneous' && !memory.isShown
+    const { fallacy } = moment.options as PhotoWallOptions
+    const isHidden = fallacy === 'homogeneous' && !memory.isShown
     const state = nodes.find(({ id }) => id === wall)?.state
     const hanging = state?.role === 'wall' ? state : null
     const owners = nodes.filter(({ id }) => id !== wall)
@@ -59,17 +74,18 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
 
       cluster: ([first, ...others]) => ({
         type: 'column',
+        ...(fallacy !== 'none' && { title: text('believes', { fallacy: text(`fallacy.${fallacy}`) }) }),
         parts: [
           {
             type: 'row',
             parts: [
               { type: 'metric', value: isHidden ? 0 : (hanging?.photos.size ?? 0), text: text('photos') },
-              { type: 'metric', value: memory.sentPhotos, text: text('sentPhotos') },
-              { type: 'metric', value: Math.round(memory.sentBytes / 100) / 10, text: text('kilobytes') },
+              ...traffic(),
             ],
           },
           {
             type: 'cells',
+            isCompact: true, // so that a phone shows every laptop
             columns: others,
             rows: [
               { header: text('taken'), cells: owners.map(({ state }) => takenBy(state)) },
@@ -86,6 +102,13 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
           },
         ],
       }),
+    }
+
+    /** Only where the fallacy is about it. */
+    function traffic(): readonly Picture[] {
+      if (fallacy === 'noCost') return [{ type: 'metric', value: memory.sentPhotos, text: text('sentPhotos') }]
+      if (fallacy !== 'endlessBandwidth') return []
+      return [{ type: 'metric', value: Math.round(memory.sentBytes / 100) / 10, text: text('kilobytes') }]
     }
 
     function takenBy(owner: PhotoWallNode | undefined): PictureCell | null {

@@ -75,7 +75,7 @@ export const scenarios: readonly Scenario<PhotoWall, PhotoWallOptions>[] = [
         name: 'one-question-is-lost',
         title: 'One is missing',
         caption:
-          'The question to {n3} was lost on its way. {n1} has asked everybody, so it waits. It will wait for ever.',
+          '{n1} asks each laptop for its photo, once. At home that always worked. Here the question to {n3} is lost, and {n1} will wait for ever.',
         when: seen,
         isOpening: true,
       },
@@ -164,7 +164,8 @@ export const scenarios: readonly Scenario<PhotoWall, PhotoWallOptions>[] = [
       {
         name: 'no-is-an-answer',
         title: 'No',
-        caption: '{n4} says “no”, as it was told. {n1} takes it for a fault, and asks again, and again.',
+        caption:
+          '{n4} has an administrator of its own, who forbids sharing photos. {n1} takes the “no” for a fault, and asks again, and again.',
         when: { node: wall, receives: 'forbidden' },
         count: 3,
         isOpening: true,

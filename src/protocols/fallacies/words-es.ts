@@ -60,7 +60,7 @@ export const words: LabTexts = {
     'one-question-is-lost': {
       title: 'Falta una',
       caption:
-        'La pregunta a {n3} se perdió en el camino. {n1} ha preguntado a todos, así que espera. Esperará para siempre.',
+        '{n1} pide a cada portátil su foto, una sola vez. En casa siempre funcionó. Aquí la pregunta a {n3} se pierde, y {n1} esperará para siempre.',
     },
     'one-after-the-other': {
       title: 'Una por una',
@@ -83,7 +83,8 @@ export const words: LabTexts = {
     },
     'no-is-an-answer': {
       title: 'No',
-      caption: '{n4} dice «no», como le mandaron. {n1} lo toma por un fallo, y pregunta otra vez, y otra.',
+      caption:
+        '{n4} tiene su propio administrador, que prohíbe compartir fotos. {n1} toma el «no» por un fallo, y pregunta otra vez, y otra.',
     },
     'same-photos-again': {
       title: 'Otra vez',

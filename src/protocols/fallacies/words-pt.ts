@@ -58,7 +58,8 @@ export const words: LabTexts = {
   keyMoments: {
     'one-question-is-lost': {
       title: 'Falta uma',
-      caption: 'A pergunta a {n3} se perdeu no caminho. {n1} perguntou a todos, então espera. Vai esperar para sempre.',
+      caption:
+        '{n1} pede a cada notebook sua foto, uma só vez. Em casa sempre funcionou. Aqui a pergunta a {n3} se perde, e {n1} vai esperar para sempre.',
     },
     'one-after-the-other': {
       title: 'Uma por uma',
@@ -81,7 +82,8 @@ export const words: LabTexts = {
     },
     'no-is-an-answer': {
       title: 'Não',
-      caption: '{n4} diz “não”, como mandaram. {n1} toma isso por uma falha, e pergunta de novo, e de novo.',
+      caption:
+        '{n4} tem seu próprio administrador, que proíbe compartilhar fotos. {n1} toma o “não” por uma falha, e pergunta de novo, e de novo.',
     },
     'same-photos-again': {
       title: 'De novo',
