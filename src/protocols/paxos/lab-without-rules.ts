@@ -17,10 +17,10 @@ export const labWithoutRules = defineLabWithoutRules({
   baseScenario: 'sixteen-days',
   eventTexts: {
     promised: '{node} promises to accept nothing with a number below {ballot}.',
-    accepted: '{node} writes down: {value}.',
-    adopted: '{node} takes over what may be decided already: {value}.',
+    accepted: '{node} writes down the value of attempt {ballot}.',
+    adopted: '{node} takes over what may be decided already.',
     leads: '{node} leads: it has the promises of a majority for all that follows.',
-    learned: '{node} learns the decision: {value}.',
+    learned: '{node} learns the outcome of decision {slot}.',
   },
   picture,
   names,

@@ -29,7 +29,8 @@ export const names: DisplayNames = {
   ...seatNames,
   leads: ['leads', 'lidera', 'lidera'],
   gap: ['empty', 'vacío', 'vazio'],
-  decisionCount: ['knows {count}', 'sabe {count}', 'sabe {count}'],
+  decisionCount: ['decisions: {count}', 'decisiones: {count}', 'decisões: {count}'],
+  attemptBy: ['attempt {ballot} by {proposer}', 'intento {ballot} de {proposer}', 'tentativa {ballot} de {proposer}'],
   votes: ['{count} of 3', '{count} de 3', '{count} de 3'],
   isDecided: ['decided', 'decidido', 'decidido'],
   isItDecided: [
@@ -118,7 +119,7 @@ function draw(moment: PaxosMoment): MomentPicture<PaxosNode> {
     const votes = ballots.map(ballot => memory.accepted.filter(proposal => proposal.ballot === ballot))
     return {
       type: 'cells',
-      columns: ballots.map(ballot => `${proposerOf(ballot)}: ${ballot}`),
+      columns: ballots.map(ballot => text('attemptBy', { ballot, proposer: proposerOf(ballot) })),
       rows: [
         ...acceptors.map(
           (node, place): CellRow => ({

@@ -72,10 +72,10 @@ export const words: LabTexts = {
   },
   events: {
     promised: '{node} promete no aceptar nada con un número menor que {ballot}.',
-    accepted: '{node} anota: {value}.',
-    adopted: '{node} adopta lo que quizá ya está decidido: {value}.',
+    accepted: '{node} anota el valor del intento {ballot}.',
+    adopted: '{node} adopta lo que quizá ya está decidido.',
     leads: '{node} lidera: tiene las promesas de una mayoría para todo lo que sigue.',
-    learned: '{node} se entera de la decisión: {value}.',
+    learned: '{node} se entera del resultado de la decisión {slot}.',
   },
   keyMoments: {
     'beach-chosen': {
@@ -91,7 +91,7 @@ export const words: LabTexts = {
     'takes-it-over': {
       title: 'Adoptada',
       caption:
-        '{n5} pide la {beach}. Quien llega más tarde continúa lo que quizá ya está decidido, incluso contra su propio deseo.',
+        '{n5} quiere el {museum}, pero {n2} le ha hablado de la {beach}. Así que propone esta: quien llega más tarde continúa lo que quizá ya está decidido.',
     },
     'two-decisions': {
       title: 'Dos decisiones',
@@ -129,7 +129,7 @@ export const words: LabTexts = {
     'no-word-written': {
       title: 'Ni una palabra',
       caption:
-        '{n4} pregunta otra vez, con un número mayor. {n5} también. Seis intentos, dieciocho promesas, y no hay escrita ni una palabra.',
+        '{n4} y {n5} preguntan por turnos con un número mayor. Cada «sí» anula los anteriores (rayados). Seis intentos, y no hay escrita ni una palabra.',
     },
     'one-gets-through': {
       title: 'Uno lo logra',

@@ -71,10 +71,10 @@ export const words: LabTexts = {
   },
   events: {
     promised: '{node} promete não aceitar nada com um número menor que {ballot}.',
-    accepted: '{node} anota: {value}.',
-    adopted: '{node} adota o que talvez já esteja decidido: {value}.',
+    accepted: '{node} anota o valor da tentativa {ballot}.',
+    adopted: '{node} adota o que talvez já esteja decidido.',
     leads: '{node} lidera: tem as promessas de uma maioria para tudo o que segue.',
-    learned: '{node} fica sabendo da decisão: {value}.',
+    learned: '{node} fica sabendo do resultado da decisão {slot}.',
   },
   keyMoments: {
     'beach-chosen': {
@@ -90,7 +90,7 @@ export const words: LabTexts = {
     'takes-it-over': {
       title: 'Adotada',
       caption:
-        '{n5} pede a {beach}. Quem chega depois dá continuidade ao que talvez já esteja decidido, mesmo contra o próprio desejo.',
+        '{n5} quer o {museum}, mas {n2} lhe falou da {beach}. Então propõe esta: quem chega depois dá continuidade ao que talvez já esteja decidido.',
     },
     'two-decisions': {
       title: 'Duas decisões',
@@ -128,7 +128,7 @@ export const words: LabTexts = {
     'no-word-written': {
       title: 'Nem uma palavra',
       caption:
-        '{n4} pergunta de novo, com um número maior. {n5} também. Seis tentativas, dezoito promessas, e nem uma palavra escrita.',
+        '{n4} e {n5} se revezam perguntando com um número maior. Cada “sim” anula os anteriores (hachurados). Seis tentativas, e nem uma palavra escrita.',
     },
     'one-gets-through': {
       title: 'Um consegue',

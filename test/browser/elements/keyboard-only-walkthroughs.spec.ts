@@ -323,7 +323,8 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await expect(lab.getByText('beach was chosen, and then museum')).toBeVisible()
       await chooseScenario(page, lab, 'Keep the beach', 'keep-the-beach')
-      await onUntilTold(page, lab, 'n5 learns the decision: beach.')
+      await onUntilTold(page, lab, 'n5 learns the outcome of decision 1.')
+      await expect(lab.getByRole('button', { name: 'n5, knows: beach' })).toBeVisible()
     },
   },
   election: {

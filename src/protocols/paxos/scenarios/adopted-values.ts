@@ -42,7 +42,7 @@ export const adoptedValues: readonly Scenario<Paxos, PaxosOptions>[] = [
         name: 'takes-it-over',
         title: 'Taken over',
         caption:
-          '{n5} asks for the {beach}. Whoever comes later carries on what may be decided already, even against the own wish.',
+          '{n5} wants the {museum}, but has heard from {n2} of the {beach}. So it proposes that instead: whoever comes later carries on what may be decided already.',
         when: { node: n3, emits: 'accepted' },
         isOpening: true,
       },

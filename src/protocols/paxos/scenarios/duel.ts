@@ -41,7 +41,7 @@ export const duels: readonly Scenario<Paxos, PaxosOptions>[] = [
         name: 'no-word-written',
         title: 'Not one word',
         caption:
-          '{n4} asks again, with a higher number. So does {n5}. Six attempts, eighteen promises, and not one word is written.',
+          '{n4} and {n5} take turns to ask with a higher number. Each new “yes” cancels the earlier ones (hatched). Six attempts, and not one word is written.',
         when: { node: n3, emits: 'promised', fields: { ballot: 6 } },
         isOpening: true,
       },
