@@ -15,6 +15,13 @@ export const names: DisplayNames = {
   messages: ['messages', 'mensajes', 'mensagens'],
   notes: ['notes', 'notas', 'bilhetes'],
   pizzas: ['Pizzas that each leader orders', 'Pizzas que pide cada líder', 'Pizzas que cada líder pede'],
+  orders: ['{leader} orders', '{leader} pide', '{leader} pede'],
+  ofEpoch: ['epoch {epoch}', 'época {epoch}', 'época {epoch}'],
+  leadersAtOnce: [
+    'captains at once; the rules forbid that only in the same epoch',
+    'capitanes a la vez; las reglas solo lo prohíben en la misma época',
+    'capitães ao mesmo tempo; as regras só proíbem isso na mesma época',
+  ],
   for: ['for {leader}', 'por {leader}', 'por {leader}'],
   election: ['there?', '¿estás?', 'está aí?'],
   electionReply: ['yes', 'sí', 'sim'],
@@ -65,15 +72,17 @@ function draw(moment: ClusterMoment<Election, ElectionNode, Sent>): MomentPictur
       const leader = state.role === 'leader' ? id : (state.leader ?? (needsMajority ? state.saved.agreedTo : null))
       const isChanged = previousState !== undefined && previousState.leader !== state.leader && state.leader !== null
       const role = state.role === 'follower' ? 'member' : state.role
+      const isRival = role === 'leader' && leaders.length > 1
+      const epoch = isRival && { caption: text('ofEpoch', { epoch: state.saved.epoch }) }
       return leader === null
         ? { role }
-        : { role, hue: hueOf(leader), fill: state.role === 'leader' ? 'full' : 'light', isChanged }
+        : { role, hue: hueOf(leader), fill: state.role === 'leader' ? 'full' : 'light', isChanged, ...epoch }
     },
 
     cluster: signs => ({
       type: 'column',
       parts: [
-        ...(memory.wasNetworkCut ? [] : [messageCount()]),
+        ...(memory.wasNetworkCut ? [] : [leaders.length > 1 ? leaderCount() : messageCount()]),
         {
           type: 'network',
           nodes: signs,
@@ -99,6 +108,10 @@ function draw(moment: ClusterMoment<Election, ElectionNode, Sent>): MomentPictur
     return { type: 'metric', value: memory.count, text: text(algorithm === 'ring' ? 'notes' : 'messages') }
   }
 
+  function leaderCount(): Picture {
+    return { type: 'metric', value: leaders.length, text: text('leadersAtOnce') }
+  }
+
   function votes(): Picture {
     return {
       type: 'quorum',
@@ -121,7 +134,7 @@ function draw(moment: ClusterMoment<Election, ElectionNode, Sent>): MomentPictur
       rows: members
         .filter(id => memory.elected.includes(id))
         .map(id => ({
-          header: id,
+          header: text('orders', { leader: id }),
           cells: nodes.map(() => ({ icon: 'pizza', hue: hueOf(id) })),
         })),
     }

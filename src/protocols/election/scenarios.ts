@@ -134,7 +134,7 @@ export const scenarios: readonly Scenario<Election, ElectionOptions>[] = [
         name: 'two-lead',
         title: 'Two captains',
         caption:
-          '{n2} hears nobody higher, and is captain. So is {n4}. Both order five pizzas for the same five people.',
+          'The network is cut. On each side the highest who can be heard is captain: {n2}, and {n4}. Both order five pizzas for the same five people.',
         when: { emits: 'follows' },
         count: 2,
         isOpening: true,

@@ -69,7 +69,7 @@ export const words: LabTexts = {
     'two-lead': {
       title: 'Dos capitanes',
       caption:
-        '{n2} no oye a nadie mayor, y es capitán. {n4} también. Ambos piden cinco pizzas para las mismas cinco personas.',
+        'La red está cortada. En cada lado es capitán el mayor al que se oye: {n2}, y {n4}. Ambos piden cinco pizzas para las mismas cinco personas.',
     },
     'one-steps-down': {
       title: 'Uno de más',

@@ -69,7 +69,7 @@ export const words: LabTexts = {
     'two-lead': {
       title: 'Dois capitães',
       caption:
-        '{n2} não ouve ninguém maior, e é capitão. {n4} também. Os dois pedem cinco pizzas para as mesmas cinco pessoas.',
+        'A rede está cortada. De cada lado, é capitão o maior que se ouve: {n2}, e {n4}. Os dois pedem cinco pizzas para as mesmas cinco pessoas.',
     },
     'one-steps-down': {
       title: 'Um a mais',

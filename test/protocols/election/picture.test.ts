@@ -28,8 +28,8 @@ test('bully takes 19 messages, and the ring 13 notes', () => {
 })
 
 test('a cut network has two leaders, and none of them with a majority', () => {
-  expect(drawnAt('two-captains', 'two-lead')).toEqual({ leaders: ['n2', 'n4'], others: ['n2', 'n4'] })
-  expect(drawnAt('two-captains', 'one-steps-down')).toEqual({ leaders: ['n4'], others: ['n2', 'n4'] })
+  expect(drawnAt('two-captains', 'two-lead')).toEqual({ leaders: ['n2', 'n4'], others: ['n2 orders', 'n4 orders'] })
+  expect(drawnAt('two-captains', 'one-steps-down')).toEqual({ leaders: ['n4'], others: ['n2 orders', 'n4 orders'] })
   expect(drawnAt('three-of-five', 'not-enough')).toEqual({ leaders: [], others: ['n2 n1', 'n4 n3'] })
   expect(drawnAt('three-of-five', 'one-leads')).toMatchObject({ leaders: ['n4'] })
 })
