@@ -178,7 +178,7 @@ function draw(moment: ClusterMoment<Clocks, ClocksNode, Memory>): MomentPicture<
       .slice(-notesShownMax)
     if (notes.length === 0) return []
     const cells = notes.map((note): PictureCell => {
-      const cell = { text: translated(note.text), hue: hueOf(note.author) }
+      const cell = { text: `${note.author}: ${translated(note.text)}`, hue: hueOf(note.author) }
       if (clock !== 'vector') return { ...cell, detail: timeOf(note.timestamp) }
       return notes.some(other => areConcurrent(note, other)) ? { ...cell, status: 'pending' } : cell
     })

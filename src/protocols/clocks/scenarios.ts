@@ -72,7 +72,7 @@ export const scenarios: readonly Scenario<Clocks, ClocksOptions>[] = [
         name: 'lower-number-first',
         title: 'One number for all',
         caption:
-          'Everybody counts, and goes on from the higher number. So all agree who comes first: {n1}, with 3. But {n3} was earlier.',
+          'Everybody counts its events, and goes on from any higher number that it hears. So all agree who said “me!” first: {n1}, with 3. But {n3} was earlier.',
         when: { node: n2, emits: 'heard' },
         count: 2,
         isOpening: true,
@@ -107,7 +107,7 @@ export const scenarios: readonly Scenario<Clocks, ClocksOptions>[] = [
         name: 'clock-ahead',
         title: 'A clock ahead',
         caption:
-          'The last word counts, and {n1} says “nut cake”. Its clock is four seconds ahead: the note is from 5, and not from 1.',
+          'The last word counts, and {n1} says “nut cake”. Its clock is four seconds ahead: the note is stamped 5 instead of 1.',
         when: { node: n2, emits: 'heard' },
       },
       {
@@ -147,7 +147,8 @@ export const scenarios: readonly Scenario<Clocks, ClocksOptions>[] = [
       {
         name: 'not-believed',
         title: 'Not believed',
-        caption: 'The note of {n1} is from 5, and {n2} has 2. That cannot be right, so {n2} does not read it yet.',
+        caption:
+          'The note of {n1} is stamped 5, and the clock of {n2} says 2. That cannot be right, so {n2} does not read it yet.',
         when: { node: n2, emits: 'refusedTime' },
         isOpening: true,
       },
@@ -279,7 +280,7 @@ export const scenarios: readonly Scenario<Clocks, ClocksOptions>[] = [
         name: 'two-against-one',
         title: 'Two against one',
         caption:
-          'Each answer leaves some room for the time on its way. Those of {n2} and {n3} overlap, and that of {n4} does not: so {n1} ignores it.',
+          '{n2} and {n3} say 2.3: give or take the time on the way, their answers agree. {n4} says 6.3, which cannot fit, so {n1} ignores it.',
         when: { node: n1, emits: 'setClock' },
         isOpening: true,
       },

@@ -75,7 +75,7 @@ export const words: LabTexts = {
     'lower-number-first': {
       title: 'Un número para todos',
       caption:
-        'Todos cuentan, y siguen desde el número más alto. Así coinciden en quién va primero: {n1}, con 3. Pero {n3} fue antes.',
+        'Cada uno cuenta sus sucesos, y sigue desde cualquier número mayor que oye. Así coinciden en quién dijo «¡yo!» primero: {n1}, con 3. Pero {n3} fue antes.',
     },
     'nobody-can-know': {
       title: 'Un número por persona',
@@ -85,7 +85,7 @@ export const words: LabTexts = {
     'clock-ahead': {
       title: 'Un reloj adelantado',
       caption:
-        'Vale la última palabra, y {n1} dice «tarta de nuez». Su reloj va cuatro segundos adelantado: la nota es de las 5, y no de la 1.',
+        'Vale la última palabra, y {n1} dice «tarta de nuez». Su reloj va cuatro segundos adelantado: la nota lleva un 5 en vez de un 1.',
     },
     'older-word-wins': {
       title: 'Gana la palabra vieja',
@@ -99,7 +99,7 @@ export const words: LabTexts = {
     },
     'not-believed': {
       title: 'No se lo cree',
-      caption: 'La nota de {n1} es de las 5, y {n2} tiene las 2. No puede ser, así que {n2} aún no la lee.',
+      caption: 'La nota de {n1} lleva un 5, y el reloj de {n2} marca 2. No puede ser, así que {n2} aún no la lee.',
     },
     'believed-later': {
       title: 'Más tarde',
@@ -138,7 +138,7 @@ export const words: LabTexts = {
     'two-against-one': {
       title: 'Dos contra uno',
       caption:
-        'Cada respuesta deja un margen por el tiempo de viaje. Los de {n2} y {n3} coinciden en parte, y el de {n4} no: por eso {n1} no le hace caso.',
+        '{n2} y {n3} dicen 2,3: salvo por el tiempo de viaje, sus respuestas coinciden. {n4} dice 6,3, que no encaja, así que {n1} no le hace caso.',
     },
   },
   evidence: {

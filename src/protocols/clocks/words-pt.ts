@@ -75,7 +75,7 @@ export const words: LabTexts = {
     'lower-number-first': {
       title: 'Um número para todos',
       caption:
-        'Todos contam, e seguem a partir do número maior. Assim concordam em quem vem primeiro: {n1}, com 3. Mas {n3} foi antes.',
+        'Cada um conta seus eventos, e segue de qualquer número maior que ouve. Assim concordam em quem disse “eu!” primeiro: {n1}, com 3. Mas {n3} foi antes.',
     },
     'nobody-can-know': {
       title: 'Um número por pessoa',
@@ -85,7 +85,7 @@ export const words: LabTexts = {
     'clock-ahead': {
       title: 'Um relógio adiantado',
       caption:
-        'Vale a última palavra, e {n1} diz “bolo de nozes”. Seu relógio está quatro segundos adiantado: a nota é das 5, e não da 1.',
+        'Vale a última palavra, e {n1} diz “bolo de nozes”. Seu relógio está quatro segundos adiantado: a nota leva um 5 em vez de um 1.',
     },
     'older-word-wins': {
       title: 'A palavra velha ganha',
@@ -99,7 +99,8 @@ export const words: LabTexts = {
     },
     'not-believed': {
       title: 'Não acredita',
-      caption: 'A nota de {n1} é das 5, e {n2} tem 2. Não pode estar certo, então {n2} ainda não a lê.',
+      caption:
+        'A nota de {n1} leva um 5, e o relógio de {n2} marca 2. Não pode estar certo, então {n2} ainda não a lê.',
     },
     'believed-later': {
       title: 'Mais tarde',
@@ -138,7 +139,7 @@ export const words: LabTexts = {
     'two-against-one': {
       title: 'Dois contra um',
       caption:
-        'Cada resposta deixa uma margem pelo tempo de viagem. As de {n2} e {n3} se sobrepõem, e a de {n4} não: por isso {n1} a ignora.',
+        '{n2} e {n3} dizem 2,3: descontado o tempo de viagem, as respostas batem. {n4} diz 6,3, que não se encaixa, então {n1} o ignora.',
     },
   },
   evidence: {

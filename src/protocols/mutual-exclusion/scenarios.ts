@@ -49,7 +49,7 @@ export const scenarios: readonly Scenario<MutualExclusion, MutualExclusionOption
         name: 'one-yes-held-back',
         title: 'One yes is held back',
         caption:
-          'Nobody was first, so the lower name decides: {n2} goes in. The “yes” that it owes {n3} it keeps until it is done.',
+          'Whoever wants the bathroom needs everybody’s “yes”. Two asked at once, so the lower name wins: {n2} is inside, and holds back its “yes” for {n3}.',
         when: { node: n2, emits: 'entered' },
         isOpening: true,
       },
@@ -111,7 +111,7 @@ export const scenarios: readonly Scenario<MutualExclusion, MutualExclusionOption
         name: 'one-yes-missing',
         title: 'One yes is missing',
         caption:
-          'The bathroom is empty. But {n3} needs a yes from everybody, and {n1} is asleep. Without a coordinator, everybody is one.',
+          'The bathroom is empty. But {n3} needs a yes from everybody, and {n1} is asleep. Without a coordinator, any sleeper stops all.',
         when: { node: n3, receives: 'grant' },
         count: 2,
         isOpening: true,
@@ -144,7 +144,7 @@ export const scenarios: readonly Scenario<MutualExclusion, MutualExclusionOption
         name: 'key-in-a-pocket',
         title: 'Asleep with the key',
         caption:
-          '{n4} has fallen asleep, with the key in its pocket. {n2} waits, like everybody: each way needs all to be awake.',
+          '{n4} has fallen asleep, with the key in its pocket. The bathroom is empty, and {n2} waits: here, too, one sleeper stops all.',
         when: { node: n2, receives: 'enter' },
         isOpening: true,
       },

@@ -46,7 +46,7 @@ export const words: LabTexts = {
     'one-yes-held-back': {
       title: 'Un sí se hace esperar',
       caption:
-        'Nadie fue el primero, así que decide el nombre menor: entra {n2}. El «sí» que debe a {n3} se lo guarda hasta terminar.',
+        'Quien quiere el baño necesita el «sí» de todos. Dos preguntaron a la vez, y gana el nombre menor: {n2} está dentro, y retiene su «sí» para {n3}.',
     },
     'handed-over': {
       title: 'El relevo',
@@ -70,7 +70,7 @@ export const words: LabTexts = {
     'one-yes-missing': {
       title: 'Falta un sí',
       caption:
-        'El baño está vacío. Pero {n3} necesita un sí de cada uno, y {n1} duerme. Sin coordinador, todos lo son.',
+        'El baño está vacío. Pero {n3} necesita un sí de cada uno, y {n1} duerme. Sin coordinador, cualquiera que duerma los detiene a todos.',
     },
     'moved-out': {
       title: 'Fuera de la lista',
@@ -85,7 +85,7 @@ export const words: LabTexts = {
     'key-in-a-pocket': {
       title: 'Dormido con la llave',
       caption:
-        '{n4} se ha dormido, con la llave en el bolsillo. {n2} espera, como todos: de cualquier modo, todos deben estar despiertos.',
+        '{n4} se ha dormido, con la llave en el bolsillo. El baño está vacío, y {n2} espera: también aquí, uno que duerme los detiene a todos.',
     },
   },
   evidence: {

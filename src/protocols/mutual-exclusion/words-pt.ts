@@ -47,7 +47,7 @@ export const words: LabTexts = {
     'one-yes-held-back': {
       title: 'Um sim fica guardado',
       caption:
-        'Ninguém foi o primeiro, então decide o nome menor: {n2} entra. O “sim” que deve a {n3} fica guardado até terminar.',
+        'Quem quer o banheiro precisa do “sim” de todos. Dois perguntaram juntos, então vence o nome menor: {n2} está dentro, e segura seu “sim” para {n3}.',
     },
     'handed-over': {
       title: 'A vez passa',
@@ -70,7 +70,7 @@ export const words: LabTexts = {
     'one-yes-missing': {
       title: 'Falta um sim',
       caption:
-        'O banheiro está vazio. Mas {n3} precisa de um sim de cada um, e {n1} dorme. Sem coordenador, todos são um.',
+        'O banheiro está vazio. Mas {n3} precisa de um sim de cada um, e {n1} dorme. Sem coordenador, qualquer um que durma trava todos.',
     },
     'moved-out': {
       title: 'Fora da lista',
@@ -84,7 +84,7 @@ export const words: LabTexts = {
     'key-in-a-pocket': {
       title: 'Dormindo com a chave',
       caption:
-        '{n4} caiu no sono, com a chave no bolso. {n2} espera, como todos: de qualquer jeito, todos precisam estar acordados.',
+        '{n4} caiu no sono, com a chave no bolso. O banheiro está vazio, e {n2} espera: também aqui, um que dorme trava todos.',
     },
   },
   evidence: {

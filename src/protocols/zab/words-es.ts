@@ -73,7 +73,7 @@ export const words: LabTexts = {
     'open-again': {
       title: 'Abierto otra vez',
       caption:
-        'Los dos tienen el curry, así que {Cleo} lo recibirá. Solo ahora toma {n1} pedidos nuevos: paella para {Emil}. El número pequeño cuenta los líderes.',
+        'Los dos tienen el curry, así que {Cleo} lo recibirá. Solo ahora toma {n1} pedidos nuevos: paella para {Emil}. El número pequeño, la época, cuenta los líderes.',
     },
     'taco-crossed-out': {
       title: 'Tachado',

@@ -72,7 +72,7 @@ export const words: LabTexts = {
     'open-again': {
       title: 'Aberto de novo',
       caption:
-        'Os dois têm o curry, então {Cleo} vai recebê-lo. Só agora {n1} anota pedidos novos: paella para {Emil}. O número pequeno conta os líderes.',
+        'Os dois têm o curry, então {Cleo} vai recebê-lo. Só agora {n1} anota pedidos novos: paella para {Emil}. O número pequeno, a época, conta os líderes.',
     },
     'taco-crossed-out': {
       title: 'Riscado',

@@ -24,7 +24,7 @@ test('Lamport: n1 comes first with 3, and n3 second with 4', () => {
     ['1', '5', '6'],
     ['2', '3', '4', '5'],
   ])
-  expect(order.map(({ text, detail }) => `${text} ${detail}`)).toEqual(['a ticket? 1', 'me! 3', 'me! 4'])
+  expect(order.map(({ text, detail }) => `${text} ${detail}`)).toEqual(['n2: a ticket? 1', 'n1: me! 3', 'n3: me! 4'])
 })
 
 test('a message on its way points to an event of the future', () => {
@@ -43,6 +43,9 @@ test('vector clocks: both answers are unclear, and each event names its past', (
 
 test('the older word wins by physical clocks, and the answer by hybrid ones', () => {
   const lastWord = (scenario: string, moment: string) => drawnAt(scenario, moment).order.at(-1)!
-  expect(lastWord('latest-time-wins', 'older-word-wins')).toMatchObject({ text: 'nut cake', detail: '5' })
-  expect(lastWord('go-on-from-what-you-read', 'answer-is-later')).toMatchObject({ text: 'apple cake', detail: '5+2' })
+  expect(lastWord('latest-time-wins', 'older-word-wins')).toMatchObject({ text: 'n1: nut cake', detail: '5' })
+  expect(lastWord('go-on-from-what-you-read', 'answer-is-later')).toMatchObject({
+    text: 'n2: apple cake',
+    detail: '5+2',
+  })
 })

@@ -32,7 +32,7 @@ export const leaderFaintsInZab: Scenario<Zab, ZabOptions> = {
       name: 'open-again',
       title: 'Open again',
       caption:
-        'Both have the curry, so {Cleo} will get it. Only now does {n1} take new orders: paella for {Emil}. The small number counts the leaders.',
+        'Both have the curry, so {Cleo} will get it. Only now does {n1} take new orders: paella for {Emil}. The small number, the epoch, counts the leaders.',
       when: { node: n1, emits: 'committed' },
       count: 2,
     },
