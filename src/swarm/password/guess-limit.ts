@@ -43,10 +43,11 @@ export class GuessLimit {
     this.#waiting.delete(exchange)
   }
 
-  /** The peer has proven that it knows the password. */
+  /** The peer has proven that it knows the password. That forgives one exchange only: the others may be guesses of a relay. */
   proven(peer: PeerId): void {
+    const unfinished = this.#unfinishedExchanges.get(peer) ?? 0
     if (!this.#unfinishedExchanges.delete(peer)) this.#forgottenMs -= guessIntervalMs // it was no guess
-    this.#unfinishedExchanges.set(peer, 0) // the latest is last
+    this.#unfinishedExchanges.set(peer, Math.max(0, unfinished - 1)) // the latest is last
     for (const eldest of this.#unfinishedExchanges.keys())
       if (this.#unfinishedExchanges.size > provenPeersMax) this.#unfinishedExchanges.delete(eldest)
   }

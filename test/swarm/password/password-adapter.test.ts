@@ -210,6 +210,15 @@ describe('the guess limit', () => {
     guess(limit, eve, guessesAtOnceMax)
     expect(guess(limit, ann, unfinishedExchangesMax + 1)).toHaveBeenCalledTimes(unfinishedExchangesMax)
   })
+
+  it('does not forgive the guesses of a relay when the peer whose id it uses proves the password again', () => {
+    const limit = new GuessLimit()
+    limit.proven(ann)
+    guess(limit, eve, guessesAtOnceMax)
+    guess(limit, ann, unfinishedExchangesMax)
+    limit.proven(ann)
+    expect(guess(limit, ann, 2)).toHaveBeenCalledOnce()
+  })
 })
 
 function protect(adapter: NetworkAdapter, options: Partial<Parameters<typeof passwordAdapter>[0]> = {}) {
