@@ -19,6 +19,7 @@ import {
   logIndexesMax,
   runTimeUsMax,
 } from '../../src/swarm/cluster/messages.ts'
+import type { TraceEvent } from '../../src/trace/event.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { eventually } from '../swarm/eventually.ts'
 
@@ -149,7 +150,8 @@ describe('a member that writes into its log that the nodes of others start on it
   it('does not get them', async () => {
     const { ann, takeNodes, expectWorking } = await startCluster()
     await takeNodes()
-    await eventually(() => ann.troubles).toEqual(['a-eve 1: node: n1 is hosted by another page'])
+    const isLastEntry = (event: TraceEvent) => event.type === 'fault' && event.fault.type === 'heal'
+    await eventually(() => ann.cluster.events.some(isLastEntry)).toBe(true)
     await expectWorking()
   })
 

@@ -143,7 +143,7 @@ export class LogMerger {
   *takeReady(isImmediate: boolean): Generator<ReadyLogEntry> {
     const others = isImmediate ? [] : this.#options.otherWriters().flatMap(writer => this.#logOf(writer) ?? [])
     for (let head = this.#earliestHead(); head !== null; head = this.#earliestHead()) {
-      if (this.#mayBePreceded(head, others)) break
+      if (this.#mayBePreceded(head, others) && !this.#isAnyHeadOverdue()) break
       yield this.#take(head)
     }
     this.#resolveCatchUpWaiters()
@@ -231,6 +231,11 @@ export class LogMerger {
     const log = this.#logs.get(cause.writer)
     if (log !== undefined && cause.writtenUpTo < log.nextIndex) return true
     return log?.unmergedEntries.has(cause.writtenUpTo) !== true && !this.#options.otherWriters().includes(cause.writer)
+  }
+
+  /** Not only the earliest: a participant could send earlier ones without end. */
+  #isAnyHeadOverdue(): boolean {
+    return this.#heads().some(({ unmerged }) => this.#options.nowMs() - unmerged.receivedMs > mergeTimeoutMs)
   }
 
   /** Another writer may still send an earlier entry. */

@@ -231,9 +231,8 @@ export class MergedLog<V extends Vocabulary, Node> {
       this.#writersOfRunningNodes.set(node, writer)
       this.#latestStarters.set(node, writer)
     }
-    const hostWriter = this.#writersOfRunningNodes.get(node)
-    if (hostWriter === undefined) return null
-    if (hostWriter !== writer) throw new MalformedError(`node: ${node} is hosted by another page`)
+    // This writer may be honest: the host can have given it the node without ending it.
+    if (this.#writersOfRunningNodes.get(node) !== writer) return null
     if (isOwn) return step
     const effects = this.#replayerFor(node).computeEffects(step)
     if (digest(effects) !== loggedDigest) throw new MalformedError(`effects: ${node} acts differently when replayed`)

@@ -255,14 +255,6 @@ describe('entries that are not merged', () => {
     expect(refusals).toEqual(['red: effects: ann acts differently when replayed'])
     expect(mergedLog.replayerOf(ann)).toBe(undefined)
   })
-  it('a step of a node that another page hosts', () => {
-    mergedLog.receiveBatch('red', 0, [start(ann, 800)])
-    mergedLog.receiveBatch('blue', 0, [start(ann, 810), skew(820)])
-    mergedLog.mergeReady(true)
-    expect(refusals).toEqual(['blue: node: ann is hosted by another page'])
-    expect(times()).toEqual([800])
-    expect(mergedLog.replayerOf(ann)).toBeDefined()
-  })
   it('entries of a writer far ahead of the merged ones, and of too many writers', () => {
     mergedLog.receiveBatch('red', 30_000, [skew(900)])
     expect([refusals, mergedLog.hasUnmergedEntries, mergedLog.isMissingEntries('red', 30_001)]).toEqual([
@@ -299,4 +291,25 @@ it('gaps in the indexes of a copied log cost no time', () => {
   mergedLog.copyFrom(entries)
   expect(mergedLog.nextIndexOf('red')).toBe(entries.at(-1)!.index + 1)
   expect(process.cpuUsage(cpuBefore).user / 1000).toBeLessThan(2_000)
+})
+
+it('a step of a node that another page hosts is skipped, and the rest of that log counts', () => {
+  mergedLog.receiveBatch('red', 0, [start(ann, 800)])
+  mergedLog.receiveBatch('blue', 0, [start(ann, 810), start(bob, 820)])
+  mergedLog.mergeReady(true)
+  expect(refusals).toEqual([])
+  expect(times()).toEqual([800, 820])
+  expect([mergedLog.writerOf(ann), mergedLog.writerOf(bob)]).toEqual(['red', 'blue'])
+})
+
+it('ever new writers with early entries delay those of others by the timeout only', () => {
+  present = new Set(['red'])
+  mergedLog.receiveBatch('red', 0, [start(ann, 800)])
+  const early = JSON.stringify({ atMs: 1, cause: null, type: 'oversized' })
+  for (const endMs = nowMs + mergeTimeoutMs + 1000; nowMs <= endMs; nowMs += 1000) {
+    present = new Set(['red', `silent ${nowMs}`])
+    mergedLog.receiveBatch(`early ${nowMs}`, 0, [early])
+    mergedLog.mergeReady(false)
+  }
+  expect(times()).toEqual([800])
 })
