@@ -3,6 +3,7 @@
 
 import { afterEach, expect, it } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import { fileOf } from '../../src/protocols/files/hash-tree.ts'
 import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/file-sharing.ts'
 import {
   bitfieldOf,
@@ -12,9 +13,10 @@ import {
   pieceAnswer,
   pieceRequest,
 } from '../../src/swarm/file-transfer/messages.ts'
-import { fileBytesMax, pieceBytesOf, pieceCountOf, piecesMax } from '../../src/swarm/file-transfer/pieces.ts'
+import { digestOf, fileBytesMax, pieceBytesOf, pieceCountOf, piecesMax } from '../../src/swarm/file-transfer/pieces.ts'
 import type { RoomFile } from '../../src/swarm/file-transfer/room-files.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import type { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { bytesIn, offerIn, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
@@ -44,7 +46,7 @@ const allPieces = new Set(Array.from({ length: pieceCountOf(file.size) }, (_, in
 async function downloadFrom(
   eve: FilesChannel,
   network: InMemoryNetwork,
-): Promise<{ list: () => readonly RoomFile[]; download: Promise<Blob> }> {
+): Promise<{ room: Room; list: () => readonly RoomFile[]; download: Promise<Blob> }> {
   const room = join(network, ann)
   const list = watchFiles(room)
   const { root, size } = await keyOfFile
@@ -55,7 +57,7 @@ async function downloadFrom(
   const download = room.files.download(list()[0]!.id)
   await eventually(() => list()[0]!.status).toBe('downloading')
   await eve.broadcast({ type: 'have', root, size, bitfield: bitfieldOf(allPieces) })
-  return { list, download }
+  return { room, list, download }
 }
 
 it('a forged piece is rejected, its sender is named and asked for no more, and the file arrives from others', async () => {
@@ -173,6 +175,47 @@ it('a private offer of a file that others share with everybody does not keep a m
   const download = victim.files.download(list()[0]!.id)
   await join(network, bob).files.share(file)
   expect(await bytesIn(await download)).toEqual(await bytesIn(file))
+})
+
+it('half-sent files of members that have left leave their places to the files of others', async () => {
+  const network = new InMemoryNetwork()
+  const victim = join(network, ann)
+  const list = watchFiles(victim)
+  const bytes = new Uint8Array(pieceBytesOf(1))
+  const [digest, size] = [await digestOf(bytes), bytes.length + 1]
+  while (list().length < offersMax) {
+    const room = join(network, peerId(`eve ${list().length}`))
+    const eve = room.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
+    const files = Array.from({ length: offersPerMemberMax }, (_, number) => fileOf([digest, `${room.self} ${number}`]))
+    eve.answer(({ root }) => ({
+      bytes,
+      proof: files.find(({ metainfo }) => metainfo.root === root)!.pieces.get(1)!.proof,
+    }))
+    const count = list().length + files.length
+    await eventually(() => victim.peers.has(room.self) && room.peers.has(ann)).toBe(true)
+    for (const { metainfo } of files) await eve.send(ann, offer(metainfo.root, size))
+    await eventually(() => list().length).toBe(count)
+    for (const { id } of list().slice(-files.length)) victim.files.download(id).catch(() => {})
+    await eventually(() => list().at(-1)!.status).toBe('downloading')
+    for (const {
+      metainfo: { root },
+    } of files)
+      await eve.send(ann, { type: 'have', root, size, bitfield: bitfieldOf(new Set([1])) })
+    await eventually(() => list().filter(file => file.bytes > 0).length).toBe(count)
+    await room.leave()
+  }
+  const id = await join(network, bob).files.share(file)
+  await eventually(() => list().map(offered => offered.id)).toContain(id)
+})
+
+it('who knows the root of a file cannot make it public by an offer before it is shared privately', async () => {
+  const network = new InMemoryNetwork()
+  const eve = joinAsAttacker(network)
+  eve.answer(() => new Promise(() => {}))
+  const { room, download } = await downloadFrom(eve, network)
+  download.catch(() => {}) // replaced by the own file
+  await room.files.share(file, { to: bob })
+  await expect(eve.ask(ann, { ...(await keyOfFile), number: 1 })).rejects.toThrow('this file is not here')
 })
 
 it('who knows the root of a private file does not get its pieces', async () => {

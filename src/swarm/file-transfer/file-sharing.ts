@@ -104,7 +104,7 @@ export class FileSharing {
     const { metainfo, pieces } = fileOf(digests)
     const key = { root: metainfo.root, size: blob.size }
     const known = this.#files.get(idOf(key))
-    const readersBefore = known?.isWanted ? known.file.readers : []
+    const readersBefore = known?.isComplete ? known.file.readers : [] // an offer alone does not prove that it is public
     const readers = to === undefined || readersBefore === null ? null : [...new Set([...readersBefore, to])]
     const file = this.#replace(known, { ...key, name: safeName, mimeType: safeFileType(blob.type), readers })
     const ownPieces = new Map(
@@ -218,16 +218,18 @@ export class FileSharing {
     this.#replace(undefined, file, from)
   }
 
-  /** Of the member with the most offers, one that nothing has arrived of. */
+  /** Replaces a file that nobody here has; or, of the member with the most offers, one that nothing has arrived of. */
   #makePlaceFor(offerer: PeerId): boolean {
     const offered = [...this.#files.values()].filter(({ offeredBy, isComplete }) => offeredBy !== null && !isComplete)
     if (offered.filter(({ offeredBy }) => offeredBy === offerer).length >= offersPerMemberMax) return false
     if (offered.length < offersMax) return true
     const replaceable = evictable(offered, ({ offeredBy }) => offeredBy, offerer)
-    const replaced = replaceable.findLast(({ byteCount }) => byteCount === 0)
+    const replaced =
+      offered.find(({ members }) => members.size === 0) ?? replaceable.findLast(({ byteCount }) => byteCount === 0)
     if (replaced === undefined) return false
     this.remove(idOf(replaced.file))
-    return this.#files.delete(idOf(replaced.file))
+    this.#files.delete(idOf(replaced.file))
+    return true
   }
 
   #memberLeft(file: SharedFile, peer: PeerId): void {
