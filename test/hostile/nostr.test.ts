@@ -96,3 +96,14 @@ it('a relay that delivers changed copies of events first does not hide those tha
   receive(leaving)
   await vi.waitFor(() => expect(adapter.peers()).toEqual([]))
 })
+
+it('a relay cannot claim the Nostr key of a page for an id of its own', async () => {
+  const { adapter, codec, from, receive, announcement } = await joinOverRelay()
+  const key = await generateKeyPair()
+  const signature = await signPage({ rendezvousId: 'ab'.repeat(32), publicKey: announcement.pubkey }, key)
+  const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true })
+  const forged = { ...announcement, content }
+  receive({ ...forged, id: eventIdOf(forged) })
+  receive(announcement)
+  await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
+})

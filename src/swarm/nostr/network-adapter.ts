@@ -231,7 +231,8 @@ class NostrSession {
     const { pubkey } = event
     const message = this.#codec.decode(event.content)
     if (message === null || message.from === this.#options.self) return
-    if (message.type !== 'announcement' && !isSignedByAuthor(event)) return // an announcement has a signature of its own
+    const isRepeatedAnnouncement = message.type === 'announcement' && this.#pages.has(pubkey)
+    if (!isRepeatedAnnouncement && !isSignedByAuthor(event)) return
     if (message.type === 'leaving') return this.#pageLeft(pubkey)
     if (!this.#pages.has(pubkey) && !(await isPageOf(message.from, this.#pageWith(pubkey), message.signature))) return
     if (this.#pool === null || this.#leftPages.has(pubkey)) return // possibly since the signature was checked
