@@ -142,7 +142,8 @@ export class RoomKademlia {
     const membersIn = (peers: readonly PeerId[]) => peers.filter(peer => this.#members.indexOf(peer) >= 0)
     switch (message.type) {
       case 'store':
-        return isAcceptable(message.version) && this.#makePlaceFor(from, message.key) ? message : null
+        if (!isAcceptable(message.version) || !this.#makePlaceFor(from, message.key)) return null
+        return { ...message, lifetimeMs: Math.min(message.lifetimeMs, options.lifetimeMs) }
       case 'findNodeReply':
         return { ...message, answer: membersIn(message.answer) }
       case 'findValueReply': {
