@@ -19,6 +19,8 @@ export interface FoundMoment {
 const searchedNodesMax = 100
 /** Scenarios are shorter. A link can say that its run lasts for years. */
 const searchedMsMax = 60_000
+/** Where a link has chosen other options or nodes, which can make a run arbitrarily busy. */
+export const searchedEventsMax = 10_000
 
 export class KeyMoments {
   readonly scenario: Scenario | null
@@ -84,8 +86,10 @@ export class KeyMoments {
   findAll(): readonly FoundMoment[] {
     const run = this.#run
     if (run.header.nodes.length > Math.max(searchedNodesMax, this.scenario?.nodeCount ?? 0)) return this.found
+    const isChanged = this.#hasOtherOptions || run.header.nodes.length !== this.scenario?.nodeCount
     while (
       this.found.length < this.declared.length &&
+      !(isChanged && run.history.length >= searchedEventsMax) &&
       run.nowMs < Math.min(run.endMs ?? 0, searchedMsMax) &&
       run.advance()
     );

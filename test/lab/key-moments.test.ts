@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import { LabSession } from '../../src/lab/interactive/session.ts'
-import { keyMomentsOf } from '../../src/lab/key-moments.ts'
+import { keyMomentsOf, searchedEventsMax } from '../../src/lab/key-moments.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
 import { languageCodes, loadLabTexts } from '../../src/lab/texts.ts'
 import lostWrites from '../../src/protocols/lost-writes/lab.ts'
@@ -136,4 +136,12 @@ test('what is lost after a late repair by the reader is told as lost', () => {
   session.perform({ type: 'fault', fault: { type: 'heal' } })
   session.playToEnd(() => false)
   expect(keyMomentsOf(session.run).missing.map(({ name }) => name)).toEqual(['what-is-left'])
+})
+
+test('options that make a run very busy end the search for its key moments', () => {
+  const options = { electionTimeoutMs: [1, 2] }
+  const run = new SimulatedRun({ lab: withoutRules(raft), seed: 1, scenario: 'calm', nodeCount: 20, options })
+  keyMomentsOf(run).findAll()
+  expect(run.history.length).toBeGreaterThanOrEqual(searchedEventsMax)
+  expect(run.history.length).toBeLessThan(searchedEventsMax + 100)
 })
