@@ -130,7 +130,7 @@ export class Playground extends LitElement {
   }
 
   async #copyLink(): Promise<void> {
-    await this.#save()
+    if (this.status?.type !== 'fromLink') await this.#save()
     await navigator.clipboard.writeText(location.href)
     this.isCopied = true
   }
