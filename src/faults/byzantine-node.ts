@@ -4,7 +4,6 @@ import { unreachable } from '../core/assert.ts'
 import { isWellFormed } from '../core/codec.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Effect, Message, Protocol, Vocabulary } from '../core/protocol.ts'
-import type { WireValue } from '../core/wire-value.ts'
 import type { ByzantineAction } from './byzantine-action.ts'
 
 /** Messages that are sent instead of one. */
@@ -65,11 +64,20 @@ function applyByzantineAction<V extends Vocabulary>(
   action: ByzantineAction,
   sentMessages: ReadonlyMap<string, Message<V>>,
 ): readonly SendEffect<V>[] {
+  const changed = (field: string, change: FieldChange) => [
+    { ...send, message: changeField(send.message, field.split('.'), change) as Message<V> },
+  ]
   switch (action.type) {
     case 'silent':
       return []
     case 'claim':
-      return [{ ...send, message: replaceField(send.message, action.field.split('.'), action.value) as Message<V> }]
+      return changed(action.field, () => action.value)
+    case 'shift':
+      return changed(action.field, value => (typeof value === 'number' ? value + action.by : value))
+    case 'select':
+      return changed(action.field, value =>
+        Array.isArray(value) ? action.indexes.flatMap(index => value.slice(index).slice(0, 1)) : value,
+      )
     case 'repeat':
       return Array.from({ length: Math.min(action.times, repeatTimesMax) }, () => send)
     case 'replay':
@@ -86,11 +94,13 @@ function isTargetOf(
   return (action.message === null || action.message === message.type) && (action.to === null || action.to === to)
 }
 
+type FieldChange = (value: unknown) => unknown
+
 /** A copy with one field changed. A path that does not exist changes nothing, so that the message stays valid. */
-function replaceField(value: unknown, [field, ...rest]: readonly string[], newValue: WireValue): unknown {
-  if (field === undefined) return newValue
+function changeField(value: unknown, [field, ...rest]: readonly string[], change: FieldChange): unknown {
+  if (field === undefined) return change(value)
   if (typeof value !== 'object' || value === null || !Object.hasOwn(value, field)) return value
-  const inner = replaceField((value as Record<string, unknown>)[field], rest, newValue)
+  const inner = changeField((value as Record<string, unknown>)[field], rest, change)
   return Array.isArray(value)
     ? value.map((item, index) => (`${index}` === field ? inner : item))
     : { ...value, [field]: inner }

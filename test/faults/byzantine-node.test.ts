@@ -56,6 +56,19 @@ describe('a Byzantine node', () => {
     expect(effect).toMatchObject({ message: { path: ['a', 'c'] } })
   })
 
+  test('can add to a number, and to nothing else', () => {
+    expect(told({ type: 'shift', ...any, field: 'amount', by: 2 })[1]).toMatchObject({ message: { amount: 3 } })
+    expect(told({ type: 'shift', ...any, field: 'type', by: 2 })).toEqual(honest)
+  })
+
+  test('can omit and repeat items of a list', () => {
+    const message = { type: 'path', path: ['a', 'b', 'c'] } as never
+    const actions: readonly ByzantineAction[] = [{ type: 'select', ...any, field: 'path', indexes: [-1, 0, 0, 3] }]
+    const [effect] = byzantineTransform<any>(actions)([{ type: 'send', to: n2, message }], new Map())
+    expect(effect).toMatchObject({ message: { path: ['c', 'a', 'a'] } })
+    expect(told({ type: 'select', ...any, field: 'amount', indexes: [] })).toEqual(honest)
+  })
+
   test('signs again what it has changed, but not over a false signature', () => {
     const message = { type: 'vote', choice: 'a', signature: 'of a' }
     const signAgain = ({ choice, ...rest }: any) => ({ ...rest, choice, signature: `of ${choice}` })
