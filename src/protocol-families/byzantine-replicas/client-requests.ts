@@ -1,21 +1,17 @@
 // The way of a request: from its client to whoever leads, and back. The client believes an answer once f + 1 replicas give the
 // same: one of them is honest.
 
-import { encode } from '../../core/codec.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
 import { deepEqual } from '../../core/state-value.ts'
-import { type WireValue, wireValue } from '../../core/wire-value.ts'
-import { commandError } from '../replicated-logs/command-error.ts'
+import type { WireValue } from '../../core/wire-value.ts'
 import { applyOnce, type ClientRecord, type CommandResult } from '../replicated-logs/exactly-once.ts'
 import { primaryOf, type ReplicaContext, type ReplicaNode, type ReplicaVariant } from './replica-node.ts'
 import { type ClientVocabulary, clientsMax, type SignedRequest, signRequest } from './signed-requests.ts'
-import { awaitExecution, dropSettledRequests, findResult, isValidRequest, requestKey } from './waiting-requests.ts'
+import { awaitExecution, dropSettledRequests, findResult, isValidRequest, problemWithCommand, requestKey } from './waiting-requests.ts'
 
 /** As many answers do the replicas keep for a client. */
 export const pendingRequestsMax = 16
-/** With so large requests, the messages that begin a view have room for some of them. */
-export const commandBytesMax = 1024
 
 export function makeRequest(
   node: ReplicaNode,
@@ -29,9 +25,7 @@ export function makeRequest(
   const whyNot =
     sequenceNumber - lowestOutstanding >= pendingRequestsMax
       ? 'too many requests are pending'
-      : encode(wireValue, command).length > commandBytesMax
-        ? 'the command is too large'
-        : commandError(command, variant.machine)
+      : problemWithCommand(command, variant)
   if (whyNot !== null) return ctx.refuse(ticket, whyNot)
   const request = signRequest(variant.signer, ctx.self, { sequenceNumber, lowestOutstanding, command })
   node.durable = { ...node.durable, sequenceNumber }

@@ -25,6 +25,8 @@ import { type ClientCommand, clientCommand, clientRecord } from '../replicated-l
 export const replicasMax = 64
 export const clientsMax = 128
 export const waitingRequestsMax = 128
+/** With so large requests, the messages that begin a view have room for some of them. */
+export const commandBytesMax = 1024
 
 /** SHA-256, in hexadecimal digits. */
 export const hash = textOf(64)

@@ -1,15 +1,22 @@
 // The requests that a replica knows and that are not executed yet, and its patience with whoever leads.
 
+import { encode } from '../../core/codec.ts'
+import { type WireValue, wireValue } from '../../core/wire-value.ts'
 import { commandError } from '../replicated-logs/command-error.ts'
 import type { CommandResult } from '../replicated-logs/exactly-once.ts'
 import type { ReplicaContext, ReplicaNode, ReplicaVariant } from './replica-node.ts'
-import { isGenuineRequest, type SignedRequest, waitingRequestsMax } from './signed-requests.ts'
+import { commandBytesMax, isGenuineRequest, type SignedRequest, waitingRequestsMax } from './signed-requests.ts'
 
 /** A client that signs two requests with one sequence number gets at most one of them executed. */
 export const requestKey = ({ client, sequenceNumber }: SignedRequest): string => `${sequenceNumber} ${client}`
 
-export const isValidRequest = (request: SignedRequest, { signer, machine, decisions }: ReplicaVariant): boolean =>
-  decisions.isRequestAccepted(isGenuineRequest(signer, request)) && commandError(request.command, machine) === null
+export const isValidRequest = (request: SignedRequest, variant: ReplicaVariant): boolean =>
+  variant.decisions.isRequestAccepted(isGenuineRequest(variant.signer, request)) &&
+  problemWithCommand(request.command, variant) === null
+
+/** Replicas check the size too: with the large commands of a faulty client, no new view could be sent. */
+export const problemWithCommand = (command: WireValue, { machine }: ReplicaVariant): string | null =>
+  encode(wireValue, command).length > commandBytesMax ? 'the command is too large' : commandError(command, machine)
 
 /** If there is no room, its client will send it again. */
 export function awaitExecution(node: ReplicaNode, request: SignedRequest, variant: ReplicaVariant): void {
