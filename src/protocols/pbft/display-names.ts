@@ -23,6 +23,7 @@ export const displayNames: DisplayNames = {
   checkpoints: ['compared states', 'estados comparados', 'estados comparados'],
   commits: ['“do it”', '«hazlo»', '“faça”'],
   content: ['content', 'contenido', 'conteúdo'],
+  digests: ['fingerprints', 'huellas', 'impressões digitais'],
   early: ['early proposal', 'propuesta adelantada', 'proposta adiantada'],
   incomingStates: ['received parts of the state', 'partes recibidas del estado', 'partes recebidas do estado'],
   isBehind: ['knows that it is behind', 'sabe que está atrasada', 'sabe que está atrasada'],
@@ -33,6 +34,7 @@ export const displayNames: DisplayNames = {
   lastFinished: ['last number finished', 'último número terminado', 'último número terminado'],
   lastStable: ['last common state', 'último estado común', 'último estado comum'],
   log: ['log', 'registro', 'registro'],
+  low: ['after number', 'tras el número', 'depois do número'],
   offset: ['position', 'posición', 'posição'],
   own: ['own state', 'estado propio', 'estado próprio'],
   prepared: ['proven', 'probada', 'provado'],
@@ -41,6 +43,7 @@ export const displayNames: DisplayNames = {
   signed: ['signed content', 'contenido firmado', 'conteúdo assinado'],
   stable: ['common state', 'estado común', 'estado comum'],
   viewChanges: ['who wants another leader', 'quién quiere otro líder', 'quem quer outro líder'],
+  viewStart: ['what the leader began with', 'con qué empezó el líder', 'com o que o líder começou'],
   // Events
   checkpointed: ['common state', 'estado común', 'estado comum'],
   // Options

@@ -120,11 +120,12 @@ function createNode(
     sequenceNumber: 0,
     view: 0,
     isViewActive: true,
+    viewStart: { low: 0, digests: [] },
     stable: { checkpoint: { sequenceNumber: 0, digest: '' }, endorsements: [] },
     state: { machine: initialState, clients: [] },
     log: [],
   }
-  const { stable, state, log, view } = durable
+  const { stable, state, log, view, viewStart } = durable
   const assigned = log.flatMap(({ accepted }) =>
     accepted?.proposal.view === view ? [accepted.proposal.sequenceNumber] : [],
   )
@@ -136,7 +137,7 @@ function createNode(
     machine: state.machine,
     clients: state.clients,
     waiting: new Map(),
-    lastAssigned: Math.max(0, ...assigned),
+    lastAssigned: Math.max(viewStart.low + viewStart.digests.length, ...assigned),
     votes: new Map(),
     checkpoints: new Map(),
     viewChanges: new Map(),

@@ -60,6 +60,10 @@ export const logSlot = record({
 })
 export type LogSlot = Infer<typeof logSlot>
 
+/** With what a view began: the latest stable checkpoint of its view changes, and the digests after it (min-s and O, §4.4). */
+const viewStart = record({ low: uint, digests: list(hash, 2 * checkpointIntervalMax) })
+export type ViewStart = Infer<typeof viewStart>
+
 export const vocabulary = {
   messages: {
     ...clientVocabulary.messages,
@@ -102,6 +106,7 @@ export const vocabulary = {
     view: uint,
     /** Whether it takes part in the view, or has asked for it and waits until it starts. */
     isViewActive: bool,
+    viewStart,
     stable: stableCheckpoint,
     state: replicatedState,
     log: list(logSlot, 2 * checkpointIntervalMax),

@@ -4,7 +4,9 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { signatureSchemes } from '../../../src/core/crypto/signature-scheme.ts'
 import { memberIds, type PeerId, peerId } from '../../../src/core/ids.ts'
 import { keyValue } from '../../../src/core/replicated-state-machines/key-value-store.ts'
+
 import {
+  commandBytesMax,
   type ProposedRequest,
   type SignedRequest,
   signRequest,
@@ -53,8 +55,11 @@ const certify = (view: number, sequenceNumber: number, request: ProposedRequest)
   proposal: proposalOf(view, { sequenceNumber, request }),
   endorsements: [n1, n2, n3].map(by => ({ by, signature: endorse(by, view, sequenceNumber, request) })),
 })
-const signViewChange = (by: PeerId, view: number, prepared: readonly PreparedCertificate[]) => {
-  const stable = { checkpoint: { sequenceNumber: 0, digest: '' }, endorsements: [] }
+const signViewChange = (by: PeerId, view: number, prepared: readonly PreparedCertificate[], lastStable = 0) => {
+  const checkpoint = { sequenceNumber: lastStable, digest: '' }
+  const signers = lastStable === 0 ? [] : [n1, n2, n3]
+  const endorsements = signers.map(by => ({ by, signature: signer.sign(by, 'checkpoint', checkpoint) }))
+  const stable = { checkpoint, endorsements }
   const content = { by, view, stable, prepared }
   return { content, signature: signer.sign(by, 'viewChange', content) }
 }
@@ -78,6 +83,17 @@ describe('a backup in the normal case (§4.2)', () => {
     prePrepare({ ...cleo, command: { type: 'append', key: 'a', value: 'Emil' } })
     node.receiveMessage(n2, { type: 'prePrepare', view: 0, ...assign(signer, n2, 0, 1, cleo) })
     expect(node.state.durable.log).toEqual([])
+  })
+
+  test('ignores a signed request that would not fit into a new view', () => {
+    prePrepare(put('x'.repeat(commandBytesMax)))
+    expect(node.state.durable.log).toEqual([])
+  })
+
+  test('counts no votes of a node that is no replica', () => {
+    prePrepare(cleo)
+    prepare(cleo.client, cleo)
+    expect(node.calls).toEqual([])
   })
 
   test('commits once two others have prepared the same request, and executes it once three have committed', () => {
@@ -204,6 +220,25 @@ describe('a view change (§4.4, §4.5.2)', () => {
     node.receiveMessage(n2, { type: 'newView', view: 1, viewChanges, assignments: [assign(signer, n2, 1, 1, cleo)] })
     node.reachTimer({ type: 'status' })
     expect(node.calls[0]).toMatchObject({ to: n1, message: { type: 'status', view: 1, lastFinished: 0 } })
+  })
+
+  test('gives no number again that is before its checkpoint, also if the replica lacks that state and restarts', () => {
+    node = start(n4)
+    const viewChanges = [n1, n2, n3].map(by => signViewChange(by, 1, [], 4))
+    node.receiveMessage(n2, { type: 'newView', view: 1, viewChanges, assignments: [] })
+    node.restart()
+    prePrepare(emil, 4, 1)
+    expect(sentTypes()).toEqual([])
+    prePrepare(emil, 5, 1)
+    expect(sentTypes()).toEqual(['prepare'])
+  })
+
+  test('continues after its checkpoint, also if the primary lacks that state and restarts', () => {
+    for (const by of [n3, n4])
+      node.receiveMessage(by, { type: 'viewChange', signed: signViewChange(by, 1, [], 4), requests: [] })
+    node.restart()
+    node.receiveMessage(emil.client, { type: 'request', request: emil })
+    expect(node.calls[0]).toMatchObject({ message: { type: 'prePrepare', view: 1, sequenceNumber: 5 } })
   })
 
   test('ignores a certificate with the signatures of another request', () => {

@@ -33,7 +33,9 @@ export function handlePrePrepare(
   }
   const earlier = slotAt(node, sequenceNumber)?.accepted?.proposal
   if (!variant.decisions.mayAccept(earlier, view)) return // repeated, or a lie
-  if (!variant.signer.verify(primary, 'proposal', proposalOf(view, assignment), signature)) return
+  const proposal = proposalOf(view, assignment)
+  if (!variant.decisions.fitsViewStart(proposal, node.durable.viewStart)) return // a lie
+  if (!variant.signer.verify(primary, 'proposal', proposal, signature)) return
   if (request !== null && !isValidRequest(request, variant)) return
   acceptProposal(node, assignment, variant, ctx)
 }

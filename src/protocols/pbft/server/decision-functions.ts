@@ -1,13 +1,17 @@
 // The decisions of PBFT as pure functions, with their sources. Each mutant replaces one of them.
 
 import { faultyMax, replicaDecisions } from '../../../protocol-families/byzantine-replicas/decision-functions.ts'
-import type { LogSlot, PreparedCertificate, ProposalId } from '../schemas.ts'
+import type { LogSlot, PreparedCertificate, ProposalId, ViewStart } from '../schemas.ts'
 
 export const pbftDecisions = {
   ...replicaDecisions,
 
   /** A backup votes for the first request that the primary of a view proposes with a sequence number (§4.2). */
   mayAccept: (accepted: ProposalId | undefined, view: number): boolean => accepted?.view !== view,
+
+  /** The log of a replica that is behind, or has restarted, has room for numbers that the new view has settled (§4.4). */
+  fitsViewStart: ({ sequenceNumber, digest }: ProposalId, { low, digests }: ViewStart): boolean =>
+    sequenceNumber > low && (digests[sequenceNumber - low - 1] ?? digest) === digest,
 
   /** A vote counts only for the request that it names, and only in its view (§4.2). */
   isVoteFor: (vote: ProposalId, proposal: ProposalId): boolean =>

@@ -87,7 +87,8 @@ function enterView(node: PbftNode, message: PbftMessage<'newView'>, variant: Pbf
   const { view, viewChanges, assignments } = message
   const { low } = computeNewView(viewChanges, variant)
   for (const { content } of viewChanges) adoptStableCheckpoint(node, content.stable)
-  node.durable = { ...node.durable, view, isViewActive: true }
+  const viewStart = { low, digests: assignments.map(({ request }) => digestOf(request)) }
+  node.durable = { ...node.durable, view, isViewActive: true, viewStart }
   node.newView = message
   node.isNewViewTimed = false
   node.timedRequest = null
