@@ -131,11 +131,13 @@ export function handleChain(
   const [first] = blocks
   if (!isChain || first === undefined) return
   if (first.height > node.lastExecuted + 1 && !adoptState(node, blocks, state, variant, ctx)) return
+  // After a restart it executes the blocks again, so they must follow the state that it has saved.
+  if (first.height > node.durable.snapshot.height + 1) keepState(node)
   node.durable = { ...node.durable, blocks }
   learnCertificate(node, certificate, variant, ctx)
 }
 
-/** Whether one of the blocks proves the state. */
+/** Whether one of the blocks proves the state, and they follow it without a gap. After a gap it could never vote again. */
 function adoptState(
   node: HotStuffNode,
   blocks: readonly Block[],
@@ -144,7 +146,7 @@ function adoptState(
   ctx: HotStuffContext,
 ): boolean {
   const digest = digestOfState(state)
-  const proven = blocks.findLast(({ executed }) => executed.digest === digest)
+  const proven = blocks.findLast(({ executed }) => executed.digest === digest && executed.height + 1 >= blocks[0]!.height)
   if (!variant.decisions.isStateAccepted(proven !== undefined)) return false
   const { height } = (proven ?? blocks.at(-1)!).executed
   Object.assign(node, { lastExecuted: height, machine: state.machine, clients: state.clients })

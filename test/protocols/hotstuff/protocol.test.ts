@@ -11,7 +11,7 @@ import {
   signerFor,
   signRequest,
 } from '../../../src/protocol-families/byzantine-replicas/signed-requests.ts'
-import { genesis } from '../../../src/protocols/hotstuff/chain.ts'
+import { digestOfState, genesis } from '../../../src/protocols/hotstuff/chain.ts'
 import hotStuffLab from '../../../src/protocols/hotstuff/lab.ts'
 import { type HotStuffNode, idOf, signedContents } from '../../../src/protocols/hotstuff/node-state.ts'
 import { hotStuff } from '../../../src/protocols/hotstuff/protocol.ts'
@@ -76,6 +76,35 @@ describe('a replica (§4.2, §5)', () => {
     propose(first)
     propose(blockAfter({ block, endorsements: endorsements.slice(1) }, null))
     expect(node.calls).toEqual([])
+  })
+
+  describe('that has missed blocks', () => {
+    const state = { machine: keyValue.initialState, clients: [] }
+    const blocks: Block[] = []
+    for (let height = 1; height <= 7; height++) {
+      const block = blockAfter(height === 1 ? genesis : certify(blocks.at(-1)!), null)
+      blocks.push(height <= 3 ? block : { ...block, executed: { height: height - 3, digest: digestOfState(state) } })
+    }
+    const receiveChain = (from: number, to: number) =>
+      node.receiveMessage(n2, {
+        ...{ type: 'chain', state },
+        ...{ certificate: certify(blocks[to - 1]!), blocks: blocks.slice(from - 1, to) },
+      })
+
+    test('votes again although a traitor has sent it a state without the blocks that follow it', () => {
+      receiveChain(6, 6)
+      receiveChain(3, 6)
+      propose(blocks[6]!)
+      expect(node.calls).toMatchObject([{ to: n1, message: { type: 'vote' } }])
+    })
+
+    test('votes after a restart although the chain that it got begins after its saved state', () => {
+      for (const block of blocks.slice(0, 4)) propose(block)
+      receiveChain(2, 5)
+      node.restart()
+      propose(blocks[5]!)
+      expect(node.calls).toMatchObject([{ to: n1, message: { type: 'vote' } }])
+    })
   })
 
   test('counts as leader only votes for the same block at the same height', () => {
