@@ -9,10 +9,10 @@ import type { PeerId } from '../../core/ids.ts'
 import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import { bytesOf, enumOf, type Infer, intBetween, list, nullable, peer, record, variantOf } from '../../core/schema.ts'
 import {
+  cachedSignatureCheck,
   type Election,
   electionIdOf,
   hash,
-  isSignedBy,
   optionsMax,
   signStatement,
   type Voter,
@@ -67,6 +67,8 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
   readonly initialState = emptyBallotBox
   readonly election: Election
   readonly electionId: string
+  /** Each state contains all earlier ballots. */
+  readonly #isSignedBy = cachedSignatureCheck()
 
   constructor(election: Election) {
     this.election = election
@@ -146,7 +148,7 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
   #isGenuineBallot(state: BallotBoxState, ballot: Ballot): boolean {
     const { commitment, signature, opening } = ballot
     const statement = { electionId: this.electionId, purpose: 'ballot', content: utf8Encode(commitment) } as const
-    const isSigned = isSignedBy(this.#publicKeyOf(state, ballot.voter), statement, signature)
+    const isSigned = this.#isSignedBy(this.#publicKeyOf(state, ballot.voter), statement, signature)
     return isSigned && (opening === null || this.#isOpeningOf(ballot, opening))
   }
 
@@ -156,12 +158,12 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
 
   #isAdmission(latecomer: Voter, signature: Uint8Array): boolean {
     const statement = { electionId: this.electionId, purpose: 'admission', content: encode(voter, latecomer) } as const
-    return isSignedBy(this.#publicKeyOf(emptyBallotBox, this.election.chair), statement, signature)
+    return this.#isSignedBy(this.#publicKeyOf(emptyBallotBox, this.election.chair), statement, signature)
   }
 
   #isGenuineEnding(state: BallotBoxState, { by, phase, signature }: BallotBoxState['endings'][number]): boolean {
     const statement = { electionId: this.electionId, purpose: 'ending', content: utf8Encode(phase) } as const
-    return isSignedBy(this.#publicKeyOf(state, by), statement, signature)
+    return this.#isSignedBy(this.#publicKeyOf(state, by), statement, signature)
   }
 
   /** No signature is valid for the empty key of somebody who is not a voter. */

@@ -141,6 +141,7 @@ export class CurrentVote {
     const { sequenceNumber, digest } = certified.stable.checkpoint
     if (digest === known?.stable.checkpoint.digest) return
     if (!isTrusted && !this.#verifier.isCertified(certified)) return
+    if (this.#verifier.box.forgedPartOf(ballotBoxIn(certified)) !== null) return // too many traitors have signed it
     if (known !== null && this.#contradicts(known, certified)) {
       const signers = new Set(known.stable.endorsements.map(({ by }) => by))
       this.provenTraitors = certified.stable.endorsements.flatMap(({ by }) => (signers.has(by) ? [by] : []))

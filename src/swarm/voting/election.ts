@@ -1,6 +1,6 @@
 // An election: the question, the electoral roll, which every voter has signed, and the committee that counts, drawn by lot.
 
-import { concatBytes, utf8Encode } from '../../core/bytes.ts'
+import { concatBytes, toHex, utf8Encode } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
 import {
   publicKeyBytes,
@@ -76,6 +76,20 @@ export const signStatement = (secretKey: Uint8Array, statement: Statement): Uint
 
 export const isSignedBy = (publicKey: Uint8Array, statement: Statement, signature: Uint8Array): boolean =>
   verifySignature({ publicKey, message: messageOf(statement), signature })
+
+const verifiedSignaturesMax = 2_048
+
+/** As `isSignedBy`, for signatures that come again and again: to verify one takes a hundred times as long as a look-up. */
+export function cachedSignatureCheck(): typeof isSignedBy {
+  const verified = new Set<string>()
+  return (publicKey, statement, signature) => {
+    const claim = sha256Hex(concatBytes(utf8Encode(`${toHex(publicKey)} ${toHex(signature)} `), messageOf(statement)))
+    if (verified.has(claim)) return true
+    const isGenuine = isSignedBy(publicKey, statement, signature)
+    if (isGenuine && verified.size < verifiedSignaturesMax) verified.add(claim)
+    return isGenuine
+  }
+}
 
 /** A voter as its own page knows it. */
 export const ownVoter = record({ voter, secretKey: bytesOf(secretKeyBytes), draw: bytesOf(drawBytes) })

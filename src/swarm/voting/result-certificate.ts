@@ -1,6 +1,5 @@
 // What a committee has agreed on, with its signatures: anybody can verify it, from a peer or from a file.
 
-import { concatBytes, toHex, utf8Encode } from '../../core/bytes.ts'
 import { accepts, encode } from '../../core/codec.ts'
 import { sha256Hex } from '../../core/crypto/hash.ts'
 import type { SignatureScheme } from '../../core/crypto/signature-scheme.ts'
@@ -12,10 +11,10 @@ import { pbftDecisions } from '../../protocols/pbft/server/decision-functions.ts
 import { createSigner } from '../../protocols/pbft/server/signatures.ts'
 import { BallotBox, type BallotBoxState, emptyBallotBox } from './ballot-box.ts'
 import {
+  cachedSignatureCheck,
   committeeOf,
   type Election,
   electionIdOf,
-  isSignedBy,
   isSignedElection,
   type SignedElection,
   signedElection,
@@ -52,24 +51,15 @@ export class StateVerifier {
   }
 }
 
-/** PBFT repeats messages that may be lost, and a signature takes a hundred times as long as a look into this set. */
-const verifiedSignaturesMax = 2_048
-
 /** The signatures of PBFT, by the voters' keys. `secretKey` is that of this page. */
 export function agreementSignatures(election: Election, secretKey: Uint8Array | null): SignatureScheme {
   const keys = new Map(election.voters.map(({ id, publicKey }) => [id as string, publicKey]))
   const electionId = electionIdOf(election)
   const statement = (content: Uint8Array) => ({ electionId, purpose: 'agreement', content }) as const
-  const verified = new Set<string>()
+  const isSignedBy = cachedSignatureCheck() // PBFT repeats messages that may be lost
   return {
     sign: (_self, message) => signStatement(secretKey!, statement(message)),
-    verify(by, message, signature) {
-      const claim = sha256Hex(concatBytes(utf8Encode(`${by} ${toHex(signature)} `), message))
-      if (verified.has(claim)) return true
-      const isGenuine = isSignedBy(keys.get(by) ?? Uint8Array.of(), statement(message), signature)
-      if (isGenuine && verified.size < verifiedSignaturesMax) verified.add(claim)
-      return isGenuine
-    },
+    verify: (by, message, signature) => isSignedBy(keys.get(by) ?? Uint8Array.of(), statement(message), signature),
   }
 }
 

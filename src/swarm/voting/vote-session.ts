@@ -219,10 +219,14 @@ export class VoteSession {
 
   async #execute(command: VoteCommand): Promise<void> {
     if (this.#replica !== null) return await this.#replica.execute(command)
+    // A voter may only say that it has passed the command on. Those that know it as executed refuse it.
+    let isConfirmed = false
     for (const { id } of this.#vote?.election.voters ?? []) {
+      if (this.#vote?.isAcceptable(command) !== true) return
       const asked = this.#channel.ask(id, { type: 'execute', command })
-      if ((await asked.catch(() => null)) !== null) return
+      if ((await asked.catch(() => null)) !== null) isConfirmed = true
     }
+    if (!isConfirmed) throw new AskError('unknown', 'no voter has passed the command on')
   }
 
   async #answer(from: PeerId, question: VoteQuestion): Promise<VoteAnswerMessage> {

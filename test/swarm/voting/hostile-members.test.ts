@@ -1,6 +1,6 @@
 // Members that speak the messages of a vote, but break its rules: the others vote without them, and are not disturbed.
 
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import type { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { acceptElection, createVoter, type Election } from '../../../src/swarm/voting/election.ts'
@@ -11,9 +11,10 @@ import {
   voteChannelName,
   voteChannelSchemas,
 } from '../../../src/swarm/voting/messages.ts'
+import { VoteReplica } from '../../../src/swarm/voting/vote-replica.ts'
 import { eventually } from '../eventually.ts'
 import { join } from '../room/in-memory-rooms.ts'
-import { countsOn, openPages, phaseOn, zooOrSea } from './in-memory-votes.ts'
+import { countsOn, openPage, openPages, phaseOn, zooOrSea } from './in-memory-votes.ts'
 
 const mallory = peerId('mallory')
 const hers = createVoter(mallory, 'Mallory')
@@ -58,6 +59,21 @@ it('a page signs only a roll with the key that it has sent to this chair', async
   await expect(channel.ask(ann, { type: 'sign', election })).rejects.toThrow('this is another vote')
   const genuine = { ...election, voters: [hers.voter, invited.voter] }
   expect(await channel.ask(ann, { type: 'sign', election: genuine })).toMatchObject({ type: 'signed' })
+})
+
+it('a voter that only says that it has passed on the ballot of a latecomer cannot suppress it', async () => {
+  const { network, pages } = await openPages('ann', 'ben', 'cleo', 'dan')
+  const [ann] = pages as [(typeof pages)[0]]
+  expect(await ann.session.start(zooOrSea, [...ann.room.peers.keys()])).toBe(true)
+  const eve = openPage(network, 'eve')
+  await eventually(() => phaseOn(eve)).toBe('voting')
+  await eve.session.join()
+  await ann.session.vote!.admit(ann.session.latecomers[0]!)
+  await eventually(() => eve.session.vote!.isVoter).toBe(true)
+  await eventually(() => pages.map(({ session }) => session.vote?.voters.length)).toEqual([5, 5, 5, 5])
+  vi.spyOn(VoteReplica.prototype, 'execute').mockResolvedValueOnce() // that of the first voter whom she asks
+  await eve.session.vote!.vote(1)
+  await eventually(() => pages.map(countsOn)).toEqual(pages.map(() => [0, 1]))
 })
 
 it('nobody outside of the roll can end a vote, replace it, or vote in it', async () => {

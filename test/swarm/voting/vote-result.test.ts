@@ -7,6 +7,7 @@ import { peerId } from '../../../src/core/ids.ts'
 import { replicatedState } from '../../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'
 import { BallotBox, type BallotBoxState, VoterCommands } from '../../../src/swarm/voting/ballot-box.ts'
+import { CurrentVote } from '../../../src/swarm/voting/current-vote.ts'
 import { acceptElection, createVoter, type Election } from '../../../src/swarm/voting/election.ts'
 import { agreementSignatures, type VoteRecord } from '../../../src/swarm/voting/result-certificate.ts'
 import { checkResultFile, resultFileBytesMax, resultFileText } from '../../../src/swarm/voting/vote-result.ts'
@@ -89,6 +90,16 @@ it('a ballot that its voter has not signed is rejected, although the whole commi
     type: 'forged',
     name: 'Ben',
   })
+})
+
+it('a page shows no ballot that its voter has not signed, although the whole committee has signed it', () => {
+  const vote = new CurrentVote({ signed: record.signed, ownVoter: null, execute: async () => {}, changed: () => {} })
+  const [first, second, ...others] = finalState.ballots
+  const ballots = [{ ...first!, opening: second!.opening }, second!, ...others]
+  vote.handleCertifiedState(signedRecord({ ...finalState, ballots }).certified, false)
+  expect(vote.result.counts).toEqual([0, 0])
+  vote.handleCertifiedState(record.certified, false)
+  expect(vote.result.counts).toEqual([3, 1])
 })
 
 it('a roll that a voter has not signed is rejected', () => {
