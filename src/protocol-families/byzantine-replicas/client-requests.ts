@@ -3,12 +3,18 @@
 
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
-import { deepEqual } from '../../core/state-value.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import { applyOnce, type ClientRecord, type CommandResult } from '../replicated-logs/exactly-once.ts'
 import { primaryOf, type ReplicaContext, type ReplicaNode, type ReplicaVariant } from './replica-node.ts'
 import { type ClientVocabulary, clientsMax, type SignedRequest, signRequest } from './signed-requests.ts'
-import { awaitExecution, dropSettledRequests, findResult, isValidRequest, problemWithCommand, requestKey } from './waiting-requests.ts'
+import {
+  awaitExecution,
+  dropSettledRequests,
+  findResult,
+  isValidRequest,
+  problemWithCommand,
+  requestKey,
+} from './waiting-requests.ts'
 
 /** As many answers do the replicas keep for a client. */
 export const pendingRequestsMax = 16
@@ -128,7 +134,7 @@ export function handleReply(
   const pending = node.pending.get(sequenceNumber)
   if (pending === undefined) return // answered before
   pending.replies.set(from, result)
-  const equal = [...pending.replies.values()].filter(other => deepEqual(other, result))
+  const equal = [...pending.replies.values()].filter(other => decisions.isSameReply(other, result))
   if (equal.length < decisions.repliesNeeded(node.replicas.length)) return
   node.pending.delete(sequenceNumber)
   ctx.cancelTimer({ type: 'retransmission', sequenceNumber })

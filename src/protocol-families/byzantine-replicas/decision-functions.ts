@@ -1,5 +1,6 @@
 // The decisions that Byzantine replicas and their clients have in common, as pure functions. Mutants replace them.
 
+import { deepEqual } from '../../core/state-value.ts'
 import { findCachedAnswer } from '../replicated-logs/exactly-once.ts'
 
 /** The greatest number of faulty replicas that n replicas tolerate: n >= 3f + 1. */
@@ -15,8 +16,17 @@ export const replicaDecisions = {
   /** f + 1 replicas that say the same cannot all be faulty. */
   repliesNeeded: (replicas: number): number => faultyMax(replicas) + 1,
 
+  /** Only equal answers confirm each other. */
+  isSameReply: deepEqual,
+
   /** The answer to a request that was already executed. */
   cachedAnswer: findCachedAnswer,
+
+  /** The timer runs on until its request is executed, or a leader could ignore one client for ever. */
+  keepsTimer: (isTimedRequestWaiting: boolean): boolean => isTimedRequestWaiting,
+
+  /** A replica that forgot its votes in a crash would be one more traitor. */
+  mustSave: (hasDurableStateChanged: boolean): boolean => hasDurableStateChanged,
 
   /** Twice as long after each view in which nothing was executed, until it is long enough for the network. */
   viewChangeTimeoutMs: (baseMs: number, failedViews: number): number => baseMs * (1 << Math.min(failedViews, 16)),

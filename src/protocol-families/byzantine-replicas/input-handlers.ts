@@ -1,6 +1,7 @@
 // How a replica handles what it receives: first it records it, then it does all that follows, and saves what has changed.
 
 import type { PeerId } from '../../core/ids.ts'
+import type { ReplicaDecisions } from './decision-functions.ts'
 import type { ReplicaNode } from './replica-node.ts'
 
 interface SavingContext<Saved> {
@@ -11,6 +12,7 @@ interface SavingContext<Saved> {
 /** Handlers only record what they learn. What follows from it is done by `advance`, and saved if it must survive a crash. */
 export function inputHandlers<Node extends ReplicaNode, Ctx extends SavingContext<Node['durable']>>(
   advance: (node: Node, ctx: Ctx) => void,
+  { mustSave }: ReplicaDecisions,
 ) {
   const onInput =
     <Args extends unknown[]>(handle: (node: Node, ...args: [...Args, Ctx]) => void) =>
@@ -19,7 +21,7 @@ export function inputHandlers<Node extends ReplicaNode, Ctx extends SavingContex
       const ctx = args.at(-1) as Ctx
       handle(node, ...args)
       advance(node, ctx)
-      if (node.durable !== before) ctx.save(node.durable)
+      if (mustSave(node.durable !== before)) ctx.save(node.durable)
     }
 
   const amongReplicas = <Message>(handle: (node: Node, message: Message, from: PeerId, ctx: Ctx) => void) =>

@@ -15,7 +15,7 @@ export interface ReplicaNode {
   /** In the order in which they lead. */
   readonly replicas: readonly PeerId[]
   /** Never changed in place, and saved after each step that has replaced it. */
-  durable: { readonly sequenceNumber: number; readonly view: number }
+  durable: { readonly sequenceNumber: number; readonly view: number; readonly isViewActive: boolean }
 
   /** The requests of the client on this node that have no answer yet, by sequence number. */
   readonly pending: Map<number, PendingRequest>

@@ -42,6 +42,24 @@ export const claimsAbout =
     value: value as WireValue,
   })
 
+/** Adds to a number in a message. */
+export const shift = (message: string, field: string, by: number): ByzantineAction => ({
+  type: 'shift',
+  message,
+  to: null,
+  field,
+  by,
+})
+
+/** Omits or repeats items of a list in a message. */
+export const select = (message: string, field: string, ...indexes: readonly number[]): ByzantineAction => ({
+  type: 'select',
+  message,
+  to: null,
+  field,
+  indexes,
+})
+
 export const silence = (message: string | null = null, to: PeerId | null = null): ByzantineAction => ({
   type: 'silent',
   message,
@@ -64,13 +82,16 @@ export const lieToClients: ByzantineAction = claimsAbout<'reply'>()('reply', 're
   answer: { type: 'value', value: 'a lie' },
 })
 
-/** The first request of the client on a node: it buys a seat for somebody, if that is free. */
-export const firstRequest = (client: PeerId, seat: string, buyer: string): SignedRequest =>
+const signFirstRequest = (client: PeerId, command: WireValue): SignedRequest =>
   signRequest(signerFor(signatureSchemes.modelled, requestContents), client, {
     sequenceNumber: 1,
     lowestOutstanding: 1,
-    command: buySeat(seat, buyer),
+    command,
   })
+
+/** The first request of the client on a node: it buys a seat for somebody, if that is free. */
+export const firstRequest = (client: PeerId, seat: string, buyer: string): SignedRequest =>
+  signFirstRequest(client, buySeat(seat, buyer))
 
 /** In the name of a client that has not signed it. */
 export const forgedRequest: SignedRequest = { ...firstRequest(n2, 'C', 'Finn'), signature: new Uint8Array(64) }
@@ -95,3 +116,30 @@ export const momentsOfInventedRequest = (proposal: string): readonly KeyMoment[]
 
 /** By a client outside of the cluster, which signs whatever the traitors need. */
 export const accomplicesRequest = firstRequest(peerId('accomplice'), 'C', 'Finn')
+
+/** With a token as simulated clients write them, so that it shows if it is executed twice. */
+export const accomplicesAppend = signFirstRequest(peerId('appender'), { type: 'append', key: 'd', value: 'c6.1;' })
+
+/** As many as a quorum of seven, with genuine keys. None of them is a replica. */
+export const strangers = [1, 2, 3, 4, 5].map(number => peerId(`stranger${number}`))
+
+/** For a list of up to five votes: one is missing, is there twice, or is all that is left. */
+export const liesAboutQuorum = (message: string, field: string): readonly (readonly ByzantineAction[])[] => [
+  [select(message, field, 1, 2, 3, 4)],
+  [select(message, field, 1, 1, 2, 3, 4)],
+  [select(message, field, 0)],
+]
+
+/** Also one false signature among genuine ones. */
+export const liesAboutEndorsements = (message: string, field: string): readonly (readonly ByzantineAction[])[] => [
+  ...liesAboutQuorum(message, field),
+  [claimsAbout()(message, `${field}.2`, { by: n4, signature: new Uint8Array(64) })],
+]
+
+/** Each lie of the longest list, with one of each other list. Most lies are about rare messages, and would seldom be told alone. */
+export const combineLies = (
+  ...lists: readonly (readonly (readonly ByzantineAction[])[])[]
+): readonly (readonly ByzantineAction[])[] =>
+  Array.from({ length: Math.max(...lists.map(({ length }) => length)) }, (_, index) =>
+    lists.flatMap(lies => lies[index % lies.length]!),
+  )

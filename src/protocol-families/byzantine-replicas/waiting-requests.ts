@@ -46,7 +46,7 @@ export function findResult(
 
 /** In an active view: the timer runs for the oldest request, and starts again when that is executed. */
 export function watchOldestRequest(node: ReplicaNode, variant: ReplicaVariant, ctx: ReplicaContext): void {
-  if (node.timedRequest !== null && node.waiting.has(node.timedRequest)) return
+  if (node.timedRequest !== null && variant.decisions.keepsTimer(node.waiting.has(node.timedRequest))) return
   const [oldest = null] = node.waiting.keys()
   if (node.timedRequest !== null) {
     node.failedViews = 0 // the primary works

@@ -30,7 +30,8 @@ export function isCertified(
   { signer, decisions }: HotStuffVariant,
 ): boolean {
   if (block.hash === '') return block.view === 0 && block.height === 0
-  return isEndorsed(signer, 'vote', block, endorsements, replicas, decisions.quorum(replicas.length))
+  const needed = decisions.quorum(replicas.length)
+  return decisions.isCertificateAccepted(isEndorsed(signer, 'vote', block, endorsements, replicas, needed))
 }
 
 export const blockOf = ({ durable }: HotStuffNode, { block }: Certificate): Block | undefined =>
@@ -75,8 +76,11 @@ export function learnCertificate(
     return ctx.send(voters[certificate.block.height % voters.length]!, { type: 'getChain', certificate })
   }
   const { locked, snapshot } = node.durable
-  const parent = block.justify.block
-  node.durable = { ...node.durable, highest: certificate, locked: isLater(parent, locked) ? parent : locked }
+  node.durable = {
+    ...node.durable,
+    highest: certificate,
+    locked: variant.decisions.lockAfter(locked, block.justify.block),
+  }
   if (block.executed.height === node.lastExecuted && node.lastExecuted > snapshot.height) keepState(node)
   discardBlocks(node, variant)
   commit(node, variant, ctx)
@@ -146,7 +150,9 @@ function adoptState(
   ctx: HotStuffContext,
 ): boolean {
   const digest = digestOfState(state)
-  const proven = blocks.findLast(({ executed }) => executed.digest === digest && executed.height + 1 >= blocks[0]!.height)
+  const proven = blocks.findLast(
+    ({ executed }) => executed.digest === digest && executed.height + 1 >= blocks[0]!.height,
+  )
   if (!variant.decisions.isStateAccepted(proven !== undefined)) return false
   const { height } = (proven ?? blocks.at(-1)!).executed
   Object.assign(node, { lastExecuted: height, machine: state.machine, clients: state.clients })

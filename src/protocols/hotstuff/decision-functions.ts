@@ -1,7 +1,7 @@
 // The decisions of HotStuff as pure functions, with their sources. Each mutant replaces one of them.
 
 import type { PeerId } from '../../core/ids.ts'
-import { replicaDecisions } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
+import { faultyMax, replicaDecisions } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
 import type { Block, BlockId } from './schemas.ts'
 
 type Position = Pick<BlockId, 'view' | 'height'>
@@ -17,6 +17,15 @@ export const hotStuffDecisions = {
 
   /** What is committed elsewhere is locked here, and a leader must build on it (`safeNode`, §4.2). */
   isSafe: (parent: Position, locked: Position): boolean => !isLater(locked, parent),
+
+  /** The parent of a certified block is locked, and a lock never moves back (§5). */
+  lockAfter: (locked: BlockId, parent: BlockId): BlockId => (isLater(parent, locked) ? parent : locked),
+
+  /** Only a quorum of genuine signatures certifies a block (§4.2). */
+  isCertificateAccepted: (isProven: boolean): boolean => isProven,
+
+  /** Of f + 1 others that want a later view, one is honest. */
+  othersNeededToJoin: (replicas: number): number => faultyMax(replicas) + 1,
 
   /** The first of three certified blocks in a row, which one leader has proposed (§5). */
   committedOf: (first: Block | undefined, second: Block | undefined, third: Block | undefined): Block | undefined =>

@@ -1,7 +1,6 @@
 // The pacemaker: replicas that have lost patience tell all others, and enter the next view together (§4.4).
 
 import type { PeerId } from '../../core/ids.ts'
-import { faultyMax } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
 import { primaryOf } from '../../protocol-families/byzantine-replicas/replica-node.ts'
 import { startViewChangeTimer } from '../../protocol-families/byzantine-replicas/waiting-requests.ts'
 import { sendChain } from './chain.ts'
@@ -44,7 +43,7 @@ export function handleNewView(
 
 /** Joins the others once f + 1 want a later view, since one of them is honest; and enters it once a quorum does. */
 export function followNewViews(node: HotStuffNode, variant: HotStuffVariant, ctx: HotStuffContext): void {
-  const joined = viewWantedBy(faultyMax(node.replicas.length) + 1, node)
+  const joined = viewWantedBy(variant.decisions.othersNeededToJoin(node.replicas.length), node)
   if (joined > node.durable.view) leaveView(node, joined, variant, ctx)
   const { view, isViewActive } = node.durable
   const agreed = viewWantedBy(variant.decisions.quorum(node.replicas.length), node)

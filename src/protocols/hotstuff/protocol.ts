@@ -37,7 +37,7 @@ export function hotStuff(
   const allOptions = { ...options.defaultOptions, ...given }
   const signer = signerFor(signatureSchemes[allOptions.signatureScheme], signedContents)
   const variant: HotStuffVariant = { machine, options: allOptions, decisions, signer }
-  const { onInput, amongReplicas } = inputHandlers<HotStuffNode, HotStuffContext>(advance)
+  const { onInput, amongReplicas } = inputHandlers<HotStuffNode, HotStuffContext>(advance, decisions)
 
   return {
     name: 'hotstuff',

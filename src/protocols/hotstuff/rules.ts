@@ -2,16 +2,22 @@
 
 import { emitted, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import { primaryOf } from '../../protocol-families/byzantine-replicas/replica-node.ts'
 import {
+  answersAreConfirmed,
   checkLimits,
   clientsAreAnswered,
+  includesHonest,
+  leadersAreTimed,
   onlyRequested,
+  promisesAreSaved,
   replicasCatchUp,
   sameRequests,
   sameStates,
 } from '../../protocol-families/byzantine-replicas/rules.ts'
 import { clientsSeeOneCopy, commandsTakeEffectOnce } from '../../protocol-families/replicated-logs/rules.ts'
 import type { HotStuffNode, HotStuffOptions } from './node-state.ts'
+import { chainRules } from './rules/chain.ts'
 import { blocksMax, type HotStuff } from './schemas.ts'
 
 const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<HotStuff, HotStuffNode, HotStuffOptions>()
@@ -43,7 +49,14 @@ export const rules = [
   }),
 
   eventually({ id: 'R8', source: 'liveness, theorem 4', ...clientsAreAnswered }),
-  eventually({ id: 'R9', ...replicasCatchUp(() => behindMax) }),
+  eventually({
+    id: 'R9',
+    // Replicas hear of blocks only from their leader. A traitor can go on without one of them, as long as it votes itself.
+    ...replicasCatchUp(
+      () => behindMax,
+      (node, cluster) => !cluster.isHonest(primaryOf(node, node.durable.view)),
+    ),
+  }),
 
   sometimesAfterStep({
     id: 'R10',
@@ -60,4 +73,23 @@ export const rules = [
     says: 'A replica is so far behind that it takes over the state of others.',
     check: (_memory, { effects }) => emitted(effects, 'restored').length > 0,
   }),
+
+  ...chainRules,
+
+  alwaysAfterStep({
+    id: 'R15',
+    says: 'A replica gives up its leader only when its own patience ends, or together with f + 1 others.',
+    check(_options, { peer, node, input, effects }) {
+      if (input.type === 'timer' && input.timer.type === 'viewChange') return true
+      for (const { view } of emitted(effects, 'leftView')) {
+        const others = [...node.newViews].flatMap(([by, wanted]) => (by !== peer && wanted >= view ? by : []))
+        if (!includesHonest(others, node.replicas)) return `${peer} gives up its leader too soon`
+      }
+      return true
+    },
+  }),
+
+  always({ id: 'R16', ...answersAreConfirmed }),
+  always({ id: 'R17', ...leadersAreTimed }),
+  always({ id: 'R18', ...promisesAreSaved }),
 ]

@@ -17,6 +17,13 @@ export const words: LabTexts = {
     R9: 'Una réplica que estuvo aislada o caída alcanza a las demás.',
     R10: 'Otro líder sigue donde se detuvo el anterior.',
     R11: 'Una réplica está tan atrasada que toma el estado de las demás.',
+    R12: 'Una réplica vota una vez por cada lugar de la cadena, y solo por un bloque que sigue a aquel al que está obligada.',
+    R13: 'Una mayoría suficiente ha firmado cada prueba que guarda una réplica, y sus bloques llevan hasta ella desde su estado guardado.',
+    R14: 'Una réplica solo ejecuta un bloque después de que un mismo líder obtenga pruebas de tres bloques seguidos.',
+    R15: 'Una réplica solo deja a su líder cuando se le acaba la paciencia, o junto con otras f + 1.',
+    R16: 'Un cliente solo cree una respuesta si la han dado f + 1 réplicas.',
+    R17: 'Una réplica da a su líder un tiempo limitado para la petición más antigua, y el doble tras cada líder que falla.',
+    R18: 'Una réplica guarda sus votos y pruebas antes de enviar nada, y los recupera tras una caída.',
   },
   scenarioTitles: {
     'one-seat': 'Un asiento',
@@ -27,6 +34,9 @@ export const words: LabTexts = {
     'silent-leader': 'El líder calla',
     'slow-network': 'Una red lenta',
     busy: 'Mucho trabajo',
+    'lying-answers': 'Respuestas falsas',
+    'five-replicas': 'Cinco réplicas',
+    'two-of-seven': 'Dos de siete',
   },
   scenarios: {
     'one-seat': 'Siete réplicas venden un asiento. Hablan con su líder, y no entre ellas.',
@@ -39,6 +49,10 @@ export const words: LabTexts = {
     'slow-network':
       'Los mensajes tardan más que la paciencia de las réplicas. A cada líder nuevo le dan el doble de tiempo.',
     busy: 'Cuatro réplicas atienden a tres clientes, y ninguna miente.',
+    'lying-answers': 'Una de cuatro réplicas dice a los clientes lo que quiere. Ellos solo creen lo que dicen dos.',
+    'five-replicas':
+      'Cinco réplicas soportan un traidor, igual que cuatro. Pero ahora hacen falta cuatro votos, y no tres.',
+    'two-of-seven': 'Dos de siete réplicas son traidoras, y se ayudan. Las otras cinco siguen de acuerdo.',
   },
   mutants: {
     smallQuorums: 'Cree a dos de cuatro réplicas, en vez de a tres.',
@@ -52,6 +66,13 @@ export const words: LabTexts = {
     keepsAllBlocks: 'Nunca tira un bloque viejo.',
     keepsTimeout: 'Da a cada líder nuevo tan poco tiempo como al anterior.',
     ignoresStates: 'Una réplica muy atrasada no toma los datos de las demás.',
+    neverLocks: 'No se obliga a un bloque del que ha visto dos pruebas.',
+    believesCertificates: 'Cree una prueba sin revisar las firmas.',
+    ignoresViews: 'Vende un asiento tras tres pruebas, aunque sean de líderes distintos.',
+    joinsOne: 'Deja a su líder en cuanto otra réplica lo hace, que puede ser mentirosa.',
+    ignoresAnswers: 'Un cliente cree una respuesta en cuanto han contestado dos réplicas, digan lo que digan.',
+    restartsTimer: 'Da más tiempo a su líder cada vez que llega un mensaje.',
+    savesNothing: 'Guarda sus votos solo en memoria, así que una caída los borra.',
   },
   events: {
     certified: '{node} ha reunido suficientes votos para el bloque {height}.',
@@ -150,5 +171,25 @@ export const words: LabTexts = {
     '{node} has executed {count} requests, and others {most}': '{node} ha ejecutado {count} peticiones, y otros {most}',
     '{node} sends {count} votes at once': '{node} envía {count} votos a la vez',
     '{node} has {count} blocks, and the limit is {max}': '{node} tiene {count} bloques, y el límite es {max}',
+    '{node} votes for a leader that it has given up': '{node} vota por un líder al que ha dejado',
+    '{node} gives up its leader too soon': '{node} deja a su líder demasiado pronto',
+    '{node} cannot prove what it calls agreed': '{node} no puede probar lo que da por acordado',
+    '{node} votes for block {height}, which is not after its last vote':
+      '{node} vota por el bloque {height}, que no es posterior a su último voto',
+    '{node} votes for block {height}, which does not follow a block that it knows':
+      '{node} vota por el bloque {height}, que no sigue a ningún bloque que conozca',
+    '{node} votes for block {height}, which does not follow what it has locked':
+      '{node} vota por el bloque {height}, que no sigue a aquel al que se obligó',
+    '{node} votes for block {height}, which names a false state':
+      '{node} vota por el bloque {height}, que indica un estado falso',
+    '{node} lacks block {height}': 'a {node} le falta el bloque {height}',
+    '{node} executes block {height} without three proofs of one leader':
+      '{node} ejecuta el bloque {height} sin tres pruebas de un mismo líder',
+    '{node} believes an answer that too few replicas have given':
+      '{node} cree una respuesta que han dado muy pocas réplicas',
+    '{node} acts on something else than it has saved': '{node} actúa según algo distinto de lo que ha guardado',
+    '{node} waits for its leader without a limit': '{node} espera a su líder sin límite',
+    '{node} gives its leader more time for the same request': '{node} da a su líder más tiempo para la misma petición',
+    '{node} gives a new leader too little time': '{node} da muy poco tiempo a un líder nuevo',
   },
 }

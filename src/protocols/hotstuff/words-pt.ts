@@ -17,6 +17,13 @@ export const words: LabTexts = {
     R9: 'Uma réplica que esteve isolada ou fora do ar alcança as outras.',
     R10: 'Outro líder continua onde o anterior parou.',
     R11: 'Uma réplica está tão atrasada que recebe o estado das outras.',
+    R12: 'Uma réplica vota uma vez para cada lugar da cadeia, e só em um bloco que segue aquele a que está obrigada.',
+    R13: 'Uma maioria suficiente assinou cada prova que uma réplica guarda, e seus blocos levam até ela a partir de seu estado salvo.',
+    R14: 'Uma réplica só executa um bloco depois que um mesmo líder obtém provas de três blocos seguidos.',
+    R15: 'Uma réplica só abandona seu líder quando sua paciência acaba, ou junto com outras f + 1.',
+    R16: 'Um cliente só acredita em uma resposta se f + 1 réplicas a deram.',
+    R17: 'Uma réplica dá a seu líder um tempo limitado para o pedido mais antigo, e o dobro depois de cada líder que falha.',
+    R18: 'Uma réplica salva seus votos e provas antes de enviar qualquer coisa, e os recupera depois de uma queda.',
   },
   scenarioTitles: {
     'one-seat': 'Um assento',
@@ -27,6 +34,9 @@ export const words: LabTexts = {
     'silent-leader': 'O líder se cala',
     'slow-network': 'Uma rede lenta',
     busy: 'Muito trabalho',
+    'lying-answers': 'Respostas falsas',
+    'five-replicas': 'Cinco réplicas',
+    'two-of-seven': 'Dois de sete',
   },
   scenarios: {
     'one-seat': 'Sete réplicas vendem um assento. Elas falam com seu líder, e não entre si.',
@@ -40,6 +50,10 @@ export const words: LabTexts = {
     'slow-network':
       'As mensagens demoram mais que a paciência das réplicas. A cada novo líder elas dão o dobro do tempo.',
     busy: 'Quatro réplicas atendem três clientes, e nenhuma mente.',
+    'lying-answers': 'Uma de quatro réplicas diz aos clientes o que quer. Eles só acreditam no que duas dizem.',
+    'five-replicas':
+      'Cinco réplicas suportam um traidor, assim como quatro. Mas agora são precisos quatro votos, e não três.',
+    'two-of-seven': 'Duas de sete réplicas são traidoras, e se ajudam. As outras cinco continuam de acordo.',
   },
   mutants: {
     smallQuorums: 'Acredita em duas de quatro réplicas, em vez de três.',
@@ -53,6 +67,13 @@ export const words: LabTexts = {
     keepsAllBlocks: 'Nunca joga fora um bloco antigo.',
     keepsTimeout: 'Dá a cada novo líder tão pouco tempo quanto ao anterior.',
     ignoresStates: 'Uma réplica muito atrasada não recebe os dados das outras.',
+    neverLocks: 'Não se obriga a um bloco do qual viu duas provas.',
+    believesCertificates: 'Acredita em uma prova sem conferir as assinaturas.',
+    ignoresViews: 'Vende um assento depois de três provas, embora sejam de líderes diferentes.',
+    joinsOne: 'Abandona seu líder assim que outra réplica o faz, que pode ser mentirosa.',
+    ignoresAnswers: 'Um cliente acredita em uma resposta assim que duas réplicas respondem, digam o que disserem.',
+    restartsTimer: 'Dá mais tempo a seu líder sempre que chega uma mensagem.',
+    savesNothing: 'Guarda seus votos só na memória, e assim uma queda os apaga.',
   },
   events: {
     certified: '{node} reuniu votos suficientes para o bloco {height}.',
@@ -150,5 +171,25 @@ export const words: LabTexts = {
     '{node} has executed {count} requests, and others {most}': '{node} executou {count} pedidos, e outros {most}',
     '{node} sends {count} votes at once': '{node} envia {count} votos de uma vez',
     '{node} has {count} blocks, and the limit is {max}': '{node} tem {count} blocos, e o limite é {max}',
+    '{node} votes for a leader that it has given up': '{node} vota em um líder que ele deixou',
+    '{node} gives up its leader too soon': '{node} abandona seu líder cedo demais',
+    '{node} cannot prove what it calls agreed': '{node} não consegue provar o que dá por decidido',
+    '{node} votes for block {height}, which is not after its last vote':
+      '{node} vota no bloco {height}, que não é posterior a seu último voto',
+    '{node} votes for block {height}, which does not follow a block that it knows':
+      '{node} vota no bloco {height}, que não segue nenhum bloco que conheça',
+    '{node} votes for block {height}, which does not follow what it has locked':
+      '{node} vota no bloco {height}, que não segue aquele a que se obrigou',
+    '{node} votes for block {height}, which names a false state':
+      '{node} vota no bloco {height}, que indica um estado falso',
+    '{node} lacks block {height}': '{node} não tem o bloco {height}',
+    '{node} executes block {height} without three proofs of one leader':
+      '{node} executa o bloco {height} sem três provas de um mesmo líder',
+    '{node} believes an answer that too few replicas have given':
+      '{node} acredita em uma resposta que poucas réplicas deram',
+    '{node} acts on something else than it has saved': '{node} age com base em algo diferente do que salvou',
+    '{node} waits for its leader without a limit': '{node} espera por seu líder sem limite',
+    '{node} gives its leader more time for the same request': '{node} dá a seu líder mais tempo para o mesmo pedido',
+    '{node} gives a new leader too little time': '{node} dá pouco tempo a um novo líder',
   },
 }

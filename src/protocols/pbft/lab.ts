@@ -6,7 +6,8 @@ import { requestForms } from '../../protocol-families/byzantine-replicas/request
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
 import { rules } from './rules.ts'
-import { byzantineActions, equivocation } from './scenarios.ts'
+import { equivocation } from './scenarios/byzantine-actions.ts'
+import { randomLies } from './scenarios/random-lies.ts'
 
 export default defineLab({
   ...labWithoutRules,
@@ -20,9 +21,11 @@ export default defineLab({
     weights: { ...defaultFaultSchedule.weights, byzantine: 12, partition: 3, crash: 3, restart: 12, resume: 6 },
     downMax: 1,
     byzantineNodesMax: 1,
-    byzantineActions,
+    byzantineActions: randomLies,
     sameActionsPerMille: 500,
   },
+  // Also with a client that is no replica, with a quorum that is not 2f + 1, and with two traitors.
+  variedScenarios: ['busy', 'busy', 'busy', 'lying-answers', 'five-replicas', 'two-of-seven'],
   // Impatient replicas replace leaders while they agree on something, which the next one must keep.
   variedOptions: { checkpointInterval: [1, 2, 4], stateChunkBytes: [64, 16_384], viewChangeTimeoutMs: [300, 100, 50] },
   explorationBounds: { byzantineActions: () => equivocation },

@@ -31,7 +31,7 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     name: 'votesTwice',
     description: 'Votes for each request that a leader proposes with the same number.',
     breaks: 'R11',
-    demonstration: { scenario: 'busy', seed: 17, hasRandomFaults: true },
+    demonstration: { scenario: 'two-of-seven' },
     decisions: { mayAccept: () => true },
   },
   {
@@ -83,7 +83,7 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     name: 'believesCheckpoints',
     description: 'Believes without checking the signatures that a quorum has the same data.',
     breaks: 'R4',
-    demonstration: { scenario: 'busy', seed: 66, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 4, hasRandomFaults: true },
     decisions: { isCheckpointAccepted: () => true },
   },
   {
@@ -134,5 +134,48 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     breaks: 'R7',
     scenario: 'slow-network',
     decisions: { viewChangeTimeoutMs: baseMs => baseMs },
+  },
+  {
+    name: 'reusesNumbers',
+    description: 'A replica that is behind lets a new leader give a used number to another request.',
+    breaks: 'R16',
+    options: { viewChangeTimeoutMs: 50, checkpointInterval: 2 },
+    demonstration: { scenario: 'busy', seed: 132, hasRandomFaults: true },
+    decisions: { fitsViewStart: () => true },
+  },
+  {
+    name: 'forgetsProofs',
+    description: 'Forgets its proof for a request when the next leader proposes it again.',
+    breaks: 'R17',
+    scenario: 'slow-network',
+    decisions: {
+      certificatesToReport: log =>
+        log.flatMap(({ accepted, prepared }) =>
+          prepared !== null && prepared.certificate.proposal.view === accepted?.proposal.view
+            ? prepared.certificate
+            : [],
+        ),
+    },
+  },
+  {
+    name: 'ignoresAnswers',
+    description: 'A client believes an answer once two replicas have replied, whatever they say.',
+    breaks: 'R18',
+    scenario: 'lying-answers',
+    decisions: { isSameReply: () => true },
+  },
+  {
+    name: 'restartsTimer',
+    description: 'Gives its leader more time whenever a message comes.',
+    breaks: 'R19',
+    scenario: 'silent-leader',
+    decisions: { keepsTimer: () => false },
+  },
+  {
+    name: 'savesNothing',
+    description: 'Keeps its votes only in memory, so that a crash erases them.',
+    breaks: 'R20',
+    scenario: 'silent-leader',
+    decisions: { mustSave: () => false },
   },
 ]

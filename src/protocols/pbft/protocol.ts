@@ -48,7 +48,7 @@ export function pbft(
   const allOptions = { ...options.defaultOptions, ...given }
   const signer = createSigner(signatures ?? signatureSchemes[allOptions.signatureScheme])
   const variant: PbftVariant = { machine, options: allOptions, decisions, signer }
-  const { onInput, amongReplicas } = inputHandlers<PbftNode, PbftContext>(advance)
+  const { onInput, amongReplicas } = inputHandlers<PbftNode, PbftContext>(advance, decisions)
 
   return {
     name: 'pbft',

@@ -3,24 +3,29 @@
 import { completedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
-import { signatureSchemes } from '../../core/crypto/signature-scheme.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { faultyMax, replicaDecisions } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
 import { primaryOf } from '../../protocol-families/byzantine-replicas/replica-node.ts'
 import {
+  answersAreConfirmed,
   checkLimits,
   clientsAreAnswered,
+  includesHonest,
+  isQuorum,
+  leadersAreTimed,
   onlyRequested,
+  promisesAreSaved,
   replicasCatchUp,
   sameRequests,
   sameStates,
 } from '../../protocol-families/byzantine-replicas/rules.ts'
-import { digestOf, isEndorsed } from '../../protocol-families/byzantine-replicas/signed-requests.ts'
+import { digestOf } from '../../protocol-families/byzantine-replicas/signed-requests.ts'
 import { clientsSeeOneCopy, commandsTakeEffectOnce } from '../../protocol-families/replicated-logs/rules.ts'
+import { proofsAmong } from './rules/proofs.ts'
+import { viewChangeRules } from './rules/view-changes.ts'
 import type { Pbft, ProposalId } from './schemas.ts'
 import type { PbftNode } from './server/node-state.ts'
 import type { PbftOptions } from './server/options.ts'
-import { createSigner, proposalOf } from './server/signatures.ts'
+import { proposalOf } from './server/signatures.ts'
 
 const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Pbft, PbftNode, PbftOptions>()
 
@@ -61,6 +66,7 @@ export const rules = [
       return checkLimits(step, [
         ['log entries', node.durable.log.length, 2 * checkpointInterval],
         ['votes', node.votes.size, 2 * checkpointInterval],
+        ['checkpoints', node.checkpoints.size, 2],
       ])
     },
   }),
@@ -77,7 +83,8 @@ export const rules = [
     says: 'A new primary proposes again what was prepared in an earlier view.',
     source: '§4.4',
     check: (_memory, { node, effects }) =>
-      emitted(effects, 'enteredView').length > 0 && node.newView!.assignments.some(({ request }) => request !== null),
+      emitted(effects, 'enteredView').length > 0 &&
+      node.newView?.assignments.some(({ request }) => request !== null) === true,
   }),
 
   sometimesAfterStep({
@@ -124,18 +131,11 @@ export const rules = [
     id: 'R12',
     says: 'What an honest replica calls agreed, a quorum has signed.',
     source: '§4.2, §4.3',
-    check({ signatureScheme }, { peer, node: { replicas }, effects }) {
-      const [sentToAll] = sent(effects, 'viewChange')
-      if (sentToAll === undefined) return true
-      const { stable, prepared } = sentToAll.message.signed.content
-      const signer = createSigner(signatureSchemes[signatureScheme])
-      const needed = replicaDecisions.quorum(replicas.length)
+    check(options, { peer, node: { replicas, durable } }) {
+      const { isStable, isPrepared } = proofsAmong(replicas, options)
       const isProven =
-        (stable.checkpoint.sequenceNumber === 0 ||
-          isEndorsed(signer, 'checkpoint', stable.checkpoint, stable.endorsements, replicas, needed)) &&
-        prepared.every(({ proposal, endorsements }) =>
-          isEndorsed(signer, 'proposal', proposal, endorsements, replicas, needed),
-        )
+        isStable(durable.stable) &&
+        durable.log.every(({ prepared }) => prepared === null || isPrepared(prepared.certificate))
       return isProven || `${peer} cannot prove what it calls agreed`
     },
   }),
@@ -148,17 +148,18 @@ export const rules = [
     check({ commits }, event, cluster) {
       const commit = event.type === 'step' ? received(event.input, 'commit') : undefined
       if (event.type === 'step' && commit !== undefined) {
-        const { sequenceNumber, digest } = commit.message.proposal
-        const key = `${event.node} ${sequenceNumber} ${digest}`
+        const { view, sequenceNumber, digest } = commit.message.proposal
+        const key = `${event.node} ${view} ${sequenceNumber} ${digest}`
         commits.set(key, new Set([...(commits.get(key) ?? [event.node]), commit.from]))
         evictOldest(commits)
       }
       const step = completedStep(event, cluster)
       if (step === null) return true
       for (const { sequenceNumber, request } of emitted(step.effects, 'executed')) {
-        const count = commits.get(`${step.peer} ${sequenceNumber} ${digestOf(request)}`)?.size ?? 1
-        if (count < replicaDecisions.quorum(step.node.replicas.length))
-          return `${step.peer} executes request ${sequenceNumber} after ${count} commits`
+        const key = `${step.peer} ${step.node.durable.view} ${sequenceNumber} ${digestOf(request)}`
+        const senders = commits.get(key) ?? new Set([step.peer])
+        if (!isQuorum(senders, step.node.replicas))
+          return `${step.peer} executes request ${sequenceNumber} after ${senders.size} commits`
       }
       return true
     },
@@ -172,8 +173,10 @@ export const rules = [
       const isOutOfPatience = input.type === 'timer' && input.timer.type === 'viewChange'
       if (isOutOfPatience || node.newView !== null) return true // or a quorum already follows the next leader
       for (const { view } of emitted(effects, 'leftView')) {
-        const others = [...node.viewChanges].filter(([by, { signed }]) => by !== peer && signed.content.view >= view)
-        if (others.length <= faultyMax(node.replicas.length)) return `${peer} gives up its leader too soon`
+        const others = [...node.viewChanges].flatMap(([by, { signed }]) =>
+          by !== peer && signed.content.view >= view ? by : [],
+        )
+        if (!includesHonest(others, node.replicas)) return `${peer} gives up its leader too soon`
       }
       return true
     },
@@ -206,4 +209,9 @@ export const rules = [
       return true
     },
   }),
+
+  ...viewChangeRules,
+  always({ id: 'R18', source: '§4.1', ...answersAreConfirmed }),
+  always({ id: 'R19', source: '§4.4, §4.5.2', ...leadersAreTimed }),
+  always({ id: 'R20', ...promisesAreSaved }),
 ]

@@ -1,19 +1,43 @@
 // Scenarios of the PBFT lab.
 
+import {
+  accomplicesRequest,
+  makeByzantine,
+  n1,
+  n2,
+  n3,
+  n4,
+} from '../../protocol-families/byzantine-replicas/scenarios.ts'
 import { keyValueWorkload } from '../../protocol-families/byzantine-replicas/workload.ts'
 import type { Scenario } from '../../trace/scenario.ts'
+import { proposeInstead } from './scenarios/byzantine-actions.ts'
 import { falseClaimScenarios } from './scenarios/forged-view-changes.ts'
 import { networkScenarios } from './scenarios/network-faults.ts'
 import { traitorScenarios } from './scenarios/traitors.ts'
 import type { Pbft } from './schemas.ts'
 import type { PbftOptions } from './server/options.ts'
 
-export { byzantineActions, equivocation } from './scenarios/byzantine-actions.ts'
-
 export const scenarios: readonly Scenario<Pbft, PbftOptions>[] = [
   ...traitorScenarios,
   ...falseClaimScenarios,
   ...networkScenarios,
+  {
+    name: 'five-replicas',
+    description: 'Five replicas bear one traitor, as four do. But now it takes four votes, and not three.',
+    nodeCount: 5,
+    durationMs: 600,
+    workload: keyValueWorkload(2),
+  },
+  {
+    name: 'two-of-seven',
+    description: 'Two of seven replicas are traitors, and help each other. The other five still agree.',
+    nodeCount: 7,
+    durationMs: 1_000,
+    workload: keyValueWorkload(1),
+    script: [n1, n4].map(traitor =>
+      makeByzantine(0, traitor, ...proposeInstead(accomplicesRequest, n2), ...proposeInstead(accomplicesRequest, n3)),
+    ),
+  },
   {
     name: 'busy',
     description: 'Four replicas serve three clients, and none of them lies.',

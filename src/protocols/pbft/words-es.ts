@@ -21,6 +21,11 @@ export const words: LabTexts = {
     R13: 'Una réplica ejecuta una petición solo después de que una mayoría suficiente se comprometa con ella.',
     R14: 'Una réplica solo deja a su líder cuando se le acaba la paciencia, o junto con otras f + 1.',
     R15: 'Una vez ejecutada una petición, ninguna réplica honesta se compromete con otra con su número, lidere quien lidere.',
+    R16: 'Una réplica solo sigue a un líder nuevo con las pruebas de una mayoría suficiente, y no vota por nada que las contradiga.',
+    R17: 'Una réplica que pide otro líder muestra una prueba de todo aquello con lo que se comprometió, también tras una caída.',
+    R18: 'Un cliente solo cree una respuesta si la han dado f + 1 réplicas.',
+    R19: 'Una réplica da a su líder un tiempo limitado para la petición más antigua, y el doble tras cada líder que falla.',
+    R20: 'Una réplica guarda sus votos y pruebas antes de enviar nada, y los recupera tras una caída.',
   },
   scenarioTitles: {
     'leader-lies': 'El líder miente',
@@ -38,6 +43,8 @@ export const words: LabTexts = {
     'denied-proof': 'Una prueba negada',
     'two-proofs': 'Dos pruebas',
     busy: 'Mucho trabajo',
+    'five-replicas': 'Cinco réplicas',
+    'two-of-seven': 'Dos de siete',
   },
   scenarios: {
     'leader-lies': 'El líder vende un asiento a dos personas, y luego calla. El siguiente debe cumplir lo prometido.',
@@ -62,6 +69,9 @@ export const words: LabTexts = {
       'El siguiente líder dice que nadie tenía tres voces para un comprador. Pero necesita las firmas de los demás.',
     'two-proofs': 'Dos compradores tienen una prueba para el mismo asiento, de dos líderes. Vale la más reciente.',
     busy: 'Cuatro réplicas atienden a tres clientes, y ninguna miente.',
+    'five-replicas':
+      'Cinco réplicas soportan un traidor, igual que cuatro. Pero ahora hacen falta cuatro votos, y no tres.',
+    'two-of-seven': 'Dos de siete réplicas son traidoras, y se ayudan. Las otras cinco siguen de acuerdo.',
   },
   mutants: {
     smallQuorums: 'Cree a dos de cuatro réplicas, en vez de a tres.',
@@ -82,6 +92,11 @@ export const words: LabTexts = {
     keepsFirstProof: 'De dos peticiones preparadas con el mismo número, un líder nuevo conserva la más antigua.',
     believesViewChanges: 'Deja que un líder nuevo cambie lo que los demás le han dicho.',
     believesCheckpoints: 'Cree sin revisar las firmas que una mayoría suficiente tiene los mismos datos.',
+    reusesNumbers: 'Una réplica atrasada deja que un líder nuevo dé un número ya usado a otra petición.',
+    forgetsProofs: 'Olvida su prueba de una petición cuando el siguiente líder la vuelve a proponer.',
+    ignoresAnswers: 'Un cliente cree una respuesta en cuanto han contestado dos réplicas, digan lo que digan.',
+    restartsTimer: 'Da más tiempo a su líder cada vez que llega un mensaje.',
+    savesNothing: 'Guarda sus votos solo en memoria, así que una caída los borra.',
   },
   events: {
     prepared: '{node} ha oído suficientes voces para la petición {sequenceNumber}.',
@@ -292,5 +307,17 @@ export const words: LabTexts = {
     '{node} cannot prove what it calls agreed': '{node} no puede probar lo que da por acordado',
     '{node} has waited for an answer since {time} ms': '{node} espera una respuesta desde los {time} ms',
     '{node} has executed {count} requests, and others {most}': '{node} ha ejecutado {count} peticiones, y otros {most}',
+    '{node} believes what {other} has not proven': '{node} cree lo que {other} no ha probado',
+    '{node} follows a leader that begins without proof': '{node} sigue a un líder que empieza sin pruebas',
+    '{node} votes on number {number}, which was settled when its leader began':
+      '{node} vota sobre el número {number}, que ya estaba resuelto cuando empezó su líder',
+    '{node} does not tell the next leader of number {number}':
+      '{node} no le habla al siguiente líder del número {number}',
+    '{node} believes an answer that too few replicas have given':
+      '{node} cree una respuesta que han dado muy pocas réplicas',
+    '{node} acts on something else than it has saved': '{node} actúa según algo distinto de lo que ha guardado',
+    '{node} waits for its leader without a limit': '{node} espera a su líder sin límite',
+    '{node} gives its leader more time for the same request': '{node} da a su líder más tiempo para la misma petición',
+    '{node} gives a new leader too little time': '{node} da muy poco tiempo a un líder nuevo',
   },
 }

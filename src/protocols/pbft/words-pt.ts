@@ -21,6 +21,11 @@ export const words: LabTexts = {
     R13: 'Uma réplica só executa um pedido depois que uma maioria suficiente se compromete com ele.',
     R14: 'Uma réplica só abandona seu líder quando sua paciência acaba, ou junto com outras f + 1.',
     R15: 'Depois que um pedido é executado, nenhuma réplica honesta se compromete com outro com o número dele, lidere quem liderar.',
+    R16: 'Uma réplica só segue um novo líder com as provas de uma maioria suficiente, e não vota em nada que as contradiga.',
+    R17: 'Uma réplica que pede outro líder mostra uma prova de tudo com que se comprometeu, também depois de uma queda.',
+    R18: 'Um cliente só acredita em uma resposta se f + 1 réplicas a deram.',
+    R19: 'Uma réplica dá a seu líder um tempo limitado para o pedido mais antigo, e o dobro depois de cada líder que falha.',
+    R20: 'Uma réplica salva seus votos e provas antes de enviar qualquer coisa, e os recupera depois de uma queda.',
   },
   scenarioTitles: {
     'leader-lies': 'O líder mente',
@@ -38,6 +43,8 @@ export const words: LabTexts = {
     'denied-proof': 'Uma prova negada',
     'two-proofs': 'Duas provas',
     busy: 'Muito trabalho',
+    'five-replicas': 'Cinco réplicas',
+    'two-of-seven': 'Dois de sete',
   },
   scenarios: {
     'leader-lies': 'O líder vende um assento a duas pessoas, e depois se cala. O próximo tem de cumprir a promessa.',
@@ -60,6 +67,9 @@ export const words: LabTexts = {
       'O próximo líder diz que ninguém tinha três vozes para um comprador. Mas ele precisa das assinaturas dos outros.',
     'two-proofs': 'Dois compradores têm uma prova para o mesmo assento, de dois líderes. Vale a mais recente.',
     busy: 'Quatro réplicas atendem três clientes, e nenhuma mente.',
+    'five-replicas':
+      'Cinco réplicas suportam um traidor, assim como quatro. Mas agora são precisos quatro votos, e não três.',
+    'two-of-seven': 'Duas de sete réplicas são traidoras, e se ajudam. As outras cinco continuam de acordo.',
   },
   mutants: {
     smallQuorums: 'Acredita em duas de quatro réplicas, em vez de três.',
@@ -80,6 +90,11 @@ export const words: LabTexts = {
     keepsFirstProof: 'De dois pedidos preparados com o mesmo número, um novo líder mantém o mais antigo.',
     believesViewChanges: 'Deixa um novo líder mudar o que os outros lhe disseram.',
     believesCheckpoints: 'Acredita sem conferir as assinaturas que uma maioria suficiente tem os mesmos dados.',
+    reusesNumbers: 'Uma réplica atrasada deixa um novo líder dar um número já usado a outro pedido.',
+    forgetsProofs: 'Esquece sua prova de um pedido quando o próximo líder o propõe de novo.',
+    ignoresAnswers: 'Um cliente acredita em uma resposta assim que duas réplicas respondem, digam o que disserem.',
+    restartsTimer: 'Dá mais tempo a seu líder sempre que chega uma mensagem.',
+    savesNothing: 'Guarda seus votos só na memória, e assim uma queda os apaga.',
   },
   events: {
     prepared: '{node} ouviu vozes suficientes para o pedido {sequenceNumber}.',
@@ -289,5 +304,17 @@ export const words: LabTexts = {
     '{node} cannot prove what it calls agreed': '{node} não consegue provar o que dá por decidido',
     '{node} has waited for an answer since {time} ms': '{node} espera uma resposta desde {time} ms',
     '{node} has executed {count} requests, and others {most}': '{node} executou {count} pedidos, e outros {most}',
+    '{node} believes what {other} has not proven': '{node} acredita no que {other} não provou',
+    '{node} follows a leader that begins without proof': '{node} segue um líder que começa sem provas',
+    '{node} votes on number {number}, which was settled when its leader began':
+      '{node} vota sobre o número {number}, que já estava resolvido quando seu líder começou',
+    '{node} does not tell the next leader of number {number}':
+      '{node} não conta ao próximo líder sobre o número {number}',
+    '{node} believes an answer that too few replicas have given':
+      '{node} acredita em uma resposta que poucas réplicas deram',
+    '{node} acts on something else than it has saved': '{node} age com base em algo diferente do que salvou',
+    '{node} waits for its leader without a limit': '{node} espera por seu líder sem limite',
+    '{node} gives its leader more time for the same request': '{node} dá a seu líder mais tempo para o mesmo pedido',
+    '{node} gives a new leader too little time': '{node} dá pouco tempo a um novo líder',
   },
 }

@@ -12,6 +12,7 @@ import {
   signRequest,
 } from '../../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import { digestOfState, genesis } from '../../../src/protocols/hotstuff/chain.ts'
+import { hotStuffDecisions } from '../../../src/protocols/hotstuff/decision-functions.ts'
 import hotStuffLab from '../../../src/protocols/hotstuff/lab.ts'
 import { type HotStuffNode, idOf, signedContents } from '../../../src/protocols/hotstuff/node-state.ts'
 import { hotStuff } from '../../../src/protocols/hotstuff/protocol.ts'
@@ -68,6 +69,11 @@ describe('a replica (§4.2, §5)', () => {
     expect(node.state).toMatchObject({ lastExecuted: 0, durable: { locked: idOf(first) } })
     node.receiveMessage(n1, { type: 'newView', view: 0, highest: certify(third) })
     expect(node.state.lastExecuted).toBe(1)
+  })
+
+  test('compares a parent with its lock by view first, and not by height', () => {
+    expect(hotStuffDecisions.isSafe({ view: 0, height: 5 }, { view: 1, height: 2 })).toBe(false)
+    expect(hotStuffDecisions.isSafe({ view: 2, height: 1 }, { view: 1, height: 2 })).toBe(true)
   })
 
   test('ignores a certificate that too few have signed', () => {

@@ -241,6 +241,12 @@ describe('a view change (§4.4, §4.5.2)', () => {
     expect(node.calls[0]).toMatchObject({ message: { type: 'prePrepare', view: 1, sequenceNumber: 5 } })
   })
 
+  test('does not count a view change again when another replica passes it on as its own', () => {
+    viewChange(n3, 1, [], [])
+    node.receiveMessage(n4, { type: 'viewChange', signed: signViewChange(n3, 1, []), requests: [] })
+    expect(node.state.durable.view).toBe(0)
+  })
+
   test('ignores a certificate with the signatures of another request', () => {
     const forged = { ...certify(0, 1, cleo), proposal: proposalOf(0, { sequenceNumber: 1, request: emil }) }
     viewChange(n3, 1, [forged], [emil])

@@ -3,20 +3,12 @@
 import type { PeerId } from '../../../core/ids.ts'
 import { keyValue } from '../../../core/replicated-state-machines/key-value-store.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
-import {
-  accomplicesRequest,
-  claimsAbout,
-  forgedRequest,
-  lieToClients,
-  replay,
-  silence,
-  tellTheTruth,
-} from '../../../protocol-families/byzantine-replicas/scenarios.ts'
+import { accomplicesRequest, claimsAbout, silence } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
 import type { SignedRequest } from '../../../protocol-families/byzantine-replicas/signed-requests.ts'
 import { genesis } from '../chain.ts'
 import type { HotStuff } from '../schemas.ts'
 
-const claim = claimsAbout<keyof HotStuff['messages']>()
+export const claim = claimsAbout<keyof HotStuff['messages']>()
 
 /** To some replicas only, this is equivocation. */
 export const proposeInstead = (request: SignedRequest | null, to: PeerId | null = null): ByzantineAction =>
@@ -39,26 +31,5 @@ export const lieAboutState: ByzantineAction = claim('chain', 'state', {
   clients: [],
 })
 
-const repeatThePast = replay(...(['proposal', 'vote', 'newView', 'chain'] satisfies (keyof HotStuff['messages'])[]))
-
-/** What random faults draw for each receiver. */
-export const byzantineActions: readonly (readonly ByzantineAction[])[] = [
-  [tellTheTruth],
-  [proposeInstead(accomplicesRequest)],
-  [proposeInstead(accomplicesRequest)],
-  [proposeInstead(forgedRequest)],
-  [proposeInstead(null)],
-  beginAgainWith(accomplicesRequest),
-  [silence()],
-  [silence('vote')],
-  [silence('proposal')],
-  [claim('vote', 'block.height', 100)],
-  [lieToClients, { type: 'repeat', message: 'reply', to: null, times: 2 }],
-  [claim('proposal', 'block.executed.digest', '')],
-  hideProofs,
-  [claim('newView', 'view', 1_000)],
-  [claim('newView', 'highest.block.height', 1_000)],
-  [lieAboutState],
-  repeatThePast,
-  [{ type: 'repeat', message: null, to: null, times: 2 }],
-]
+/** What readers let a traitor do: it tells every second replica something else. */
+export const equivocation: readonly (readonly ByzantineAction[])[] = [[proposeInstead(accomplicesRequest)], []]

@@ -1,19 +1,10 @@
 // What a Byzantine replica does instead of what the protocol says, as data. It signs what it sends with its own key.
 
 import { encode } from '../../../core/codec.ts'
-import { sha256Hex } from '../../../core/crypto/hash.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import { keyValue } from '../../../core/replicated-state-machines/key-value-store.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
-import {
-  accomplicesRequest,
-  claimsAbout,
-  forgedRequest,
-  lieToClients,
-  replay,
-  silence,
-  tellTheTruth,
-} from '../../../protocol-families/byzantine-replicas/scenarios.ts'
+import { accomplicesRequest, claimsAbout } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
 import {
   digestOf,
   type ProposedRequest,
@@ -22,7 +13,7 @@ import {
 } from '../../../protocol-families/byzantine-replicas/signed-requests.ts'
 import type { Pbft } from '../schemas.ts'
 
-const claim = claimsAbout<keyof Pbft['messages']>()
+export const claim = claimsAbout<keyof Pbft['messages']>()
 
 /** Proposes this request instead of the real one, and votes for it. To some replicas only, this is equivocation. */
 export const proposeInstead = (request: ProposedRequest, to: PeerId | null = null): readonly ByzantineAction[] => [
@@ -47,18 +38,10 @@ export const denyCertificates = (request: SignedRequest): readonly ByzantineActi
   ...proposeInstead(request),
 ]
 
-const noSignature = new Uint8Array(64)
-
-/** Votes, but in a way that proves nothing to others. */
-export const forgeSignatures: readonly ByzantineAction[] = [
-  claim('prepare', 'signature', noSignature),
-  claim('checkpoint', 'signature', noSignature),
-]
-
 /** As primary, leaves so many sequence numbers unused that every log would overflow. */
 export const skipNumbers: ByzantineAction = claim('prePrepare', 'sequenceNumber', 100)
 
-const emptyState = encode(replicatedState, { machine: keyValue.initialState, clients: [] })
+export const emptyState = encode(replicatedState, { machine: keyValue.initialState, clients: [] })
 
 /** Gives replicas that are behind an empty list of seats. */
 export const lieAboutState: readonly ByzantineAction[] = [
@@ -66,55 +49,5 @@ export const lieAboutState: readonly ByzantineAction[] = [
   claim('state', 'isLast', true),
 ]
 
-/** Also says that the others have agreed on it, much later. Nobody has signed that. */
-export const forgeCheckpoint: readonly ByzantineAction[] = [
-  ...lieAboutState,
-  claim('state', 'stable', {
-    checkpoint: { sequenceNumber: 1_000, digest: sha256Hex(emptyState) },
-    endorsements: [],
-  }),
-]
-
-const repeatThePast = replay(
-  ...([
-    'prePrepare',
-    'prepare',
-    'commit',
-    'checkpoint',
-    'viewChange',
-    'newView',
-    'state',
-  ] satisfies (keyof Pbft['messages'])[]),
-)
-
 /** What readers let a traitor do: it tells every second replica something else. */
 export const equivocation: readonly (readonly ByzantineAction[])[] = [proposeInstead(accomplicesRequest), []]
-
-/** What random faults draw for each receiver. */
-export const byzantineActions: readonly (readonly ByzantineAction[])[] = [
-  [tellTheTruth],
-  proposeInstead(accomplicesRequest),
-  proposeInstead(accomplicesRequest),
-  proposeInstead(forgedRequest),
-  proposeInstead(null),
-  [silence()],
-  [silence('commit')],
-  [silence('prePrepare')],
-  [silence('viewChange'), silence('newView')],
-  [claim('commit', 'proposal.digest', digestOf(accomplicesRequest))],
-  [skipNumbers],
-  [lieToClients, { type: 'repeat', message: 'reply', to: null, times: 2 }],
-  lieAboutState,
-  forgeCheckpoint,
-  [claim('checkpoint', 'checkpoint.digest', digestOf(null))],
-  forgeSignatures,
-  [claim('viewChange', 'signed.content.prepared', [])],
-  [claim('viewChange', 'requests', [])],
-  [claim('viewChange', 'signed.content.view', 1_000)],
-  forgeCertificate(accomplicesRequest),
-  forgeCertificate(accomplicesRequest),
-  denyCertificates(accomplicesRequest),
-  [beginWith(accomplicesRequest)],
-  repeatThePast,
-  [{ type: 'repeat', message: null, to: null, times: 2 }],
-]

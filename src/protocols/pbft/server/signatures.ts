@@ -11,7 +11,15 @@ import {
   signerFor,
   signRequestAgain,
 } from '../../../protocol-families/byzantine-replicas/signed-requests.ts'
-import { type Assignment, checkpointId, type Pbft, type ProposalId, proposalId, viewChangeContent } from '../schemas.ts'
+import {
+  type Assignment,
+  checkpointId,
+  type Pbft,
+  type ProposalId,
+  proposalId,
+  type SignedViewChange,
+  viewChangeContent,
+} from '../schemas.ts'
 
 const signedContents = {
   ...requestContents,
@@ -41,6 +49,10 @@ export function assign(
 
 /** Signs again what its sender has signed: a Byzantine node has its own key, and no other. */
 export function signAgain(signer: PbftSigner, message: Message<Pbft>, self: PeerId): Message<Pbft> {
+  const signOwn = ({ content, signature }: SignedViewChange): SignedViewChange => ({
+    content,
+    signature: content.by === self ? signer.sign(self, 'viewChange', content) : signature,
+  })
   switch (message.type) {
     case 'request':
       return { ...message, request: signRequestAgain(signer, message.request, self) }
@@ -50,15 +62,13 @@ export function signAgain(signer: PbftSigner, message: Message<Pbft>, self: Peer
       return { ...message, signature: signer.sign(self, 'proposal', message.proposal) }
     case 'checkpoint':
       return { ...message, signature: signer.sign(self, 'checkpoint', message.checkpoint) }
-    case 'viewChange': {
-      const { content } = message.signed
-      return { ...message, signed: { content, signature: signer.sign(self, 'viewChange', content) } }
-    }
+    case 'viewChange':
+      return { ...message, signed: signOwn(message.signed) }
     case 'newView': {
       const assignments = message.assignments.map(({ sequenceNumber, request }) =>
         assign(signer, self, message.view, sequenceNumber, request),
       )
-      return { ...message, assignments }
+      return { ...message, viewChanges: message.viewChanges.map(signOwn), assignments }
     }
     default:
       return message
