@@ -70,6 +70,23 @@ export const churnFaultSchedule: FaultSchedule = {
   membersMax: 10,
 }
 
+/** Many short outages, for protocols that recover from a log: messages from before a crash meet the restarted node. */
+export const quickRestartFaultSchedule: FaultSchedule = {
+  ...defaultFaultSchedule,
+  everyMs: [10, 150],
+  weights: {
+    ...defaultFaultSchedule.weights,
+    heal: 8,
+    delay: 4,
+    duplicate: 4,
+    reorder: 6,
+    crash: 8,
+    restart: 28,
+    resume: 6,
+  },
+  crashWhileSavingPerMille: 15,
+}
+
 /** The state of the nodes, on which the next fault depends. */
 export interface NodeAvailability {
   readonly members: readonly PeerId[]

@@ -114,6 +114,8 @@ export interface Lab<V extends Vocabulary = any, Node = any, Options = any, Deci
   readonly variedScenarios?: readonly string[]
   /** Values of options with which random faults reach rare paths. Tests draw one of each for every seed. */
   readonly variedOptions?: { readonly [K in keyof Options]?: readonly Options[K][] }
+  /** The ids of the rules that these options give up on purpose. Tests with `variedOptions` check all others. */
+  rulesGivenUpBy?(options: Options): readonly string[]
   /** Default bounds of the state-space exploration. */
   readonly explorationBounds?: Partial<ExplorationBounds<V, Node>>
   /** Options of the simulator; `defineLab` adds this function. */

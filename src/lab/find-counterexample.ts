@@ -7,7 +7,7 @@ import type { FaultSchedule } from '../faults/fault-schedule.ts'
 import { formatCounterexample } from './counterexample-formatter.ts'
 import { minimizeCounterexample } from './counterexample-minimizer.ts'
 import { defaultSeed, demonstrationOf, findByName, type Lab, type Mutant, plannedDurationMs } from './define-lab.ts'
-import { type Experiment, type ExperimentReport, findMutant, runExperiment } from './experiment.ts'
+import { type Experiment, type ExperimentReport, findMutant, protocolOptionsOf, runExperiment } from './experiment.ts'
 import { worstFaultScheduleOf } from './full-lab.ts'
 
 export interface CounterexampleSearch {
@@ -89,7 +89,10 @@ export function withFaultSchedule(lab: Lab, faultSchedule: FaultSchedule, seed: 
   const options = Object.fromEntries(varied.map(([name, values]) => [name, random.pick(values)]))
   const name = random.pick(lab.variedScenarios ?? [lab.baseScenario])
   const scenario = findByName(lab.scenarios, 'scenario', name)
-  return { lab, seed, scenario: name, options, faultSchedule, durationMs: plannedDurationMs(scenario, faultSchedule) }
+  const givenUp = lab.rulesGivenUpBy?.(protocolOptionsOf(lab, { scenario: name, options }))
+  const checked = givenUp === undefined ? lab : { ...lab, rules: lab.rules.filter(({ id }) => !givenUp.includes(id)) }
+  const durationMs = plannedDurationMs(scenario, faultSchedule)
+  return { lab: checked, seed, scenario: name, options, faultSchedule, durationMs }
 }
 
 function minimized(longest: Experiment, rule: string, onRun: (runs: number) => void): BrokenRun {
