@@ -36,6 +36,12 @@ export const displayNames: DisplayNames = {
   'reason.another server leads': ['another server leads', 'lidera otro servidor', 'outro servidor lidera'],
   'reason.there is no room': ['there is no room', 'no hay sitio', 'não há espaço'],
   'reason.too many are waiting': ['too many are waiting', 'esperan demasiados', 'há gente demais esperando'],
+  readTimeout: ['a reader has waited too long', 'un lector ha esperado demasiado', 'um leitor esperou demais'],
+  'reason.this server lags behind': [
+    'this server lags behind',
+    'este servidor va atrasado',
+    'este servidor está atrasado',
+  ],
   // Options
   leavesBehind: ['leaves behind', 'deja atrás', 'deixa para trás'],
   leftBehind: ['left behind', 'quedó atrás', 'ficou para trás'],
@@ -46,6 +52,9 @@ export const displayNames: DisplayNames = {
   'waitFor.all': ['all servers', 'todos los servidores', 'todos os servidores'],
   'waitFor.inSync': ['all that keep up', 'todos los que siguen el ritmo', 'todos os que acompanham'],
   'waitFor.oneIfImportant': ['one more, if it is important', 'uno más, si es importante', 'mais um, se for importante'],
+  takeover: ['a follower takes over', 'un seguidor toma el relevo', 'um seguidor assume'],
+  'takeover.automatic': ['by itself', 'por sí solo', 'por conta própria'],
+  'takeover.manual': ['when a person says so', 'cuando una persona lo decide', 'quando uma pessoa decide'],
   copyIntervalMs: ['interval between copies (ms)', 'intervalo entre copias (ms)', 'intervalo entre cópias (ms)'],
   leaderTimeoutMs: ['patience with the leader (ms)', 'paciencia con el líder (ms)', 'paciência com o líder (ms)'],
 }

@@ -1,8 +1,10 @@
 // The leader-follower lab without its rules and mutants: what a page loads to show a run.
 
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
+import { leaderFollowerDecisions } from './decision-functions.ts'
+import { options } from './options.ts'
 import { names, picture } from './picture.ts'
-import { leaderFollower, leaderFollowerDecisions, options } from './protocol.ts'
+import { leaderFollower } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({

@@ -1,13 +1,19 @@
 // The leader-follower lab.
 
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
+import { waitModes } from './options.ts'
 import { rules } from './rules.ts'
 
 export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  faultSchedule: quickRestartFaultSchedule,
+  variedOptions: { waitFor: ['all', 'all', ...waitModes] },
+  // Without a majority, a follower that lacks an essay can take over.
+  rulesGivenUpBy: ({ waitFor }) => (waitFor === 'all' ? [] : ['R1', 'R2', 'R3']),
   explorationBounds: { requests: [{ type: 'handIn', author: 'Mia', isImportant: true }] },
 })

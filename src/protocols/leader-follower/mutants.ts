@@ -1,14 +1,15 @@
 // Mutants of leader and followers: each replaces one decision function by a wrong one.
 
 import type { Mutant } from '../../lab/define-lab.ts'
-import type { LeaderFollowerDecisions, LeaderFollowerOptions } from './protocol.ts'
+import type { LeaderFollowerDecisions } from './decision-functions.ts'
+import type { LeaderFollowerOptions } from './options.ts'
 
 export const mutants: readonly Mutant<LeaderFollowerOptions, LeaderFollowerDecisions>[] = [
   {
     name: 'forgetsOneFollower',
     description: 'Says “saved” although one follower has no copy yet.',
     breaks: 'R1',
-    demonstration: { scenario: 'class-hands-in', seed: 25, hasRandomFaults: true },
+    demonstration: { scenario: 'class-hands-in', seed: 2, hasRandomFaults: true },
     decisions: { copiesNeeded: (_waitFor, _essay, followers) => followers - 1 },
   },
   {
@@ -38,5 +39,20 @@ export const mutants: readonly Mutant<LeaderFollowerOptions, LeaderFollowerDecis
     breaks: 'R4',
     scenario: 'two-leaders',
     decisions: { essaysAfter: (own, start, copied) => [...own, ...copied.slice(own.length - start)] },
+  },
+  {
+    name: 'leaderAloneIsEnough',
+    description: 'Says “saved” without any copy once no follower keeps up.',
+    breaks: 'R7',
+    options: { waitFor: 'inSync' },
+    demonstration: { scenario: 'class-hands-in', seed: 1, hasRandomFaults: true },
+    decisions: { copiesNeeded: (_waitFor, _essay, followers) => followers },
+  },
+  {
+    name: 'ignoresEpochs',
+    description: 'The follower with most essays takes over, even if they come from a leader that was replaced.',
+    breaks: 'R8',
+    demonstration: { scenario: 'class-hands-in', seed: 3, hasRandomFaults: true },
+    decisions: { isMoreUpToDate: (other, own) => other.count > own.count },
   },
 ]

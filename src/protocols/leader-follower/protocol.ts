@@ -3,15 +3,13 @@
 import { type CallContext, withCalls } from '../../core/calls.ts'
 import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
-import { protocolOptions } from '../../core/protocol-options.ts'
-import { enumOf, intBetween } from '../../core/schema.ts'
+import { leaderFollowerDecisions, type Progress } from './decision-functions.ts'
 import { compareEpochs } from './epoch.ts'
+import { type LeaderFollowerOptions, options } from './options.ts'
 import { type Epoch, type Essay, essaysMax, type LeaderFollower, vocabulary } from './schemas.ts'
 
 export interface LeaderFollowerNode {
   saved: Durable<LeaderFollower>
-  /** The essays that are saved as the clients understand it. Only these can be read. */
-  confirmedCount: number
   /** At the leader: how many essays each follower has. */
   readonly copiedCounts: Map<PeerId, number>
   /** At the leader: when each follower has answered last. */
@@ -27,51 +25,6 @@ export interface LeaderFollowerNode {
 
 type LeaderFollowerContext = CallContext<LeaderFollower>
 
-const waitModes = ['none', 'one', 'all', 'inSync', 'oneIfImportant'] as const
-type WaitMode = (typeof waitModes)[number]
-
-export const options = protocolOptions({
-  /** The followers that must have an essay before its author is told that it is saved. */
-  waitFor: [enumOf(...waitModes), 'all'],
-  /** How often the leader sends what it has not sent at once. */
-  copyIntervalMs: [intBetween(1, 60_000), 500],
-  /** A follower that has not heard of the leader for so long wants to take over. */
-  leaderTimeoutMs: [intBetween(1, 60_000), 1_500],
-})
-export type LeaderFollowerOptions = typeof options.defaultOptions
-
-export const leaderFollowerDecisions = {
-  /** Asynchronous, semi-synchronous and synchronous replication, or a choice for each write. */
-  copiesNeeded(waitFor: WaitMode, { isImportant }: Essay, followers: number): number {
-    if (waitFor === 'all') return followers
-    if (waitFor === 'inSync') return Math.max(1, followers) // of those who keep up, and never the leader alone
-    return waitFor === 'one' || (waitFor === 'oneIfImportant' && isImportant) ? 1 : 0
-  },
-
-  /** What is not saved yet may still be lost, so nobody may see it. */
-  readableCount: (confirmedCount: number, _count: number): number => confirmedCount,
-
-  /** A reader who has seen more must wait for this server to catch up. */
-  mustWait: (atLeast: number, readableCount: number): boolean => atLeast > readableCount,
-
-  /** Among the followers that can be reached, the one with most essays takes over. */
-  isMoreUpToDate: (other: Progress, own: Progress): boolean =>
-    compareEpochs(other.epoch, own.epoch) > 0 ||
-    (compareEpochs(other.epoch, own.epoch) === 0 && other.count > own.count),
-
-  /** Two leaders have written different essays at the same place: those of the older one are deleted. */
-  essaysAfter: (own: readonly Essay[], start: number, copied: readonly Essay[]): readonly Essay[] => [
-    ...own.slice(0, start),
-    ...copied,
-  ],
-}
-export type LeaderFollowerDecisions = typeof leaderFollowerDecisions
-
-export interface Progress {
-  readonly epoch: Epoch
-  readonly count: number
-}
-
 const readsMax = 20
 /** A follower that has not answered for so many copies does not keep up. */
 const silentIntervals = 3
@@ -80,17 +33,16 @@ export function leaderFollower(
   given: Partial<LeaderFollowerOptions> = {},
   decisions = leaderFollowerDecisions,
 ): Protocol<LeaderFollower, LeaderFollowerNode> {
-  const { waitFor, copyIntervalMs, leaderTimeoutMs } = { ...options.defaultOptions, ...given }
+  const { waitFor, takeover, copyIntervalMs, leaderTimeoutMs } = { ...options.defaultOptions, ...given }
 
   return withCalls<LeaderFollower, LeaderFollowerNode>({
     name: 'leader-follower',
     vocabulary,
     timeoutMs: Math.ceil(leaderTimeoutMs / 4),
 
-    start(ctx, saved = { epoch: { number: 1, leader: peerId('n1') }, essays: [] }) {
+    start(ctx, saved = { epoch: { number: 1, leader: peerId('n1') }, essays: [], confirmedCount: 0 }) {
       const node: LeaderFollowerNode = {
         saved,
-        confirmedCount: 0,
         copiedCounts: new Map(),
         answeredMs: new Map(),
         leftBehind: new Set(),
@@ -159,6 +111,10 @@ export function leaderFollower(
         node.failover = { missingAnswers: ctx.peers.length, isMostUpToDate: true }
         for (const peer of ctx.peers) ctx.call(peer, { type: 'getProgress' })
       },
+
+      readTimeout(node, _timer, ctx) {
+        for (const { ticket } of node.reads.splice(0)) ctx.refuse(ticket, 'this server lags behind')
+      },
     },
 
     onRequest: {
@@ -175,6 +131,7 @@ export function leaderFollower(
         if (node.reads.length === readsMax) return ctx.refuse(ticket, 'too many are waiting')
         node.reads.push({ ticket, atLeast })
         answerReads(node, ctx)
+        if (node.reads[0]?.ticket === ticket) ctx.setTimer({ type: 'readTimeout' }, leaderTimeoutMs)
       },
 
       promote(node, _ask, ticket, ctx) {
@@ -190,7 +147,7 @@ export function leaderFollower(
   }
 
   function expectLeader(ctx: LeaderFollowerContext): void {
-    ctx.setTimer({ type: 'leaderTimeout' }, leaderTimeoutMs)
+    if (takeover === 'automatic') ctx.setTimer({ type: 'leaderTimeout' }, leaderTimeoutMs)
   }
 
   function lead(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void {
@@ -212,16 +169,15 @@ export function leaderFollower(
     if (isLeader(node, ctx)) ctx.emit({ type: 'stepsDown', leader: epoch.leader, lost })
     for (const ticket of node.writes.values()) ctx.abandon(ticket, 'another server leads')
     node.writes.clear()
-    node.confirmedCount = Math.min(node.confirmedCount, own.length - lost)
-    save(node, { epoch, essays: decisions.essaysAfter(own, 0, copied) }, ctx)
+    const confirmedCount = Math.min(node.saved.confirmedCount, own.length - lost)
+    save(node, { epoch, essays: decisions.essaysAfter(own, 0, copied), confirmedCount }, ctx)
   }
 
   function sendCopies(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void {
     ctx.setTimer({ type: 'sendCopies' }, copyIntervalMs)
-    const { epoch, essays } = node.saved
+    const { epoch, essays, confirmedCount } = node.saved
     for (const peer of ctx.peers) {
       const start = node.copiedCounts.get(peer) ?? 0
-      const { confirmedCount } = node
       ctx.send(peer, { type: 'copy', epoch, start, essays: essays.slice(start), confirmedCount })
     }
   }
@@ -246,23 +202,23 @@ export function leaderFollower(
       return copies >= decisions.copiesNeeded(waitFor, essay, followers.length)
     }
     const missing = node.saved.essays.findIndex(
-      (essay, index) => index >= node.confirmedCount && !isCopied(essay, index),
+      (essay, index) => index >= node.saved.confirmedCount && !isCopied(essay, index),
     )
     confirm(node, missing < 0 ? node.saved.essays.length : missing, ctx)
   }
 
   function confirm(node: LeaderFollowerNode, count: number, ctx: LeaderFollowerContext): void {
-    for (let number = node.confirmedCount + 1; number <= count; number++) {
+    for (let number = node.saved.confirmedCount + 1; number <= count; number++) {
       const ticket = node.writes.get(number)
       if (ticket !== undefined) ctx.answer(ticket, number)
       node.writes.delete(number)
     }
-    node.confirmedCount = Math.max(node.confirmedCount, count)
+    if (count > node.saved.confirmedCount) save(node, { confirmedCount: count }, ctx)
     answerReads(node, ctx)
   }
 
   function answerReads(node: LeaderFollowerNode, ctx: LeaderFollowerContext): void {
-    const count = decisions.readableCount(node.confirmedCount, node.saved.essays.length)
+    const count = decisions.readableCount(node.saved.confirmedCount, node.saved.essays.length)
     const authors = node.saved.essays.slice(0, count).map(({ author }) => author)
     for (const read of node.reads.splice(0))
       if (decisions.mustWait(read.atLeast, count)) node.reads.push(read)

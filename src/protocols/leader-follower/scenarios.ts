@@ -1,23 +1,11 @@
-// Scenarios of leader and followers: the same last-minute essay with three promises, and an author who looks for it.
+// Scenarios of leader and followers: the same last-minute essay with three promises, and failovers.
 
-import { peerId } from '../../core/ids.ts'
-import { networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import type { LeaderFollowerOptions } from './protocol.ts'
+import type { Scenario } from '../../trace/scenario.ts'
+import type { LeaderFollowerOptions } from './options.ts'
+import { readingScenarios } from './scenarios/reading.ts'
+import { earlier, handInAt, n1, n2, n3, readAt, school } from './scenarios/script-lines.ts'
 import type { LeaderFollower } from './schemas.ts'
-
-const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
-const school = { nodeCount: 3, network: networkLatency(20, 20), saveMs: [5, 5] } as const
-
-const handInAt = (atMs: number, author: string, node = n1): ScriptLine<LeaderFollower> => ({
-  atMs,
-  ask: { node, request: { type: 'handIn', author, isImportant: true } },
-})
-const readAt = (atMs: number, reader: string, atLeast: number): ScriptLine<LeaderFollower> => ({
-  atMs,
-  ask: { node: n2, request: { type: 'read', reader, atLeast } },
-})
-const earlier = [handInAt(100, 'Ana'), handInAt(300, 'Ben')]
+import { students } from './workload.ts'
 
 /** Copies leave every 500 ms, and n1 crashes before the one with the essay of Mia. */
 const lastMinute = {
@@ -30,34 +18,6 @@ const lastMinute = {
     { atMs: 1_850, fault: { type: 'crash', node: n1, disk: 'synced' } },
   ],
 } as const
-
-interface Student {
-  name: string
-  left: number
-  atLeast: number
-}
-
-/** Each client hands in some essays, and reads at any server. It asks for as many essays as it has seen. */
-const students: Workload<LeaderFollower, Student> = {
-  clientCount: 4,
-  thinkTimeMs: [50, 300],
-  attemptTimeoutMs: 1_000,
-  initialMemory: client => ({ name: client, left: 16, atLeast: 0 }),
-  nextOperation(memory, random) {
-    if (memory.left-- === 0) return null
-    return random.chance(0.4) ? { f: 'handIn', value: null } : { f: 'read', value: null }
-  },
-  requestFor: ({ name, atLeast }, { f }) =>
-    f === 'read' ? { type: 'read', reader: name, atLeast } : { type: 'handIn', author: name, isImportant: true },
-  completeOrRetry(memory, _operation, outcome) {
-    // Whoever gives up does not see the answer, and goes on as somebody else.
-    if (outcome.type === 'unknown') memory.name = `${memory.name.split('-')[0]}-${memory.left}`
-    if (outcome.type !== 'answered') return outcome
-    const seen = Array.isArray(outcome.answer) ? outcome.answer.length : (outcome.answer as number)
-    memory.atLeast = Math.max(memory.atLeast, seen)
-    return outcome
-  },
-}
 
 export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>[] = [
   {
@@ -219,53 +179,39 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
     ],
   },
   {
-    name: 'where-is-my-essay',
-    description: 'Nobody crashes. An author looks for the essay at a server that does not have it yet.',
+    name: 'promoted-by-hand',
+    description: 'Only important essays wait for a copy. The leader dies, and a person chooses the next one.',
     ...school,
-    durationMs: 2_500,
-    options: { waitFor: 'none' },
-    script: [...earlier, handInAt(1_020, 'Mia'), readAt(1_220, 'Mia', 0)],
-    breaks: ['R2'],
+    durationMs: 6_000,
+    options: { waitFor: 'oneIfImportant', takeover: 'manual' },
+    script: [
+      ...earlier,
+      handInAt(1_500, 'Mia'),
+      { atMs: 1_600, fault: { type: 'partition', groups: [[n1], [n2, n3]] } },
+      { atMs: 1_700, ask: { node: n1, request: { type: 'handIn', author: 'Leo', isImportant: false } } },
+      { atMs: 1_850, fault: { type: 'crash', node: n1, disk: 'synced' } },
+      { atMs: 4_500, ask: { node: n2, request: { type: 'promote' } } },
+    ],
+    breaks: ['R1'],
     keyMoments: [
       {
-        name: 'saved-as-3',
-        title: 'Saved as number 3',
-        caption: 'Nobody dies this time. {Mia} hands in at {n1}: saved, as number 3.',
-        when: { node: n1, receives: 'handIn', fields: { author: 'Mia' } },
-      },
-      {
-        name: 'essay-not-shown',
-        title: 'Where is it?',
+        name: 'only-a-draft',
+        title: 'Only a draft',
         caption:
-          'She looks once more, and happens to ask {n2}. Her essay is not in the list! So she hands it in again.',
-        when: { node: n2, receives: 'read' },
+          'The essay of {Mia} is important, so she waited for a copy. {Leo} hands in a draft, and hears “saved” at once.',
+        when: { node: n1, receives: 'handIn', fields: { author: 'Leo' } },
+      },
+      {
+        name: 'teacher-chooses',
+        title: 'By hand',
+        caption:
+          '{n1} has died, and nobody leads until the teacher chooses {n2}. It has the essay of {Mia}. The draft of {Leo} is lost.',
+        when: { node: n2, emits: 'leads' },
         isOpening: true,
       },
     ],
   },
-  {
-    name: 'wait-for-number-3',
-    description: 'The author asks for a list that goes up to the own essay, and the server waits until it has it.',
-    ...school,
-    durationMs: 2_500,
-    options: { waitFor: 'none' },
-    script: [...earlier, handInAt(1_020, 'Mia'), readAt(1_220, 'Mia', 3)],
-    keyMoments: [
-      {
-        name: 'asks-for-3',
-        title: 'Up to number 3',
-        caption: '{Mia} asks {n2} for a list that goes up to 3. It has only 2, so it waits for the next copy.',
-        when: { node: n2, receives: 'read' },
-      },
-      {
-        name: 'shown-after-copy',
-        title: 'There it is',
-        caption: 'The copy has come, and {n2} answers: Ana, Ben, {Mia}.',
-        when: { node: n2, receives: 'copy' },
-        isOpening: true,
-      },
-    ],
-  },
+  ...readingScenarios,
   {
     name: 'class-hands-in',
     description:

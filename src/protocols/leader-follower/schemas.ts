@@ -27,6 +27,8 @@ export const vocabulary = {
   timers: {
     sendCopies: {},
     leaderTimeout: {},
+    /** What a reader waits for may have been lost in a failover. */
+    readTimeout: {},
   },
   requests: {
     /** Answered with the number of the essay once it is saved. */
@@ -42,7 +44,12 @@ export const vocabulary = {
     leavesBehind: { peer },
     stepsDown: { leader: peer, lost: uint },
   },
-  durable: record({ epoch, essays: list(essay, essaysMax) }),
+  durable: record({
+    epoch,
+    essays: list(essay, essaysMax),
+    /** The essays that are saved as the clients understand it. Only these can be read, and a restart hides none of them. */
+    confirmedCount: position,
+  }),
 } as const satisfies Vocabulary
 
 export type LeaderFollower = typeof vocabulary

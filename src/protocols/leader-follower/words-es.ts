@@ -9,9 +9,11 @@ export const words: LabTexts = {
     R1: 'Lo que estaba «guardado» no se pierde nunca.',
     R2: 'Quien oyó «guardado» encuentra su trabajo en la lista.',
     R3: 'Quien ha visto un trabajo lo vuelve a ver.',
-    R4: 'Al final lidera un solo servidor, y todos tienen los mismos trabajos.',
+    R4: 'Al final lidera un solo servidor, todos tienen los mismos trabajos, y nadie espera.',
     R5: 'Un seguidor toma el relevo.',
     R6: 'Un líder se entera de que fue sustituido, y borra lo que solo él tenía.',
+    R7: 'Quien oye «guardado» puede contar con tantas copias como se prometieron.',
+    R8: 'Un seguidor no toma el relevo si otro que ha respondido está más al día.',
   },
   scenarioTitles: {
     'saved-at-once': 'Guardado al instante',
@@ -23,6 +25,10 @@ export const words: LabTexts = {
     'where-is-my-essay': '¿Dónde está mi trabajo?',
     'wait-for-number-3': 'Esperar al número 3',
     'class-hands-in': 'Una clase entrega',
+    'promoted-by-hand': 'Relevo a mano',
+    'ask-the-leader': 'Preguntar al líder',
+    'list-gets-shorter': 'La lista se acorta',
+    'always-the-same-server': 'Siempre el mismo servidor',
   },
   scenarios: {
     'saved-at-once': '«Guardado» cuando lo tiene el líder: este copia el trabajo a los demás un momento después.',
@@ -35,6 +41,11 @@ export const words: LabTexts = {
     'wait-for-number-3': 'La autora pide una lista que llegue hasta su trabajo, y el servidor espera hasta tenerlo.',
     'class-hands-in':
       'Cuatro estudiantes entregan trabajos y leen la lista en cualquiera de cinco servidores. A los cuatro segundos la profesora pone a otro de líder.',
+    'promoted-by-hand':
+      'Solo los trabajos importantes esperan una copia. El líder se cae, y una persona elige al siguiente.',
+    'ask-the-leader': 'La autora busca su trabajo en el líder, que los tiene todos.',
+    'list-gets-shorter': 'La profesora lee la lista dos veces, en dos servidores. El segundo va atrasado.',
+    'always-the-same-server': 'La profesora lee siempre en el mismo servidor, también después de que se reinicie.',
   },
   mutants: {
     forgetsOneFollower: 'Dice «guardado» aunque un seguidor aún no tiene copia.',
@@ -42,6 +53,8 @@ export const words: LabTexts = {
     ignoresTheNumber: 'Responde al instante, aunque quien lee ha visto más.',
     showsTooEarly: 'Muestra trabajos que aún no están guardados.',
     keepsEverything: 'Un líder que fue sustituido conserva lo que solo él tiene.',
+    leaderAloneIsEnough: 'Dice «guardado» sin ninguna copia cuando ningún seguidor sigue el ritmo.',
+    ignoresEpochs: 'Toma el relevo el seguidor con más trabajos, aunque vengan de un líder que fue sustituido.',
   },
   events: {
     leads: '{node} lidera ahora, con {count} trabajos.',
@@ -116,6 +129,29 @@ export const words: LabTexts = {
       caption: '{Mia} pide a {n2} una lista que llegue hasta 3. Solo tiene 2, así que espera la siguiente copia.',
     },
     'shown-after-copy': { title: 'Ahí está', caption: 'La copia ha llegado, y {n2} responde: Ana, Ben, {Mia}.' },
+    'only-a-draft': {
+      title: 'Solo un borrador',
+      caption:
+        'El trabajo de {Mia} es importante, así que esperó una copia. {Leo} entrega un borrador, y oye «guardado» al instante.',
+    },
+    'teacher-chooses': {
+      title: 'A mano',
+      caption:
+        '{n1} se ha caído, y nadie lidera hasta que la profesora elige a {n2}. Tiene el trabajo de {Mia}. El borrador de {Leo} se ha perdido.',
+    },
+    'leader-has-it': {
+      title: 'En el líder',
+      caption: '{Mia} lee donde ha escrito, y encuentra su trabajo. Pero si todos lo hacen, {n1} carga con todo.',
+    },
+    'back-in-time': {
+      title: 'Vuelta al pasado',
+      caption: '{Kim} ha visto tres trabajos en {n1}. Mira otra vez, en {n2}, y el trabajo de {Mia} ya no está.',
+    },
+    'never-shorter': {
+      title: 'Nunca más corta',
+      caption:
+        '{Kim} pregunta a {n2} las dos veces. Su lista puede ser vieja, pero no se acorta, ni siquiera con un reinicio.',
+    },
   },
   evidence: {
     '{node} deletes essay {number} of {author}': '{node} borra el trabajo {number} de {author}',
@@ -126,5 +162,11 @@ export const words: LabTexts = {
     '{node} shows {reader} a list without essay {number}, seen before':
       '{node} muestra a {reader} una lista sin el trabajo {number}, que ya había visto',
     '{node} and {other} have different essays': '{node} y {other} tienen trabajos distintos',
+    '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
+    'no server leads': 'ningún servidor lidera',
+    '{node} does not show all essays': '{node} no muestra todos los trabajos',
+    '{node} says “saved” to {author}, and too few servers have the essay':
+      '{node} dice «guardado» a {author}, y muy pocos servidores tienen el trabajo',
+    '{node} takes over, and knows that another one is ahead': '{node} toma el relevo, y sabe que otro va por delante',
   },
 }

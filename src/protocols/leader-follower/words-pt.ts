@@ -9,9 +9,11 @@ export const words: LabTexts = {
     R1: 'O que estava “salvo” nunca se perde.',
     R2: 'Quem ouviu “salvo” encontra seu trabalho na lista.',
     R3: 'Quem viu um trabalho o vê de novo.',
-    R4: 'No fim um só servidor lidera, e todos têm os mesmos trabalhos.',
+    R4: 'No fim um só servidor lidera, todos têm os mesmos trabalhos, e ninguém espera.',
     R5: 'Um seguidor assume.',
     R6: 'Um líder fica sabendo que foi substituído, e apaga o que só ele tinha.',
+    R7: 'Quem ouve “salvo” pode contar com tantas cópias quantas foram prometidas.',
+    R8: 'Um seguidor não assume se outro que respondeu está mais atualizado.',
   },
   scenarioTitles: {
     'saved-at-once': 'Salvo na hora',
@@ -23,6 +25,10 @@ export const words: LabTexts = {
     'where-is-my-essay': 'Onde está meu trabalho?',
     'wait-for-number-3': 'Esperar pelo número 3',
     'class-hands-in': 'Uma turma entrega',
+    'promoted-by-hand': 'Troca manual',
+    'ask-the-leader': 'Perguntar ao líder',
+    'list-gets-shorter': 'A lista encolhe',
+    'always-the-same-server': 'Sempre o mesmo servidor',
   },
   scenarios: {
     'saved-at-once': '“Salvo” quando o líder o tem: ele copia o trabalho para os outros um momento depois.',
@@ -35,6 +41,10 @@ export const words: LabTexts = {
     'wait-for-number-3': 'A autora pede uma lista que vá até o próprio trabalho, e o servidor espera até tê-lo.',
     'class-hands-in':
       'Quatro estudantes entregam trabalhos e leem a lista em qualquer um de cinco servidores. Após quatro segundos a professora põe outro como líder.',
+    'promoted-by-hand': 'Só os trabalhos importantes esperam uma cópia. O líder cai, e uma pessoa escolhe o próximo.',
+    'ask-the-leader': 'A autora procura seu trabalho no líder, que tem todos.',
+    'list-gets-shorter': 'A professora lê a lista duas vezes, em dois servidores. O segundo está atrasado.',
+    'always-the-same-server': 'A professora lê sempre no mesmo servidor, mesmo depois de ele reiniciar.',
   },
   mutants: {
     forgetsOneFollower: 'Diz “salvo” embora um seguidor ainda não tenha cópia.',
@@ -42,6 +52,8 @@ export const words: LabTexts = {
     ignoresTheNumber: 'Responde na hora, embora quem lê tenha visto mais.',
     showsTooEarly: 'Mostra trabalhos que ainda não estão salvos.',
     keepsEverything: 'Um líder que foi substituído mantém o que só ele tem.',
+    leaderAloneIsEnough: 'Diz “salvo” sem nenhuma cópia quando nenhum seguidor acompanha.',
+    ignoresEpochs: 'Assume o seguidor com mais trabalhos, mesmo que venham de um líder que foi substituído.',
   },
   events: {
     leads: '{node} lidera agora, com {count} trabalhos.',
@@ -114,6 +126,29 @@ export const words: LabTexts = {
       caption: '{Mia} pede a {n2} uma lista que vá até 3. Ele só tem 2, então espera a próxima cópia.',
     },
     'shown-after-copy': { title: 'Aí está', caption: 'A cópia chegou, e {n2} responde: Ana, Ben, {Mia}.' },
+    'only-a-draft': {
+      title: 'Só um rascunho',
+      caption:
+        'O trabalho de {Mia} é importante, então ela esperou uma cópia. {Leo} entrega um rascunho, e ouve “salvo” na hora.',
+    },
+    'teacher-chooses': {
+      title: 'À mão',
+      caption:
+        '{n1} caiu, e ninguém lidera até a professora escolher {n2}. Ele tem o trabalho de {Mia}. O rascunho de {Leo} se perdeu.',
+    },
+    'leader-has-it': {
+      title: 'No líder',
+      caption: '{Mia} lê onde escreveu, e encontra seu trabalho. Mas se todos fazem isso, {n1} fica com toda a carga.',
+    },
+    'back-in-time': {
+      title: 'Volta no tempo',
+      caption: '{Kim} viu três trabalhos em {n1}. Ela olha de novo, em {n2}, e o trabalho de {Mia} sumiu.',
+    },
+    'never-shorter': {
+      title: 'Nunca mais curta',
+      caption:
+        '{Kim} pergunta a {n2} nas duas vezes. A lista dele pode ser velha, mas não encolhe, nem com um reinício.',
+    },
   },
   evidence: {
     '{node} deletes essay {number} of {author}': '{node} apaga o trabalho {number} de {author}',
@@ -124,5 +159,11 @@ export const words: LabTexts = {
     '{node} shows {reader} a list without essay {number}, seen before':
       '{node} mostra a {reader} uma lista sem o trabalho {number}, que já tinha visto',
     '{node} and {other} have different essays': '{node} e {other} têm trabalhos diferentes',
+    '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
+    'no server leads': 'nenhum servidor lidera',
+    '{node} does not show all essays': '{node} não mostra todos os trabalhos',
+    '{node} says “saved” to {author}, and too few servers have the essay':
+      '{node} diz “salvo” a {author}, e servidores de menos têm o trabalho',
+    '{node} takes over, and knows that another one is ahead': '{node} assume, e sabe que outro está à frente',
   },
 }

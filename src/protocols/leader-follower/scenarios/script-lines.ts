@@ -1,0 +1,19 @@
+// Lines of the scripts, and the school in which they happen.
+
+import { peerId } from '../../../core/ids.ts'
+import { networkLatency } from '../../../faults/network-conditions.ts'
+import type { ScriptLine } from '../../../trace/scenario.ts'
+import type { LeaderFollower } from '../schemas.ts'
+
+export const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
+export const school = { nodeCount: 3, network: networkLatency(20, 20), saveMs: [5, 5] } as const
+
+export const handInAt = (atMs: number, author: string, node = n1): ScriptLine<LeaderFollower> => ({
+  atMs,
+  ask: { node, request: { type: 'handIn', author, isImportant: true } },
+})
+export const readAt = (atMs: number, reader: string, atLeast: number, node = n2): ScriptLine<LeaderFollower> => ({
+  atMs,
+  ask: { node, request: { type: 'read', reader, atLeast } },
+})
+export const earlier = [handInAt(100, 'Ana'), handInAt(300, 'Ben')]
