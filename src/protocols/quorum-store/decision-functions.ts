@@ -25,6 +25,9 @@ export const quorumStoreDecisions = {
 
   merge: mergeContents,
 
+  /** A write that too few servers have confirmed may still be read: its outcome is unknown. */
+  endOfUnconfirmedWrite: (): 'abandon' | 'refuse' => 'abandon',
+
   /** Silence may mean that the owner never got the copy. */
   canDropHint: (isAcknowledged: boolean): boolean => isAcknowledged,
 

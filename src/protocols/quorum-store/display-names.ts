@@ -56,6 +56,7 @@ export const displayNames: DisplayNames = {
   standIns: ['stand-ins', 'suplentes', 'substitutos'],
   isAnswered: ['client answered', 'cliente respondido', 'cliente respondido'],
   round: ['repair round', 'ronda de reparación', 'rodada de reparo'],
+  'reason.too many versions': ['too many versions', 'demasiadas versiones', 'versões demais'],
   'reason.too few servers answer': [
     'too few servers answer',
     'responden muy pocos servidores',

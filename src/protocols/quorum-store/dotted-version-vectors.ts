@@ -1,7 +1,7 @@
 // What a replica has for one key: a dotted version vector set, which holds the values that no later write has replaced.
 // Almeida et al., "Scalable and Accurate Causality Tracking for Eventually Consistent Stores", 2014.
 
-import { dot, sortByDot } from '../../core/crdt/dot.ts'
+import { type ActorId, dot, sortByDot } from '../../core/crdt/dot.ts'
 import { isLater, type TimestampedValue } from '../../core/crdt/lww-register.ts'
 import { mergeOrSets } from '../../core/crdt/or-set.ts'
 import {
@@ -16,7 +16,7 @@ import { type Infer, int, list, nullable, record, textOf } from '../../core/sche
 
 /** Null is a tombstone: the value was deleted. */
 export const value = nullable(textOf(40))
-const siblingsMax = 8
+const siblingsMax = 12
 
 export const content = record({
   siblings: list(record({ value, dot, atMs: int }), siblingsMax),
@@ -41,7 +41,10 @@ export function mergeContents(left: Content, right: Content, resolution: Conflic
   return { siblings, context: mergeVersionVectors(left.context, right.context) }
 }
 
-/** The new version replaces those that its writer has read. An element that is added to a set replaces only its equal. */
+/**
+ * The new version replaces those that its writer has read. An element that is added to a set replaces only its equal. Earlier
+ * tombstones are not needed any more: the context tells what they have deleted.
+ */
 export function writeVersion(
   held: Content,
   version: Version,
@@ -51,7 +54,7 @@ export function writeVersion(
   const isAddition = resolution === 'orSet' && version.value !== null
   const replaced = isAddition ? emptyVersionVector : read
   const kept = held.siblings.filter(
-    old => !includesDot(replaced, old.dot) && !(isAddition && old.value === version.value),
+    old => old.value !== null && !includesDot(replaced, old.dot) && !(isAddition && old.value === version.value),
   )
   const known = mergeVersionVectors(held.context, replaced)
   const written = { siblings: [version], context: addDot(known, version.dot) }
@@ -59,6 +62,10 @@ export function writeVersion(
     ? mergeContents(held, written, resolution)
     : { ...written, siblings: sortByDot([...kept, version]).slice(-siblingsMax) }
 }
+
+/** Each replica keeps to its share of the siblings, so that no merge has to drop a version that was confirmed. */
+export const hasTooManySiblings = ({ siblings }: Content, writer: ActorId, replicas: number): boolean =>
+  siblings.filter(({ dot }) => dot.actor === writer).length > Math.max(1, siblingsMax / replicas)
 
 /** Without tombstones, and each value once. */
 export const valuesOf = ({ siblings }: Content): readonly string[] => [

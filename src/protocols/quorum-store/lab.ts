@@ -1,5 +1,6 @@
 // The quorum-store lab.
 
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { conflictResolutions } from './dotted-version-vectors.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
@@ -11,6 +12,15 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  faultSchedule: quickRestartFaultSchedule,
   requestForms,
-  variedOptions: { conflictResolution: conflictResolutions, hintLifetimeMs: [500, 60_000] },
+  variedOptions: {
+    conflictResolution: conflictResolutions,
+    hintLifetimeMs: [500, 60_000],
+    doHintsCount: [false, false, false, true],
+    readRepair: ['beforeAnswer', 'beforeAnswer', 'background'],
+    timeoutMs: [50, 200],
+  },
+  rulesGivenUpBy: ({ doHintsCount, readRepair }) =>
+    doHintsCount ? ['R1', 'R2'] : readRepair === 'beforeAnswer' ? [] : ['R2'],
 })

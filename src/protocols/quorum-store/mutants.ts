@@ -18,14 +18,14 @@ export const mutants: readonly Mutant<QuorumStoreOptions, QuorumStoreDecisions>[
     name: 'countsHints',
     description: 'Says “done” although only a stand-in has the copy.',
     breaks: 'R1',
-    demonstration: { scenario: 'timetable', seed: 34, hasRandomFaults: true },
+    demonstration: { scenario: 'timetable', seed: 6, hasRandomFaults: true },
     decisions: { isCopy: () => true },
   },
   {
     name: 'forgetsDeletions',
     description: 'Forgets at once that something was deleted, and takes the old value back from others.',
     breaks: 'R1',
-    demonstration: { scenario: 'timetable', seed: 2, hasRandomFaults: true },
+    demonstration: { scenario: 'timetable', seed: 10, hasRandomFaults: true },
     decisions: {
       canForget: (content, nowMs, options) =>
         quorumStoreDecisions.canForget(content, nowMs, { ...options, tombstoneLifetimeMs: 0 }),
@@ -63,7 +63,7 @@ export const mutants: readonly Mutant<QuorumStoreOptions, QuorumStoreDecisions>[
     name: 'comparesWithOneServer',
     description: 'Compares what it has with one other server only.',
     breaks: 'R4',
-    demonstration: { scenario: 'timetable', seed: 10, hasRandomFaults: true },
+    demonstration: { scenario: 'timetable', seed: 2, hasRandomFaults: true },
     decisions: { nextPeer: peers => peers.at(0) },
   },
   {
@@ -71,14 +71,14 @@ export const mutants: readonly Mutant<QuorumStoreOptions, QuorumStoreDecisions>[
     description: 'Lets a write replace also what its client has not read.',
     breaks: 'R1',
     options: { conflictResolution: 'siblings' },
-    demonstration: { scenario: 'timetable', seed: 2, hasRandomFaults: true },
+    demonstration: { scenario: 'timetable', seed: 1, hasRandomFaults: true },
     decisions: { versionsToReplace: (_read, held) => held },
   },
   {
     name: 'givesUpEarly',
     description: 'Drops what it holds for another server after a second, whatever was agreed.',
     breaks: 'R3',
-    demonstration: { scenario: 'timetable', seed: 2, hasRandomFaults: true },
+    demonstration: { scenario: 'timetable', seed: 1, hasRandomFaults: true },
     decisions: { isHintExpired: ageMs => ageMs > 1_000 },
   },
   {
@@ -118,5 +118,12 @@ export const mutants: readonly Mutant<QuorumStoreOptions, QuorumStoreDecisions>[
     options: { tombstoneLifetimeMs: 500 },
     demonstration: { scenario: 'timetable' },
     decisions: { latestNumber: (_madeByServer, knownOfKey) => knownOfKey },
+  },
+  {
+    name: 'takesTimeoutForFailure',
+    description: 'Says that a write has failed, although some servers have it.',
+    breaks: 'R10',
+    demonstration: { scenario: 'timetable', seed: 1, hasRandomFaults: true },
+    decisions: { endOfUnconfirmedWrite: () => 'refuse' },
   },
 ]

@@ -2,6 +2,7 @@
 
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Content } from './dotted-version-vectors.ts'
+import type { Consistency } from './schemas.ts'
 
 export interface Write {
   readonly key: string
@@ -24,3 +25,14 @@ export interface Read {
 }
 
 export type StoreTicket = Ticket<'put' | 'get'>
+
+/** To what a call belongs: the client who waits for it, or nobody. */
+export interface StoreOperations {
+  readonly write: PutOperation
+  readonly store: StoreTicket | null
+  readonly fetch: StoreTicket
+}
+interface PutOperation {
+  readonly ticket: StoreTicket
+  readonly consistency: Consistency
+}

@@ -8,8 +8,8 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import { quorumStoreDecisions } from './decision-functions.ts'
-import { type Content, emptyContent, writeVersion } from './dotted-version-vectors.ts'
-import type { Read, StoreTicket, Write } from './open-requests.ts'
+import { type Content, emptyContent, hasTooManySiblings, writeVersion } from './dotted-version-vectors.ts'
+import type { Read, StoreOperations, StoreTicket, Write } from './open-requests.ts'
 import { options, type QuorumStoreOptions } from './options.ts'
 import { hashOfLeaves, preferenceList, sharedLeaves } from './placement.ts'
 import { type Consistency, type Entries, type Hint, type QuorumStore, vocabulary } from './schemas.ts'
@@ -23,17 +23,7 @@ export interface QuorumStoreNode {
   round: number
 }
 
-/** To what a call belongs: the client who waits for it, or nobody. */
-interface Operations {
-  readonly write: PutOperation
-  readonly store: StoreTicket | null
-  readonly fetch: StoreTicket
-}
-interface PutOperation {
-  readonly ticket: StoreTicket
-  readonly consistency: Consistency
-}
-type StoreContext = CallContext<QuorumStore, Operations>
+type StoreContext = CallContext<QuorumStore, StoreOperations>
 
 export function quorumStore(
   given: Partial<QuorumStoreOptions> = {},
@@ -44,7 +34,7 @@ export function quorumStore(
   const leafCount = 1 << settings.treeDepth
   const merge = (held: Content, received: Content): Content => decisions.merge(held, received, conflictResolution)
 
-  return withCalls<QuorumStore, QuorumStoreNode, Operations>({
+  return withCalls<QuorumStore, QuorumStoreNode, StoreOperations>({
     name: 'quorum-store',
     vocabulary,
     timeoutMs,
@@ -60,17 +50,9 @@ export function quorumStore(
         // Only who has all versions with its own numbers may give out another one, unless the clocks decide anyway.
         if (!replicas.includes(ctx.self) && conflictResolution !== 'lastWriterWins')
           return ctx.call(replicas[0]!, { type: 'write', key, value, context }, { ticket, consistency })
-        replicate(
-          node,
-          {
-            key,
-            content: nextContent(node, key, value, context, ctx),
-            replicas: [],
-            needed: writesNeeded(consistency, replicas),
-          },
-          ticket,
-          ctx,
-        )
+        const content = nextContent(node, key, value, context, ctx)
+        if (content === null) return ctx.refuse(ticket, 'too many versions')
+        replicate(node, { key, content, replicas: [], needed: writesNeeded(consistency, replicas) }, ticket, ctx)
       },
 
       get(node, { key, consistency }, ticket, ctx) {
@@ -88,7 +70,7 @@ export function quorumStore(
     onCall: {
       write(node, { key, value, context }, caller, ctx) {
         const content = nextContent(node, key, value, context, ctx)
-        if (keep(node, key, content, ctx)) ctx.reply(caller, content)
+        if (content !== null && keep(node, key, content, ctx)) ctx.reply(caller, content)
       },
 
       store(node, { key, content, owner }, caller, ctx) {
@@ -174,20 +156,22 @@ export function quorumStore(
     return saved !== null
   }
 
-  /** The content of a replica with one more version. */
+  /** The content of a replica with one more version; null if the client has to replace some siblings first. */
   function nextContent(
     node: QuorumStoreNode,
     key: string,
     value: string | null,
     read: VersionVector,
     ctx: StoreContext,
-  ): Content {
+  ): Content | null {
     const held = contentOf(node.saved, key)
     const latest = decisions.latestNumber(node.saved.versionCount, held.context.get(ctx.self) ?? 0)
     const dot = { actor: ctx.self, count: Math.min(latest + 1, dotCountMax) }
-    save(node, { ...node.saved, versionCount: dot.count }, ctx)
     const replaced = decisions.versionsToReplace(read, held.context)
-    return writeVersion(held, { value, dot, atMs: ctx.nowMs }, replaced, conflictResolution)
+    const content = writeVersion(held, { value, dot, atMs: ctx.nowMs }, replaced, conflictResolution)
+    if (hasTooManySiblings(content, ctx.self, settings.replicas)) return null
+    save(node, { ...node.saved, versionCount: dot.count }, ctx)
+    return content
   }
 
   function keep(node: QuorumStoreNode, key: string, content: Content, ctx: StoreContext): boolean {
@@ -262,7 +246,7 @@ export function quorumStore(
       ctx.answer(ticket, write.content)
     }
     if (write.openCalls > 0) return
-    if (!write.isAnswered) ctx.abandon(ticket, 'too few servers answer')
+    if (!write.isAnswered) ctx[decisions.endOfUnconfirmedWrite()](ticket, 'too few servers answer')
     node.writes.delete(ticket)
   }
 

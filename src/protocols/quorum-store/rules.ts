@@ -1,9 +1,11 @@
 // Rules of the quorum store: what a client who was told “done” may rely on, and what the servers promise each other.
 
-import { type CompletedStep, completedStep, emitted } from '../../checkers/rules/completed-step.ts'
-import { type Finding, type ObservedEvent, rulesFor } from '../../checkers/rules/rule.ts'
+import { completedStep, emitted } from '../../checkers/rules/completed-step.ts'
+import { rulesFor } from '../../checkers/rules/rule.ts'
+import { withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
 import { dotKey } from '../../core/crdt/dot.ts'
-import { emptyVersionVector, mergeVersionVectors, type VersionVector } from '../../core/crdt/version-vector.ts'
+import { isLater } from '../../core/crdt/lww-register.ts'
+import { includesDot } from '../../core/crdt/version-vector.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Request } from '../../core/protocol.ts'
 import { majority } from '../../core/quorum.ts'
@@ -12,6 +14,7 @@ import { type Content, emptyContent, mergeContents, type Version, valuesOf } fro
 import type { QuorumStoreOptions } from './options.ts'
 import { preferenceList } from './placement.ts'
 import type { QuorumStoreNode } from './protocol.ts'
+import { checkReads, noAnswers } from './rules/read-checks.ts'
 import type { QuorumStore } from './schemas.ts'
 import type { StoredCopies } from './stored-copies.ts'
 
@@ -22,22 +25,6 @@ const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<
 >()
 
 type Put = Extract<Request<QuorumStore>, { readonly type: 'put' }>
-
-/** What the answers of one type have told clients so far, and what they had told when a client asked. */
-interface Answers {
-  readonly options: QuorumStoreOptions
-  readonly told: Map<string, Content>
-  readonly requests: Map<Ticket, Asked>
-  /** The siblings that clients had read when they replaced them, by key. No other one may disappear. */
-  readonly replaced: Map<string, VersionVector>
-}
-interface Asked {
-  readonly request: Request<QuorumStore>
-  readonly told: Content
-}
-const noAnswers = (options: QuorumStoreOptions): Answers => ({
-  ...{ options, told: new Map(), requests: new Map(), replaced: new Map() },
-})
 
 export const rules = [
   always({
@@ -86,26 +73,28 @@ export const rules = [
     },
   }),
 
-  eventually({
-    id: 'R4',
-    says: 'In the end all replicas have the same, and nobody holds anything for another.',
-    source: 'anti-entropy',
-    check({ replicas }, cluster) {
-      const { livenessCore, members } = cluster
-      const states = livenessCore.map(peer => [peer, cluster.node(peer)!.saved] as const)
-      for (const [peer, { hints }] of states) {
-        const hint = hints.find(({ owner }) => livenessCore.includes(owner))
-        if (hint !== undefined) return `${peer} still holds ${hint.key} for ${hint.owner}`
-      }
-      for (const key of new Set(states.flatMap(([, { entries }]) => [...entries.keys()]))) {
-        const owners = preferenceList(key, members).slice(0, replicas)
-        const [first, ...others] = states.filter(([peer]) => owners.includes(peer))
-        const other = others.find(([, { entries }]) => !deepEqual(entries.get(key), first![1].entries.get(key)))
-        if (other !== undefined) return `${first![0]} and ${other[0]} differ in ${key}`
-      }
-      return true
-    },
-  }),
+  withNoClientWaiting(
+    eventually({
+      id: 'R4',
+      says: 'In the end all replicas have the same, nobody holds anything for another, and no client waits.',
+      source: 'anti-entropy',
+      check({ replicas }, cluster) {
+        const { livenessCore, members } = cluster
+        const states = livenessCore.map(peer => [peer, cluster.node(peer)!.saved] as const)
+        for (const [peer, { hints }] of states) {
+          const hint = hints.find(({ owner }) => livenessCore.includes(owner))
+          if (hint !== undefined) return `${peer} still holds ${hint.key} for ${hint.owner}`
+        }
+        for (const key of new Set(states.flatMap(([, { entries }]) => [...entries.keys()]))) {
+          const owners = preferenceList(key, members).slice(0, replicas)
+          const [first, ...others] = states.filter(([peer]) => owners.includes(peer))
+          const other = others.find(([, { entries }]) => !deepEqual(entries.get(key), first![1].entries.get(key)))
+          if (other !== undefined) return `${first![0]} and ${other[0]} differ in ${key}`
+        }
+        return true
+      },
+    }),
+  ),
 
   sometimesAfterStep({
     id: 'R5',
@@ -146,14 +135,15 @@ export const rules = [
         const { key, consistency } = put
         const content = effect.answer as Content
         if (valuesOf(content).length === 0) continue // a deletion may be forgotten
-        const copiesOn = ({ entries, hints }: StoredCopies): readonly (Content | undefined)[] => [
-          entries.get(key),
+        const owners = preferenceList(key, members).slice(0, options.replicas)
+        const copiesOn = (server: PeerId, { entries, hints }: StoredCopies): readonly (Content | undefined)[] => [
+          owners.includes(server) ? entries.get(key) : undefined,
           ...(options.doHintsCount ? hints.filter(hint => hint.key === key).map(hint => hint.content) : []),
         ]
-        const holders = [...disks.values()].filter(disk =>
-          copiesOn(disk).some(held => includes(held, content, options)),
+        const holders = [...disks].filter(([server, disk]) =>
+          copiesOn(server, disk).some(held => includes(held, content, options)),
         )
-        const replicas = Math.min(options.replicas, members.length)
+        const replicas = owners.length
         const asked = { asConfigured: options.writeQuorum, one: 1, quorum: majority(replicas), all: replicas }
         if (holders.length < asked[consistency]) return `${peer} says “done” for ${key}, and too few servers have it`
       }
@@ -180,50 +170,34 @@ export const rules = [
       return true
     },
   }),
+
+  alwaysAfterStep({
+    id: 'R10',
+    says: 'A write that is refused has reached no server.',
+    source: 'a timeout is no failure',
+    /** The keys of the open writes that were saved or sent. */
+    memory: () => new Map<Ticket, string>(),
+    check(begun, { peer, input, effects }) {
+      const hasEffect = () => effects.some(({ type }) => type === 'save' || type === 'send')
+      if (input.type === 'request' && input.request.type === 'put' && hasEffect())
+        begun.set(input.ticket, input.request.key)
+      for (const effect of effects) {
+        if (!('ticket' in effect)) continue
+        const key = begun.get(effect.ticket)
+        begun.delete(effect.ticket)
+        if (effect.type === 'refuse' && key !== undefined)
+          return `${peer} refuses a change of ${key} that may still be read`
+      }
+      return true
+    },
+  }),
 ]
 
-/** A read must include all that answers of this type had told before the client asked. */
-function checkReads(
-  { options, told, requests, replaced }: Answers,
-  event: ObservedEvent<QuorumStore>,
-  step: CompletedStep<QuorumStore, QuorumStoreNode> | null,
-  type: 'put' | 'get',
-): Finding {
-  // A server that crashes while it saves may have done on its disk what the client asked for.
-  if (event.type === 'step' && event.input.type === 'request') {
-    const { request, ticket } = event.input
-    const { key } = request
-    requests.set(ticket, { request, told: told.get(key) ?? emptyContent })
-    replaced.set(key, mergeVersionVectors(replaced.get(key) ?? emptyVersionVector, replacedBy(request, options)))
-  }
-  const merge = (left: Content, right: Content): Content => mergeContents(left, right, options.conflictResolution)
-  for (const effect of step?.effects ?? []) {
-    const asked = effect.type === 'answer' ? requests.get(effect.ticket) : undefined
-    if (effect.type !== 'answer' || asked === undefined) continue
-    requests.delete(effect.ticket)
-    const { key } = asked.request
-    const answer = effect.answer as Content
-    if (asked.request.type === type) {
-      const context = mergeVersionVectors(answer.context, replacedBy(asked.request, options))
-      told.set(key, merge(told.get(key) ?? emptyContent, { ...answer, context }))
-    }
-    if (asked.request.type === 'put') continue
-    const found = options.conflictResolution === 'siblings' ? { ...answer, context: replaced.get(key)! } : answer
-    const [values, expected] = [valuesOf(found), valuesOf(merge(found, asked.told))]
-    if (!deepEqual(values, expected))
-      return `${step!.peer} says ${textOf(values)} for ${key}, and it should be ${textOf(expected)}`
-  }
-  return true
+/** Also version by version: a rule that only merges would share the mistakes of the merge. */
+function includes(held: Content = emptyContent, content: Content, { conflictResolution }: QuorumStoreOptions): boolean {
+  const isKnown = (version: Version): boolean =>
+    conflictResolution === 'lastWriterWins'
+      ? held.siblings.some(own => !isLater(version, own))
+      : includesDot(held.context, version.dot)
+  return content.siblings.every(isKnown) && deepEqual(mergeContents(held, content, conflictResolution), held)
 }
-
-/** The versions that a write replaces as siblings: those that its client had read. */
-const replacedBy = (request: Request<QuorumStore>, { conflictResolution }: QuorumStoreOptions): VersionVector =>
-  request.type === 'put' && conflictResolution === 'siblings' ? request.context : emptyVersionVector
-
-const includes = (
-  held: Content = emptyContent,
-  content: Content,
-  { conflictResolution }: QuorumStoreOptions,
-): boolean => deepEqual(mergeContents(held, content, conflictResolution), held)
-
-const textOf = (values: readonly string[]): string => (values.length === 0 ? 'nothing' : values.join(', '))

@@ -9,12 +9,13 @@ export const words: LabTexts = {
     R1: 'Después de «hecho», a nadie se le dice algo más viejo.',
     R2: 'A quien pregunta después no se le dice nada más viejo que a los anteriores.',
     R3: 'Un servidor conserva lo que tiene, y lo que guarda para otro hasta que ese lo tiene.',
-    R4: 'Al final todas las réplicas tienen lo mismo, y nadie guarda nada para otro.',
+    R4: 'Al final todas las réplicas tienen lo mismo, nadie guarda nada para otro, y ningún cliente espera.',
     R5: 'Una lectura encuentra una réplica atrasada, y la repara.',
     R6: 'Un servidor entrega lo que guardaba para otro.',
     R7: 'Dos servidores descubren qué difiere, y solo intercambian eso.',
     R8: 'Quien oye «hecho» puede contar con tantos servidores como pidió.',
     R9: 'No hay dos versiones con el mismo número.',
+    R10: 'Una escritura rechazada no ha llegado a ningún servidor.',
   },
   scenarioTitles: {
     'tell-one-ask-one': 'Avisar a uno, preguntar a uno',
@@ -56,6 +57,7 @@ export const words: LabTexts = {
     countsOneTwice: 'Deja las copias para dos servidores con un solo vecino, y cuenta las dos.',
     takesAllForQuorum: 'Pregunta a una mayoría, aunque el cliente ha pedido todos.',
     reusesNumbers: 'Vuelve a contar desde el principio tras olvidar una clave, y los demás toman lo nuevo por viejo.',
+    takesTimeoutForFailure: 'Dice que una escritura ha fallado, aunque algunos servidores la tienen.',
   },
   events: {
     confirmed: '{node} dice «hecho»: bastantes servidores saben el andén del tren de las {key}.',
@@ -169,5 +171,7 @@ export const words: LabTexts = {
       '{node} dice «hecho» para {key}, y lo tienen muy pocos servidores',
     '{node} tells of two versions with the same number': '{node} habla de dos versiones con el mismo número',
     '{node} and {other} differ in {key}': '{node} y {other} difieren en {key}',
+    '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
+    '{node} refuses a change of {key} that may still be read': '{node} rechaza un cambio de {key} que aún puede leerse',
   },
 }

@@ -9,12 +9,13 @@ export const words: LabTexts = {
     R1: 'Depois de “feito”, ninguém ouve algo mais antigo.',
     R2: 'Quem pergunta depois não ouve nada mais antigo que os anteriores.',
     R3: 'Um servidor mantém o que tem, e o que guarda para outro até que esse o tenha.',
-    R4: 'No fim todas as réplicas têm o mesmo, e ninguém guarda nada para outro.',
+    R4: 'No fim todas as réplicas têm o mesmo, ninguém guarda nada para outro, e nenhum cliente espera.',
     R5: 'Uma leitura encontra uma réplica desatualizada, e a repara.',
     R6: 'Um servidor entrega o que guardava para outro.',
     R7: 'Dois servidores descobrem o que difere, e trocam só isso.',
     R8: 'Quem ouve “feito” pode contar com tantos servidores quantos pediu.',
     R9: 'Não há duas versões com o mesmo número.',
+    R10: 'Uma escrita recusada não chegou a nenhum servidor.',
   },
   scenarioTitles: {
     'tell-one-ask-one': 'Informar um, consultar um',
@@ -56,6 +57,7 @@ export const words: LabTexts = {
     countsOneTwice: 'Deixa as cópias para dois servidores com um só vizinho, e conta as duas.',
     takesAllForQuorum: 'Consulta uma maioria, embora o cliente tenha pedido todos.',
     reusesNumbers: 'Volta a contar do início depois de esquecer uma chave, e os outros tomam o novo por velho.',
+    takesTimeoutForFailure: 'Diz que uma escrita falhou, embora alguns servidores a tenham.',
   },
   events: {
     confirmed: '{node} diz “feito”: servidores suficientes sabem a plataforma do trem das {key}.',
@@ -166,5 +168,8 @@ export const words: LabTexts = {
       '{node} diz “feito” para {key}, e servidores de menos o têm',
     '{node} tells of two versions with the same number': '{node} fala de duas versões com o mesmo número',
     '{node} and {other} differ in {key}': '{node} e {other} diferem em {key}',
+    '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
+    '{node} refuses a change of {key} that may still be read':
+      '{node} recusa uma mudança de {key} que ainda pode ser lida',
   },
 }

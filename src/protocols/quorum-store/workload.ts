@@ -14,17 +14,23 @@ interface Client {
 }
 
 const trains = ['8:44', '8:55', '9:06', '9:12']
+const departureEveryMs = 2_500
+
+/** Anti-entropy needs a few rounds after the last write. */
+const settleMs = 3_500
 
 export const travellers: Workload<QuorumStore, Client> = {
   clientCount: 4,
-  thinkTimeMs: [20, 300],
-  attemptTimeoutMs: 1_500,
-  initialMemory: name => ({ name, left: 24, consistency: 'asConfigured', contexts: new Map() }),
-  nextOperation(memory, random) {
-    if (memory.left-- === 0) return null
+  thinkTimeMs: [10, 200],
+  attemptTimeoutMs: 700,
+  initialMemory: name => ({ name, left: 60, consistency: 'asConfigured', contexts: new Map() }),
+  nextOperation(memory, random, { nowMs, endMs }) {
+    if (memory.left-- === 0 || nowMs > endMs - settleMs) return null
     memory.consistency = random.pick(['asConfigured', 'asConfigured', 'quorum', 'all'] as const)
-    const key = random.pick(trains)
-    if (random.chance(0.5)) return { f: 'get', key, value: null }
+    // Many want one train, so that reads meet writes on their way. Then it leaves, and only anti-entropy repairs its key.
+    const next = trains.slice(Math.min(trains.length - 1, Math.floor(nowMs / departureEveryMs)))
+    const key = random.chance(0.6) ? next[0]! : random.pick(next)
+    if (random.chance(0.6)) return { f: 'get', key, value: null }
     return { f: 'put', key, value: random.chance(0.2) ? null : `${random.between(1, 12)}` }
   },
   requestFor({ name, consistency, contexts }, { f, key = '', value }) {

@@ -149,3 +149,11 @@ test('a tombstone is dropped after its lifetime, and not before', () => {
 test('who has nothing answers a call for it', () => {
   expect(serverWith().receiveCall(second, { type: 'fetch', key })).toEqual(emptyContent)
 })
+
+test('[R1] a replica refuses a sibling that a later merge might have no room for', () => {
+  const server = serverWith({ conflictResolution: 'siblings' })
+  for (const value of ['1', '2', '3', '4']) put(server, value)
+  expect(server.refusal).toBeUndefined()
+  put(server, '5')
+  expect([server.refusal, server.isSaving, server.calls]).toEqual(['too many versions', false, []])
+})
