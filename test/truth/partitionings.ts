@@ -1,9 +1,9 @@
-// Sharding against other programs: the ring of Ketama, the slots of Redis Cluster, and jump consistent hash.
+// Sharding against other programs: the ring of Ketama, the slots of Redis Cluster, jump consistent hash, and Maglev.
 
-import { membersAfter, pointsOf, positionOf, type RingPoint } from '../../src/core/hash-ring.ts'
-import { jumpHash, slotOf } from '../../src/protocols/sharding/partitioning.ts'
+import { membersAfter, pointsOf, positionOf, type RingPoint, ringSize } from '../../src/core/hash-ring.ts'
+import { jumpHash, maglevTable, slotOf } from '../../src/protocols/sharding/partitioning.ts'
 import { count, type Format, listOf, mapOf, matching, number, objectOf, parseJson, text } from './format.ts'
-import { compare, defineTopic } from './topic.ts'
+import { type CaseResult, compare, compareWithin, defineTopic, notCovered } from './topic.ts'
 
 const ketamaFile = objectOf({
   'servers and weights': mapOf(number),
@@ -47,20 +47,77 @@ const extra: Format<readonly [string, number, number]> = (value, path) => {
 const jumpFile = objectOf({
   'key -> bucket for n=1,2,3,...': mapOf(listOf(count)),
   'extra(key,n,bucket) computed with the same verified algorithm': listOf(extra),
+  balance: objectOf({ 'examples N=1000': mapOf(number) }),
 })
 
-export const jumpHashes = defineTopic<readonly [key: string, buckets: number, bucket: number]>({
+/** More take seconds. */
+const pointsPerMemberMax = 100
+
+export const jumpHashes = defineTopic<() => CaseResult>({
   files: /^hashing\/jump-and-balance\.json$/,
   parse(contents) {
     const file = parseJson(contents.toString(), jumpFile)
     const rows = [...file['key -> bucket for n=1,2,3,...']]
-    return [
+    const jumps = [
       ...rows.flatMap(([key, buckets]) => buckets.map((bucket, index) => [key, index + 1, bucket] as const)),
       ...file['extra(key,n,bucket) computed with the same verified algorithm'],
     ]
+    return [
+      ...jumps.map(
+        ([key, buckets, bucket]) =>
+          () =>
+            compare(`${key} of ${buckets}`, bucket, () => jumpHash(BigInt(key), buckets)),
+      ),
+      ...[...file.balance['examples N=1000']].map(([points, deviation]) => () => {
+        const name = `balance of a ring with ${points} points per member`
+        if (Number(points) > pointsPerMemberMax) return notCovered(name)
+        // One ring is a sample, whose deviation has a standard error of up to 4.5 %.
+        return compareWithin(name, deviation, relativeDeviationOfShares(1_000, Number(points)), 0.1 * deviation)
+      }),
+    ]
   },
-  check: cases =>
-    cases.map(([key, buckets, bucket]) =>
-      compare(`${key} of ${buckets}`, bucket, () => jumpHash(BigInt(key), buckets)),
-    ),
+  check: cases => cases.map(check => check()),
+})
+
+function relativeDeviationOfShares(memberCount: number, pointCount: number): number {
+  const members = Array.from({ length: memberCount }, (_, index) => `n${index + 1}`)
+  const points = members
+    .flatMap(member => pointsOf(member, pointCount))
+    .sort((left, right) => left.position - right.position)
+  const shares = new Map<string, number>()
+  for (const [index, { member, position }] of points.entries()) {
+    const arc = (position - points.at(index - 1)!.position + ringSize) % ringSize
+    shares.set(member, (shares.get(member) ?? 0) + (arc * memberCount) / ringSize)
+  }
+  return Math.sqrt([...shares.values()].reduce((sum, share) => sum + (share - 1) ** 2, 0) / memberCount)
+}
+
+const maglevFile = objectOf({
+  'table size': count,
+  'offset and skip': mapOf(listOf(count)),
+  table: listOf(text),
+  'table without': mapOf(listOf(text)),
+})
+
+export const maglevTables = defineTopic<() => CaseResult>({
+  files: /^sharding\/maglev\.json$/,
+  parse(contents) {
+    const file = parseJson(contents.toString(), maglevFile)
+    const backends = [...file['offset and skip']].map(([member, [offset, skip]]) => ({
+      member,
+      offset: offset!,
+      skip: skip!,
+    }))
+    return [['nobody', file.table] as const, ...file['table without']].map(
+      ([absent, table]) =>
+        () =>
+          compare(`without ${absent}`, table, () =>
+            maglevTable(
+              backends.filter(({ member }) => member !== absent),
+              file['table size'],
+            ),
+          ),
+    )
+  },
+  check: cases => cases.map(check => check()),
 })

@@ -23,7 +23,7 @@ import { merkleTrees } from './merkle-proofs.ts'
 import { messageCounts } from './message-counts.ts'
 import { selfishMiningRevenue } from './mining-attacks.ts'
 import { groupAssignments, partitioners } from './partitioned-logs.ts'
-import { jumpHashes, ketamaRing, redisSlots } from './partitionings.ts'
+import { jumpHashes, ketamaRing, maglevTables, redisSlots } from './partitionings.ts'
 import { proofOfStakeTopics } from './proof-of-stake.ts'
 import { queues, weightedTurns } from './queues.ts'
 import { dottedVersionVectors, partialQuorums, staleness } from './quorum-stores.ts'
@@ -70,6 +70,7 @@ export const topics: readonly Topic[] = [
   ketamaRing,
   redisSlots,
   jumpHashes,
+  maglevTables,
   partitioners,
   groupAssignments,
   weightedTurns,

@@ -1,8 +1,10 @@
 // The sharding lab without its rules and mutants: what a page loads to show a run.
 
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
+import { shardingDecisions } from './decision-functions.ts'
+import { options } from './options.ts'
 import { names, picture } from './picture.ts'
-import { options, sharding, shardingDecisions } from './protocol.ts'
+import { sharding } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({

@@ -1,9 +1,10 @@
 // The sharding lab.
 
-import { defaultFaultSchedule } from '../../faults/fault-schedule.ts'
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
+import { partitionings } from './partitioning.ts'
 import { rules } from './rules.ts'
 
 export default defineLab({
@@ -11,10 +12,11 @@ export default defineLab({
   rules,
   mutants,
   faultSchedule: {
-    ...defaultFaultSchedule,
-    weights: { ...defaultFaultSchedule.weights, join: 2 },
+    ...quickRestartFaultSchedule,
+    weights: { ...quickRestartFaultSchedule.weights, join: 2 },
     membersMin: 4,
     membersMax: 7,
   },
-  variedOptions: { partitioning: ['ring', 'ring', 'slots'], copies: [1, 2] },
+  variedOptions: { partitioning: partitionings, copies: [1, 2], cachedMax: [0, 0, 4] },
+  rulesGivenUpBy: ({ partitioning }) => (partitioning === 'ring' || partitioning === 'slots' ? [] : ['R3']),
 })

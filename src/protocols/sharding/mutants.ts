@@ -1,7 +1,8 @@
 // Mutants of sharding: each replaces one decision function by a wrong one.
 
 import type { Mutant } from '../../lab/define-lab.ts'
-import type { ShardingDecisions, ShardingOptions } from './protocol.ts'
+import type { ShardingDecisions } from './decision-functions.ts'
+import type { ShardingOptions } from './options.ts'
 
 export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
   {
@@ -15,14 +16,14 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     name: 'trustsSilence',
     description: 'Without an answer, a laptop believes that its photos have arrived.',
     breaks: 'R1',
-    demonstration: { scenario: 'album', seed: 4, hasRandomFaults: true },
+    demonstration: { scenario: 'album', seed: 2, hasRandomFaults: true },
     decisions: { isSentAgain: () => false },
   },
   {
     name: 'asksOnlyTheNewOne',
     description: 'A laptop asks only those who should have the photo.',
     breaks: 'R1',
-    demonstration: { scenario: 'album', seed: 45, hasRandomFaults: true },
+    demonstration: { scenario: 'album', seed: 12, hasRandomFaults: true },
     decisions: { laptopsToAsk: owners => owners },
   },
   {
@@ -38,5 +39,20 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     breaks: 'R2',
     scenario: 'by-the-ring',
     decisions: { isDeleted: () => false },
+  },
+  {
+    name: 'ignoresNewcomers',
+    description: 'A laptop also answers one that has not heard of the latest laptop yet.',
+    breaks: 'R1',
+    options: { partitioning: 'alphabet' },
+    demonstration: { scenario: 'album', seed: 144, hasRandomFaults: true },
+    decisions: { isSameVersion: () => true },
+  },
+  {
+    name: 'confirmsTooEarly',
+    description: 'A laptop says that a photo is saved before it has reached those who keep it.',
+    breaks: 'R5',
+    scenario: 'by-the-ring',
+    decisions: { isUploaded: () => true },
   },
 ]

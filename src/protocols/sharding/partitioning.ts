@@ -1,10 +1,10 @@
-// Who keeps which photo: by the remainder, on a ring, by slots, or by the alphabet.
+// Who keeps which photo: by the remainder, on a ring, by slots, by a lookup table, or by the alphabet.
 
 import { utf8Encode } from '../../core/bytes.ts'
-import { membersAfter, pointsOf, positionOf, type RingPoint } from '../../core/hash-ring.ts'
+import { membersAfter, pointsOf, positionOf } from '../../core/hash-ring.ts'
 import type { PeerId } from '../../core/ids.ts'
 
-export const partitionings = ['remainder', 'ring', 'slots', 'alphabet'] as const
+export const partitionings = ['remainder', 'ring', 'slots', 'maglev', 'alphabet'] as const
 export type Partitioning = (typeof partitionings)[number]
 
 export interface PartitioningOptions {
@@ -18,16 +18,13 @@ export type Partitioner = (photo: string, members: readonly PeerId[]) => readonl
 
 export function partitionerOf({ partitioning, virtualNodes, copies }: PartitioningOptions): Partitioner {
   const from = (first: number, members: readonly PeerId[]) => [...members.slice(first), ...members.slice(0, first)]
-  const rings = new WeakMap<readonly PeerId[], readonly RingPoint<PeerId>[]>()
-  const ringOf = (members: readonly PeerId[]) => {
-    const ring = rings.get(members) ?? members.flatMap(member => pointsOf(member, virtualNodes))
-    rings.set(members, ring)
-    return ring
-  }
+  const ringOf = memoized(members => members.flatMap(member => pointsOf(member, virtualNodes)))
+  const tableOf = memoized(members => maglevTable(members.map(maglevBackendOf), maglevTableSize))
   const orders: Readonly<Record<Partitioning, Partitioner>> = {
     remainder: (photo, members) => from(positionOf(photo) % members.length, members),
     ring: (photo, members) => membersAfter(ringOf(members), positionOf(photo)),
     slots: (photo, members) => membersBySlot(BigInt(slotOf(photo)), members),
+    maglev: (photo, members) => [...new Set(from(positionOf(photo) % maglevTableSize, tableOf(members)))],
     alphabet: (photo, members) => from(Math.floor(alphabeticalPlace(photo) * members.length), members),
   }
   return (photo, members) => orders[partitioning](photo, members).slice(0, copies)
@@ -52,6 +49,42 @@ export function jumpHash(key: bigint, bucketCount: number): number {
   return bucket
 }
 
+export interface MaglevBackend<Member> {
+  readonly member: Member
+  readonly offset: number
+  readonly skip: number
+}
+
+/** Maglev (Eisenbud et al. 2016): members take turns, and each takes the next free place that it prefers. `size` is a prime. */
+export function maglevTable<Member>(backends: readonly MaglevBackend<Member>[], size: number): readonly Member[] {
+  const table = Array<Member>(size)
+  const places = backends.map(({ offset }) => offset)
+  for (let filled = 0; filled < size; filled++) {
+    const turn = filled % backends.length
+    const { member, skip } = backends[turn]!
+    while (table[places[turn]!] !== undefined) places[turn] = (places[turn]! + skip) % size
+    table[places[turn]!] = member
+  }
+  return table
+}
+
+/** A prime far above the number of laptops. */
+const maglevTableSize = 251
+
+const maglevBackendOf = (member: PeerId): MaglevBackend<PeerId> => ({
+  member,
+  offset: positionOf(`${member} offset`) % maglevTableSize,
+  skip: 1 + (positionOf(`${member} skip`) % (maglevTableSize - 1)),
+})
+
+function memoized<Result>(compute: (members: readonly PeerId[]) => Result): (members: readonly PeerId[]) => Result {
+  const results = new WeakMap<readonly PeerId[], Result>()
+  return members => {
+    if (!results.has(members)) results.set(members, compute(members))
+    return results.get(members)!
+  }
+}
+
 /** The next choice is made among the others, so that a newcomer takes the place of one member only. */
 function membersBySlot(slot: bigint, members: readonly PeerId[]): readonly PeerId[] {
   if (members.length === 0) return []
@@ -59,6 +92,12 @@ function membersBySlot(slot: bigint, members: readonly PeerId[]): readonly PeerI
   const others = members.filter(member => member !== first)
   return [first, ...membersBySlot(slot, others)]
 }
+
+/** In the order of the alphabet, which knows no capitals. */
+export const namesBetween = (photos: Iterable<string>, first: string, last: string): readonly string[] =>
+  [...photos]
+    .filter(photo => photo.toLowerCase() >= first.toLowerCase() && photo.toLowerCase() <= last.toLowerCase())
+    .sort()
 
 /** Two letters, as a part of the alphabet from 0 to 1. */
 export function alphabeticalPlace(name: string): number {

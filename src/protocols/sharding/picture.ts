@@ -7,7 +7,8 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues } from '../../pictures/model/marks.ts'
 import type { RingPart, WeightedVotesPart } from '../../pictures/model/parts.ts'
-import type { ShardingNode, ShardingOptions } from './protocol.ts'
+import type { ShardingOptions } from './options.ts'
+import type { ShardingNode } from './protocol.ts'
 import type { Sharding } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */

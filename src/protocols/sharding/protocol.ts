@@ -5,10 +5,10 @@ import { type CallContext, withCalls } from '../../core/calls.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import { compareMembers } from '../../core/member-order.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
-import { protocolOptions } from '../../core/protocol-options.ts'
-import { enumOf, intBetween } from '../../core/schema.ts'
-import { partitionerOf, partitionings } from './partitioning.ts'
-import { type Sharding, vocabulary } from './schemas.ts'
+import { shardingDecisions } from './decision-functions.ts'
+import { options, type ShardingOptions } from './options.ts'
+import { namesBetween, partitionerOf } from './partitioning.ts'
+import { photosMax, type Sharding, vocabulary } from './schemas.ts'
 
 export interface ShardingNode {
   saved: Durable<Sharding>
@@ -17,8 +17,21 @@ export interface ShardingNode {
   readonly missingCopies: Map<string, ReadonlySet<PeerId>>
   /** By photo: who waits until it is where it belongs. */
   readonly uploads: Map<string, readonly Ticket<'upload'>[]>
-  /** Answers that are still missing, by the ticket of whoever browses. */
-  readonly browsing: Map<Ticket<'browse'>, { readonly askedCount: number; left: number; photos: readonly string[] }>
+  readonly browsing: Map<Ticket<'browse'>, Browsing>
+  /** The number of laptops with which all photos are known to have arrived where they belong. */
+  settledCount: number
+  /** Photos of other laptops that it has shown, the most recently wanted last. */
+  cache: readonly string[]
+}
+
+interface Browsing {
+  /** While photos move, all laptops are asked first, and then the owners: what has left the former has reached the latter. */
+  isLastRound: boolean
+  isMoving: boolean
+  askedCount: number
+  /** Answers that are still missing. */
+  left: number
+  photos: readonly string[]
 }
 
 /** What a call belongs to. */
@@ -26,33 +39,8 @@ interface Operations {
   readonly show: { readonly ticket: Ticket<'look'>; readonly others: readonly PeerId[]; readonly isSilent: boolean }
   readonly listPart: Ticket<'browse'>
 }
-
-export const options = protocolOptions({
-  partitioning: [enumOf(...partitionings), 'ring'],
-  /** Places of each laptop on the ring. */
-  virtualNodes: [intBetween(1, 64), 12],
-  copies: [intBetween(1, 8), 1],
-  timeoutMs: [intBetween(1, 60_000), 200],
-})
-export type ShardingOptions = typeof options.defaultOptions
-
-export const shardingDecisions = {
-  /** Only when nobody else needs it from here. */
-  isDeleted: (isOwner: boolean, missingCount: number): boolean => !isOwner && missingCount === 0,
-
-  /** A photo may not have arrived at its new laptop. */
-  laptopsToAsk: (owners: readonly PeerId[], others: readonly PeerId[]): readonly PeerId[] => [
-    ...owners,
-    ...others,
-    ...owners, // it may have arrived meanwhile
-  ],
-
-  /** Silence is not a “no”. */
-  isKnownToBeAbsent: (wasSomebodySilent: boolean): boolean => !wasSomebodySilent,
-
-  isSentAgain: (isConfirmed: boolean): boolean => !isConfirmed,
-}
-export type ShardingDecisions = typeof shardingDecisions
+type Search = { readonly photo: string; readonly memberCount: number }
+type Range = { readonly first: string; readonly last: string; readonly memberCount: number }
 
 type ShardingContext = CallContext<Sharding, Operations>
 
@@ -62,6 +50,8 @@ export function sharding(
 ): Protocol<Sharding, ShardingNode> {
   const settings = { ...options.defaultOptions, ...given }
   const ownersOf = partitionerOf(settings)
+  const isCurrent = (memberCount: number, node: ShardingNode) =>
+    decisions.isSameVersion(memberCount, node.members.length)
 
   return withCalls<Sharding, ShardingNode, Operations>({
     name: 'sharding',
@@ -70,7 +60,9 @@ export function sharding(
 
     start(ctx, saved = { photos: new Set() }) {
       const members = membersOf(ctx.self, ctx.peers)
-      const node = { saved, members, missingCopies: new Map(), uploads: new Map(), browsing: new Map() }
+      const requests = { uploads: new Map(), browsing: new Map() }
+      const settledCount = ctx.initialMembers.length
+      const node = { saved, members, missingCopies: new Map(), ...requests, settledCount, cache: [] }
       copyToOwners(node, saved.photos, [], ctx)
       return node
     },
@@ -83,44 +75,61 @@ export function sharding(
 
     onRequest: {
       upload(node, { photo }, ticket, ctx) {
+        if (!keep(node, [photo], ctx)) return ctx.refuse(ticket, 'there is no room')
         node.uploads.set(photo, [...(node.uploads.get(photo) ?? []), ticket])
-        keep(node, [photo], ctx)
         copyToOwners(node, [photo], [], ctx)
       },
 
       look(node, { photo }, ticket, ctx) {
-        if (node.saved.photos.has(photo)) return ctx.answer(ticket, { laptop: ctx.self })
+        if (node.cache.includes(photo)) {
+          cache(node, photo)
+          return ctx.answer(ticket, { laptop: ctx.self })
+        }
         const owners = ctx.random.shuffle(ownersOf(photo, node.members).filter(owner => owner !== ctx.self))
-        const others = [...ctx.peers].filter(peer => !owners.includes(peer))
-        askNext(photo, { ticket, others: decisions.laptopsToAsk(owners, others), isSilent: false }, ctx)
+        const others = node.members.filter(peer => peer !== ctx.self && !owners.includes(peer))
+        askNext(
+          node,
+          { photo, memberCount: node.members.length },
+          { ticket, others: decisions.laptopsToAsk(owners, others), isSilent: false },
+          ctx,
+        )
       },
 
       browse(node, { first, last }, ticket, ctx) {
-        const own = namesBetween(node.saved.photos, first, last)
-        const asked = laptopsWith(first, last, node.members).filter(peer => peer !== ctx.self)
-        if (asked.length === 0) return ctx.answer(ticket, { photos: own, askedCount: 0 })
-        node.browsing.set(ticket, { askedCount: asked.length, left: asked.length, photos: own })
-        for (const peer of asked) ctx.call(peer, { type: 'listPart', first, last }, ticket)
+        const memberCount = node.members.length
+        const isLastRound = node.settledCount === memberCount
+        node.browsing.set(ticket, { isLastRound, isMoving: false, askedCount: 0, left: 0, photos: [] })
+        askForNames(node, { first, last, memberCount }, ticket, ctx)
       },
     },
 
     onCall: {
-      store(node, { photos }, caller, ctx) {
+      store(node, { photos, memberCount }, caller, ctx) {
         const added = photos.filter(photo => !node.saved.photos.has(photo))
-        keep(node, photos, ctx)
+        if (!isCurrent(memberCount, node) || !keep(node, photos, ctx)) return // the sender keeps them, and tries again
         ctx.reply(caller, undefined)
-        copyToOwners(node, added, [], ctx) // the sender may not know of the latest laptop
+        copyToOwners(node, added, [], ctx) // from now on it assumes that the other owners get them
       },
-      show: (node, { photo }, caller, ctx) => ctx.reply(caller, node.saved.photos.has(photo)),
-      listPart: (node, { first, last }, caller, ctx) => ctx.reply(caller, namesBetween(node.saved.photos, first, last)),
+
+      show(node, { photo, memberCount }, caller, ctx) {
+        const isFound = node.saved.photos.has(photo)
+        if (isFound || isCurrent(memberCount, node)) ctx.reply(caller, isFound)
+      },
+
+      listPart(node, range, caller, ctx) {
+        if (isCurrent(range.memberCount, node)) ctx.reply(caller, partOf(node, range))
+      },
     },
 
     onReply: {
-      store(node, answer, { peer, ask: { photos } }, ctx) {
+      store(node, answer, { peer, ask: { photos, memberCount } }, ctx) {
         const isNeeded = (photo: string) =>
           node.missingCopies.get(photo)?.has(peer) === true && ownersOf(photo, node.members).includes(peer)
-        const unconfirmed = decisions.isSentAgain(answer !== null) ? photos.filter(isNeeded) : []
-        if (unconfirmed.length > 0) ctx.call(peer, { type: 'store', photos: unconfirmed })
+        const unconfirmed = decisions.isSentAgain(answer !== null && isCurrent(memberCount, node))
+          ? photos.filter(isNeeded)
+          : []
+        if (unconfirmed.length > 0)
+          ctx.call(peer, { type: 'store', photos: unconfirmed, memberCount: node.members.length })
         const arrived = photos.filter(photo => !unconfirmed.includes(photo))
         for (const photo of arrived) {
           const missing = new Set(node.missingCopies.get(photo))
@@ -130,21 +139,24 @@ export function sharding(
         finishCopies(node, arrived, ctx)
       },
 
-      show(node, isFound, { peer, ask: { photo }, operation }, ctx) {
-        if (!isFound) return askNext(photo, { ...operation, isSilent: operation.isSilent || isFound === null }, ctx)
+      show(node, isFound, { peer, ask, operation }, ctx) {
+        if (!isFound) return askNext(node, ask, { ...operation, isSilent: operation.isSilent || isFound === null }, ctx)
+        const { photo } = ask
         if (!ownersOf(photo, node.members).includes(peer)) ctx.emit({ type: 'foundElsewhere', photo, laptop: peer })
+        cache(node, photo)
         ctx.answer(operation.ticket, { laptop: peer })
       },
 
-      listPart(node, photos, { operation: ticket }, ctx) {
+      listPart(node, part, { ask, operation: ticket }, ctx) {
         const browsing = node.browsing.get(ticket)
         if (browsing === undefined) return
-        if (photos !== null) browsing.photos = [...new Set([...browsing.photos, ...photos])].sort()
+        if (part === null || !isCurrent(ask.memberCount, node)) {
+          node.browsing.delete(ticket)
+          return ctx.refuse(ticket, 'a laptop does not answer')
+        }
+        addPart(browsing, part)
         browsing.left--
-        if (photos !== null && browsing.left > 0) return
-        node.browsing.delete(ticket)
-        if (photos === null) ctx.refuse(ticket, 'a laptop does not answer')
-        else ctx.answer(ticket, { photos: browsing.photos, askedCount: browsing.askedCount })
+        if (browsing.left === 0) finishRound(node, ask, ticket, ctx)
       },
     },
   })
@@ -164,7 +176,7 @@ export function sharding(
       for (const owner of added) photosByOwner.set(owner, [...(photosByOwner.get(owner) ?? []), photo])
     }
     for (const [owner, photos] of photosByOwner) {
-      ctx.call(owner, { type: 'store', photos })
+      ctx.call(owner, { type: 'store', photos, memberCount: node.members.length })
       ctx.emit({ type: 'moves', count: photos.length, to: owner })
     }
     finishCopies(node, [...photos], ctx)
@@ -176,8 +188,8 @@ export function sharding(
       const missingCount = node.missingCopies.get(photo)?.size ?? 0
       const isOwner = ownersOf(photo, node.members).includes(ctx.self)
       if (decisions.isDeleted(isOwner, missingCount)) deleted.push(photo)
-      if (missingCount > 0) continue
-      node.missingCopies.delete(photo)
+      if (missingCount === 0) node.missingCopies.delete(photo)
+      if (!decisions.isUploaded(missingCount)) continue
       for (const ticket of node.uploads.get(photo) ?? []) ctx.answer(ticket, undefined)
       node.uploads.delete(photo)
     }
@@ -187,11 +199,46 @@ export function sharding(
     ctx.save(node.saved)
   }
 
-  function askNext(photo: string, { ticket, others, isSilent }: Operations['show'], ctx: ShardingContext): void {
+  function askNext(
+    node: ShardingNode,
+    search: Search,
+    { ticket, others, isSilent }: Operations['show'],
+    ctx: ShardingContext,
+  ): void {
     const [next, ...rest] = others
-    if (next !== undefined) ctx.call(next, { type: 'show', photo }, { ticket, others: rest, isSilent })
-    else if (decisions.isKnownToBeAbsent(isSilent)) ctx.answer(ticket, { laptop: null })
+    // It may have arrived here meanwhile.
+    if (node.saved.photos.has(search.photo)) ctx.answer(ticket, { laptop: ctx.self })
+    else if (next !== undefined) ctx.call(next, { ...search, type: 'show' }, { ticket, others: rest, isSilent })
+    else if (decisions.isKnownToBeAbsent(isSilent || !isCurrent(search.memberCount, node)))
+      ctx.answer(ticket, { laptop: null })
     else ctx.refuse(ticket, 'a laptop does not answer')
+  }
+
+  function cache(node: ShardingNode, photo: string): void {
+    const photos = [...node.cache.filter(other => other !== photo), photo]
+    node.cache = photos.length > settings.cachedMax ? photos.slice(1) : photos
+  }
+
+  function askForNames(node: ShardingNode, range: Range, ticket: Ticket<'browse'>, ctx: ShardingContext): void {
+    const browsing = node.browsing.get(ticket)!
+    const laptops = browsing.isLastRound ? laptopsWith(range.first, range.last, node.members) : node.members
+    const asked = laptops.filter(peer => peer !== ctx.self)
+    addPart(browsing, partOf(node, range))
+    browsing.left = asked.length
+    browsing.askedCount = Math.max(browsing.askedCount, asked.length)
+    for (const peer of asked) ctx.call(peer, { ...range, type: 'listPart' }, ticket)
+    if (asked.length === 0) finishRound(node, range, ticket, ctx)
+  }
+
+  function finishRound(node: ShardingNode, range: Range, ticket: Ticket<'browse'>, ctx: ShardingContext): void {
+    const browsing = node.browsing.get(ticket)!
+    if (browsing.isLastRound) {
+      node.browsing.delete(ticket)
+      return ctx.answer(ticket, { photos: browsing.photos, askedCount: browsing.askedCount })
+    }
+    if (!browsing.isMoving) node.settledCount = range.memberCount
+    browsing.isLastRound = true
+    askForNames(node, range, ticket, ctx)
   }
 
   /** Names of one part of the alphabet are on few laptops only if it decides where they are. */
@@ -202,13 +249,24 @@ export function sharding(
   }
 }
 
-function keep(node: ShardingNode, photos: readonly string[], ctx: ShardingContext): void {
-  if (photos.every(photo => node.saved.photos.has(photo))) return
-  node.saved = { photos: new Set([...node.saved.photos, ...photos]) }
+/** False if there is no room. */
+function keep(node: ShardingNode, photos: readonly string[], ctx: ShardingContext): boolean {
+  const all = new Set([...node.saved.photos, ...photos])
+  if (all.size > photosMax) return false
+  if (all.size === node.saved.photos.size) return true
+  node.saved = { photos: all }
   ctx.save(node.saved)
+  return true
 }
 
 const membersOf = (self: PeerId, peers: Iterable<PeerId>): readonly PeerId[] => [self, ...peers].sort(compareMembers)
 
-const namesBetween = (photos: Iterable<string>, first: string, last: string): readonly string[] =>
-  [...photos].filter(photo => photo >= first && photo <= last).sort()
+const partOf = (node: ShardingNode, { first, last }: Range) => ({
+  photos: namesBetween(node.saved.photos, first, last),
+  isMoving: node.missingCopies.size > 0,
+})
+
+function addPart(browsing: Browsing, { photos, isMoving }: ReturnType<typeof partOf>): void {
+  browsing.photos = [...new Set([...browsing.photos, ...photos])].sort().slice(0, photosMax)
+  browsing.isMoving ||= isMoving
+}

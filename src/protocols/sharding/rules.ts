@@ -1,54 +1,85 @@
 // Rules of sharding: nothing gets lost on the way to another laptop, and no more moves than has to.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { type CompletedStep, completedStep, emitted } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
-import type { Ticket } from '../../core/ids.ts'
+import { isFullyConnected, withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
+import type { PeerId, Ticket } from '../../core/ids.ts'
+import { compareMembers } from '../../core/member-order.ts'
+import type { ShardingOptions } from './options.ts'
 import { partitionerOf } from './partitioning.ts'
-import type { ShardingNode, ShardingOptions } from './protocol.ts'
+import type { ShardingNode } from './protocol.ts'
 import type { Sharding } from './schemas.ts'
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Sharding, ShardingNode, ShardingOptions>()
+
+interface Uploads {
+  readonly open: Map<Ticket, string>
+  readonly saved: Set<string>
+}
+const noUploads = (): Uploads => ({ open: new Map(), saved: new Set() })
 
 export const rules = [
   alwaysAfterStep({
     id: 'R1',
     says: 'A photo that is saved can be found, also while it moves.',
-    memory: () => ({ uploads: new Map<Ticket, string>(), saved: new Set<string>(), looks: new Map<Ticket, string>() }),
-    check({ uploads, saved, looks }, { input, effects }) {
-      if (input.type === 'request' && input.request.type === 'upload') uploads.set(input.ticket, input.request.photo)
-      if (input.type === 'request' && input.request.type === 'look' && saved.has(input.request.photo))
-        looks.set(input.ticket, input.request.photo)
+    /** `expected`: what each reader must be shown. */
+    memory: () => ({ ...noUploads(), expected: new Map<Ticket, readonly string[]>() }),
+    check(memory, step) {
+      const { peer, input, effects } = step
+      const { saved, expected } = memory
+      if (input.type === 'request') {
+        const { request, ticket } = input
+        if (request.type === 'look' && saved.has(request.photo)) expected.set(ticket, [request.photo])
+        if (request.type === 'browse')
+          expected.set(
+            ticket,
+            [...saved].filter(photo => isBetween(photo, request)),
+          )
+      }
+      observeUploads(memory, step)
       for (const effect of effects) {
-        if (effect.type !== 'answer') continue
-        const { ticket, answer } = effect
-        const [uploaded, looked] = [uploads.get(ticket), looks.get(ticket)]
-        if (uploaded !== undefined) saved.add(uploaded)
-        if (looked !== undefined && (answer as { readonly laptop: string | null }).laptop === null)
-          return `${looked} was saved, and is nowhere to be found`
+        if (!('ticket' in effect)) continue
+        const photos = expected.get(effect.ticket)
+        expected.delete(effect.ticket)
+        if (effect.type !== 'answer' || photos === undefined) continue
+        const answer = effect.answer as { readonly laptop?: PeerId | null; readonly photos?: readonly string[] }
+        if (answer.laptop === null) return `${photos[0]} was saved, and is nowhere to be found`
+        const missing = photos.find(photo => answer.photos?.includes(photo) === false)
+        if (missing !== undefined) return `${missing} was saved, and is missing from the list of ${peer}`
       }
       return true
     },
   }),
 
-  eventually({
-    id: 'R2',
-    says: 'In the end each photo is on the laptops that keep it, and nowhere else.',
-    check(options, cluster) {
-      const ownersOf = partitionerOf(options)
-      const running = cluster.livenessCore.map(peer => [peer, cluster.node(peer)!] as const)
-      for (const [peer, { saved, members }] of running) {
-        for (const photo of saved.photos) {
-          const owners = ownersOf(photo, members)
-          const missing = running.find(([other, node]) => owners.includes(other) && !node.saved.photos.has(photo))
-          if (missing !== undefined) return `${missing[0]} should have ${photo}, and does not`
-          const areAllRunning = owners.every(owner => cluster.livenessCore.includes(owner))
-          if (areAllRunning && !owners.includes(peer))
-            return `${peer} still has ${photo}, which belongs to ${owners[0]}`
+  withNoClientWaiting(
+    eventually({
+      id: 'R2',
+      says: 'In the end each photo is on the laptops that keep it, and nowhere else, and nobody waits.',
+      memory: options => ({ options, ...noUploads() }),
+      observe(memory, event, cluster) {
+        const step = completedStep(event, cluster)
+        if (step !== null) observeUploads(memory, step)
+      },
+      check({ options, saved: uploaded }, cluster) {
+        const members = cluster.members.toSorted(compareMembers)
+        const ownersOf = partitionerOf(options)
+        const running = cluster.livenessCore.map(peer => [peer, cluster.node(peer)!] as const)
+        const lost = [...uploaded].find(photo => running.every(([, { saved }]) => !saved.photos.has(photo)))
+        if (lost !== undefined && isFullyConnected(cluster)) return `${lost} was saved, and is nowhere to be found`
+        for (const [peer, { saved }] of running) {
+          for (const photo of saved.photos) {
+            const owners = ownersOf(photo, members)
+            const missing = running.find(([other, node]) => owners.includes(other) && !node.saved.photos.has(photo))
+            if (missing !== undefined) return `${missing[0]} should have ${photo}, and does not`
+            const areAllRunning = owners.every(owner => cluster.livenessCore.includes(owner))
+            if (areAllRunning && !owners.includes(peer))
+              return `${peer} still has ${photo}, which belongs to ${owners[0]}`
+          }
         }
-      }
-      return true
-    },
-  }),
+        return true
+      },
+    }),
+  ),
 
   alwaysAfterStep({
     id: 'R3',
@@ -67,4 +98,42 @@ export const rules = [
     says: 'A photo is found where it was before, as it has not arrived yet.',
     check: (_memory, { effects }) => emitted(effects, 'foundElsewhere').length > 0,
   }),
+
+  alwaysAfterStep({
+    id: 'R5',
+    says: 'A photo counts as saved only when it has reached all laptops that keep it.',
+    /** `received`: by laptop, all photos that it has ever saved. */
+    memory: options => ({ options, ...noUploads(), received: new Map<PeerId, ReadonlySet<string>>() }),
+    check(memory, step) {
+      const { peer, node, input, effects } = step
+      const { options, received } = memory
+      if (input.type === 'start' || effects.some(({ type }) => type === 'save'))
+        received.set(peer, new Set([...(received.get(peer) ?? []), ...node.saved.photos]))
+      for (const photo of observeUploads(memory, step)) {
+        const missing = partitionerOf(options)(photo, node.members).find(owner => !received.get(owner)?.has(photo))
+        if (missing !== undefined) return `${missing} should have ${photo}, and does not`
+      }
+      return true
+    },
+  }),
 ]
+
+/** Returns the photos whose upload this step confirms. */
+function observeUploads(
+  { open, saved }: Uploads,
+  { input, effects }: CompletedStep<Sharding, ShardingNode>,
+): readonly string[] {
+  if (input.type === 'request' && input.request.type === 'upload') open.set(input.ticket, input.request.photo)
+  const confirmed: string[] = []
+  for (const effect of effects) {
+    if (effect.type !== 'answer' || !open.has(effect.ticket)) continue
+    confirmed.push(open.get(effect.ticket)!)
+    open.delete(effect.ticket)
+  }
+  for (const photo of confirmed) saved.add(photo)
+  return confirmed
+}
+
+/** Not the comparison of the protocol, whose mistakes the rule would share. */
+const isBetween = (photo: string, { first, last }: { readonly first: string; readonly last: string }): boolean =>
+  !(photo.toLowerCase() < first.toLowerCase() || last.toLowerCase() < photo.toLowerCase())

@@ -1,18 +1,12 @@
 // Scenarios of sharding: a fourth laptop with each way to divide photos, a photo that everybody wants to see, and an album.
 
 import { peerId } from '../../core/ids.ts'
-import type { Request } from '../../core/protocol.ts'
-import type { ClientOperation } from '../../trace/event.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import type { ShardingOptions } from './protocol.ts'
+import type { Scenario, ScriptLine } from '../../trace/scenario.ts'
+import type { ShardingOptions } from './options.ts'
 import type { Sharding } from './schemas.ts'
+import { albumUsers, photoNames, visitorsOf } from './workload.ts'
 
 const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
-
-const photoNames = (
-  'Ana Aki Alma Amir Ben Bea Bo Carla Cem Cleo Dan Dina Diego Emil Eva Finn Fatma Greta Gil Hana Hugo Ida Ivan Jan Jule ' +
-  'Kim Kofi Lea Luis Lin Mia Mika Marta Nina Noah Ole Olga Paul Pia Quinn Rosa Raj Sam Sofia Tom Uma Vera Yuki'
-).split(' ')
 
 const upload = (photo: string, index: number): ScriptLine<Sharding> => ({
   atMs: 10 + 10 * index,
@@ -37,43 +31,7 @@ const lettersOfTheAlphabet = {
   ],
 } as const satisfies Partial<Scenario<Sharding>>
 
-/** Each client uploads some photos, and then looks at those of all: half of the time at the same one. */
-const visitors: Workload<Sharding, { readonly uploads: string[]; looksLeft: number }> = {
-  clientCount: 8,
-  thinkTimeMs: [10, 40],
-  attemptTimeoutMs: 1_000,
-  initialMemory: client => ({
-    uploads: photoNames.filter((_, index) => `c${1 + (index % 8)}` === client),
-    looksLeft: 60,
-  }),
-  nextOperation(memory, random) {
-    const upload = memory.uploads.shift()
-    if (upload !== undefined) return { f: 'upload', value: upload }
-    if (memory.looksLeft-- === 0) return null
-    return { f: 'look', value: random.chance(0.5) ? 'Mia' : random.pick(photoNames) }
-  },
-  requestFor: requestAbout,
-}
-const everybodyAsks = { nodeCount: 4, durationMs: 5_000, workload: visitors } as const
-
-/** Each client uploads and looks at photos by turns, until a second before the end. */
-const albumUsers: Workload<Sharding, { left: number }> = {
-  clientCount: 4,
-  thinkTimeMs: [20, 150],
-  attemptTimeoutMs: 1_500,
-  initialMemory: () => ({ left: 60 }),
-  nextOperation(memory, random, { nowMs, endMs }) {
-    if (memory.left-- === 0 || nowMs > endMs - 1_000) return null
-    return { f: random.pick(['upload', 'look', 'look', 'browse']), value: random.pick(photoNames) }
-  },
-  requestFor: requestAbout,
-}
-
-function requestAbout(_memory: unknown, { f, value }: ClientOperation): Request<Sharding> {
-  const photo = value as string
-  if (f === 'browse') return { type: 'browse', first: photo[0]!, last: `${photo[0]}z` }
-  return f === 'upload' ? { type: 'upload', photo } : { type: 'look', photo }
-}
+const everybodyAsks = { nodeCount: 4, durationMs: 5_000, workload: visitorsOf(['Mia']) } as const
 
 export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
   {
@@ -138,6 +96,24 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
     ],
   },
   {
+    name: 'taking-turns',
+    description: 'The laptops take turns to fill a table, in which each photo has a place (Maglev). A fourth joins.',
+    ...album,
+    options: { partitioning: 'maglev' },
+    script: aFourthJoins,
+    keyMoments: [
+      {
+        name: 'equal-shares',
+        title: 'Equal shares',
+        caption:
+          'Each laptop gets a quarter of the table. The price: now and then a place also changes hands between the old ones.',
+        when: { node: n4, receives: 'store' },
+        count: 3,
+        isOpening: true,
+      },
+    ],
+  },
+  {
     name: 'crash-while-moving',
     description: 'Photos get lost on their way to the fourth laptop, and the one that had them crashes.',
     ...album,
@@ -195,6 +171,41 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         title: 'Each a quarter',
         caption:
           'What cannot be divided can be copied. All four have the photo of {Mia}, and each does a quarter of the work.',
+        when: { receives: 'look', fields: { photo: 'Mia' } },
+        count: 200,
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'several-names',
+    description:
+      'The photo that everybody wants is uploaded under several names, and visitors ask for any (key salting).',
+    ...everybodyAsks,
+    workload: visitorsOf(['Mia 1', 'Mia 2', 'Mia 3', 'Mia 4']),
+    keyMoments: [
+      {
+        name: 'salted',
+        title: 'Four names',
+        caption:
+          'Four names have four places on the ring, so several laptops share the work. All other photos need no copies.',
+        when: { receives: 'look' },
+        count: 400,
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'keep-it-at-hand',
+    description: 'Each laptop keeps the four photos that it was asked for last in a cache.',
+    ...everybodyAsks,
+    options: { cachedMax: 4 },
+    keyMoments: [
+      {
+        name: 'from-the-cache',
+        title: 'From the cache',
+        caption:
+          'Each laptop has fetched the photo of {Mia}, and shows it from its cache. Nobody had to know which photo would be famous.',
         when: { receives: 'look', fields: { photo: 'Mia' } },
         count: 200,
         isOpening: true,

@@ -7,15 +7,18 @@ const photo = textOf(40)
 export const photosMax = 200
 const photos = list(photo, photosMax)
 
+/** The version of the partitioning, as laptops only join. A laptop that has another one does not answer. */
+const memberCount = uint
+
 export const vocabulary = {
   messages: {},
   calls: {
     /** Answered once they are on the disk. */
-    store: { ask: { photos }, answer: empty },
+    store: { ask: { photos, memberCount }, answer: empty },
     /** Answered with whether the laptop has it. */
-    show: { ask: { photo }, answer: bool },
-    /** All photos whose names lie between these two. */
-    listPart: { ask: { first: photo, last: photo }, answer: photos },
+    show: { ask: { photo, memberCount }, answer: bool },
+    /** All photos whose names lie between these two, and whether the laptop still has to give any photo to another. */
+    listPart: { ask: { first: photo, last: photo, memberCount }, answer: record({ photos, isMoving: bool }) },
   },
   timers: {},
   requests: {

@@ -7,9 +7,10 @@ export const words: LabTexts = {
   says: 'Repartidas en un anillo, solo una parte pequeña se muda cuando llega un portátil. Lo que todos quieren hay que copiarlo.',
   rules: {
     R1: 'Una foto guardada siempre se encuentra, también mientras se muda.',
-    R2: 'Al final cada foto está en los portátiles que la guardan, y en ningún otro.',
+    R2: 'Al final cada foto está en los portátiles que la guardan, y en ningún otro, y nadie espera.',
     R3: 'Si llega un portátil, las fotos solo se mudan a él.',
     R4: 'Una foto se encuentra donde estaba antes, porque aún no ha llegado.',
+    R5: 'Una foto solo cuenta como guardada cuando ha llegado a todos los portátiles que la guardan.',
   },
   scenarioTitles: {
     'by-the-remainder': 'Por el resto',
@@ -21,6 +22,9 @@ export const words: LabTexts = {
     'ask-them-all': 'Preguntar a todos',
     'ask-only-one': 'Preguntar a uno',
     album: 'Álbum',
+    'taking-turns': 'Por turnos',
+    'several-names': 'Varios nombres',
+    'keep-it-at-hand': 'Tenerla a mano',
   },
   scenarios: {
     'by-the-remainder':
@@ -34,6 +38,11 @@ export const words: LabTexts = {
     'ask-them-all': 'Alguien quiere ver todos los nombres con M. En un anillo están por todas partes.',
     'ask-only-one': 'La misma pregunta. Pero cada portátil guarda una parte del alfabeto.',
     album: 'Cuatro personas suben fotos, las miran y exploran los nombres con la misma letra.',
+    'taking-turns':
+      'Los portátiles llenan por turnos una tabla, en la que cada foto tiene un sitio (Maglev). Llega un cuarto.',
+    'several-names':
+      'La foto que todos quieren se sube con varios nombres, y los visitantes piden cualquiera (key salting).',
+    'keep-it-at-hand': 'Cada portátil guarda en una caché las cuatro últimas fotos que le pidieron.',
   },
   mutants: {
     deletesTooEarly: 'Un portátil borra lo que entrega antes de que el otro lo tenga.',
@@ -41,6 +50,8 @@ export const words: LabTexts = {
     asksOnlyTheNewOne: 'Un portátil solo pregunta a quienes deberían tener la foto.',
     takesSilenceForNo: 'Si un portátil no responde, la foto no existe.',
     deletesNothing: 'Un portátil conserva lo que ha entregado.',
+    ignoresNewcomers: 'Un portátil también responde a otro que aún no sabe del último portátil.',
+    confirmsTooEarly: 'Un portátil dice que una foto está guardada antes de que llegue a quienes la guardan.',
   },
   events: {
     moves: '{node} da {count} fotos a {to}.',
@@ -94,11 +105,28 @@ export const words: LabTexts = {
       caption:
         'Lo que no se puede repartir se puede copiar. Los cuatro tienen la foto de {Mia}, y cada uno hace un cuarto del trabajo.',
     },
+    'equal-shares': {
+      title: 'Partes iguales',
+      caption:
+        'Cada portátil recibe un cuarto de la tabla. El precio: de vez en cuando un sitio también cambia de manos entre los antiguos.',
+    },
+    salted: {
+      title: 'Cuatro nombres',
+      caption:
+        'Cuatro nombres tienen cuatro sitios en el anillo, así que varios portátiles se reparten el trabajo. Las demás fotos no necesitan copias.',
+    },
+    'from-the-cache': {
+      title: 'De la caché',
+      caption:
+        'Cada portátil ha traído la foto de {Mia}, y la muestra desde su caché. Nadie tuvo que saber qué foto se haría famosa.',
+    },
   },
   evidence: {
     '{looked} was saved, and is nowhere to be found': '{looked} se guardó, y no aparece por ninguna parte',
     '{missing} should have {photo}, and does not': '{missing} debería tener {photo}, y no la tiene',
     '{peer} still has {photo}, which belongs to {owners}': '{peer} aún tiene {photo}, que es de {owners}',
     '{peer} gives {other} photos to {to}, which was there before': '{peer} da {other} fotos a {to}, que ya estaba',
+    '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
+    '{photo} was saved, and is missing from the list of {node}': '{photo} se guardó, y falta en la lista de {node}',
   },
 }

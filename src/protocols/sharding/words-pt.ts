@@ -7,9 +7,10 @@ export const words: LabTexts = {
   says: 'Divididas em um anel, só uma parte pequena se muda quando chega um laptop. O que todos querem precisa ser copiado.',
   rules: {
     R1: 'Uma foto salva sempre é encontrada, também enquanto se muda.',
-    R2: 'No fim, cada foto está nos laptops que a guardam, e em nenhum outro.',
+    R2: 'No fim, cada foto está nos laptops que a guardam, e em nenhum outro, e ninguém espera.',
     R3: 'Se chega um laptop, as fotos só se mudam para ele.',
     R4: 'Uma foto é achada onde estava antes, porque ainda não chegou.',
+    R5: 'Uma foto só conta como salva quando chegou a todos os laptops que a guardam.',
   },
   scenarioTitles: {
     'by-the-remainder': 'Pelo resto',
@@ -21,6 +22,9 @@ export const words: LabTexts = {
     'ask-them-all': 'Perguntar a todos',
     'ask-only-one': 'Perguntar a um só',
     album: 'Álbum',
+    'taking-turns': 'Em turnos',
+    'several-names': 'Vários nomes',
+    'keep-it-at-hand': 'Deixar à mão',
   },
   scenarios: {
     'by-the-remainder':
@@ -34,6 +38,11 @@ export const words: LabTexts = {
     'ask-them-all': 'Alguém quer ver todos os nomes com M. Em um anel eles estão em toda parte.',
     'ask-only-one': 'A mesma pergunta. Mas cada laptop guarda uma parte do alfabeto.',
     album: 'Quatro pessoas enviam fotos, olham e exploram os nomes com a mesma letra.',
+    'taking-turns':
+      'Os laptops preenchem em turnos uma tabela, na qual cada foto tem um lugar (Maglev). Chega um quarto.',
+    'several-names':
+      'A foto que todos querem é enviada com vários nomes, e os visitantes pedem qualquer um (key salting).',
+    'keep-it-at-hand': 'Cada laptop guarda em um cache as quatro últimas fotos que lhe pediram.',
   },
   mutants: {
     deletesTooEarly: 'Um laptop apaga o que entrega antes que o outro o tenha.',
@@ -41,6 +50,8 @@ export const words: LabTexts = {
     asksOnlyTheNewOne: 'Um laptop só pergunta a quem deveria ter a foto.',
     takesSilenceForNo: 'Se um laptop não responde, a foto não existe.',
     deletesNothing: 'Um laptop conserva o que entregou.',
+    ignoresNewcomers: 'Um laptop também responde a outro que ainda não sabe do último laptop.',
+    confirmsTooEarly: 'Um laptop diz que uma foto está salva antes de ela chegar a quem a guarda.',
   },
   events: {
     moves: '{node} dá {count} fotos a {to}.',
@@ -94,11 +105,28 @@ export const words: LabTexts = {
       caption:
         'O que não se pode dividir se pode copiar. Os quatro têm a foto de {Mia}, e cada um faz um quarto do trabalho.',
     },
+    'equal-shares': {
+      title: 'Partes iguais',
+      caption:
+        'Cada laptop recebe um quarto da tabela. O preço: de vez em quando um lugar também troca de mãos entre os antigos.',
+    },
+    salted: {
+      title: 'Quatro nomes',
+      caption:
+        'Quatro nomes têm quatro lugares no anel, então vários laptops dividem o trabalho. As outras fotos não precisam de cópias.',
+    },
+    'from-the-cache': {
+      title: 'Do cache',
+      caption:
+        'Cada laptop buscou a foto de {Mia}, e a mostra do seu cache. Ninguém precisou saber qual foto ficaria famosa.',
+    },
   },
   evidence: {
     '{looked} was saved, and is nowhere to be found': '{looked} foi salva, e não está em lugar nenhum',
     '{missing} should have {photo}, and does not': '{missing} deveria ter {photo}, e não tem',
     '{peer} still has {photo}, which belongs to {owners}': '{peer} ainda tem {photo}, que é de {owners}',
     '{peer} gives {other} photos to {to}, which was there before': '{peer} dá {other} fotos a {to}, que já estava lá',
+    '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
+    '{photo} was saved, and is missing from the list of {node}': '{photo} foi salva, e falta na lista de {node}',
   },
 }

@@ -2,9 +2,9 @@
 
 import { expect, test } from 'vitest'
 import type { PeerId } from '../../../src/core/ids.ts'
-import { partitionerOf } from '../../../src/protocols/sharding/partitioning.ts'
+import { partitionerOf, partitionings } from '../../../src/protocols/sharding/partitioning.ts'
 import { testGroundTruth } from '../../ground-truth.ts'
-import { jumpHashes, ketamaRing, redisSlots } from '../../truth/partitionings.ts'
+import { jumpHashes, ketamaRing, maglevTables, redisSlots } from '../../truth/partitionings.ts'
 
 const photos = Array.from({ length: 2_000 }, (_, index) => `photo ${index}`)
 const members = Array.from({ length: 10 }, (_, index) => `n${index + 1}`) as PeerId[]
@@ -22,15 +22,13 @@ test.each(['ring', 'slots'] as const)(
   },
 )
 
-test.each(['ring', 'slots', 'remainder', 'alphabet'] as const)(
-  'by %s, copies are on different members',
-  partitioning => {
-    const ownersOf = partitionerOf({ partitioning, virtualNodes: 12, copies: 3 })
-    for (const photo of photos.slice(0, 100)) expect(new Set(ownersOf(photo, members)).size).toBe(3)
-    expect(ownersOf('Mia', members.slice(0, 2))).toHaveLength(2)
-  },
-)
+test.each(partitionings)('by %s, copies are on different members', partitioning => {
+  const ownersOf = partitionerOf({ partitioning, virtualNodes: 12, copies: 3 })
+  for (const photo of photos.slice(0, 100)) expect(new Set(ownersOf(photo, members)).size).toBe(3)
+  expect(ownersOf('Mia', members.slice(0, 2))).toHaveLength(2)
+})
 
 testGroundTruth('the ring of Ketama', ketamaRing)
 testGroundTruth('the slots of Redis Cluster', redisSlots)
-testGroundTruth('jump consistent hash', jumpHashes)
+testGroundTruth('jump consistent hash, and the balance of a ring', jumpHashes)
+testGroundTruth('the table of Maglev', maglevTables)

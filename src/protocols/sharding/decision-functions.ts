@@ -1,0 +1,26 @@
+// The decisions that make sharding correct. A mutant replaces one of them.
+
+import type { PeerId } from '../../core/ids.ts'
+
+export const shardingDecisions = {
+  /** Only when nobody else needs it from here. */
+  isDeleted: (isOwner: boolean, missingCount: number): boolean => !isOwner && missingCount === 0,
+
+  /** A photo may not have arrived at its new laptop. */
+  laptopsToAsk: (owners: readonly PeerId[], others: readonly PeerId[]): readonly PeerId[] => [
+    ...owners,
+    ...others,
+    ...owners, // it may have arrived meanwhile
+  ],
+
+  /** Silence is not a “no”. */
+  isKnownToBeAbsent: (wasSomebodySilent: boolean): boolean => !wasSomebodySilent,
+
+  isSentAgain: (isConfirmed: boolean): boolean => !isConfirmed,
+
+  isUploaded: (missingCount: number): boolean => missingCount === 0,
+
+  /** Two laptops that disagree on who takes part could each give a photo to the other, and both delete it. */
+  isSameVersion: (theirs: number, own: number): boolean => theirs === own,
+}
+export type ShardingDecisions = typeof shardingDecisions

@@ -1,0 +1,16 @@
+// The options of sharding.
+
+import { protocolOptions } from '../../core/protocol-options.ts'
+import { enumOf, intBetween } from '../../core/schema.ts'
+import { partitionings } from './partitioning.ts'
+
+export const options = protocolOptions({
+  partitioning: [enumOf(...partitionings), 'ring'],
+  /** Places of each laptop on the ring. */
+  virtualNodes: [intBetween(1, 64), 12],
+  copies: [intBetween(1, 8), 1],
+  /** How many photos of other laptops each one caches. */
+  cachedMax: [intBetween(0, 20), 0],
+  timeoutMs: [intBetween(1, 60_000), 200],
+})
+export type ShardingOptions = typeof options.defaultOptions

@@ -1,0 +1,58 @@
+// Clients of sharding: visitors who all want one photo, and users of an album.
+
+import type { Request } from '../../core/protocol.ts'
+import type { ClientOperation } from '../../trace/event.ts'
+import type { Workload } from '../../trace/scenario.ts'
+import type { Sharding } from './schemas.ts'
+
+export const photoNames = (
+  'Ana Aki Alma Amir Ben Bea Bo Carla Cem Cleo Dan Dina Diego Emil Eva Finn Fatma Greta Gil Hana Hugo Ida Ivan Jan Jule ' +
+  'Kim Kofi Lea Luis Lin Mia Mika Marta Nina Noah Ole Olga Paul Pia Quinn Rosa Raj Sam Sofia Tom Uma Vera Yuki'
+).split(' ')
+
+/** Each client uploads some photos, and then looks at those of all: half of the time at the one with these names. */
+export const visitorsOf = (
+  popular: readonly string[],
+): Workload<Sharding, { readonly uploads: string[]; looksLeft: number }> => ({
+  clientCount: 8,
+  thinkTimeMs: [10, 40],
+  attemptTimeoutMs: 1_000,
+  initialMemory: client => ({
+    uploads: [...new Set([...photoNames, ...popular])].filter((_, index) => `c${1 + (index % 8)}` === client),
+    looksLeft: 60,
+  }),
+  nextOperation(memory, random) {
+    const upload = memory.uploads.shift()
+    if (upload !== undefined) return { f: 'upload', value: upload }
+    if (memory.looksLeft-- === 0) return null
+    return {
+      f: 'look',
+      value: random.chance(0.5) ? popular[memory.looksLeft % popular.length]! : random.pick(photoNames),
+    }
+  },
+  requestFor: requestAbout,
+})
+
+/** Each client uploads, looks and browses, until two seconds before the end. Most uploads are new, and so repair no loss. */
+export const albumUsers: Workload<Sharding, { left: number; readonly uploaded: string[] }> = {
+  clientCount: 4,
+  thinkTimeMs: [20, 150],
+  attemptTimeoutMs: 300,
+  initialMemory: () => ({ left: 70, uploaded: [] }),
+  nextOperation(memory, random, { nowMs, endMs }) {
+    if (memory.left-- === 0 || nowMs > endMs - 2_000) return null
+    const { uploaded } = memory
+    const anyName = () => random.pick(uploaded.length > 0 && random.chance(0.8) ? uploaded : photoNames)
+    const f = random.pick(['upload', 'look', 'look', 'browse'])
+    if (f === 'browse') return { f, value: [anyName(), anyName()].sort() }
+    if (f === 'look') return { f, value: anyName() }
+    uploaded.push(random.chance(0.7) ? `${random.pick(photoNames)} ${memory.left}` : (uploaded.at(-1) ?? anyName()))
+    return { f, value: uploaded.at(-1) }
+  },
+  requestFor: requestAbout,
+}
+
+function requestAbout(_memory: unknown, { f, value }: ClientOperation): Request<Sharding> {
+  if (Array.isArray(value)) return { type: 'browse', first: value[0], last: value[1] }
+  return { type: f === 'upload' ? 'upload' : 'look', photo: value as string }
+}
