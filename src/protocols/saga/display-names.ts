@@ -26,6 +26,11 @@ export const displayNames: DisplayNames = {
   latestJourney: ['latest journey', 'último viaje', 'última viagem'],
   tickets: ['clients that wait', 'clientes que esperan', 'clientes que esperam'],
   'reason.there are no companies': ['there are no companies', 'no hay empresas', 'não há empresas'],
+  'reason.the flight is paid for good': [
+    'the flight is paid for good',
+    'el vuelo no tiene devolución',
+    'o voo não tem reembolso',
+  ],
   'reason.too many journeys': [
     'too many journeys at once',
     'demasiados viajes a la vez',

@@ -1,5 +1,6 @@
 // The saga lab.
 
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -9,6 +10,11 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
-  variedOptions: { attemptsMax: [1, 3], coordination: ['orchestration', 'choreography'] },
+  faultSchedule: quickRestartFaultSchedule,
+  variedOptions: {
+    attemptsMax: [1, 3],
+    coordination: ['orchestration', 'choreography'],
+    finalPart: ['none', 'none', 'last'],
+  },
   explorationBounds: { requests: [{ type: 'book', traveller: 'Lena' }] },
 })

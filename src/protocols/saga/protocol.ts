@@ -72,8 +72,12 @@ const journeysMax = 5
 
 export function saga(given: Partial<SagaOptions> = {}, decisions = sagaDecisions): Protocol<Saga, SagaNode> {
   const { timeoutMs, attemptsMax, finalPart, coordination } = { ...options.defaultOptions, ...given }
-  /** A booking there cannot be undone, so the agent does not give it up either. */
+  /** A booking there cannot be undone: it is the pivot of the saga. */
   const isFinal = (peer: PeerId): boolean => finalPart !== 'none' && peer === flight
+  /** The companies that may be booking now. */
+  const askedFor = ({ remaining }: Journey) => (coordination === 'choreography' ? remaining : remaining.slice(0, 1))
+  /** From then on only a company that says no ends the journey: neither silence nor its traveller does. */
+  const isPastPivot = (journey: Journey): boolean => [...journey.booked, ...askedFor(journey)].some(isFinal)
 
   return withCalls<Saga, SagaNode, Operations>({
     name: 'saga',
@@ -105,8 +109,12 @@ export function saga(given: Partial<SagaOptions> = {}, decisions = sagaDecisions
           },
 
           cancel(node, { traveller }, ticket, ctx) {
-            for (const [number, journey] of node.saved.journeys)
-              if (journey.traveller === traveller && !journey.isUndoing) undo(node, number, journey, ctx)
+            const own = [...node.saved.journeys].filter(
+              ([, journey]) => journey.traveller === traveller && !journey.isUndoing,
+            )
+            if (own.some(([, journey]) => isPastPivot(journey)))
+              return ctx.refuse(ticket, 'the flight is paid for good')
+            for (const [number, journey] of own) undo(node, number, journey, ctx)
             ctx.answer(ticket, undefined)
           },
         },
@@ -117,7 +125,7 @@ export function saga(given: Partial<SagaOptions> = {}, decisions = sagaDecisions
             const journey = node.saved.journeys.get(ask.journey)
             if (journey === undefined || journey.isUndoing) return // cancelled meanwhile
             const isLeft = !ctx.peers.includes(peer)
-            if (isBooked === null && !isLeft && (attempt < attemptsMax || isFinal(peer)))
+            if (isBooked === null && !isLeft && (attempt < attemptsMax || isPastPivot(journey)))
               return ctx.call(peer, { ...ask, type: 'book' }, attempt + 1)
             if (isBooked === null) return undo(node, ask.journey, journey, ctx)
             if (!isBooked) return undo(node, ask.journey, { ...journey, remaining: [] }, ctx)
@@ -209,10 +217,9 @@ export function saga(given: Partial<SagaOptions> = {}, decisions = sagaDecisions
   }
 
   /** The client learns at once that there will be no journey. */
-  function undo(node: Agent, number: number, { traveller, remaining, booked }: Journey, ctx: SagaContext): void {
-    const asked = coordination === 'choreography' ? remaining : remaining.slice(0, 1)
-    const perhapsBooked = asked.reduce(decisions.bookedAfterSilence, booked)
-    save(node, number, { traveller, remaining: [], booked: perhapsBooked, isUndoing: true }, ctx)
+  function undo(node: Agent, number: number, journey: Journey, ctx: SagaContext): void {
+    const perhapsBooked = askedFor(journey).reduce(decisions.bookedAfterSilence, journey.booked)
+    save(node, number, { ...journey, remaining: [], booked: perhapsBooked, isUndoing: true }, ctx)
     answer(node, number, false, ctx)
     giveBack(node, number, ctx)
   }

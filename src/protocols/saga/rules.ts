@@ -1,13 +1,15 @@
 // Rules of the saga: in the end all or nothing, although in between anybody sees half a journey.
 
-import { emitted, received } from '../../checkers/rules/completed-step.ts'
+import { completedStep, emitted, received } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import { isFullyConnected, withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
-import type { SagaNode } from './protocol.ts'
+import { roles, type SagaNode, type SagaOptions } from './protocol.ts'
+import { type ClientBookings, observeBookings } from './rules/client-bookings.ts'
 import type { Saga } from './schemas.ts'
 
-const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Saga, SagaNode>()
+const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Saga, SagaNode, SagaOptions>()
 
 const ownerOf = (node: SagaNode | undefined) => (node?.role === 'company' ? node.saved.owner : null)
 
@@ -16,42 +18,58 @@ const companiesWith = (journey: number, peers: readonly PeerId[], cluster: Clust
   peers.filter(peer => ownerOf(cluster.node(peer))?.journey === journey)
 
 export const rules = [
-  eventually({
-    id: 'R1',
-    says: 'With the agent, every journey ends as a whole or not at all: nobody is left with a part of it.',
-    check(_memory, cluster) {
-      const { livenessCore } = cluster
-      const agent = livenessCore.map(peer => cluster.node(peer)!).find(node => node.role === 'agent')
-      if (agent === undefined) return true
-      for (const peer of livenessCore) {
-        const owner = ownerOf(cluster.node(peer))
-        if (owner?.journey == null) continue
-        const journey = agent.saved.journeys.get(owner.journey)
-        if (journey === undefined || journey.isUndoing || journey.remaining.length > 0)
-          return `${peer} keeps a part for ${owner.traveller}, who does not travel`
-      }
-      for (const [number, { traveller, booked, isUndoing }] of agent.saved.journeys) {
-        const isPossible = booked.every(peer => livenessCore.includes(peer))
-        if (isPossible && (isUndoing || companiesWith(number, booked, cluster).length < booked.length))
-          return `the journey of ${traveller} is not complete, and not undone`
-      }
-      return true
-    },
-  }),
+  withNoClientWaiting(
+    eventually({
+      id: 'R1',
+      says: 'With the agent, every journey ends as a whole or not at all: nobody is left with a part of it.',
+      memory: ({ finalPart }) => ({ finalPart, bookings: new Map() as ClientBookings }),
+      observe: ({ bookings }, event, cluster) => observeBookings(bookings, event, cluster),
+      check({ finalPart, bookings }, cluster) {
+        const { livenessCore } = cluster
+        const agent = livenessCore.map(peer => cluster.node(peer)!).find(node => node.role === 'agent')
+        if (agent === undefined) return true
+        // The agent does not give up what cannot be undone.
+        const mayWait = finalPart !== 'none' && !isFullyConnected(cluster)
+        for (const peer of livenessCore) {
+          const owner = ownerOf(cluster.node(peer))
+          if (owner === null) continue
+          const isWanted = [...bookings.values()].some(({ traveller }) => traveller === owner.traveller)
+          const journey = owner.journey === null ? null : agent.saved.journeys.get(owner.journey)
+          const isUnfinished = journey === undefined || journey?.isUndoing || (journey?.remaining.length && !mayWait)
+          if (!isWanted || isUnfinished) return `${peer} keeps a part for ${owner.traveller}, who does not travel`
+        }
+        for (const [number, { traveller, booked, isUndoing }] of agent.saved.journeys) {
+          const isPossible = booked.every(peer => livenessCore.includes(peer))
+          if (isPossible && (isUndoing || companiesWith(number, booked, cluster).length < booked.length))
+            return `the journey of ${traveller} is not complete, and not undone`
+        }
+        return true
+      },
+    }),
+  ),
 
-  alwaysAfterStep({
+  always({
     id: 'R2',
-    says: 'Whoever is told that a journey is booked has all of its parts.',
-    check(_memory, { peer, node, effects }, cluster) {
-      if (node.role === 'company') return true
-      for (const { traveller } of emitted(effects, 'completed')) {
-        const journey = [...node.saved.journeys.values()].find(journey => journey.traveller === traveller)
-        const companies = journey === undefined ? [] : [...journey.booked, ...journey.remaining]
+    says: 'Whoever is told that a journey is booked has all of its parts, until they cancel it.',
+    memory: (): ClientBookings => new Map(),
+    check(bookings, event, cluster) {
+      observeBookings(bookings, event, cluster)
+      const step = completedStep(event, cluster)
+      if (step === null) return true
+      const promised = [...bookings.values()].filter(({ isPromised, isCancelling }) => isPromised && !isCancelling)
+      // After a restart the agent also completes journeys for which no client waits.
+      const completed = emitted(step.effects, 'completed').map(({ traveller }) => ({
+        traveller,
+        askedAt: step.peer,
+        companies: roles.in('company', cluster.members),
+      }))
+      for (const { traveller, askedAt, companies } of [...promised, ...completed]) {
         const missing = companies.find(company => {
           const state = cluster.node(company)
           return state !== undefined && ownerOf(state)?.traveller !== traveller
         })
-        if (missing !== undefined) return `${peer} promises ${traveller} a journey without the part of ${missing}`
+        if (missing === askedAt) return `${askedAt} has promised ${traveller} its part, and does not keep it`
+        if (missing !== undefined) return `${askedAt} promises ${traveller} a journey without the part of ${missing}`
       }
       return true
     },

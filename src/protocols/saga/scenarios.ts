@@ -27,6 +27,8 @@ const travellers: Workload<Saga, { readonly client: string; count: number; nodeI
   },
   requestFor: (_memory, { f, value }) => ({ type: f === 'cancel' ? 'cancel' : 'book', traveller: value as string }),
   chooseNode: ({ nodeIndex }, members) => members[nodeIndex]!,
+  // A part that is never given back would leave nothing to book for the rest of the run.
+  completeOrRetry: (_memory, { f }, outcome) => (f === 'cancel' && outcome.type === 'unknown' ? 'again' : outcome),
 }
 
 export const scenarios: readonly Scenario<Saga, SagaOptions>[] = [

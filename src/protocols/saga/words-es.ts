@@ -7,7 +7,7 @@ export const words: LabTexts = {
   says: 'Un viaje se reserva parte por parte, y se deshace si falta alguna.',
   rules: {
     R1: 'Con el agente, todo viaje termina entero o en nada: nadie se queda con una parte.',
-    R2: 'A quien se le dice que su viaje está reservado tiene todas sus partes.',
+    R2: 'A quien se le dice que su viaje está reservado tiene todas sus partes, hasta que lo cancela.',
     R3: 'Una parte tiene un solo dueño, hasta que se devuelve.',
     R4: 'Lo que se devolvió de un viaje no se vuelve a reservar para él.',
     R5: 'A alguien se le niega una parte que después se devuelve: se vio medio viaje.',
@@ -131,5 +131,8 @@ export const words: LabTexts = {
       '{node} promete a {traveller} un viaje sin la parte de {other}',
     '{node} takes from {before} what it gives to {traveller}': '{node} quita a {before} lo que da a {traveller}',
     '{node} books for {traveller} what was cancelled before': '{node} reserva para {traveller} lo que se canceló antes',
+    '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
+    '{node} has promised {traveller} its part, and does not keep it':
+      '{node} ha prometido su parte a {traveller}, y no se la guarda',
   },
 }

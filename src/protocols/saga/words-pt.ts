@@ -7,7 +7,7 @@ export const words: LabTexts = {
   says: 'Uma viagem é reservada parte por parte, e desfeita se alguma faltar.',
   rules: {
     R1: 'Com o agente, toda viagem termina inteira ou em nada: ninguém fica com uma parte.',
-    R2: 'Quem ouve que sua viagem está reservada tem todas as partes dela.',
+    R2: 'Quem ouve que sua viagem está reservada tem todas as partes dela, até cancelá-la.',
     R3: 'Uma parte tem um só dono, até ser devolvida.',
     R4: 'O que foi devolvido de uma viagem não volta a ser reservado para ela.',
     R5: 'Alguém não consegue uma parte que depois é devolvida: viu-se meia viagem.',
@@ -131,5 +131,8 @@ export const words: LabTexts = {
     '{node} takes from {before} what it gives to {traveller}': '{node} tira de {before} o que dá a {traveller}',
     '{node} books for {traveller} what was cancelled before':
       '{node} reserva para {traveller} o que foi cancelado antes',
+    '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
+    '{node} has promised {traveller} its part, and does not keep it':
+      '{node} prometeu a sua parte a {traveller}, e não a guarda',
   },
 }
