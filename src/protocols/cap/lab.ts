@@ -1,5 +1,6 @@
 // The CAP lab.
 
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -9,5 +10,8 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  faultSchedule: quickRestartFaultSchedule,
+  variedOptions: { prefers: ['consistency', 'consistency', 'availability'] },
+  rulesGivenUpBy: ({ prefers }) => (prefers === 'availability' ? ['R1'] : []),
   explorationBounds: { requests: [{ type: 'rent', bike: 1, rider: 'Ana' }] },
 })

@@ -29,7 +29,14 @@ export const mutants: readonly Mutant<CapOptions, CapDecisions>[] = [
     name: 'keepsForever',
     description: 'A node never asks whether a bike is still wanted.',
     breaks: 'R2',
-    demonstration: { scenario: 'many-riders', seed: 10, hasRandomFaults: true },
+    demonstration: { scenario: 'many-riders', seed: 1, hasRandomFaults: true },
     decisions: { isAskedAgain: () => false },
+  },
+  {
+    name: 'countsEveryAnswer',
+    description: 'A node takes the reservation of somebody else for its own.',
+    breaks: 'R5',
+    demonstration: { scenario: 'many-riders', seed: 1, hasRandomFaults: true },
+    decisions: { isSame: () => true },
   },
 ]

@@ -36,6 +36,9 @@ export const capDecisions = {
     return (rental.isConfirmed || known.owner === rental.owner) && isNewer(rental, known)
   },
 
+  /** An answer about another reservation, even an earlier one of the same owner, says nothing about this one. */
+  isSame: (left: Rental, right: Rental): boolean => left.owner === right.owner && left.version === right.version,
+
   /** The owner may have crashed, or turned its rider away. */
   isAskedAgain: (_rental: Rental): boolean => true,
 
@@ -93,11 +96,12 @@ export function cap(given: Partial<CapOptions> = {}, decisions = capDecisions): 
     onReply: {
       tell(node, answer, { peer, ask: { bike, rental } }, ctx) {
         const known = node.saved.rentals.get(bike)
-        const isCurrent = known !== undefined && isSame(known, rental) && known.isConfirmed === rental.isConfirmed
+        const isCurrent =
+          known !== undefined && decisions.isSame(known, rental) && known.isConfirmed === rental.isConfirmed
         if (!isCurrent) return
         if (answer?.rental?.isConfirmed && decisions.isReplaced(known, answer.rental))
           return keep(node, bike, answer.rental, ctx)
-        const isAgreed = answer?.rental != null && isSame(answer.rental, rental)
+        const isAgreed = answer?.rental != null && decisions.isSame(answer.rental, rental)
         if (rental.isConfirmed) {
           if (answer === null) ctx.call(peer, { type: 'tell', bike, rental })
         } else if (rental.owner === ctx.self) {
@@ -171,8 +175,6 @@ function turnAway(bike: number, rider: string, ticket: Ticket<'rent'>, ctx: CapC
   ctx.emit({ type: 'turnedAway', bike, rider })
   ctx.refuse(ticket, 'try later')
 }
-
-const isSame = (left: Rental, right: Rental): boolean => left.owner === right.owner && left.version === right.version
 
 const isNewer = (rental: Rental, known: Rental): boolean =>
   rental.version === known.version ? rental.owner > known.owner : rental.version > known.version

@@ -1,11 +1,14 @@
 // Rules of cap: one rider for each bike, and nodes that agree in the end.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { emitted, received } from '../../checkers/rules/completed-step.ts'
+import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
-import type { CapNode } from './protocol.ts'
-import type { Cap, Renter } from './schemas.ts'
+import { withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
+import type { PeerId } from '../../core/ids.ts'
+import type { CapNode, CapOptions } from './protocol.ts'
+import type { Cap, Rental, Renter } from './schemas.ts'
 
-const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Cap, CapNode>()
+const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Cap, CapNode, CapOptions>()
 
 export const rules = [
   alwaysAfterStep({
@@ -25,24 +28,29 @@ export const rules = [
     },
   }),
 
-  eventually({
-    id: 'R2',
-    says: 'In the end all know what a running node has rented out, and keep no bike for somebody whom it sent away.',
-    source: 'convergence',
-    check(_memory, cluster) {
-      const running = cluster.livenessCore
-      const lists = running.map(peer => [peer, cluster.node(peer)!.saved.rentals] as const)
-      for (const [peer, rentals] of lists) {
-        for (const [bike, { rider, owner, isConfirmed }] of rentals) {
-          if (!running.includes(owner)) continue
-          if (!isConfirmed) return `${peer} still keeps bike ${bike} for ${rider}`
-          const other = lists.find(([, others]) => others.get(bike)?.rider !== rider)
-          if (other !== undefined) return `${peer} gave bike ${bike} to ${rider}, and ${other[0]} did not`
+  withNoClientWaiting(
+    eventually({
+      id: 'R2',
+      says: 'In the end all know what a running node has rented out, keep no bike for somebody whom it sent away, and let nobody wait.',
+      source: 'convergence',
+      check(_memory, cluster) {
+        const running = cluster.livenessCore
+        const lists = running.map(peer => [peer, cluster.node(peer)!.saved.rentals] as const)
+        const isRentedByAbsent = (rental?: Rental) => rental?.isConfirmed && !running.includes(rental.owner)
+        for (const [peer, rentals] of lists) {
+          for (const [bike, { rider, owner, isConfirmed }] of rentals) {
+            if (!running.includes(owner)) continue
+            if (!isConfirmed) return `${peer} still keeps bike ${bike} for ${rider}`
+            // A rival that cannot be reached may have told only some.
+            if (lists.some(([, others]) => isRentedByAbsent(others.get(bike)))) continue
+            const other = lists.find(([, others]) => others.get(bike)?.rider !== rider)
+            if (other !== undefined) return `${peer} gave bike ${bike} to ${rider}, and ${other[0]} did not`
+          }
         }
-      }
-      return true
-    },
-  }),
+        return true
+      },
+    }),
+  ),
 
   sometimesAfterStep({
     id: 'R3',
@@ -54,5 +62,26 @@ export const rules = [
     id: 'R4',
     says: 'A bike that two riders were promised goes to one of them.',
     check: (_memory, { effects }) => emitted(effects, 'overruled').length > 0,
+  }),
+
+  alwaysAfterStep({
+    id: 'R5',
+    says: 'A node that asks first says yes only when a majority has reserved the bike for this request.',
+    source: 'quorum',
+    /** `holders`: by reservation, the other nodes that have had it. */
+    memory: ({ prefers }) => ({ prefers, holders: new Map<string, ReadonlySet<PeerId>>() }),
+    check({ prefers, holders }, { peer, node, input, effects }, { members }) {
+      if (prefers === 'availability') return true
+      const keyAt = (bike: number) => {
+        const rental = node.saved.rentals.get(bike)
+        return `${bike} ${rental?.owner} ${rental?.version}`
+      }
+      const told = received(input, 'tell')?.message.bike
+      if (told !== undefined) evictOldest(holders.set(keyAt(told), new Set(holders.get(keyAt(told))).add(peer)))
+      const early = emitted(effects, 'rented').find(
+        ({ bike }) => 2 * new Set(holders.get(keyAt(bike))).add(peer).size <= members.length,
+      )
+      return early === undefined || `${peer} rents bike ${early.bike} to ${early.rider} without a majority`
+    },
   }),
 ]

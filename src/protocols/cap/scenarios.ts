@@ -4,7 +4,7 @@ import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
 import type { CapOptions } from './protocol.ts'
-import type { Cap } from './schemas.ts'
+import { bikesMax, type Cap } from './schemas.ts'
 
 const [n1, n2, n3, n4, n5] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4'), peerId('n5')]
 const station = { nodeCount: 5, network: networkLatency(15, 15), saveMs: [0, 0] } as const
@@ -39,15 +39,26 @@ const cut = (from: typeof n1, to: typeof n1): ScriptLine<Cap> => ({ atMs: 0, fau
 /** Then nobody asks any more, and all nodes hear of the last rentals. */
 const settleMs = 1_000
 
-/** Each client walks along the bikes until one is free, and rents several. */
-const riders: Workload<Cap, { name: string; left: number }> = {
+/** All clients want the bike that has come in last, so that they compete for as long as there are faults. */
+const newBikeEveryMs = 250
+
+const riders: Workload<Cap, { readonly name: string; left: number; nodeIndex: number; retries: number }> = {
   clientCount: 4,
-  thinkTimeMs: [20, 200],
-  attemptTimeoutMs: 1_000,
-  initialMemory: client => ({ name: client, left: 24 }),
-  nextOperation: (memory, random, { nowMs, endMs }) =>
-    memory.left-- > 0 && nowMs < endMs - settleMs ? { f: 'rent', value: random.between(1, 24) } : null,
-  requestFor: ({ name }, { value }) => ({ type: 'rent', bike: value as number, rider: name }),
+  thinkTimeMs: [10, 150],
+  attemptTimeoutMs: 300,
+  initialMemory: name => ({ name, left: 120, nodeIndex: 0, retries: 0 }),
+  nextOperation(memory, random, { members, nowMs, endMs }) {
+    if (memory.left-- === 0 || nowMs > endMs - settleMs) return null
+    memory.nodeIndex = random.between(0, members.length - 1)
+    memory.retries = 2
+    const latest = 1 + (Math.floor(nowMs / newBikeEveryMs) % bikesMax)
+    return { f: 'rent', value: random.chance(0.7) ? latest : random.between(1, latest) }
+  },
+  requestFor: ({ name, left }, { value }) => ({ type: 'rent', bike: value as number, rider: `${name}-${left}` }),
+  chooseNode: ({ nodeIndex }, members) => members[nodeIndex % members.length]!,
+  // Whoever is told to try later does so at the same node, where answers to the first attempt may still arrive.
+  completeOrRetry: (memory, _operation, outcome) =>
+    outcome.type === 'refused' && memory.retries-- > 0 ? 'again' : outcome,
 }
 
 export const scenarios: readonly Scenario<Cap, CapOptions>[] = [

@@ -3,7 +3,7 @@
 import type { Vocabulary } from '../../core/protocol.ts'
 import { bool, enumOf, type Infer, intBetween, mapOf, nullable, peer, record, textOf, uint } from '../../core/schema.ts'
 
-const bikesMax = 40
+export const bikesMax = 40
 const bike = intBetween(1, bikesMax)
 const rider = textOf(40)
 

@@ -7,9 +7,10 @@ export const words: LabTexts = {
   says: 'Mientras la red está cortada, un nodo puede callar o arriesgarse a dar una respuesta falsa. No puede evitar ambas cosas.',
   rules: {
     R1: 'A quien pide una bici siempre se le nombra el mismo ciclista.',
-    R2: 'Al final todos saben qué ha alquilado un nodo que funciona, y no guardan ninguna bici para quien tuvo que irse de él.',
+    R2: 'Al final todos saben qué ha alquilado un nodo que funciona, no guardan ninguna bici para quien tuvo que irse de él, y nadie espera.',
     R3: 'A alguien se le dice que vuelva más tarde.',
     R4: 'Una bici prometida a dos ciclistas queda para uno de ellos.',
+    R5: 'Un nodo que pregunta primero solo dice que sí cuando una mayoría ha reservado la bici para esta petición.',
   },
   scenarioTitles: {
     'rather-no-answer': 'Mejor ninguna respuesta',
@@ -31,6 +32,7 @@ export const words: LabTexts = {
     reservesTwice: 'Un nodo también reserva una bici que ya guarda para otra persona.',
     forgetsReservations: 'Un nodo que se reinicia ya no sabe qué ha reservado.',
     keepsForever: 'Un nodo nunca pregunta si alguien quiere aún la bici.',
+    countsEveryAnswer: 'Un nodo toma por suya la reserva de otro.',
   },
   events: {
     rented: '{node} alquila la bici {bike} a {rider}.',
@@ -81,5 +83,7 @@ export const words: LabTexts = {
       'a {first} y a {rider} se les dijo que la bici {bike} es suya',
     '{peer} still keeps bike {bike} for {rider}': '{peer} aún guarda la bici {bike} para {rider}',
     '{peer} gave bike {bike} to {rider}, and {other} did not': '{peer} dio la bici {bike} a {rider}, y {other} no',
+    '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
+    '{node} rents bike {bike} to {rider} without a majority': '{node} alquila la bici {bike} a {rider} sin mayoría',
   },
 }

@@ -7,9 +7,10 @@ export const words: LabTexts = {
   says: 'Enquanto a rede está cortada, um nó pode se calar ou correr o risco de errar. Não pode evitar as duas coisas.',
   rules: {
     R1: 'Quem pede uma bicicleta sempre ouve o nome do mesmo ciclista.',
-    R2: 'No fim, todos sabem o que um nó que funciona alugou, e não guardam bicicleta para quem ele mandou embora.',
+    R2: 'No fim, todos sabem o que um nó que funciona alugou, não guardam bicicleta para quem ele mandou embora, e ninguém espera.',
     R3: 'Alguém ouve que deve voltar mais tarde.',
     R4: 'Uma bicicleta prometida a dois ciclistas fica com um deles.',
+    R5: 'Um nó que pergunta antes só diz sim quando uma maioria reservou a bicicleta para este pedido.',
   },
   scenarioTitles: {
     'rather-no-answer': 'Melhor nenhuma resposta',
@@ -31,6 +32,7 @@ export const words: LabTexts = {
     reservesTwice: 'Um nó também reserva uma bicicleta que já guarda para outra pessoa.',
     forgetsReservations: 'Um nó que reinicia não sabe mais o que reservou.',
     keepsForever: 'Um nó nunca pergunta se alguém ainda quer a bicicleta.',
+    countsEveryAnswer: 'Um nó toma como sua a reserva de outro.',
   },
   events: {
     rented: '{node} aluga a bicicleta {bike} a {rider}.',
@@ -80,5 +82,7 @@ export const words: LabTexts = {
       '{first} e {rider} ouviram que a bicicleta {bike} é sua',
     '{peer} still keeps bike {bike} for {rider}': '{peer} ainda guarda a bicicleta {bike} para {rider}',
     '{peer} gave bike {bike} to {rider}, and {other} did not': '{peer} deu a bicicleta {bike} a {rider}, e {other} não',
+    '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
+    '{node} rents bike {bike} to {rider} without a majority': '{node} aluga a bicicleta {bike} a {rider} sem maioria',
   },
 }

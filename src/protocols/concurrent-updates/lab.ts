@@ -1,5 +1,6 @@
 // The concurrent-updates lab.
 
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -9,6 +10,11 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
-  variedOptions: { method: ['lock', 'compareAndSet', 'versionNumber', 'crdtCounter'] },
+  faultSchedule: quickRestartFaultSchedule,
+  variedOptions: {
+    method: ['lock', 'lock', 'compareAndSet', 'versionNumber', 'crdtCounter'],
+    lockMs: [10, 200],
+    timeoutMs: [40, 100],
+  },
   explorationBounds: { requests: [{ type: 'enter' }] },
 })

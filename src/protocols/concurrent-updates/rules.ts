@@ -1,7 +1,8 @@
 // Rules of concurrent updates: each visitor is counted once.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { completedStep, emitted } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import { withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ConcurrentUpdatesNode } from './protocol.ts'
 import type { ConcurrentUpdates } from './schemas.ts'
@@ -13,10 +14,13 @@ export const rules = [
     id: 'R1',
     says: 'Each visitor is counted once.',
     source: 'no lost updates',
-    check(_memory, { node }) {
+    /** The most visits that the server has ever counted at each door, also before a crash. */
+    memory: () => new Map<PeerId, number>(),
+    check(counted, { node }) {
       if (node.role === 'door') return true
       const { counter, visitsByDoor } = node.saved
-      const visits = [...visitsByDoor.values()].reduce((sum, visits) => sum + visits, 0)
+      for (const [door, visits] of visitsByDoor) counted.set(door, Math.max(visits, counted.get(door) ?? 0))
+      const visits = [...counted.values()].reduce((sum, visits) => sum + visits, 0)
       return counter.count === visits || `${visits} visitors have been counted, and the counter says ${counter.count}`
     },
   }),
@@ -33,18 +37,32 @@ export const rules = [
     },
   }),
 
-  eventually({
-    id: 'R3',
-    says: 'Nobody waits for ever, and the server hears of every visitor.',
-    check(_memory, cluster) {
-      const nodes = cluster.livenessCore.map(peer => [peer, cluster.node(peer)] as const)
-      const server = nodes.map(([, node]) => node).find(node => node?.role === 'server')
-      if (server?.role !== 'server') return true
-      const isCounted = (peer: PeerId, visits: number) => (server.saved.visitsByDoor.get(peer) ?? 0) === visits
-      const waiting = nodes.find(([peer, node]) => node?.role === 'door' && !isCounted(peer, node.saved.visits))
-      return waiting === undefined || `${waiting[0]} has a visitor who is not counted`
-    },
-  }),
+  withNoClientWaiting(
+    eventually({
+      id: 'R3',
+      says: 'Nobody waits for ever, and the server hears of every visitor.',
+      /** By door: how many have asked, and how many were let in. A crash sends some away, counted or not. */
+      memory: () => ({ asked: new Map<PeerId, number>(), admitted: new Map<PeerId, number>() }),
+      observe({ asked, admitted }, event, cluster) {
+        if (event.type === 'step' && event.input.type === 'request') increment(asked, event.node)
+        const step = completedStep(event, cluster)
+        for (const { type } of step?.effects ?? []) if (type === 'answer') increment(admitted, step!.peer)
+      },
+      check({ asked, admitted }, cluster) {
+        const nodes = cluster.livenessCore.map(peer => [peer, cluster.node(peer)] as const)
+        const server = nodes.map(([, node]) => node).find(node => node?.role === 'server')
+        if (server?.role !== 'server') return true
+        for (const [peer, node] of nodes) {
+          if (node?.role !== 'door') continue
+          const counted = server.saved.visitsByDoor.get(peer) ?? 0
+          if (counted > (asked.get(peer) ?? 0)) return `${peer} has counted somebody who never came`
+          if (counted !== node.saved.visits || counted < (admitted.get(peer) ?? 0))
+            return `${peer} has a visitor who is not counted`
+        }
+        return true
+      },
+    }),
+  ),
 
   sometimesAfterStep({
     id: 'R4',
@@ -58,3 +76,7 @@ export const rules = [
     check: (_memory, { input, effects }) => input.type === 'request' && effects.some(({ type }) => type === 'answer'),
   }),
 ]
+
+function increment(counts: Map<PeerId, number>, door: PeerId): void {
+  counts.set(door, (counts.get(door) ?? 0) + 1)
+}

@@ -18,13 +18,17 @@ const enterAt = (atMs: number, node: typeof left): ScriptLine<ConcurrentUpdates>
 })
 const oneThenTwo = [enterAt(100, left), enterAt(1_000, left), enterAt(1_000, right)]
 
+/** Then nobody comes any more, and the queues empty. */
+const settleMs = 4_000
+
 /** Each client is a group of visitors at one door. */
 const visitors: Workload<ConcurrentUpdates, { left: number; readonly door: number }> = {
   clientCount: 4,
   thinkTimeMs: [10, 200],
   attemptTimeoutMs: 1_000,
-  initialMemory: (_client, random) => ({ left: 12, door: random.between(0, 1_000) }),
-  nextOperation: memory => (memory.left-- > 0 ? { f: 'enter', value: null } : null),
+  initialMemory: (_client, random) => ({ left: 60, door: random.between(0, 1_000) }),
+  nextOperation: (memory, _random, { nowMs, endMs }) =>
+    memory.left-- > 0 && nowMs < endMs - settleMs ? { f: 'enter', value: null } : null,
   requestFor: () => ({ type: 'enter' }),
   chooseNode: ({ door }, members) => members[1 + (door % (members.length - 1))]!,
 }

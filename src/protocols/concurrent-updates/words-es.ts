@@ -107,5 +107,7 @@ export const words: LabTexts = {
       'se ha contado a {visits} visitantes, y el contador dice {count}',
     '{node} lets somebody in who is not counted': '{node} deja pasar a alguien que no está contado',
     '{node} has a visitor who is not counted': '{node} tiene un visitante que no está contado',
+    '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
+    '{node} has counted somebody who never came': '{node} ha contado a alguien que nunca vino',
   },
 }

@@ -102,5 +102,7 @@ export const words: LabTexts = {
       '{visits} visitantes foram contados, e o contador diz {count}',
     '{node} lets somebody in who is not counted': '{node} deixa entrar alguém que não foi contado',
     '{node} has a visitor who is not counted': '{node} tem um visitante que não foi contado',
+    '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
+    '{node} has counted somebody who never came': '{node} contou alguém que nunca veio',
   },
 }

@@ -1,5 +1,6 @@
 // The two-phase-commit lab.
 
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -9,6 +10,7 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  faultSchedule: quickRestartFaultSchedule,
   variedOptions: { inDoubtMs: [10, 100] },
   explorationBounds: { requests: [{ type: 'book', traveller: 'Lena' }] },
 })

@@ -1,12 +1,13 @@
 // Rules of two-phase commit: one outcome for all, and nobody waits longer than for the coordinator.
 
-import { emitted, received } from '../../checkers/rules/completed-step.ts'
+import { completedStep, emitted, received } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import { withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import { roles, type TwoPhaseCommitNode } from './protocol.ts'
 import type { TwoPhaseCommit } from './schemas.ts'
 
-const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<TwoPhaseCommit, TwoPhaseCommitNode>()
+const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<TwoPhaseCommit, TwoPhaseCommitNode>()
 
 export const rules = [
   alwaysAfterStep({
@@ -33,14 +34,16 @@ export const rules = [
   alwaysAfterStep({
     id: 'R2',
     says: 'A transaction is committed only after every participant has prepared it, and with a record on disk.',
-    memory: () => ({ prepared: new Map<number, readonly PeerId[]>() }),
+    memory: () => ({ prepared: new Map<string, readonly PeerId[]>() }),
     check({ prepared }, { peer, node, effects }) {
-      for (const { transaction } of emitted(effects, 'prepared'))
-        prepared.set(transaction, [...(prepared.get(transaction) ?? []), peer])
+      for (const { transaction, traveller } of emitted(effects, 'prepared')) {
+        const key = `${transaction} ${traveller}`
+        prepared.set(key, [...(prepared.get(key) ?? []), peer])
+      }
       if (node.role === 'participant') return true
-      for (const { transaction } of emitted(effects, 'committed')) {
+      for (const { transaction, traveller } of emitted(effects, 'committed')) {
         const asked = [...node.saved.committed.get(transaction)!]
-        const missing = asked.find(other => !prepared.get(transaction)?.includes(other))
+        const missing = asked.find(other => !prepared.get(`${transaction} ${traveller}`)?.includes(other))
         if (missing !== undefined) return `${peer} commits, and ${missing} has not prepared`
         const saved = effects.flatMap(effect => (effect.type === 'save' ? [effect.durable] : [])).at(-1)
         if (saved?.type !== 'coordinator' || !saved.committed.has(transaction))
@@ -50,16 +53,22 @@ export const rules = [
     },
   }),
 
-  alwaysAfterStep({
+  always({
     id: 'R3',
     says: 'Whoever is told that a part is booked has it, and it is never given to another.',
-    before: node => (node.role === 'participant' ? node.saved.traveller : null),
-    memory: () => ({ asked: new Map<Ticket, string>() }),
-    check({ asked }, { peer, node, input, effects }, _cluster, before = null) {
-      if (node.role === 'coordinator') return true
-      const { traveller } = node.saved
-      if (before !== null && traveller !== null && traveller !== before)
-        return `${peer} takes from ${before} what it gives to ${traveller}`
+    memory: () => ({ asked: new Map<Ticket, string>(), owners: new Map<PeerId, string | null>() }),
+    check({ asked, owners }, event, cluster) {
+      // A cancellation may reach the disk although its node crashes before it answers.
+      if (event.type === 'step' && event.input.type === 'request' && event.input.request.type === 'cancel')
+        owners.delete(event.node)
+      const step = completedStep(event, cluster)
+      if (step?.node.role !== 'participant') return true
+      const { peer, input, effects } = step
+      const { traveller } = step.node.saved
+      const before = owners.get(peer) ?? null
+      owners.set(peer, traveller)
+      if (before !== null && traveller === null) return `${peer} forgets that ${before} has its part`
+      if (before !== null && traveller !== before) return `${peer} takes from ${before} what it gives to ${traveller}`
       if (input.type === 'request' && input.request.type === 'book') asked.set(input.ticket, input.request.traveller)
       const told = effects.flatMap(effect =>
         effect.type === 'answer' && effect.answer === true ? [effect.ticket] : [],
@@ -85,23 +94,25 @@ export const rules = [
     },
   }),
 
-  eventually({
-    id: 'R5',
-    says: 'With the coordinator, every transaction ends: nobody waits, no part stays locked, and no record is kept.',
-    check(_memory, cluster) {
-      const { livenessCore } = cluster
-      const nodes = livenessCore.map(peer => [peer, cluster.node(peer)!] as const)
-      const coordinator = nodes.map(([, node]) => node).find(node => node.role === 'coordinator')
-      if (coordinator === undefined) return true
-      const locked = nodes.find(([, node]) => node.role === 'participant' && node.saved.prepared !== null)
-      if (locked !== undefined) return `${locked[0]} still waits for an outcome`
-      const crowded = nodes.find(([, node]) => node.role === 'participant' && node.waiting.length > 0)
-      if (crowded !== undefined) return `${crowded[0]} lets a client wait for a free part`
-      const unconfirmed = [...coordinator.saved.committed.values()].flatMap(peers => [...peers])
-      const silent = unconfirmed.find(peer => livenessCore.includes(peer))
-      return silent === undefined || `the coordinator keeps a record for ${silent}`
-    },
-  }),
+  withNoClientWaiting(
+    eventually({
+      id: 'R5',
+      says: 'With the coordinator, every transaction ends: nobody waits, no part stays locked, and no record is kept.',
+      check(_memory, cluster) {
+        const { livenessCore } = cluster
+        const nodes = livenessCore.map(peer => [peer, cluster.node(peer)!] as const)
+        const coordinator = nodes.map(([, node]) => node).find(node => node.role === 'coordinator')
+        if (coordinator === undefined) return true
+        const locked = nodes.find(([, node]) => node.role === 'participant' && node.saved.prepared !== null)
+        if (locked !== undefined) return `${locked[0]} still waits for an outcome`
+        const crowded = nodes.find(([, node]) => node.role === 'participant' && node.waiting.length > 0)
+        if (crowded !== undefined) return `${crowded[0]} lets a client wait for a free part`
+        const unconfirmed = [...coordinator.saved.committed.values()].flatMap(peers => [...peers])
+        const silent = unconfirmed.find(peer => livenessCore.includes(peer))
+        return silent === undefined || `the coordinator keeps a record for ${silent}`
+      },
+    }),
+  ),
 
   sometimesAfterStep({
     id: 'R6',

@@ -101,5 +101,7 @@ export const words: LabTexts = {
     '{node} lets a client wait for a free part': '{node} hace esperar a un cliente por una parte libre',
     '{node} still waits for an outcome': '{node} aún espera un resultado',
     'the coordinator keeps a record for {node}': 'el coordinador guarda un registro para {node}',
+    '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
+    '{node} forgets that {traveller} has its part': '{node} olvida que {traveller} tiene su parte',
   },
 }

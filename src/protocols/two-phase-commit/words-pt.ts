@@ -99,5 +99,7 @@ export const words: LabTexts = {
     '{node} lets a client wait for a free part': '{node} faz um cliente esperar por uma parte livre',
     '{node} still waits for an outcome': '{node} ainda espera por um resultado',
     'the coordinator keeps a record for {node}': 'o coordenador mantém um registro para {node}',
+    '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
+    '{node} forgets that {traveller} has its part': '{node} esquece que {traveller} tem a sua parte',
   },
 }
