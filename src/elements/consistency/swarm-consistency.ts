@@ -23,9 +23,18 @@ export class SwarmConsistency extends LitElement {
       <h3 id="title">${texts.title}</h3>
       <p>${texts.introduction}</p>
       ${this.#lanes.render(texts, ({ key, value }) => ({ [key]: value }))}
-      <ul class="models">${consistencyModels.map(name => this.#renderModel(name, allowed.has(name)))}</ul>
-      <p class="unseen" role="status">${texts.allowedCount(allowed.size, consistencyModels.length)}</p>
+      <ul class="models">${consistencyModels.map(name => this.#renderModel(name, allowed.has(name)))}${this.#renderEventual()}</ul>
+      <p class="unseen" role="status">${texts.allowedCount(allowed.size + 1, consistencyModels.length + 1)}</p>
     </section>`
+  }
+
+  /** A liveness property: no finite history breaks it, so it has neither a check nor an example. */
+  #renderEventual(): TemplateResult {
+    const { allowed, eventual } = this.#language.texts
+    return html`<li class="allowed">
+      <span class="sign" role="img" aria-label=${allowed}></span>
+      <div><b>${eventual.title}</b> <span>${eventual.says}</span></div>
+    </li>`
   }
 
   #renderModel(name: ConsistencyModel, isAllowed: boolean): TemplateResult {

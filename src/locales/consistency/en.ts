@@ -39,6 +39,10 @@ export const en: ConsistencyTexts = {
     monotonicWrites: { title: 'Monotonic writes', says: 'Others see what you write in your order.' },
     writesFollowReads: { title: 'Writes follow reads', says: 'Whoever sees your reply can see what you replied to.' },
   },
+  eventual: {
+    title: 'Eventual',
+    says: 'If nobody writes any more, all agree some day. That may be after the end of any story.',
+  },
   transactions: {
     title: 'Serializable or linearizable?',
     introduction:

@@ -39,6 +39,10 @@ export const es: ConsistencyTexts = {
     monotonicWrites: { title: 'Escrituras monótonas', says: 'Los demás ven lo que escribes en tu orden.' },
     writesFollowReads: { title: 'Escrituras tras lecturas', says: 'Quien ve tu respuesta puede ver a qué respondes.' },
   },
+  eventual: {
+    title: 'Eventual',
+    says: 'Si nadie escribe más, algún día todos coinciden. Eso puede ser después del final de cualquier historia.',
+  },
   transactions: {
     title: '¿Serializable o linealizable?',
     introduction:

@@ -42,6 +42,10 @@ export const pt: ConsistencyTexts = {
       says: 'Quem vê sua resposta pode ver a que você respondeu.',
     },
   },
+  eventual: {
+    title: 'Eventual',
+    says: 'Se ninguém escreve mais, um dia todos concordam. Isso pode ser depois do fim de qualquer história.',
+  },
   transactions: {
     title: 'Serializável ou linearizável?',
     introduction:

@@ -24,6 +24,7 @@ export interface ConsistencyTexts {
   readonly showExample: string
   readonly showExampleOf: (model: string) => string
   readonly models: Readonly<Record<ConsistencyModel, ModelTexts>>
+  readonly eventual: ModelTexts
   readonly transactions: TransactionTexts
 }
 

@@ -30,10 +30,10 @@ test('a late read is forbidden until it overlaps the write, or returns what was 
   await expect(linearizable.getByRole('img')).toHaveAccessibleName('forbids this')
   await read.press('Enter')
   await expect(read).toHaveText('read x: 1')
-  await expect(element.getByRole('status')).toHaveText('7 of 7 models allow this.')
+  await expect(element.getByRole('status')).toHaveText('8 of 8 models allow this.')
 
   await element.getByRole('button', { name: 'What it forbids: Writes follow reads' }).press('Enter')
-  await expect(element.getByRole('status')).toHaveText('3 of 7 models allow this.')
+  await expect(element.getByRole('status')).toHaveText('4 of 8 models allow this.')
   await expectAccessible(page, { part: 'swarm-consistency' })
 })
 
