@@ -29,7 +29,7 @@ export const mutants: readonly Mutant<CapOptions, CapDecisions>[] = [
     name: 'keepsForever',
     description: 'A node never asks whether a bike is still wanted.',
     breaks: 'R2',
-    demonstration: { scenario: 'many-riders', seed: 1, hasRandomFaults: true },
+    demonstration: { scenario: 'many-riders', seed: 13, hasRandomFaults: true },
     decisions: { isAskedAgain: () => false },
   },
   {

@@ -63,7 +63,7 @@ export const mutants: readonly Mutant<QuorumStoreOptions, QuorumStoreDecisions>[
     name: 'comparesWithOneServer',
     description: 'Compares what it has with one other server only.',
     breaks: 'R4',
-    demonstration: { scenario: 'timetable', seed: 2, hasRandomFaults: true },
+    demonstration: { scenario: 'timetable', seed: 88, hasRandomFaults: true },
     decisions: { nextPeer: peers => peers.at(0) },
   },
   {

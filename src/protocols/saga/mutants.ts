@@ -8,7 +8,7 @@ export const mutants: readonly Mutant<SagaOptions, SagaDecisions>[] = [
     name: 'forgetsJourneys',
     description: 'An agent that restarts has forgotten the journeys that it had begun.',
     breaks: 'R1',
-    demonstration: { scenario: 'many-travellers', seed: 10, hasRandomFaults: true },
+    demonstration: { scenario: 'many-travellers', seed: 3, hasRandomFaults: true },
     decisions: { journeysAfterRestart: () => new Map() },
   },
   {

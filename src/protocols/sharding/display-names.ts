@@ -37,6 +37,8 @@ export const displayNames: DisplayNames = {
   isLastRound: ['last round', 'última ronda', 'última rodada'],
   cache: ['cache', 'caché', 'cache'],
   'reason.there is no room': ['there is no room', 'no hay sitio', 'não há espaço'],
+  others: ['laptops still to ask', 'portátiles por consultar', 'laptops a consultar'],
+  isSilent: ['one did not answer', 'uno no respondió', 'um não respondeu'],
   // Options
   partitioning: ['photos are divided', 'las fotos se reparten', 'as fotos são divididas'],
   'partitioning.remainder': ['by the remainder', 'por el resto', 'pelo resto'],
