@@ -10,6 +10,10 @@ export default defineLab({
   rules,
   mutants,
   hasVisibleRequestForm: true,
-  variedOptions: { semantics: ['atMostOnce', 'exactlyOnce'], seatCount: [12, 1_000] },
+  variedOptions: {
+    semantics: ['atMostOnce', 'exactlyOnce'],
+    seatCount: [30, 1_000],
+    backoff: ['exponentialWithJitter', 'exponential', 'none'],
+  },
   explorationBounds: { requests: [{ type: 'pay', order: 7 }] },
 })

@@ -132,7 +132,7 @@ export function remoteCall(
         onRequest: {
           /** Whoever asks again while an order is open sends it again at once. */
           pay(node, { order }, ticket, ctx) {
-            if (node.calls.size === openCallsMax) return ctx.refuse(ticket, 'too many are waiting')
+            if (node.calls.size >= openCallsMax) return ctx.refuse(ticket, 'too many are waiting')
             if (!decisions.canCall(node.breaker)) return ctx.refuse(ticket, 'come back later')
             const earlier = node.orders.get(order)
             if (earlier !== undefined) ctx.abandon(earlier.ticket, 'asked again')
@@ -140,7 +140,7 @@ export function remoteCall(
           },
 
           seatsLeft(node, _ask, ticket, ctx) {
-            if (node.calls.size === openCallsMax || !decisions.canCall(node.breaker))
+            if (node.calls.size >= openCallsMax || !decisions.canCall(node.breaker))
               return answerWithoutServer(node, ticket, ctx)
             // Random, so that an answer to a question from before a crash matches none of the new ones.
             const id = `seats.${ctx.random.between(0, 2 ** 32)}`

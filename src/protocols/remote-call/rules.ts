@@ -1,5 +1,6 @@
 // Rules of remote calls: how often an order may be paid, and what its buyer may be told.
 
+import { noteRequest, type OpenRequests, takeSettled } from '../../checkers/rules/client-requests.ts'
 import { emitted, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
@@ -33,26 +34,38 @@ export const rules = [
   alwaysAfterStep({
     id: 'R2',
     says: 'What a buyer is told is true: who is told a seat has paid for it, and who is told “no” has not paid.',
-    memory: ({ seatCount }) => ({ seatCount, seats: [] as readonly Seat[], orders: new Map<string, number>() }),
+    memory: ({ seatCount }) => ({
+      seatCount,
+      seats: [] as readonly Seat[],
+      orders: new Map() as OpenRequests<number>,
+      /** The seats that were left when somebody asked for their number. */
+      questions: new Map() as OpenRequests<number>,
+    }),
     check(memory, { peer, node, input, effects }) {
-      const { seatCount, orders } = memory
-      if (node.role === 'server') memory.seats = node.saved.seats
-      const isOld = emitted(effects, 'answeredFromMemory').length > 0
-      if (isOld && effects.some(effect => effect.type === 'answer' && Object(effect.answer).isCurrent))
-        return `${peer} says that an old number is current`
-      if (input.type === 'request') {
-        if (input.request.type === 'pay') orders.set(`${peer} ${input.ticket}`, input.request.order)
-        return true // what it is told at once is about this request, and not about the order
+      const { seatCount, seats, orders, questions } = memory
+      if (node.role === 'server') {
+        memory.seats = node.saved.seats
+        return memory.seats.length >= seats.length || `the server has forgotten who has paid for seat ${seats.length}`
       }
-      for (const effect of effects) {
-        const order = 'ticket' in effect && orders.get(`${peer} ${effect.ticket}`)
-        if (!order) continue
+      const left = seatCount - seats.length
+      noteRequest(questions, input, 'seatsLeft', () => left)
+      for (const [leftBefore, outcome] of takeSettled(questions, effects)) {
+        if (outcome.type !== 'answer') continue
+        const { count, isCurrent } = outcome.answer as { readonly count: number; readonly isCurrent: boolean }
+        if (count < left) return `${peer} says that only ${count} seats are left`
+        const isOld = count > leftBefore || emitted(effects, 'answeredFromMemory').length > 0
+        if (isCurrent && isOld) return `${peer} says that an old number is current`
+      }
+      noteRequest(orders, input, 'pay', ({ order }) => order)
+      for (const [order, outcome] of takeSettled(orders, effects)) {
+        if (input.type === 'request') continue // what it is told at once is about this request, and not about the order
         const isOwn = ({ client, id }: Seat) => client === peer && orderOf(id) === `${order}`
-        if (effect.type === 'refuse' && memory.seats.some(seat => seat.key !== null && isOwn(seat)))
+        if (outcome.type === 'refuse' && seats.some(seat => seat.key !== null && isOwn(seat)))
           return `${peer} is told that order ${order} has failed, and has paid for it`
-        if (effect.type !== 'answer') continue
-        const number = effect.answer as number
-        const seat = memory.seats[number - 1]
+        if (outcome.type === 'refuse' && left > 0) return `${peer} is told “no”, and order ${order} may still be paid`
+        if (outcome.type !== 'answer') continue
+        const number = outcome.answer as number
+        const seat = seats[number - 1]
         if (seat === undefined || !isOwn(seat) || number > seatCount)
           return `${peer} is told seat ${number}, which is not its own`
       }
@@ -65,17 +78,16 @@ export const rules = [
     says: 'After several failures a client leaves the server alone, and then tests it with one call at a time.',
     source: 'circuit breaker',
     before: node => (node.role === 'client' ? node.breaker : closed),
-    memory: () => ({ failures: new Map<PeerId, number>() }),
-    check({ failures }, { peer, input, effects }, _cluster, breaker = closed) {
+    memory: ({ hasCircuitBreaker }) => ({ hasCircuitBreaker, failures: new Map<PeerId, number>() }),
+    check({ hasCircuitBreaker, failures }, { peer, input, effects }, _cluster, breaker = closed) {
       const isAnswered = effects.some(({ type }) => type === 'cancel')
       const count = input.type === 'start' || isAnswered ? 0 : (failures.get(peer) ?? 0)
       failures.set(peer, count + emitted(effects, 'timedOut').length)
-      if (breaker.status === 'closed')
-        return (
-          emitted(effects, 'breakerOpened').length === 0 ||
-          failures.get(peer)! >= failuresMax ||
-          `${peer} leaves the server alone too early`
-        )
+      if (breaker.status === 'closed') {
+        const mustOpen = hasCircuitBreaker && failures.get(peer)! >= failuresMax
+        if (emitted(effects, 'breakerOpened').length > 0) return mustOpen || `${peer} leaves the server alone too early`
+        return !mustOpen || `${peer} does not leave the server alone`
+      }
       const callsMax = breaker.status === 'halfOpen' && breaker.probe === null ? 1 : 0
       return sent(effects, 'request').length <= callsMax || `${peer} does not leave the server alone`
     },

@@ -51,14 +51,17 @@ const crowd = (pauseMs: number) =>
 const moment = crowd(1_200)
 const threeSeconds = crowd(3_000)
 
-/** Whoever does not know whether it has paid asks again, with the same number. */
+/** Whoever does not know whether it has paid asks again, with the same number. Buyers at different clients use the same numbers. */
 const buyers: Workload<RemoteCall, { order: number; readonly node: number }> = {
   clientCount: 4,
-  thinkTimeMs: [10, 300],
+  thinkTimeMs: [10, 500],
   attemptTimeoutMs: 1_500,
-  initialMemory: (_client, random) => ({ order: 100 * random.between(1, 9_000), node: random.between(1, 100) }),
-  nextOperation(memory, random) {
-    if (++memory.order % 100 > 12) return null
+  initialMemory(client) {
+    const node = Number(/\d+$/.exec(client)) - 1
+    return { order: 100 * Math.floor(node / 3), node }
+  },
+  nextOperation(memory, random, { nowMs, endMs }) {
+    if (++memory.order % 100 > 40 || nowMs > endMs - 2_000) return null
     return random.chance(0.3) ? { f: 'seatsLeft', value: null } : { f: 'pay', value: memory.order }
   },
   requestFor: (_memory, { f, value }) =>

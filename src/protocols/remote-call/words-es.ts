@@ -137,5 +137,9 @@ export const words: LabTexts = {
     '{node} does not leave the server alone': '{node} no deja en paz al servidor',
     'a buyer at {node} still waits': 'un comprador en {node} sigue esperando',
     '{node} does not call the server any more': '{node} ya no llama al servidor',
+    'the server has forgotten who has paid for seat {seat}': 'el servidor ha olvidado quién pagó el asiento {seat}',
+    '{node} says that only {count} seats are left': '{node} dice que solo quedan {count} asientos',
+    '{node} is told “no”, and order {order} may still be paid':
+      'a {node} se le dice «no», y el pedido {order} aún puede pagarse',
   },
 }

@@ -138,5 +138,9 @@ export const words: LabTexts = {
     '{node} does not leave the server alone': '{node} não deixa o servidor em paz',
     'a buyer at {node} still waits': 'um comprador em {node} ainda espera',
     '{node} does not call the server any more': '{node} não chama mais o servidor',
+    'the server has forgotten who has paid for seat {seat}': 'o servidor esqueceu quem pagou o lugar {seat}',
+    '{node} says that only {count} seats are left': '{node} diz que restam só {count} lugares',
+    '{node} is told “no”, and order {order} may still be paid':
+      '{node} ouve “não”, e o pedido {order} ainda pode ser pago',
   },
 }

@@ -101,3 +101,13 @@ test('the circuit breaker opens after five failures in a row, and closes when on
   expect(client.events).toEqual([{ type: 'breakerClosed' }])
   expect(client.outcome).toEqual({ answer: 1 })
 })
+
+test('without a key, “sold out” after a second attempt is no refusal: the first one may have got the last seat', () => {
+  const client = nodeOf(n2, { semantics: 'atLeastOnce' })
+  client.ask({ type: 'pay', order: 7 })
+  client.reachTimer({ type: 'timeout', id: '7.1' })
+  client.reachTimer({ type: 'tryAgain', order: 7 })
+  const text = JSON.stringify({ jsonrpc: '2.0', error: { code: 1, message: 'sold out' }, id: '7.2' })
+  client.receiveMessage(server, { type: 'response', text })
+  expect(client.outcome).toBe('unknown')
+})
