@@ -22,6 +22,7 @@ export default defineLab({
       'roundRobin',
       'weightedRoundRobin',
       'consistentHashing',
+      'random',
     ],
   },
   explorationBounds: { requests: [{ type: 'eat', guest: 1 }] },

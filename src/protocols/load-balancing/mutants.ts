@@ -47,4 +47,18 @@ export const mutants: readonly Mutant<LoadBalancingOptions, LoadBalancingDecisio
     demonstration: { scenario: 'busy-lunch', hasRandomFaults: true },
     decisions: { firstId: () => 1 },
   },
+  {
+    name: 'takesTheLongerQueue',
+    description: 'Compares two queues the wrong way round.',
+    breaks: 'R8',
+    scenario: 'to-the-shorter-of-two',
+    decisions: { loadOf: guestCount => -guestCount },
+  },
+  {
+    name: 'weighsByTime',
+    description: 'Takes the time that a server needs for its weight, so the slow one has the most turns.',
+    breaks: 'R9',
+    scenario: 'fewer-turns-for-the-slow',
+    decisions: { weightOf: (isSlow, slowFactor) => (isSlow ? slowFactor : 1) },
+  },
 ]

@@ -83,6 +83,9 @@ export const loadBalancingDecisions = {
   /** A server that knows the guest is of use only if the next visit leads there, too. */
   hashedNumber: (guest: number, _visit: number): number => guest,
 
+  /** A fast server has as many turns as it is faster than the slow one. */
+  weightOf: (isSlow: boolean, slowFactor: number): number => (isSlow ? 1 : slowFactor),
+
   placeInQueue: (length: number): number => length,
 
   mayServe: (isSilent: boolean): boolean => !isSilent,
@@ -247,7 +250,7 @@ export function loadBalancing(
       case 'roundRobin':
         return takeTurns(node, servers, () => 1)
       case 'weightedRoundRobin':
-        return takeTurns(node, servers, server => (server === slowServer ? 1 : chosen.slowFactor))
+        return takeTurns(node, servers, server => decisions.weightOf(server === slowServer, chosen.slowFactor))
       case 'random':
         return servers[anyServer(loads, ctx.random)]!
       case 'leastConnections':

@@ -114,6 +114,39 @@ export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[]
     ],
   },
   {
+    name: 'fewer-turns-for-the-slow',
+    description: 'The tills take turns again, but the door knows which one is slow (weighted round robin).',
+    ...lunch,
+    options: { strategy: 'weightedRoundRobin' },
+    keyMoments: [
+      {
+        name: 'one-guest-in-ten',
+        title: 'One in ten',
+        caption:
+          '{n5} gets one guest in ten, and each of the others three. No queue grows, as long as nobody’s speed changes.',
+        when: lateGuest,
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'always-the-same-till',
+    description: 'The number of a guest decides the till, so each visit leads to the same one (consistent hashing).',
+    ...lunch,
+    durationMs: 180_000, // the slow server gets more than its share
+    options: { strategy: 'consistentHashing' },
+    keyMoments: [
+      {
+        name: 'known-but-waiting',
+        title: 'Known, and waiting',
+        caption:
+          'Each guest has a till of their own, which could remember them. But nobody looks at the queues, and that of {n5} grows.',
+        when: lateGuest,
+        isOpening: true,
+      },
+    ],
+  },
+  {
     name: 'a-till-closes',
     description:
       'A till closes in the middle of lunch, and tells nobody. Another one is away for a blink, and forgets its queue.',

@@ -8,11 +8,13 @@ export const words: LabTexts = {
   rules: {
     R1: 'A quien ha entrado se le atiende al final, aunque se caigan servidores.',
     R2: 'Cada servidor atiende a sus comensales en el orden en que llegaron.',
-    R3: 'No se manda a nadie a un servidor que no responde mientras otro sí lo hace.',
+    R3: 'No se manda a nadie a un servidor que no responde mientras otro sí lo hace. Quien vuelve a responder vuelve a recibir comensales.',
     R4: 'Con la cola más corta o con una cola para todos, nadie espera mientras un servidor está libre.',
     R5: 'Se manda a unos comensales a otro servidor, porque el suyo ya no los conoce.',
     R6: 'Con hashing consistente, un comensal va cada vez al mismo servidor, mientras respondan los mismos servidores.',
     R7: 'No hay dos comensales con el mismo número, tampoco si la puerta se ha caído entretanto.',
+    R8: 'Quien mira todas las colas toma la más corta, y quien mira dos nunca toma la más larga.',
+    R9: 'Los servidores que se turnan reciben su parte de los comensales: la misma, o una acorde con su velocidad.',
   },
   scenarioTitles: {
     'one-after-the-other': 'Por turnos',
@@ -21,6 +23,8 @@ export const words: LabTexts = {
     'one-queue-for-all': 'Una cola para todos',
     'a-till-closes': 'Una caja cierra',
     'busy-lunch': 'Comedor lleno',
+    'fewer-turns-for-the-slow': 'Menos turnos para la lenta',
+    'always-the-same-till': 'Siempre la misma caja',
   },
   scenarios: {
     'one-after-the-other': 'Cuatro cajas se turnan. Una es tres veces más lenta que las demás, y nadie lo sabe.',
@@ -30,6 +34,10 @@ export const words: LabTexts = {
     'a-till-closes':
       'Una caja cierra en plena comida, y no avisa a nadie. Otra se ausenta un instante, y olvida su cola.',
     'busy-lunch': 'Ocho personas comen una y otra vez, en cuatro cajas rápidas.',
+    'fewer-turns-for-the-slow':
+      'Las cajas vuelven a turnarse, pero la puerta sabe cuál es lenta (turno rotatorio ponderado).',
+    'always-the-same-till':
+      'El número del comensal decide la caja, así que cada visita lleva a la misma (hashing consistente).',
   },
   mutants: {
     trustsTheQueue: 'Cree que quien fue enviado a un servidor sigue en su cola.',
@@ -38,6 +46,8 @@ export const words: LabTexts = {
     countsOnlyWhoWaits: 'Toma por libre a un servidor mientras atiende a su único comensal.',
     hashesTheVisit: 'Busca un servidor con el número de la visita, y no con el del comensal.',
     countsFromOne: 'Tras una caída, vuelve a empezar con el comensal número 1.',
+    takesTheLongerQueue: 'Compara dos colas al revés.',
+    weighsByTime: 'Toma como peso el tiempo que necesita un servidor, así que el lento tiene más turnos.',
   },
   events: {
     joined: 'El comensal {guest} va a {server}.',
@@ -86,15 +96,27 @@ export const words: LabTexts = {
       caption:
         '{n4} se ausentó un instante. Responde otra vez, pero no conoce a nadie de su cola, y {n1} los manda a otra.',
     },
+    'one-guest-in-ten': {
+      title: 'Uno de cada diez',
+      caption:
+        '{n5} recibe un comensal de cada diez, y cada una de las otras, tres. Ninguna cola crece, mientras nadie cambie de ritmo.',
+    },
+    'known-but-waiting': {
+      title: 'Conocido, y esperando',
+      caption: 'Cada comensal tiene su caja, que podría recordarlo. Pero nadie mira las colas, y la de {n5} crece.',
+    },
   },
   evidence: {
     'guest {guest} is sent to {server}, which does not know them':
       'el comensal {guest} va a {server}, que no lo conoce',
     'two guests have number {id}': 'dos comensales tienen el número {id}',
-    'guest {forgotten} still waits': 'el comensal {forgotten} sigue esperando',
     'at {peer}, somebody goes ahead of those who came before':
       'en {peer}, alguien se cuela delante de quienes llegaron antes',
     '{wrong} is silent, and still gets guests': '{wrong} no responde, y sigue recibiendo comensales',
-    'the latest guest waits, and {free} is free': 'el último comensal espera, y {free} está libre',
+    'a guest waits, and {free} is free': 'un comensal espera, y {free} está libre',
+    'guest {forgotten} still waits': 'el comensal {forgotten} sigue esperando',
+    '{shunned} answers, and gets no guests': '{shunned} responde, y no recibe comensales',
+    'the queue of {shorter} is shorter than that of {server}': 'la cola de {shorter} es más corta que la de {server}',
+    '{server} gets the turns of {behind}': '{server} recibe los turnos de {behind}',
   },
 }

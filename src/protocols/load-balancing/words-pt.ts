@@ -8,11 +8,13 @@ export const words: LabTexts = {
   rules: {
     R1: 'Quem entrou é atendido no fim, mesmo que servidores caiam.',
     R2: 'Cada servidor atende seus clientes na ordem em que chegaram.',
-    R3: 'Ninguém é enviado a um servidor que não responde enquanto outro responde.',
+    R3: 'Ninguém é mandado a um servidor que não responde enquanto outro responde. Quem volta a responder volta a receber clientes.',
     R4: 'Com a fila mais curta ou com uma fila para todos, ninguém espera enquanto um servidor está livre.',
     R5: 'Clientes são enviados a outro servidor, porque o deles já não os conhece.',
     R6: 'Com hashing consistente, um cliente vai sempre ao mesmo servidor, enquanto os mesmos servidores respondem.',
     R7: 'Não há dois clientes com o mesmo número, nem se a porta caiu nesse meio-tempo.',
+    R8: 'Quem olha todas as filas pega a mais curta, e quem olha duas nunca pega a mais longa.',
+    R9: 'Os servidores que se revezam recebem a sua parte dos clientes: a mesma, ou uma de acordo com a sua velocidade.',
   },
   scenarioTitles: {
     'one-after-the-other': 'Um de cada vez',
@@ -21,6 +23,8 @@ export const words: LabTexts = {
     'one-queue-for-all': 'Uma fila para todos',
     'a-till-closes': 'Um caixa fecha',
     'busy-lunch': 'Refeitório cheio',
+    'fewer-turns-for-the-slow': 'Menos vezes para o lento',
+    'always-the-same-till': 'Sempre o mesmo caixa',
   },
   scenarios: {
     'one-after-the-other': 'Quatro caixas se revezam. Um é três vezes mais lento que os outros, e ninguém sabe.',
@@ -30,6 +34,9 @@ export const words: LabTexts = {
     'a-till-closes':
       'Um caixa fecha no meio do almoço e não avisa ninguém. Outro some por um instante e esquece sua fila.',
     'busy-lunch': 'Oito pessoas almoçam sem parar, em quatro caixas rápidos.',
+    'fewer-turns-for-the-slow': 'Os caixas se revezam de novo, mas a porta sabe qual é lento (rodízio ponderado).',
+    'always-the-same-till':
+      'O número do cliente decide o caixa, então cada visita leva ao mesmo (hashing consistente).',
   },
   mutants: {
     trustsTheQueue: 'Acredita que quem foi enviado a um servidor ainda está na fila dele.',
@@ -38,6 +45,8 @@ export const words: LabTexts = {
     countsOnlyWhoWaits: 'Toma por livre um servidor enquanto ele atende seu único cliente.',
     hashesTheVisit: 'Procura um servidor com o número da visita, e não com o do cliente.',
     countsFromOne: 'Depois de uma queda, recomeça com o cliente número 1.',
+    takesTheLongerQueue: 'Compara duas filas ao contrário.',
+    weighsByTime: 'Toma como peso o tempo de que um servidor precisa, então o lento tem mais vezes.',
   },
   events: {
     joined: 'O cliente {guest} vai para {server}.',
@@ -84,14 +93,27 @@ export const words: LabTexts = {
       caption:
         '{n4} sumiu por um instante. Responde de novo, mas não conhece ninguém da sua fila, e {n1} os envia a outra.',
     },
+    'one-guest-in-ten': {
+      title: 'Um em cada dez',
+      caption:
+        '{n5} recebe um cliente em cada dez, e cada um dos outros, três. Nenhuma fila cresce, enquanto ninguém mudar de ritmo.',
+    },
+    'known-but-waiting': {
+      title: 'Conhecido, e esperando',
+      caption:
+        'Cada cliente tem o seu caixa, que poderia se lembrar dele. Mas ninguém olha as filas, e a de {n5} cresce.',
+    },
   },
   evidence: {
     'guest {guest} is sent to {server}, which does not know them':
       'o cliente {guest} vai a {server}, que não o conhece',
     'two guests have number {id}': 'dois clientes têm o número {id}',
-    'guest {forgotten} still waits': 'o cliente {forgotten} continua esperando',
     'at {peer}, somebody goes ahead of those who came before': 'em {peer}, alguém passa à frente de quem chegou antes',
     '{wrong} is silent, and still gets guests': '{wrong} não responde, e continua recebendo clientes',
-    'the latest guest waits, and {free} is free': 'o último cliente espera, e {free} está livre',
+    'a guest waits, and {free} is free': 'um cliente espera, e {free} está livre',
+    'guest {forgotten} still waits': 'o cliente {forgotten} ainda espera',
+    '{shunned} answers, and gets no guests': '{shunned} responde, e não recebe clientes',
+    'the queue of {shorter} is shorter than that of {server}': 'a fila de {shorter} é mais curta que a de {server}',
+    '{server} gets the turns of {behind}': '{server} recebe as vezes de {behind}',
   },
 }
