@@ -13,6 +13,8 @@ export default defineLab({
   faultSchedule: defaultFaultSchedule,
   variedOptions: {
     delivery: ['atLeastOnce', 'exactlyOnce', 'atMostOnce'],
+    readBy: ['group', 'group', 'group', 'everybody'],
+    partitionCount: [2, 3, 5],
     assignor: ['sticky', 'range', 'roundRobin'],
   },
   explorationBounds: { requests: [{ type: 'post', name: 'Mia', address: 'Rome', effort: 1 }] },

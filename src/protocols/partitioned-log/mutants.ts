@@ -48,4 +48,11 @@ export const mutants: readonly Mutant<PartitionedLogOptions, PartitionedLogDecis
     demonstration: { scenario: 'post-office', seed: 7, hasRandomFaults: true },
     decisions: { isProgress: (offset, committedOffset) => offset !== committedOffset },
   },
+  {
+    name: 'commitsOneTooMany',
+    description: 'A clerk also ticks off the note that it has only begun.',
+    breaks: 'R6',
+    scenario: 'queue-by-name',
+    decisions: { offsetToCommit: ({ offset }) => offset + 1 },
+  },
 ]

@@ -1,9 +1,20 @@
 // Rules of the partitioned log: which promise each way to commit keeps, and in which order notes are done.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { noteRequest, type OpenRequests, takeSettled } from '../../checkers/rules/client-requests.ts'
+import { emitted, received } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
-import { broker, type PartitionedLogNode, type PartitionedLogOptions, roles } from './protocol.ts'
-import type { PartitionedLog } from './schemas.ts'
+import type { PeerId } from '../../core/ids.ts'
+import {
+  type Broker,
+  broker,
+  type PartitionedLogNode,
+  type PartitionedLogOptions,
+  type Reader,
+  roles,
+} from './protocol.ts'
+import type { Note, PartitionedLog } from './schemas.ts'
+
+type Place = NonNullable<Reader['current']>
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<
   PartitionedLog,
@@ -14,11 +25,11 @@ const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<
 export const rules = [
   eventually({
     id: 'R1',
-    says: 'With at least once and exactly once, every note is done in the end.',
+    says: 'In the end every note is ticked off, and with at least once and exactly once it is done.',
     check({ delivery, readBy }, cluster) {
       const node = cluster.node(broker)
       const isBrokerUp = node?.role === 'broker' && cluster.livenessCore.includes(broker)
-      if (delivery === 'atMostOnce' || !isBrokerUp || cluster.livenessCore.length === 1) return true
+      if (!isBrokerUp || cluster.livenessCore.length === 1) return true
       if (readBy === 'everybody') {
         const slow = roles.in('reader', cluster.livenessCore).find(peer => {
           const reader = cluster.node(peer)
@@ -29,7 +40,9 @@ export const rules = [
         return slow === undefined || `${slow} has not read all notes`
       }
       const forgotten = node.saved.partitions.flatMap(({ entries }) => entries).find(({ done }) => done === null)
-      return forgotten === undefined || `nobody has done the note of ${forgotten.name}`
+      if (forgotten !== undefined && delivery !== 'atMostOnce') return `nobody has done the note of ${forgotten.name}`
+      const [open] = node.saved.partitions.flatMap(({ entries, committedOffset }) => entries.slice(committedOffset))
+      return open === undefined || `nobody has ticked off the note of ${open.name}`
     },
   }),
 
@@ -51,8 +64,11 @@ export const rules = [
     id: 'R3',
     says: 'An older address never replaces a newer one, unless a note is done again.',
     source: 'order within a partition',
-    before: node => (node.role === 'broker' ? node.saved : null),
-    check(_options, { effects }, _cluster, before = null) {
+    /** What is saved never changes, so it need not be copied after each step, as `before` would. */
+    memory: () => ({ saved: null as Broker['saved'] | null }),
+    check(memory, { node, effects }) {
+      const before = memory.saved
+      if (node.role === 'broker') memory.saved = node.saved
       const [written] = emitted(effects, 'wrote')
       if (written === undefined || before === null) return true
       const { name, address, reader, partition, offset } = written
@@ -67,25 +83,77 @@ export const rules = [
     id: 'R4',
     says: 'What is ticked off stays so, and whoever has lost a queue cannot say how far it is done.',
     source: 'generations of a consumer group',
-    before: node => (node.role === 'broker' ? node.saved.partitions.map(log => log.committedOffset) : []),
-    check(_options, { peer, node, input }, _cluster, before = []) {
-      if (node.role !== 'broker' || input.type !== 'message' || input.message.type !== 'commit') return true
-      const { partition, generation } = input.message
-      const offset = node.saved.partitions[partition]?.committedOffset ?? 0
-      const isChanged = offset !== before[partition]
-      if (isChanged && offset < before[partition]!) return `${input.from} has done more than ${peer} believes`
-      const isOld = generation !== node.saved.generation
-      return !(isChanged && isOld) || `${peer} believes ${input.from}, which has lost the queue`
+    /** All of it outlasts a crash of the broker. `readers`: by partition, in the latest generation. */
+    memory: () => ({ offsets: [] as readonly number[], generation: 0, readers: new Map<number, PeerId>() }),
+    check(memory, { peer, node, input, effects }) {
+      if (node.role !== 'broker') return true
+      for (const { generation } of emitted(effects, 'rebalanced')) {
+        if (generation <= memory.generation) return `two divisions of the queues have number ${generation}`
+        const owners = [...node.assignment].flatMap(([reader, owned]) =>
+          owned.map(({ partition }) => [partition, reader] as const),
+        )
+        memory.generation = generation
+        memory.readers = new Map(owners)
+        if (memory.readers.size < owners.length) return 'two clerks have the same queue'
+      }
+      const before = memory.offsets
+      memory.offsets = node.saved.partitions.map(({ committedOffset }) => committedOffset)
+      if (before.some((offset, partition) => memory.offsets[partition]! < offset))
+        return `more is done than ${peer} believes`
+      const commit = received(input, 'commit')
+      if (commit === undefined) return true
+      const { partition, generation } = commit.message
+      const isReader = generation === memory.generation && memory.readers.get(partition) === commit.from
+      const isChanged = memory.offsets[partition] !== before[partition]
+      return isReader || !isChanged || `${peer} believes ${commit.from}, which has lost the queue`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R6',
+    says: 'A note stays at the place that its sender was told. Only with at most once it may be skipped, or ticked off before it is done.',
+    memory: ({ delivery, readBy }: PartitionedLogOptions) => ({
+      delivery,
+      readBy,
+      posts: new Map() as OpenRequests<Note>,
+      confirmed: [] as (Note & Place)[],
+      /** By reader, or for the whole group, and by partition: how many notes are done. */
+      doneCounts: new Map<string, number>(),
+    }),
+    check({ delivery, readBy, posts, confirmed, doneCounts }, { peer, node, input, effects }) {
+      for (const { partition, offset } of emitted(effects, 'did')) {
+        const key = `${readBy === 'everybody' ? peer : 'group'} ${partition}`
+        const doneCount = doneCounts.get(key) ?? 0
+        if (offset > doneCount && (delivery !== 'atMostOnce' || readBy === 'everybody')) return `${peer} skips a note`
+        doneCounts.set(key, Math.max(doneCount, offset + 1))
+      }
+      if (node.role !== 'broker') return true
+      noteRequest(posts, input, 'post', note => note)
+      for (const [note, outcome] of takeSettled(posts, effects))
+        if (outcome.type === 'answer') confirmed.push({ ...note, ...(outcome.answer as Place) })
+      const { partitions } = node.saved
+      const lost = confirmed.find(({ name, address, partition, offset }) => {
+        const entry = partitions[partition]?.entries[offset]
+        return entry?.name !== name || entry.address !== address
+      })
+      if (lost !== undefined) return `the note of ${lost.name} is lost`
+      for (const { entries, committedOffset } of delivery === 'atMostOnce' ? [] : partitions) {
+        const early = entries.find(({ done }, offset) => done === null && offset < committedOffset)
+        if (early !== undefined) return `the note of ${early.name} is ticked off, and not done`
+      }
+      return true
     },
   }),
 
   sometimesAfterStep({
     id: 'R5',
     says: 'A note is done once more, as its clerk left before it could say so.',
-    before: node => (node.role === 'broker' ? node.saved : null),
-    check: (_options, { effects }, _cluster, before = null) =>
-      emitted(effects, 'wrote').some(
-        ({ partition, offset }) => before?.partitions[partition]?.entries[offset]?.done != null,
-      ),
+    memory: () => new Set<string>(),
+    check(written, { effects }) {
+      const places = emitted(effects, 'wrote').map(({ partition, offset }) => `${partition} ${offset}`)
+      const isAgain = places.some(place => written.has(place))
+      for (const place of places) written.add(place)
+      return isAgain
+    },
   }),
 ]

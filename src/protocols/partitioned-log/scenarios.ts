@@ -38,7 +38,7 @@ const addresses = 'Bern Bonn Cairo Graz Lima Lyon Oslo Quito Rome Turin'.split('
 /** People who move house again and again. */
 const movers: Workload<PartitionedLog, { left: number }> = {
   clientCount: 4,
-  thinkTimeMs: [20, 200],
+  thinkTimeMs: [20, 700],
   attemptTimeoutMs: 1_000,
   initialMemory: () => ({ left: 20 }),
   nextOperation: (memory, random, { nowMs, endMs }) =>
@@ -117,6 +117,23 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
         caption:
           '{n2} takes the queue over, and begins behind the thick line. Nothing is forgotten, and one note is done twice.',
         when: { node: broker, emits: 'wrote', fields: { name: 'Omar' } },
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'ticked-off-first',
+    description: 'Each clerk ticks a note off before it begins. One goes home in the middle of a note.',
+    ...office,
+    options: { delivery: 'atMostOnce' },
+    script: [...firstNotes, ...laterNotes, { ...goesHome, atMs: 7_200 }],
+    keyMoments: [
+      {
+        name: 'never-done',
+        title: 'Never done',
+        caption:
+          'The note of {Omar} was ticked off when {n4} went home with it. Nothing is done twice, and this note never.',
+        when: { node: broker, emits: 'wrote', fields: { name: 'Rosa' } },
         isOpening: true,
       },
     ],

@@ -6,11 +6,12 @@ export const words: LabTexts = {
   title: 'Colas de mensajes: Roma. ¡No, Oslo!',
   says: 'Solo las notas de una misma cola conservan su orden. Quien escribe dos veces debe acabar en una sola cola.',
   rules: {
-    R1: 'Con «al menos una vez» y «exactamente una vez», todas las notas se hacen al final.',
+    R1: 'Al final todas las notas quedan marcadas, y con «al menos una vez» y «exactamente una vez», hechas.',
     R2: 'Con «exactamente una vez» ninguna dirección se escribe dos veces. Con «como máximo una vez» ninguna nota se hace dos veces.',
     R3: 'Una dirección antigua nunca sustituye a una nueva, salvo que una nota se haga otra vez.',
     R4: 'Lo marcado sigue marcado, y quien ha perdido una cola no puede decir hasta dónde está hecha.',
     R5: 'Una nota se hace otra vez, porque su empleado se fue antes de poder decirlo.',
+    R6: 'Una nota sigue en el lugar que se le dijo a su remitente. Solo con «como máximo una vez» puede saltarse, o marcarse antes de estar hecha.',
   },
   scenarioTitles: {
     'any-queue': 'Cualquier cola',
@@ -19,6 +20,7 @@ export const words: LabTexts = {
     'together-with-the-tick': 'Junto con la marca',
     'everybody-reads': 'Todos leen',
     'post-office': 'Oficina de correos',
+    'ticked-off-first': 'Primero la marca',
   },
   scenarios: {
     'any-queue':
@@ -30,6 +32,7 @@ export const words: LabTexts = {
     'everybody-reads':
       'Esta vez no son direcciones: estas notas son noticias, y cada uno de los tres quiere leerlas todas.',
     'post-office': 'Cuatro personas se mudan una y otra vez, y cada vez envían una nota.',
+    'ticked-off-first': 'Cada empleado marca una nota antes de empezarla. Uno se va a casa en mitad de una nota.',
   },
   mutants: {
     forgetsTicks: 'Cree lo último que oye de un empleado, aunque algo anterior llegue tarde.',
@@ -38,6 +41,7 @@ export const words: LabTexts = {
     waitsForever: 'Un empleado conserva sus colas por mucho que calle.',
     writesAgain: 'Una dirección se escribe sin mirar lo que ya está marcado.',
     believesOldReaders: 'También quien ha perdido una cola puede decir hasta dónde está hecha.',
+    commitsOneTooMany: 'Un empleado marca también la nota que solo ha empezado.',
   },
   events: {
     did: '{node} ha hecho la nota {offset} de la cola {partition}.',
@@ -84,13 +88,24 @@ export const words: LabTexts = {
       caption:
         'La línea gruesa avanza con cada dirección. Quien se queda con la cola empieza justo detrás de la última.',
     },
+    'never-done': {
+      title: 'Nunca hecha',
+      caption:
+        'La nota de {Omar} ya estaba marcada cuando {n4} se fue con ella. Nada se hace dos veces, y esta nota, nunca.',
+    },
   },
   evidence: {
-    '{input} has done more than {peer} believes': '{input} ha hecho más de lo que cree {peer}',
     '{slow} has not read all notes': '{slow} no ha leído todas las notas',
     'nobody has done the note of {forgotten}': 'nadie ha hecho la nota de {forgotten}',
     '{peer} does a note once more': '{peer} hace una nota otra vez',
     '{reader} writes {address} over {current}': '{reader} escribe {address} sobre {current}',
     '{peer} believes {input}, which has lost the queue': '{peer} cree a {input}, que ha perdido la cola',
+    'more is done than {peer} believes': 'hay más hecho de lo que cree {peer}',
+    'nobody has ticked off the note of {name}': 'nadie ha marcado la nota de {name}',
+    'two divisions of the queues have number {generation}': 'dos repartos de las colas tienen el número {generation}',
+    'two clerks have the same queue': 'dos empleados tienen la misma cola',
+    '{peer} skips a note': '{peer} se salta una nota',
+    'the note of {name} is lost': 'la nota de {name} se ha perdido',
+    'the note of {name} is ticked off, and not done': 'la nota de {name} está marcada, y no hecha',
   },
 }

@@ -6,11 +6,12 @@ export const words: LabTexts = {
   title: 'Filas de mensagens: Roma. Não, Oslo!',
   says: 'Só os bilhetes da mesma fila mantêm a ordem. Quem escreve duas vezes precisa cair em uma só fila.',
   rules: {
-    R1: 'Com “ao menos uma vez” e “exatamente uma vez”, todos os bilhetes são feitos no fim.',
+    R1: 'No fim todas as notas ficam marcadas, e com “ao menos uma vez” e “exatamente uma vez”, feitas.',
     R2: 'Com “exatamente uma vez” nenhum endereço é escrito duas vezes. Com “no máximo uma vez” nenhum bilhete é feito duas vezes.',
     R3: 'Um endereço antigo nunca substitui um novo, a não ser que um bilhete seja feito de novo.',
     R4: 'O que foi marcado continua marcado, e quem perdeu uma fila não pode dizer até onde ela está feita.',
     R5: 'Um bilhete é feito de novo, porque seu funcionário saiu antes de poder dizer isso.',
+    R6: 'Uma nota fica no lugar informado ao remetente. Só com “no máximo uma vez” ela pode ser pulada, ou marcada antes de estar feita.',
   },
   scenarioTitles: {
     'any-queue': 'Qualquer fila',
@@ -19,6 +20,7 @@ export const words: LabTexts = {
     'together-with-the-tick': 'Junto com a marca',
     'everybody-reads': 'Todos leem',
     'post-office': 'Agência dos correios',
+    'ticked-off-first': 'Primeiro a marca',
   },
   scenarios: {
     'any-queue':
@@ -29,6 +31,7 @@ export const words: LabTexts = {
     'together-with-the-tick': 'O endereço e sua marca são escritos juntos, e o mesmo funcionário vai para casa.',
     'everybody-reads': 'Desta vez não são endereços: estas notas são notícias, e cada um dos três quer ler todas.',
     'post-office': 'Quatro pessoas se mudam sem parar, e a cada vez enviam um bilhete.',
+    'ticked-off-first': 'Cada funcionário marca uma nota antes de começar. Um vai para casa no meio de uma nota.',
   },
   mutants: {
     forgetsTicks: 'Acredita no que ouve por último de um funcionário, mesmo que algo anterior chegue tarde.',
@@ -37,6 +40,7 @@ export const words: LabTexts = {
     waitsForever: 'Um funcionário mantém suas filas por mais que se cale.',
     writesAgain: 'Um endereço é escrito sem olhar o que já está marcado.',
     believesOldReaders: 'Também quem perdeu uma fila pode dizer até onde ela está feita.',
+    commitsOneTooMany: 'Um funcionário marca também a nota que só começou.',
   },
   events: {
     did: '{node} fez o bilhete {offset} da fila {partition}.',
@@ -82,13 +86,24 @@ export const words: LabTexts = {
       title: 'Nada duas vezes',
       caption: 'A linha grossa avança com cada endereço. Quem assume a fila começa logo depois do último.',
     },
+    'never-done': {
+      title: 'Nunca feita',
+      caption:
+        'A nota de {Omar} já estava marcada quando {n4} foi embora com ela. Nada é feito duas vezes, e esta nota, nunca.',
+    },
   },
   evidence: {
-    '{input} has done more than {peer} believes': '{input} fez mais do que {peer} acredita',
     '{slow} has not read all notes': '{slow} não leu todas as notas',
     'nobody has done the note of {forgotten}': 'ninguém fez o bilhete de {forgotten}',
     '{peer} does a note once more': '{peer} faz um bilhete de novo',
     '{reader} writes {address} over {current}': '{reader} escreve {address} sobre {current}',
     '{peer} believes {input}, which has lost the queue': '{peer} acredita em {input}, que perdeu a fila',
+    'more is done than {peer} believes': 'há mais feito do que {peer} acredita',
+    'nobody has ticked off the note of {name}': 'ninguém marcou a nota de {name}',
+    'two divisions of the queues have number {generation}': 'duas divisões das filas têm o número {generation}',
+    'two clerks have the same queue': 'dois funcionários têm a mesma fila',
+    '{peer} skips a note': '{peer} pula uma nota',
+    'the note of {name} is lost': 'a nota de {name} se perdeu',
+    'the note of {name} is ticked off, and not done': 'a nota de {name} está marcada, e não feita',
   },
 }
