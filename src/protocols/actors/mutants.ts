@@ -60,4 +60,11 @@ export const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     scenario: 'nobody-waits',
     decisions: { mayReadNext: (inHand, asked) => inHand === 0 && asked === 0 },
   },
+  {
+    name: 'readsTheLatestFirst',
+    description: 'Takes its mail from the top of the pile.',
+    breaks: 'R9',
+    scenario: 'one-bad-order',
+    decisions: { nextLetter: waiting => waiting.at(-1)! },
+  },
 ]

@@ -34,6 +34,9 @@ export const actorDecisions = {
   mayReadNext: (inHand: number, asked: number, whileAsking: ActorOptions['whileAsking']): boolean =>
     inHand === 0 && (asked === 0 || whileAsking === 'goesOn'),
 
+  /** Two messages of one sender may depend on each other. */
+  nextLetter: (waiting: readonly Letter[]): Letter => waiting[0]!,
+
   /** A cook may still have orders from before a crash of the waiter. */
   firstOrderId: (random: Random): number => random.between(0, 2 ** 40),
 
@@ -211,8 +214,8 @@ export function actors(given: Partial<ActorOptions> = {}, decisions = actorDecis
       (node.role === 'waiter' || node.status === 'working') &&
       decisions.mayReadNext(mailbox.inHand.length, mailbox.asked.length, whileAsking)
     ) {
-      const [letter, ...waiting] = mailbox.waiting as [Letter, ...Letter[]]
-      mailbox.waiting = waiting
+      const letter = decisions.nextLetter(mailbox.waiting)
+      mailbox.waiting = mailbox.waiting.filter(other => other !== letter)
       const peer = whoKnows(letter, ctx)
       if (peer !== undefined) ask(node, letter, peer, ctx)
       else beginWork(node, letter, ctx)

@@ -1,10 +1,16 @@
 // Rules of actors: one thing at a time, a clean start after a failure, and nobody who waits for ever.
 
+import {
+  nodeWithFailingRequests,
+  noRequests,
+  observeRequests,
+  overdueRequest,
+} from '../../checkers/rules/client-requests.ts'
 import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { Ticket } from '../../core/ids.ts'
 import { isBlocked } from './mailbox.ts'
-import { type ActorNode, type Cook, roles, supervisor } from './node-state.ts'
+import { type ActorNode, type Cook, supervisor } from './node-state.ts'
 import type { ActorOptions } from './protocol.ts'
 import type { Actors } from './schemas.ts'
 
@@ -38,11 +44,13 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R3',
-    says: 'What made an actor fail is not given to it again.',
+    says: 'What made an actor fail is not given to it again, and nothing else is taken from it.',
     source: 'poison message',
     before: node => (node.role === 'cook' && node.status === 'failed' ? node.mailbox.inHand[0]?.number : undefined),
-    check(_options, { peer, node, input }, _cluster, culprit) {
-      if (node.role !== 'cook' || culprit === undefined || received(input, 'decide') === undefined) return true
+    check(_options, { peer, node, input, effects }, _cluster, culprit) {
+      if (node.role !== 'cook' || received(input, 'decide') === undefined) return true
+      if (culprit === undefined)
+        return sent(effects, 'cannotCook').length === 0 || `${peer} gives up an order, and has not failed`
       const letters = [...node.mailbox.inHand, ...node.mailbox.waiting]
       const isAgain = node.status === 'working' && letters.some(({ number }) => number === culprit)
       return !isAgain || `${peer} begins again with what made it fail`
@@ -51,18 +59,31 @@ export const rules = [
 
   eventually({
     id: 'R4',
-    says: 'An actor that has failed starts anew or is stopped in the end, and no mail is left unread.',
+    says: 'An actor that has failed starts anew or is stopped in the end. No mail is left unread, and no guest without an answer.',
     source: 'supervision',
-    check(_options, cluster) {
-      const { livenessCore } = cluster
-      for (const peer of livenessCore.includes(supervisor) ? roles.in('cook', livenessCore) : []) {
-        const node = cluster.node(peer)
-        if (node?.role !== 'cook') continue
-        if (node.status === 'failed') return `${peer} has failed, and nobody has noticed`
+    memory: (options: ActorOptions) => ({ ...options, orders: noRequests<Actors>() }),
+    observe: ({ orders }, event) =>
+      observeRequests(orders, event, {
+        isFailure: ({ type }, { dish }) => type !== 'answer' && dish !== 'souffle',
+        kindOf: ({ dish }) => dish,
+      }),
+    check({ orders, guestPatienceMs, supervision, whileAsking }, cluster) {
+      const { livenessCore, members } = cluster
+      for (const peer of livenessCore) {
+        const node = cluster.node(peer)!
+        if (node.role === 'supervisor') continue
+        if (node.role === 'cook' && node.status === 'failed') {
+          if (livenessCore.includes(supervisor)) return `${peer} has failed, and nobody has noticed`
+          continue
+        }
         const { inHand, asked, waiting } = node.mailbox
         if (inHand.length + asked.length === 0 && waiting.length > 0) return `${peer} does not read its mail`
       }
-      return true
+      if (overdueRequest(orders, cluster, 2 * guestPatienceMs) !== undefined) return 'a guest waits for ever'
+      // Otherwise a failure or a deadlock also costs other guests their dinner.
+      const mustServe = supervision === 'restart' && whileAsking === 'goesOn' && livenessCore.length === members.length
+      const isFailing = mustServe && nodeWithFailingRequests(orders, cluster) !== undefined
+      return !isFailing || 'a dish that has a recipe is not served any more'
     },
   }),
 
@@ -97,6 +118,19 @@ export const rules = [
         isBlocked(otherNode.mailbox) &&
         otherNode.mailbox.asked.some(asked => asked.peer === peer)
       return !isDeadlock || `${peer} and ${other} wait for each other`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R9',
+    says: 'An actor reads its mail in the order in which it came.',
+    source: 'first in, first out',
+    check(_options, { peer, node }) {
+      if (node.role === 'supervisor') return true
+      const { waiting, inHand, asked } = node.mailbox
+      const latest = Math.max(0, ...[...inHand, ...asked].map(({ number }) => number))
+      const isOvertaken = waiting.some(({ number, isAnswered }) => !isAnswered && number < latest)
+      return !isOvertaken || `${peer} reads a later letter first`
     },
   }),
 

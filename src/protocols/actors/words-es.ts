@@ -8,12 +8,13 @@ export const words: LabTexts = {
   rules: {
     R1: 'Un actor hace una cosa a la vez.',
     R2: 'A quien se le sirve un plato recibe lo que pidió, y nada más.',
-    R3: 'Lo que hizo fallar a un actor no se le da otra vez.',
-    R4: 'Un actor que ha fallado empieza de nuevo o se le para al final, y ningún correo queda sin leer.',
+    R3: 'Lo que hizo fallar a un actor no se le da otra vez, y no se le quita nada más.',
+    R4: 'Un actor que ha fallado empieza de nuevo o se le para al final. Ningún correo queda sin leer, y ningún comensal sin respuesta.',
     R5: 'Ningún pedido se pierde con un cocinero: espera allí, se cocina, o vuelve a quien lo envió.',
     R6: 'No hay dos actores que se esperen el uno al otro.',
     R7: 'Un actor empieza de nuevo, y sigue con el correo que ha esperado.',
     R8: 'Se sirve un plato sobre el que alguien tenía una pregunta.',
+    R9: 'Un actor lee su correo en el orden en que llegó.',
   },
   scenarioTitles: {
     'one-bad-order': 'Un mal pedido',
@@ -44,6 +45,7 @@ export const words: LabTexts = {
     losesItsMail: 'Se para, y no avisa a nadie cuyo pedido aún espera.',
     emptiesTheMailbox: 'Empieza de nuevo sin el correo que ha esperado.',
     alwaysWaits: 'No lee nada hasta que se responde a su pregunta.',
+    readsTheLatestFirst: 'Toma su correo de lo alto del montón.',
   },
   events: {
     served: 'Quien ha pedido {dish} recibe {plate}.',
@@ -135,5 +137,9 @@ export const words: LabTexts = {
     '{peer} has lost an order': '{peer} ha perdido un pedido',
     'two guests have order number {id}': 'dos comensales tienen el pedido número {id}',
     '{peer} and {other} wait for each other': '{peer} y {other} se esperan el uno al otro',
+    'a guest waits for ever': 'un comensal espera para siempre',
+    'a dish that has a recipe is not served any more': 'un plato que tiene receta ya no se sirve',
+    '{peer} reads a later letter first': '{peer} lee antes una carta posterior',
+    '{peer} gives up an order, and has not failed': '{peer} abandona un pedido sin haber fallado',
   },
 }

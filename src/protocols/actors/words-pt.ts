@@ -8,12 +8,13 @@ export const words: LabTexts = {
   rules: {
     R1: 'Um ator faz uma coisa de cada vez.',
     R2: 'Quem recebe um prato recebe o que pediu, e nada mais.',
-    R3: 'O que fez um ator falhar não lhe é dado de novo.',
-    R4: 'Um ator que falhou começa de novo ou é parado no fim, e nenhuma mensagem fica sem ser lida.',
+    R3: 'O que fez um ator falhar não lhe é dado de novo, e nada mais lhe é tirado.',
+    R4: 'Um ator que falhou recomeça ou é parado no fim. Nenhuma mensagem fica sem ser lida, e nenhum cliente sem resposta.',
     R5: 'Nenhum pedido se perde com um cozinheiro: espera lá, é preparado, ou volta a quem enviou.',
     R6: 'Não há dois atores que esperem um pelo outro.',
     R7: 'Um ator começa de novo, e continua com as mensagens que esperaram.',
     R8: 'É servido um prato sobre o qual alguém tinha uma pergunta.',
+    R9: 'Um ator lê suas mensagens na ordem em que chegaram.',
   },
   scenarioTitles: {
     'one-bad-order': 'Um mau pedido',
@@ -44,6 +45,7 @@ export const words: LabTexts = {
     losesItsMail: 'Para, e não avisa ninguém cujo pedido ainda espera.',
     emptiesTheMailbox: 'Começa de novo sem as mensagens que esperaram.',
     alwaysWaits: 'Não lê nada até que sua pergunta seja respondida.',
+    readsTheLatestFirst: 'Pega suas mensagens do topo da pilha.',
   },
   events: {
     served: 'Quem pediu {dish} recebe {plate}.',
@@ -135,5 +137,9 @@ export const words: LabTexts = {
     '{peer} has lost an order': '{peer} perdeu um pedido',
     'two guests have order number {id}': 'dois clientes têm o pedido número {id}',
     '{peer} and {other} wait for each other': '{peer} e {other} esperam um pelo outro',
+    'a guest waits for ever': 'um cliente espera para sempre',
+    'a dish that has a recipe is not served any more': 'um prato que tem receita não é mais servido',
+    '{peer} reads a later letter first': '{peer} lê primeiro uma carta posterior',
+    '{peer} gives up an order, and has not failed': '{peer} desiste de um pedido sem ter falhado',
   },
 }
