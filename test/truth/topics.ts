@@ -2,6 +2,7 @@
 
 import { agreedIntervals } from './agreed-intervals.ts'
 import { availabilityTables } from './availability.ts'
+import { backupTasks } from './backup-tasks.ts'
 import { blockchains } from './blockchain.ts'
 import { clockOffsets } from './clock-offsets.ts'
 import { clockSynchronization } from './clock-synchronization.ts'
@@ -63,6 +64,7 @@ export const topics: readonly Topic[] = [
   zookeeperVotes,
   epidemics,
   collectives,
+  backupTasks,
   erasureCodes,
   rollingChecksums,
   failureDetectors,

@@ -125,11 +125,12 @@ export function mapReduce(
             assignTasks(node, ctx)
           },
 
-          mapped(node, { job, index }, caller, ctx) {
+          mapped(node, { job, index, life }, caller, ctx) {
             ctx.reply(caller, undefined)
             const [worker, task] = [caller.peer, node.job?.id === job ? node.job.maps[index] : undefined]
             if (task === undefined) return
             if (task.doneBy !== null) return ctx.emit({ type: 'tooLate', worker, line: index + 1 })
+            if (node.workers.get(worker)?.life !== life) return // given up: nobody would notice that its result is gone
             node.job!.maps = node.job!.maps.with(index, doneTask(task, worker, ctx.nowMs))
             ctx.emit({ type: 'counted', worker, line: index + 1 })
             assignTasks(node, ctx)
@@ -187,11 +188,11 @@ export function mapReduce(
 
           done(node, _timer, ctx) {
             const { current } = node
-            if (current === null) return
+            if (current === null || current.counts.some(count => count === null)) return // of a task that was given up
             const { job, index } = current
             if (current.type === 'map') {
               node.results.set(index, current.counts)
-              ctx.call(coordinator, { type: 'mapped', job, index })
+              ctx.call(coordinator, { type: 'mapped', job, index, life: node.life })
             } else {
               ctx.call(coordinator, { type: 'reduced', job, index, count: sumOf(current.counts) })
             }

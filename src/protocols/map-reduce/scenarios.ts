@@ -30,14 +30,14 @@ const classroom = { nodeCount: 5, network: networkLatency(5, 5) } as const
 
 const syllables = ['la', 'le', 'li', 'lo', 'lu']
 
-/** One text after the other. */
+/** Two people, so that the next text often begins while workers are still at the one before. */
 const readers: Workload<MapReduce, { left: number }> = {
-  clientCount: 1,
-  thinkTimeMs: [20, 100],
+  clientCount: 2,
+  thinkTimeMs: [20, 600],
   attemptTimeoutMs: 1_500,
-  initialMemory: () => ({ left: 12 }),
+  initialMemory: () => ({ left: 20 }),
   nextOperation: (memory, random, { nowMs, endMs }) =>
-    memory.left-- === 0 || nowMs > endMs - 2_500
+    memory.left-- === 0 || nowMs > endMs - 3_500
       ? null
       : {
           f: 'count',

@@ -29,8 +29,8 @@ export const vocabulary = {
         ),
       }),
     },
-    /** The worker has counted a line. */
-    mapped: { ask: task, answer: empty },
+    /** The worker has counted a line, and has the result for as long as this life lasts. */
+    mapped: { ask: { ...task, life: uint }, answer: empty },
     /** The worker has added up a word. */
     reduced: { ask: { ...task, count: uint }, answer: empty },
     /** How often is this word in the line that you have counted? */
