@@ -36,7 +36,14 @@ export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions
     name: 'deliversOnce',
     description: 'Delivers a row once, whether the master hears it or not.',
     breaks: 'R4',
-    demonstration: { scenario: 'many-pictures', hasRandomFaults: true },
+    demonstration: { scenario: 'many-pictures', seed: 27, hasRandomFaults: true },
     decisions: { mustDeliverAgain: () => false },
+  },
+  {
+    name: 'hasNoPatience',
+    description: 'Gives each row that is not back yet to somebody else.',
+    breaks: 'R5',
+    scenario: 'who-is-free',
+    decisions: { isOverdue: () => true },
   },
 ]

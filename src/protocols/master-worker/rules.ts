@@ -1,9 +1,18 @@
 // Rules of master and workers: the picture is right, and there is one in the end.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import {
+  nodeWithFailingRequests,
+  noRequests,
+  noteRequest,
+  type OpenRequests,
+  observeRequests,
+  overdueRequest,
+  takeSettled,
+} from '../../checkers/rules/client-requests.ts'
+import { emitted, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
-import type { Ticket } from '../../core/ids.ts'
-import { computeRow } from './fractal.ts'
+import type { PeerId, Ticket } from '../../core/ids.ts'
+import { computeRow, type ViewName } from './fractal.ts'
 import { type MasterWorkerNode, type MasterWorkerOptions, master, roles } from './protocol.ts'
 import type { MasterWorker } from './schemas.ts'
 
@@ -17,45 +26,68 @@ export const rules = [
   alwaysAfterStep({
     id: 'R1',
     says: 'Each row is what one laptop alone would draw, and a complete picture has all of them.',
-    /** By number: who wanted the picture. */
-    memory: () => new Map<number, Ticket>(),
-    check(pictures, { node, effects }) {
+    /** `pictures`: by number, who wanted it. */
+    memory: () => ({ pictures: new Map<number, Ticket>(), wanted: new Map() as OpenRequests<ViewName> }),
+    check({ pictures, wanted }, { node, input, effects }) {
       if (node.role !== 'master' || node.picture === null) return true
       const { id, view, rows, ticket } = node.picture
       if (ticket !== null && (pictures.get(id) ?? ticket) !== ticket) return `two pictures have number ${id}`
       if (ticket !== null) pictures.set(id, ticket)
-      const [drawn] = emitted(effects, 'drew')
-      if (drawn === undefined) return true
-      const row = drawn.row - 1
-      if (`${rows[row]!.pixels}` !== `${computeRow(view, row)}`) return `row ${drawn.row} belongs to another picture`
-      const missing = rows.findIndex(({ pixels }) => pixels === null)
-      return missing < 0 || emitted(effects, 'completed').length === 0 || `row ${missing + 1} is missing`
+      for (const { row } of emitted(effects, 'drew'))
+        if (`${rows[row - 1]!.pixels}` !== `${computeRow(view, row - 1)}`)
+          return `row ${row} belongs to another picture`
+      noteRequest(wanted, input, 'draw', request => request.view)
+      for (const [wantedView, { type }] of takeSettled(wanted, effects)) {
+        const missing = rows.findIndex(({ pixels }) => pixels === null || view !== wantedView)
+        if (type === 'answer' && missing >= 0) return `row ${missing + 1} is missing`
+      }
+      return true
     },
   }),
 
   eventually({
     id: 'R2',
     says: 'Whoever wants a picture gets it in the end, though laptops fail.',
-    check(_options, cluster) {
-      const node = cluster.node(master)
-      if (node?.role !== 'master' || !cluster.livenessCore.includes(master) || cluster.livenessCore.length === 1)
-        return true
-      const missing = node.picture?.ticket == null ? -1 : node.picture.rows.findIndex(({ pixels }) => pixels === null)
-      return missing < 0 || `row ${missing + 1} is missing`
+    memory: () => noRequests<MasterWorker>(),
+    observe: (requests, event) => observeRequests(requests, event, { isFailure: ({ type }) => type !== 'answer' }),
+    check(requests, cluster) {
+      const peer = overdueRequest(requests, cluster)?.peer ?? nodeWithFailingRequests(requests, cluster)
+      return cluster.livenessCore.length === 1 || peer !== master || 'somebody does not get a picture'
     },
   }),
 
   eventually({
     id: 'R4',
     says: 'Nobody keeps a row for ever that is done: each laptop that is there asks for the next one.',
-    check(_options, cluster) {
+    memory: ({ timeoutMs }: MasterWorkerOptions) => ({ timeoutMs, askedMs: new Map<PeerId, number>() }),
+    observe({ askedMs }, event) {
+      if (event.type === 'step' && sent(event.effects, 'getRow').length > 0) askedMs.set(event.node, event.atMs)
+    },
+    check({ timeoutMs, askedMs }, cluster) {
       const node = cluster.node(master)
       if (node?.role !== 'master' || !cluster.livenessCore.includes(master) || node.picture?.ticket != null) return true
-      const stuck = roles.in('worker', cluster.livenessCore).find(peer => {
+      for (const peer of roles.in('worker', cluster.livenessCore)) {
         const worker = cluster.node(peer)
-        return worker?.role === 'worker' && worker.current !== null
-      })
-      return stuck === undefined || `${stuck} still has a row`
+        if (worker?.role === 'worker' && worker.current !== null) return `${peer} still has a row`
+        if (cluster.nowMs - (askedMs.get(peer) ?? 0) > 2 * timeoutMs) return `${peer} does not ask for rows any more`
+      }
+      return true
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R5',
+    says: 'A row is given to another laptop only if the first one has had its time, or has left.',
+    /** `givenMs`: by row of the latest picture, on the clock of the master. */
+    memory: ({ patienceMs }: MasterWorkerOptions) => ({ patienceMs, givenMs: new Map<number, number>() }),
+    check({ patienceMs, givenMs }, { input, effects, clockMs }, { members }) {
+      if (input.type === 'request' && !effects.some(({ type }) => type === 'refuse')) givenMs.clear()
+      for (const { worker, row } of emitted(effects, 'givenToAnother'))
+        if (members.includes(worker) && Math.ceil(clockMs - (givenMs.get(row - 1) ?? -Infinity)) < patienceMs)
+          return `${worker} has had too little time for row ${row}`
+      for (const { message } of sent(effects, 'getRowReply'))
+        if (message.answer.task !== null) givenMs.set(message.answer.task.row, clockMs)
+      return true
     },
   }),
 

@@ -17,7 +17,7 @@ const painters: Workload<MasterWorker, { left: number }> = {
   clientCount: 1,
   thinkTimeMs: [10, 100],
   attemptTimeoutMs: 1_500,
-  initialMemory: () => ({ left: 20 }),
+  initialMemory: () => ({ left: 40 }),
   nextOperation: (memory, random, { nowMs, endMs }) =>
     memory.left-- === 0 || nowMs > endMs - 2_000 ? null : { f: 'draw', value: random.pick(viewNames) },
   requestFor: (_memory, { value }) => ({ type: 'draw', view: value as ViewName }),

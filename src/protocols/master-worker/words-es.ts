@@ -10,6 +10,7 @@ export const words: LabTexts = {
     R2: 'Quien quiere una imagen acaba recibiéndola, aunque fallen portátiles.',
     R3: 'Una fila llega demasiado tarde, porque otro portátil la ha dibujado.',
     R4: 'Nadie se queda para siempre con una fila hecha: cada portátil que está pide la siguiente.',
+    R5: 'Una fila se da a otro portátil solo si el primero ha tenido su tiempo, o se ha ido.',
   },
   scenarioTitles: {
     'equal-shares': 'Partes iguales',
@@ -31,6 +32,7 @@ export const words: LabTexts = {
     countsFromOne: 'Tras una caída, vuelve a empezar con la imagen número 1.',
     looksAtTheLastRow: 'Toma una imagen por completa cuando está dibujada su última fila.',
     deliversOnce: 'Entrega una fila una sola vez, la oiga o no el maestro.',
+    hasNoPatience: 'Da a otro cada fila que aún no ha vuelto.',
   },
   events: {
     drew: '{worker} ha dibujado la fila {row}.',
@@ -75,5 +77,8 @@ export const words: LabTexts = {
     'row {row} belongs to another picture': 'la fila {row} es de otra imagen',
     'row {missing} is missing': 'falta la fila {missing}',
     '{stuck} still has a row': '{stuck} aún tiene una fila',
+    'somebody does not get a picture': 'alguien no recibe su imagen',
+    '{peer} does not ask for rows any more': '{peer} ya no pide filas',
+    '{worker} has had too little time for row {row}': '{worker} ha tenido muy poco tiempo para la fila {row}',
   },
 }

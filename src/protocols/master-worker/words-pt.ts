@@ -10,6 +10,7 @@ export const words: LabTexts = {
     R2: 'Quem quer uma imagem acaba recebendo, embora notebooks falhem.',
     R3: 'Uma linha chega tarde demais, porque outro notebook a desenhou.',
     R4: 'Ninguém fica para sempre com uma linha pronta: cada notebook presente pede a próxima.',
+    R5: 'Uma linha só é dada a outro notebook se o primeiro teve o seu tempo, ou foi embora.',
   },
   scenarioTitles: {
     'equal-shares': 'Partes iguais',
@@ -31,6 +32,7 @@ export const words: LabTexts = {
     countsFromOne: 'Depois de uma queda, recomeça com a imagem número 1.',
     looksAtTheLastRow: 'Toma uma imagem por completa quando sua última linha está desenhada.',
     deliversOnce: 'Entrega uma linha uma só vez, ouça ou não o mestre.',
+    hasNoPatience: 'Dá a outro cada linha que ainda não voltou.',
   },
   events: {
     drew: '{worker} desenhou a linha {row}.',
@@ -75,5 +77,8 @@ export const words: LabTexts = {
     'row {row} belongs to another picture': 'a linha {row} é de outra imagem',
     'row {missing} is missing': 'falta a linha {missing}',
     '{stuck} still has a row': '{stuck} ainda tem uma linha',
+    'somebody does not get a picture': 'alguém não recebe a sua imagem',
+    '{peer} does not ask for rows any more': '{peer} não pede mais linhas',
+    '{worker} has had too little time for row {row}': '{worker} teve pouco tempo para a linha {row}',
   },
 }
