@@ -1,10 +1,11 @@
 // Rules of all-reduce: all add up the same, and nobody is left behind.
 
 import { emitted } from '../../checkers/rules/completed-step.ts'
+import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
-import { add, correctionsFor, recognise, untrained } from './perceptron.ts'
+import { add, correctionsFor, idOf, recognise } from './perceptron.ts'
 import type { AllReduceNode, AllReduceOptions } from './protocol.ts'
 import type { AllReduce } from './schemas.ts'
 
@@ -20,20 +21,24 @@ export const rules = [
   alwaysAfterStep({
     id: 'R1',
     says: 'After each round everybody has learned what one laptop alone would learn from all drawings.',
-    before: node => node.saved,
-    check(_options, { peer, node, effects }, cluster, before) {
-      if (before !== undefined && node.saved.drawings.length < before.drawings.length)
-        return `${peer} has lost a drawing`
-      const nodes = node.previous === null ? null : nodesOf(cluster, node.previous.members)
-      if (emitted(effects, 'learned').length === 0 || before === undefined || nodes === null) return true
+    /** `saved` also has the laptops that are down, or have left. `models`: those that somebody has had. */
+    memory: () => ({ saved: new Map<PeerId, AllReduceNode['saved']>(), models: new Map<string, true>() }),
+    check({ saved, models }, { peer, node, effects }) {
+      const before = saved.get(peer)
+      saved.set(peer, node.saved)
+      if (before === undefined || before === node.saved) return true
       const { weights, round } = before
-      const expected = nodes.reduce(
-        (sum, { saved }) => {
-          const drawings = saved.drawings.filter(({ sinceRound }) => sinceRound <= round)
-          return add(sum, correctionsFor(weights, drawings))
-        },
-        add(untrained, weights),
-      )
+      if (node.saved.drawings.length < before.drawings.length) return `${peer} has lost a drawing`
+      if (node.saved.round < round) return `${peer} has forgotten what it had learned`
+      const model = `${node.saved.round} ${idOf(node.saved.weights)}`
+      if (emitted(effects, 'caughtUp').length > 0) return models.has(model) || `${peer} has learned something else`
+      models.set(model, true)
+      evictOldest(models)
+      if (emitted(effects, 'learned').length === 0) return true
+      const drawings = node
+        .previous!.members.flatMap(member => saved.get(member)?.drawings ?? [])
+        .filter(({ sinceRound }) => sinceRound <= round)
+      const expected = add(weights, correctionsFor(weights, drawings))
       return `${node.saved.weights}` === `${expected}` || `${peer} has learned something else`
     },
   }),

@@ -29,6 +29,7 @@ const everybodyDraws: readonly ScriptLine<AllReduce>[] = digits.map((pixels, dig
 
 const together = { nodeCount: 5, durationMs: 20_000, network: networkLatency(50, 50), script: everybodyDraws } as const
 
+/** Now and then a drawing gets the wrong digit, so the model is never perfect, and each round has something to add up. */
 const pupils: Workload<AllReduce, { drawn: number }> = {
   clientCount: 4,
   thinkTimeMs: [20, 400],
@@ -36,13 +37,16 @@ const pupils: Workload<AllReduce, { drawn: number }> = {
   initialMemory: () => ({ drawn: 0 }),
   nextOperation(memory, random, { nowMs, endMs }) {
     if (nowMs > endMs - 1_000) return null
-    const isDrawing = memory.drawn < 3 && random.chance(0.5)
+    const isDrawing = memory.drawn < 8 && random.chance(0.2)
     if (isDrawing) memory.drawn++
-    return { f: isDrawing ? 'draw' : 'recognise', value: random.between(0, 9) }
+    const shape = random.between(0, 9)
+    if (!isDrawing) return { f: 'recognise', value: [shape] }
+    return { f: 'draw', value: [shape, random.chance(0.3) ? random.between(0, 9) : shape] }
   },
   requestFor: (_memory, { f, value }) => {
-    const pixels = digits[value as number]!
-    return f === 'draw' ? { type: 'draw', pixels, digit: value as number } : { type: 'recognise', pixels }
+    const [shape, digit] = value as [number, number]
+    const pixels = digits[shape]!
+    return f === 'draw' ? { type: 'draw', pixels, digit } : { type: 'recognise', pixels }
   },
 }
 

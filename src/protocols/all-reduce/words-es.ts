@@ -76,5 +76,6 @@ export const words: LabTexts = {
     '{peer} has learned something else': '{peer} ha aprendido otra cosa',
     '{peer} has lost a drawing': '{peer} ha perdido un dibujo',
     '{late} learns nothing any more': '{late} ya no aprende nada',
+    '{peer} has forgotten what it had learned': '{peer} ha olvidado lo que había aprendido',
   },
 }

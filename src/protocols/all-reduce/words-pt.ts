@@ -76,5 +76,6 @@ export const words: LabTexts = {
     '{peer} has learned something else': '{peer} aprendeu outra coisa',
     '{peer} has lost a drawing': '{peer} perdeu um desenho',
     '{late} learns nothing any more': '{late} não aprende mais nada',
+    '{peer} has forgotten what it had learned': '{peer} esqueceu o que tinha aprendido',
   },
 }
