@@ -170,7 +170,7 @@ export function dataNodeHandlers(
       file,
       neededCount,
       found: new Map(),
-      holders: new Map(holders.entries()),
+      holders: new Map(holders.map(decisions.holdersToAsk).entries()),
       untried: [...indexes],
       openCount: 0,
     })

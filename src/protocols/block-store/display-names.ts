@@ -82,6 +82,11 @@ export const displayNames: DisplayNames = {
   redundancy: ['against loss', 'contra la pérdida', 'contra a perda'],
   'redundancy.copies': ['copies of each piece', 'copias de cada pieza', 'cópias de cada peça'],
   'redundancy.parity': ['two computed pieces', 'dos piezas calculadas', 'duas peças calculadas'],
+  'redundancy.oneServer': [
+    'nothing: one server has all',
+    'nada: un servidor lo tiene todo',
+    'nada: um servidor tem tudo',
+  ],
   copies: ['copies of each piece', 'copias de cada pieza', 'cópias de cada peça'],
   reportMs: ['between two reports (ms)', 'entre dos informes (ms)', 'entre dois relatos (ms)'],
   silenceMs: [

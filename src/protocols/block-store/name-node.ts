@@ -3,7 +3,7 @@
 import type { CallContext } from '../../core/calls.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { HandlersOfRole } from '../../core/roles.ts'
-import { keyOf, type NameNode, type Operations } from './node-state.ts'
+import { fileServer, keyOf, type NameNode, type Operations } from './node-state.ts'
 import type { BlockStoreDecisions, BlockStoreOptions } from './options.ts'
 import { parityCountOf } from './pieces.ts'
 import { type BlockStore, dataCount, filesMax, type StoredFile } from './schemas.ts'
@@ -55,7 +55,7 @@ export function nameNodeHandlers(
 
     onCall: {
       place(node, _ask, caller, ctx) {
-        const nodes = byPieceCount(node, ctx)
+        const nodes = redundancy === 'oneServer' ? [fileServer] : byPieceCount(node, ctx)
         ctx.reply(
           caller,
           indexes.map(index => decisions.nodesFor(nodes, index, copiesOfEach)),

@@ -72,6 +72,8 @@ export interface Operations {
 }
 
 export const nameNode = peerId('n1')
+/** The data node that has all files, if only one has. */
+export const fileServer = peerId('n2')
 export const roles = assignRoles({ nameNode: 1, dataNode: 'rest' })
 
 export const keyOf = ({ file, index }: Pick<Piece, 'file' | 'index'>): string => `${file}.${index}`

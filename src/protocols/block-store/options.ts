@@ -6,8 +6,11 @@ import { enumOf, intBetween } from '../../core/schema.ts'
 import { copiesMax } from './schemas.ts'
 
 export const options = protocolOptions({
-  /** Copies of each piece, or two more pieces from which any two others can be computed. */
-  redundancy: [enumOf('copies', 'parity'), 'copies'],
+  /**
+   * Copies of each piece, or two more pieces from which any two others can be computed. With `oneServer` there are neither:
+   * one data node has all files (client-server).
+   */
+  redundancy: [enumOf('copies', 'parity', 'oneServer'), 'copies'],
   copies: [intBetween(1, copiesMax), 3],
   /** Between two reports of a data node. */
   reportMs: [intBetween(10, 60_000), 1_000],
@@ -26,6 +29,9 @@ export const blockStoreDecisions = {
 
   /** Whoever copies a piece checks it as well, or damage spreads. */
   isIntact: (hasRightChecksum: boolean, _purpose: 'read' | 'restore'): boolean => hasRightChecksum,
+
+  /** Any one of them may be away, or have a damaged copy. */
+  holdersToAsk: (holders: readonly PeerId[]): readonly PeerId[] => holders,
 
   /** Somebody may have replaced a damaged copy before the word comes to delete it. */
   mustRemove: (isGood: boolean): boolean => !isGood,

@@ -5,7 +5,7 @@ import { checksumOf } from '../../core/rolling-checksum.ts'
 import { decode, encode } from './reed-solomon.ts'
 import { dataCount, parityCount, type StoredFile } from './schemas.ts'
 
-export type Redundancy = 'copies' | 'parity'
+export type Redundancy = 'copies' | 'parity' | 'oneServer'
 
 export const parityCountOf = (redundancy: Redundancy): number => (redundancy === 'parity' ? parityCount : 0)
 

@@ -1,30 +1,63 @@
 // Rules of a block store: files come back as they were saved, and have their copies again after a failure.
 
+import {
+  nodeWithFailingRequests,
+  noRequests,
+  noteRequest,
+  type OpenRequests,
+  observeRequests,
+  overdueRequest,
+  takeSettled,
+} from '../../checkers/rules/client-requests.ts'
 import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import type { PeerId } from '../../core/ids.ts'
 import { checksumOf } from '../../core/rolling-checksum.ts'
-import { type BlockStoreNode, type DataNode, keyOf, nameNode, roles } from './node-state.ts'
+import { type BlockStoreNode, type DataNode, keyOf, nameNode, type Piece, roles } from './node-state.ts'
 import type { BlockStoreOptions } from './options.ts'
 import { isIntact } from './pieces.ts'
 import { type BlockStore, dataCount } from './schemas.ts'
+
+interface Save {
+  readonly name: string
+  readonly text: string
+}
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<BlockStore, BlockStoreNode, BlockStoreOptions>()
 
 const copiesOfEach = ({ redundancy, copies }: BlockStoreOptions): number => (redundancy === 'copies' ? copies : 1)
 
+/** The other refusals are proper results, also on a healthy network. */
+const failureReasons = ['no answer in time', 'too many are waiting', 'a piece could not be stored']
+
 export const rules = [
   alwaysAfterStep({
     id: 'R1',
-    says: 'Whoever reads a file gets what was saved.',
-    memory: () => ({ saved: new Map<string, ReadonlySet<string>>(), read: new Map<string, string>() }),
-    check({ saved, read }, { input, effects }) {
-      if (input.type === 'request' && input.request.type === 'save') {
-        const { name, text } = input.request
-        saved.set(name, new Set([...(saved.get(name) ?? []), text]))
+    says: 'Whoever reads a file gets what was saved, and nothing that was refused.',
+    memory: () => ({
+      saves: new Map() as OpenRequests<Save>,
+      /** By name: the texts of all requests to save it that were not refused. */
+      candidates: new Map<string, readonly string[]>(),
+      /** By name: the text that somebody has read, or was told is saved. */
+      known: new Map<string, string>(),
+    }),
+    check({ saves, candidates, known }, { input, effects }) {
+      noteRequest(saves, input, 'save', save => {
+        candidates.set(save.name, [...(candidates.get(save.name) ?? []), save.text])
+        return save
+      })
+      const seen: Save[] = [...emitted(effects, 'found')]
+      for (const [{ name, text }, { type }] of takeSettled(saves, effects)) {
+        const texts = candidates.get(name)!
+        if (type === 'answer') seen.push({ name, text })
+        if (type !== 'refuse') continue
+        candidates.set(name, texts.toSpliced(texts.indexOf(text), 1))
+        if (known.get(name) === text) seen.push({ name, text })
       }
-      for (const { name, text } of emitted(effects, 'found')) {
-        if (!saved.get(name)?.has(text) || (read.get(name) ?? text) !== text) return `“${name}” is not what was saved`
-        read.set(name, text)
+      for (const { name, text } of seen) {
+        if (!candidates.get(name)?.includes(text) || (known.get(name) ?? text) !== text)
+          return `“${name}” is not what was saved`
+        known.set(name, text)
       }
       return true
     },
@@ -32,14 +65,29 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R2',
-    says: 'Whoever is told that a file is saved has every piece of it on a disk.',
-    memory: () => new Set<string>(),
-    check(stored, { node, effects }, cluster) {
-      if (node.role === 'dataNode') for (const piece of node.saved.pieces) stored.add(keyOf(piece))
+    says: 'Whoever is told that a file is saved has every piece of it on a disk, and no crash takes the file or a piece.',
+    /** `stored`: the pieces that were on some disk. `saved`: by node, also of those that are down. */
+    memory: () => ({ stored: new Set<string>(), saved: new Map<PeerId, BlockStoreNode['saved']>() }),
+    check({ stored, saved }, { peer, node, input, effects }) {
+      const before = saved.get(peer)
+      saved.set(peer, node.saved)
+      if (node.role === 'nameNode') {
+        const names = before?.type === 'nameNode' && before !== node.saved ? [...before.files] : []
+        const lost = names.find(([name, { id }]) => node.saved.files.get(name)?.id !== id)
+        return lost === undefined || `${peer} has forgotten “${lost[0]}”`
+      }
+      if (before !== node.saved) {
+        const keys = new Set(node.saved.pieces.map(keyOf))
+        for (const key of keys) stored.add(key)
+        const lost = before?.type === 'dataNode' ? before.pieces.filter(piece => !keys.has(keyOf(piece))) : []
+        // The disk may keep a deletion of which nobody has heard, because of a crash.
+        const deletedMax = input.type === 'start' ? 1 : emitted(effects, 'removed').length
+        if (lost.length > deletedMax) return `${peer} has lost a piece`
+      }
       for (const { name } of emitted(effects, 'saved')) {
-        const names = cluster.node(nameNode)
-        const file = names?.role === 'nameNode' ? names.saved.files.get(name) : undefined
-        if (file?.checksums.some((_, index) => !stored.has(keyOf({ file: file.id, index }))))
+        const names = saved.get(nameNode)
+        const file = names?.type === 'nameNode' ? names.files.get(name) : undefined
+        if (!file?.checksums.every((_, index) => stored.has(keyOf({ file: file.id, index }))))
           return `a piece of “${name}” is nowhere`
       }
       return true
@@ -61,8 +109,11 @@ export const rules = [
   alwaysAfterStep({
     id: 'R4',
     says: 'Nothing is deleted that leaves fewer copies than there should be, and no good copy instead of a damaged one.',
-    before: node => (node.role === 'dataNode' ? node.saved.pieces : []),
-    check(options, { peer, node, effects, input }, _cluster, before = []) {
+    /** Saved pieces never change, so they need not be copied after each step, as `before` would. */
+    memory: (options: BlockStoreOptions) => ({ options, piecesBefore: new Map<PeerId, readonly Piece[]>() }),
+    check({ options, piecesBefore }, { peer, node, effects, input }) {
+      const before = piecesBefore.get(peer) ?? []
+      if (node.role === 'dataNode') piecesBefore.set(peer, node.saved.pieces)
       const removal = received(input, 'remove')?.message
       if (removal !== undefined && emitted(effects, 'removed').length > 0) {
         const deleted = before.find(piece => keyOf(piece) === keyOf(removal))
@@ -116,6 +167,59 @@ export const rules = [
         const piece = node.saved.pieces.find(piece => keyOf(piece) === keyOf(restored))
         if (file !== undefined && piece !== undefined && !isIntact(piece.bytes, piece.index, file))
           return `${peer} restores a piece that is damaged`
+      }
+      return true
+    },
+  }),
+
+  eventually({
+    id: 'R9',
+    says: 'After a failure files can be saved and found again, and nobody waits for ever.',
+    memory: () => noRequests<BlockStore>(),
+    observe: (requests, event) =>
+      observeRequests(requests, event, {
+        isFailure: outcome => outcome.type !== 'answer' && failureReasons.includes(outcome.reason),
+      }),
+    check(requests, cluster) {
+      const failing = cluster.livenessCore.includes(nameNode) ? nodeWithFailingRequests(requests, cluster) : undefined
+      const peer = overdueRequest(requests, cluster)?.peer ?? failing
+      return peer === undefined || `${peer} does not serve its user`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R10',
+    says: 'Whoever is told that too few pieces are left has asked everybody who has a missing one.',
+    source: 'failover',
+    /** `unasked`: by index of the piece, once the name node has said who has it. */
+    memory: () =>
+      new Map() as OpenRequests<{
+        peer: PeerId
+        callId: number | undefined
+        file?: number
+        unasked: (readonly PeerId[])[]
+      }>,
+    check(reads, { peer, input, effects }) {
+      noteRequest(reads, input, 'read', () => ({
+        peer,
+        callId: sent(effects, 'locate')[0]?.message.callId,
+        unasked: [],
+      }))
+      const located = received(input, 'locateReply')?.message
+      for (const read of reads.values()) {
+        if (read.peer !== peer) continue
+        if (located?.answer.file && located.callId === read.callId && read.file === undefined) {
+          read.file = located.answer.file.id
+          read.unasked = located.answer.holders.map(holders => holders.filter(holder => holder !== peer))
+        }
+        for (const { to, message } of sent(effects, 'fetch'))
+          if (message.file === read.file)
+            read.unasked[message.index] = (read.unasked[message.index] ?? []).filter(holder => holder !== to)
+      }
+      for (const [{ unasked }, outcome] of takeSettled(reads, effects)) {
+        const isGivenUp = outcome.type === 'refuse' && outcome.reason === 'too few pieces are left'
+        if (isGivenUp && unasked.filter(holders => holders.length > 0).length >= dataCount)
+          return `${peer} gives up before it has asked everybody`
       }
       return true
     },

@@ -17,9 +17,10 @@ const readFilm = (atMs: number, node = n8) =>
 
 const trip = { nodeCount: 8, network: networkLatency(40, 40), durationMs: 20_000 } as const
 
-const files = ['film', 'poem', 'song', 'recipe'] as const
+/** A file is saved only once, so new names must come up for as long as faults do. */
+const newNameMs = 800
 
-/** All save and read the same few files, and now and then a disk gets a scratch. */
+/** All try to save the latest film and read any one, and now and then a disk gets a scratch. */
 const users: Workload<BlockStore, { readonly client: string; count: number }> = {
   clientCount: 4,
   thinkTimeMs: [5, 200],
@@ -27,10 +28,12 @@ const users: Workload<BlockStore, { readonly client: string; count: number }> = 
   initialMemory: client => ({ client, count: 0 }),
   nextOperation(memory, random, { nowMs, endMs }) {
     if (nowMs > endMs - 1_500) return null
-    if (random.chance(0.03)) return { f: 'scratch', value: null }
-    const name = random.pick(files)
+    if (random.chance(0.08)) return { f: 'scratch', value: null }
+    const latest = 1 + Math.floor(nowMs / newNameMs)
     const text = `${memory.client} writes ${'la '.repeat(random.between(0, 20))}${memory.count++}`
-    return random.chance(0.3) ? { f: 'save', key: name, value: text } : { f: 'read', key: name, value: null }
+    if (random.chance(0.2)) return { f: 'save', key: `film ${latest}`, value: text }
+    // Scratches hit the oldest piece of a disk, and are found only when it is read.
+    return { f: 'read', key: `film ${random.pick([1, latest, random.between(1, latest)])}`, value: null }
   },
   requestFor: (_memory, { f, key, value }) =>
     f === 'save'
@@ -73,6 +76,35 @@ export const scenarios: readonly Scenario<BlockStore, BlockStoreOptions>[] = [
         caption: 'It has the two pieces copied, from laptops that still have them. Nobody had to ask for it.',
         when: { node: nameNode, emits: 'counted' },
         count: 2,
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'one-server',
+    description:
+      'For comparison: one server has the whole film, and all others are its clients. Then the server fails.',
+    ...trip,
+    options: { redundancy: 'oneServer' },
+    script: [
+      saveFilm,
+      readFilm(2_000),
+      { atMs: 4_000, fault: { type: 'crash', node: n2, disk: 'synced' } },
+      readFilm(9_000),
+    ],
+    keyMoments: [
+      {
+        name: 'all-from-one',
+        title: 'All from one',
+        caption:
+          '{n8} reads the film from {n2}, as everybody does. That is simple, and needs no more room than the film.',
+        when: { node: n8, emits: 'found' },
+      },
+      {
+        name: 'nothing-to-copy-from',
+        title: 'Nothing is left',
+        caption: '{n2} is gone, and the film with it. Six laptops have room, and there is nothing to copy from.',
+        when: { node: nameNode, emits: 'lost' },
         isOpening: true,
       },
     ],

@@ -6,14 +6,16 @@ export const words: LabTexts = {
   title: 'Almacén de bloques: ¿quién cuenta las copias?',
   says: 'Los portátiles van y vienen, y la película se queda: alguien cuenta sus copias, y hace hacer las que faltan.',
   rules: {
-    R1: 'Quien lee un archivo recibe lo que se guardó.',
-    R2: 'Quien oye que un archivo está guardado tiene cada pieza en un disco.',
+    R1: 'Quien lee un archivo recibe lo que se guardó, y nada que se haya rechazado.',
+    R2: 'Quien oye que un archivo está guardado tiene cada pieza en un disco, y ninguna caída se lleva el archivo ni una pieza.',
     R3: 'Las copias están en portátiles distintos, para que un fallo se lleve solo una.',
     R4: 'No se borra nada que deje menos copias de las que debe haber, ni una copia buena en lugar de una dañada.',
     R5: 'Tras un fallo cada pieza vuelve a tener sus copias, si quedan bastantes portátiles y piezas.',
     R6: 'Una pieza perdida se calcula a partir de otras.',
     R7: 'Alguien encuentra una pieza dañada, y lee otra copia.',
     R8: 'Lo que se restaura es lo que se guardó, y no una copia de una pieza dañada.',
+    R9: 'Tras un fallo se pueden volver a guardar y encontrar archivos, y nadie espera para siempre.',
+    R10: 'Quien oye que quedan muy pocas piezas ha preguntado a todos los que tienen una de las que faltan.',
   },
   scenarioTitles: {
     'a-lid-closes': 'Se cierra una tapa',
@@ -23,6 +25,7 @@ export const words: LabTexts = {
     'who-has-what': '¿Quién tiene qué?',
     'gone-too-early': 'Se fue antes de tiempo',
     'busy-archive': 'Archivo muy usado',
+    'one-server': 'Un solo servidor',
   },
   scenarios: {
     'a-lid-closes':
@@ -34,6 +37,8 @@ export const words: LabTexts = {
     'who-has-what': 'El portátil que sabe dónde está todo se cae, y vuelve a empezar.',
     'gone-too-early': 'Una sola copia de cada pieza, y un portátil se va antes de que llegue la suya.',
     'busy-archive': 'Cuatro personas guardan y leen los mismos archivos, y los discos se rayan.',
+    'one-server':
+      'Para comparar: un servidor tiene toda la película, y los demás son sus clientes. Luego el servidor falla.',
   },
   mutants: {
     trustsTheDisk: 'Lee lo que hay en un disco, diga lo que diga la suma de verificación.',
@@ -43,6 +48,8 @@ export const words: LabTexts = {
     waitsForTheLast: 'Hace copiar una pieza solo cuando ya no queda ninguna copia.',
     deletesGoodCopies: 'Borra una copia que alguien encontró dañada, aunque ya se haya sustituido.',
     copiesDamage: 'Copia una pieza sin mirar su suma de verificación.',
+    asksOnlyOne: 'Pide cada pieza a un solo portátil, y a ningún otro si falla.',
+    needsTwoCopies: 'Da un archivo por guardado solo si cada pieza tiene dos copias, también donde debe tener una.',
   },
   events: {
     saved: '{node} ha guardado {name}.',
@@ -115,6 +122,14 @@ export const words: LabTexts = {
       caption:
         '{n1} aún no sabe que {n6} se ha ido, y manda allí una pieza. Por eso {n2} oye que la canción no está guardada.',
     },
+    'all-from-one': {
+      title: 'Todo de uno',
+      caption: '{n8} lee la película de {n2}, como todos. Es sencillo, y no ocupa más que la película.',
+    },
+    'nothing-to-copy-from': {
+      title: 'No queda nada',
+      caption: '{n2} se ha ido, y la película con él. Seis portátiles tienen sitio, y no hay de dónde copiar.',
+    },
   },
   evidence: {
     '{peer} deletes a good copy': '{peer} borra una copia buena',
@@ -124,5 +139,9 @@ export const words: LabTexts = {
     'two copies are put on one laptop': 'se ponen dos copias en un portátil',
     'too many copies are deleted': 'se borran demasiadas copias',
     'a piece of “{name}” has too few copies': 'una pieza de «{name}» tiene muy pocas copias',
+    '{peer} has forgotten “{name}”': '{peer} ha olvidado «{name}»',
+    '{peer} has lost a piece': '{peer} ha perdido una pieza',
+    '{peer} does not serve its user': '{peer} no atiende a su usuario',
+    '{peer} gives up before it has asked everybody': '{peer} se rinde antes de haber preguntado a todos',
   },
 }

@@ -6,14 +6,16 @@ export const words: LabTexts = {
   title: 'Armazém de blocos: quem conta as cópias?',
   says: 'Notebooks vêm e vão, e o filme fica: alguém conta suas cópias, e manda fazer as que faltam.',
   rules: {
-    R1: 'Quem lê um arquivo recebe o que foi salvo.',
-    R2: 'Quem ouve que um arquivo foi salvo tem cada peça em um disco.',
+    R1: 'Quem lê um arquivo recebe o que foi salvo, e nada que tenha sido recusado.',
+    R2: 'Quem ouve que um arquivo está salvo tem cada peça em um disco, e nenhuma queda leva o arquivo nem uma peça.',
     R3: 'As cópias estão em notebooks diferentes, para que uma falha leve só uma.',
     R4: 'Não se apaga nada que deixe menos cópias do que deveria haver, nem uma cópia boa em vez de uma danificada.',
     R5: 'Depois de uma falha cada peça volta a ter suas cópias, se restarem notebooks e peças suficientes.',
     R6: 'Uma peça perdida é calculada a partir de outras.',
     R7: 'Alguém encontra uma peça danificada, e lê outra cópia.',
     R8: 'O que se restaura é o que foi salvo, e não uma cópia de uma peça danificada.',
+    R9: 'Depois de uma falha é possível salvar e encontrar arquivos de novo, e ninguém espera para sempre.',
+    R10: 'Quem ouve que restam poucas peças perguntou a todos os que têm uma das que faltam.',
   },
   scenarioTitles: {
     'a-lid-closes': 'Uma tampa se fecha',
@@ -23,6 +25,7 @@ export const words: LabTexts = {
     'who-has-what': 'Quem tem o quê?',
     'gone-too-early': 'Foi embora cedo demais',
     'busy-archive': 'Arquivo muito usado',
+    'one-server': 'Um só servidor',
   },
   scenarios: {
     'a-lid-closes':
@@ -34,6 +37,8 @@ export const words: LabTexts = {
     'who-has-what': 'O notebook que sabe onde está tudo cai, e começa de novo.',
     'gone-too-early': 'Uma só cópia de cada peça, e um notebook vai embora antes que a sua chegue.',
     'busy-archive': 'Quatro pessoas salvam e leem os mesmos arquivos, e os discos se riscam.',
+    'one-server':
+      'Para comparar: um servidor tem o filme inteiro, e os outros são seus clientes. Depois o servidor falha.',
   },
   mutants: {
     trustsTheDisk: 'Lê o que há em um disco, diga o que disser a soma de verificação.',
@@ -43,6 +48,8 @@ export const words: LabTexts = {
     waitsForTheLast: 'Manda copiar uma peça só quando não resta nenhuma cópia.',
     deletesGoodCopies: 'Apaga uma cópia que alguém achou danificada, embora já tenha sido substituída.',
     copiesDamage: 'Copia uma peça sem olhar sua soma de verificação.',
+    asksOnlyOne: 'Pede cada peça a um só notebook, e a nenhum outro se falhar.',
+    needsTwoCopies: 'Só considera um arquivo salvo se cada peça tem duas cópias, mesmo onde deveria ter uma.',
   },
   events: {
     saved: '{node} salvou {name}.',
@@ -114,6 +121,14 @@ export const words: LabTexts = {
       caption:
         '{n1} ainda não sabe que {n6} foi embora, e manda uma peça para lá. Por isso {n2} ouve que a canção não foi salva.',
     },
+    'all-from-one': {
+      title: 'Tudo de um',
+      caption: '{n8} lê o filme de {n2}, como todos. É simples, e não ocupa mais que o filme.',
+    },
+    'nothing-to-copy-from': {
+      title: 'Não resta nada',
+      caption: '{n2} se foi, e o filme com ele. Seis notebooks têm espaço, e não há de onde copiar.',
+    },
   },
   evidence: {
     '{peer} deletes a good copy': '{peer} apaga uma cópia boa',
@@ -123,5 +138,9 @@ export const words: LabTexts = {
     'two copies are put on one laptop': 'duas cópias são postas em um notebook',
     'too many copies are deleted': 'cópias demais são apagadas',
     'a piece of “{name}” has too few copies': 'uma peça de “{name}” tem poucas cópias',
+    '{peer} has forgotten “{name}”': '{peer} esqueceu “{name}”',
+    '{peer} has lost a piece': '{peer} perdeu uma peça',
+    '{peer} does not serve its user': '{peer} não atende o seu usuário',
+    '{peer} gives up before it has asked everybody': '{peer} desiste antes de ter perguntado a todos',
   },
 }
