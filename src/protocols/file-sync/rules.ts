@@ -1,9 +1,17 @@
 // Rules of file synchronization: the server has what somebody saved, and is sent nothing that it has.
 
+import {
+  nodeWithFailingRequests,
+  noRequests,
+  noteRequest,
+  type OpenRequests,
+  observeRequests,
+  overdueRequest,
+  takeSettled,
+} from '../../checkers/rules/client-requests.ts'
 import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { toHex, utf8Encode } from '../../core/bytes.ts'
-import type { Ticket } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import { blocksOf } from './find-blocks.ts'
 import { type FileSyncNode, type FileSyncOptions, server } from './protocol.ts'
@@ -52,13 +60,22 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R5',
-    says: 'Nobody is told that a version is saved which the server never had.',
-    memory: () => ({ wanted: new Map<Ticket, string>(), had: new Set<string>() }),
-    check({ wanted, had }, { peer, node, input, effects }) {
-      if (node.role === 'server') had.add(toHex(node.saved.bytes))
-      if (input.type === 'request') wanted.set(input.ticket, toHex(utf8Encode(input.request.text)))
-      const isWrong = effects.some(effect => effect.type === 'answer' && !had.has(wanted.get(effect.ticket)!))
-      return !isWrong || `the server never had what ${peer} saved`
+    says: 'Whoever is told that a version is saved, or that it is not, is told the truth. The server forgets no version in a crash.',
+    memory: () => ({ version: 0, saves: new Map() as OpenRequests<{ readonly bytes: Uint8Array; isSaved: boolean }> }),
+    check(memory, { peer, node, input, effects }) {
+      if (node.role === 'server') {
+        const { version, bytes } = node.saved
+        if (version < memory.version) return `the server has forgotten version ${memory.version}`
+        if (version > memory.version)
+          for (const save of memory.saves.values()) save.isSaved ||= deepEqual(save.bytes, bytes)
+        memory.version = version
+      }
+      noteRequest(memory.saves, input, 'save', ({ text }) => ({ bytes: utf8Encode(text), isSaved: false }))
+      for (const [{ isSaved }, { type }] of takeSettled(memory.saves, effects)) {
+        if (type === 'answer' && !isSaved) return `the server never had what ${peer} saved`
+        if (type === 'refuse' && isSaved) return `${peer} says that a version is not saved, and it is`
+      }
+      return true
     },
   }),
 
@@ -79,15 +96,18 @@ export const rules = [
 
   eventually({
     id: 'R4',
-    says: 'If people save again and again, the server has something in the end.',
-    memory: () => ({ saves: 0 }),
+    says: 'If people save again and again, they succeed in the end, and nobody waits for ever.',
+    memory: () => ({ saveCount: 0, requests: noRequests<FileSync>() }),
     observe(memory, event) {
-      if (event.type === 'step' && event.input.type === 'request') memory.saves++
+      if (event.type === 'step' && event.input.type === 'request') memory.saveCount++
+      observeRequests(memory.requests, event, { isFailure: ({ type }) => type !== 'answer' })
     },
-    check({ saves }, cluster) {
+    check({ saveCount, requests }, cluster) {
       const node = cluster.node(server)
       if (node?.role !== 'server' || !cluster.livenessCore.includes(server)) return true
-      return saves < 2 || node.saved.version > 0 || 'the server has nothing'
+      if (saveCount > 1 && node.saved.version === 0) return 'the server has nothing'
+      const peer = overdueRequest(requests, cluster)?.peer ?? nodeWithFailingRequests(requests, cluster)
+      return peer === undefined || peer === server || `${peer} does not get its version saved`
     },
   }),
 

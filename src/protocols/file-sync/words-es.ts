@@ -9,8 +9,8 @@ export const words: LabTexts = {
     R1: 'Lo que tiene el servidor es lo que alguien guardó, hasta la última letra.',
     R2: 'Si se busca en todas partes, no se envía ningún bloque que el servidor tenga.',
     R3: 'Entretanto guarda otra persona, así que un portátil compara otra vez.',
-    R4: 'Si la gente guarda una y otra vez, el servidor acaba teniendo algo.',
-    R5: 'A nadie se le dice que está guardada una versión que el servidor nunca tuvo.',
+    R4: 'Si la gente guarda una y otra vez, acaba consiguiéndolo, y nadie espera para siempre.',
+    R5: 'Quien oye que una versión está guardada, o que no lo está, oye la verdad. El servidor no olvida ninguna versión en una caída.',
     R6: 'Cada versión se guarda una sola vez, así que una vieja nunca sustituye a una más nueva.',
   },
   scenarioTitles: {
@@ -79,5 +79,8 @@ export const words: LabTexts = {
     'the server has nothing': 'el servidor no tiene nada',
     'the server has not what {update} saved': 'el servidor no tiene lo que ha guardado {update}',
     'a block is sent that the server has': 'se envía un bloque que el servidor tiene',
+    'the server has forgotten version {version}': 'el servidor ha olvidado la versión {version}',
+    '{peer} says that a version is not saved, and it is': '{peer} dice que una versión no está guardada, y lo está',
+    '{peer} does not get its version saved': '{peer} no consigue guardar su versión',
   },
 }

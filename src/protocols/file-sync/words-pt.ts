@@ -9,8 +9,8 @@ export const words: LabTexts = {
     R1: 'O que o servidor tem é o que alguém salvou, até a última letra.',
     R2: 'Se a busca é em toda parte, não se envia nenhum bloco que o servidor tem.',
     R3: 'Enquanto isso outra pessoa salva, então um notebook compara de novo.',
-    R4: 'Se as pessoas salvam de novo e de novo, o servidor acaba tendo algo.',
-    R5: 'Ninguém ouve que está salva uma versão que o servidor nunca teve.',
+    R4: 'Se as pessoas salvam várias vezes, acabam conseguindo, e ninguém espera para sempre.',
+    R5: 'Quem ouve que uma versão está salva, ou que não está, ouve a verdade. O servidor não esquece nenhuma versão em uma queda.',
     R6: 'Cada versão é salva uma só vez, então uma velha nunca substitui uma mais nova.',
   },
   scenarioTitles: {
@@ -76,5 +76,8 @@ export const words: LabTexts = {
     'the server has nothing': 'o servidor não tem nada',
     'the server has not what {update} saved': 'o servidor não tem o que {update} salvou',
     'a block is sent that the server has': 'é enviado um bloco que o servidor tem',
+    'the server has forgotten version {version}': 'o servidor esqueceu a versão {version}',
+    '{peer} says that a version is not saved, and it is': '{peer} diz que uma versão não está salva, e ela está',
+    '{peer} does not get its version saved': '{peer} não consegue salvar a sua versão',
   },
 }
