@@ -10,11 +10,14 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
-  /** Whoever has slept, or has a slow clock, does not know how old its copy is. */
+  /**
+   * Whoever has slept, or has a slow clock, does not know how old its copy is. Old copies are kept where purges and answers
+   * overtake each other, so messages are often delayed.
+   */
   faultSchedule: {
     ...defaultFaultSchedule,
-    weights: { ...defaultFaultSchedule.weights, pause: 0, slow: 0, drift: 0 },
+    weights: { ...defaultFaultSchedule.weights, delay: 8, reorder: 8, duplicate: 4, pause: 0, slow: 0, drift: 0 },
   },
-  variedOptions: { freshness: ['expiry', 'purge', 'versionedNames'] },
+  variedOptions: { freshness: ['expiry', 'purge', 'versionedNames'], hasSharedFetches: [true, true, false] },
   explorationBounds: { requests: [{ type: 'read', page: 'menu' }] },
 })

@@ -39,6 +39,21 @@ export const mutants: readonly Mutant<EdgeCacheOptions, EdgeCacheDecisions>[] = 
     description: 'Asks the origin once for each reader.',
     breaks: 'R4',
     scenario: 'one-asks-for-all',
-    decisions: { isSameFetch: () => false },
+    decisions: { isShared: () => false },
+  },
+  {
+    name: 'forgetsItsPages',
+    description: 'The origin has its pages in memory only, and counts versions from 1 after a crash.',
+    breaks: 'R7',
+    demonstration: { scenario: 'many-readers', seed: 9, hasRandomFaults: true },
+    decisions: { pagesAfterRestart: () => new Map() },
+  },
+  {
+    name: 'joinsAnOldFetch',
+    description: 'A reader who comes after a change waits for an answer that was asked for before it.',
+    breaks: 'R2',
+    demonstration: { scenario: 'many-readers', seed: 25, hasRandomFaults: true },
+    options: { freshness: 'purge' },
+    decisions: { isRecentEnough: () => true },
   },
 ]

@@ -20,23 +20,30 @@ export interface Origin {
 }
 
 interface Fetch {
+  readonly page: string
+  /** The origin had this version before it was asked, so the answer is no older. */
+  readonly versionMin: number
   readonly readers: readonly Ticket<'read'>[]
   /** The answer took longer than it may be kept. */
   readonly isExpired: boolean
 }
 
+/** It expires with the fetch that has brought it. */
+type Copy = Publication & { readonly fetchId: number }
+
 export interface Edge {
   readonly role: 'edge'
-  readonly cache: Map<string, Publication>
-  /** By page: who waits for the answer of the origin. */
-  readonly fetches: Map<string, Fetch>
+  readonly cache: Map<string, Copy>
+  nextFetchId: number
+  /** By id: who waits for an answer of the origin. */
+  readonly fetches: Map<number, Fetch>
   /** By page: earlier versions were replaced. */
   readonly oldestValid: Map<string, number>
 }
 
 export type EdgeCacheNode = Origin | Edge
-/** Who wants to read the page. */
 interface Operations {
+  readonly fetch: { readonly fetchId: number }
   readonly latestVersion: { readonly reader: Ticket<'read'> }
 }
 type CacheContext = CallContext<EdgeCache, Operations>
@@ -67,7 +74,13 @@ export const edgeCacheDecisions = {
 
   mustRepeat: (isAnswered: boolean): boolean => !isAnswered,
 
-  isSameFetch: (hasSharedFetches: boolean, isFetching: boolean): boolean => hasSharedFetches && isFetching,
+  isShared: (hasSharedFetches: boolean): boolean => hasSharedFetches,
+
+  /** A fetch that began before a change may bring the old version, which is not for a reader who came after it. */
+  isRecentEnough: (ofFetch: number, ofReader: number): boolean => ofFetch >= ofReader,
+
+  /** Edges compare version numbers, so a number must never be given out twice. */
+  pagesAfterRestart: (saved: Origin['saved']): Origin['saved'] => saved,
 
   /** An edge may have missed that there is a new one. */
   isLatest: (version: number, latest: number): boolean => version >= latest,
@@ -89,7 +102,7 @@ export function edgeCache(
         start(ctx, saved = new Map()) {
           // Before a crash, some edges may not have heard of a change.
           for (const [page, { version }] of saved) purge(page, version, ctx)
-          return { role: 'origin', saved }
+          return { role: 'origin', saved: decisions.pagesAfterRestart(saved) }
         },
 
         onRequest: {
@@ -119,14 +132,14 @@ export function edgeCache(
       },
 
       edge: {
-        start: () => ({ role: 'edge', cache: new Map(), fetches: new Map(), oldestValid: new Map() }),
+        start: () => ({ role: 'edge', cache: new Map(), nextFetchId: 1, fetches: new Map(), oldestValid: new Map() }),
 
         onRequest: {
           read(node, { page }, reader, ctx) {
             const cached = node.cache.get(page)
             if (freshness === 'versionedNames') ctx.call(origin, { type: 'latestVersion', page }, { reader })
             else if (cached !== undefined) serve(page, cached, [reader], true, ctx)
-            else fetch(node, page, reader, ctx)
+            else fetch(node, page, node.oldestValid.get(page) ?? 0, reader, ctx)
           },
         },
 
@@ -140,9 +153,9 @@ export function edgeCache(
         },
 
         onReply: {
-          fetch(node, answer, { ask: { page } }, ctx) {
-            const { readers, isExpired } = node.fetches.get(page) ?? { readers: [], isExpired: true }
-            node.fetches.delete(page)
+          fetch(node, answer, { operation: { fetchId } }, ctx) {
+            const { page, readers, isExpired } = node.fetches.get(fetchId)!
+            node.fetches.delete(fetchId)
             if (answer === null || answer.found === null) {
               for (const reader of readers)
                 if (answer === null) ctx.refuse(reader, 'the origin does not answer')
@@ -151,7 +164,7 @@ export function edgeCache(
             }
             const { found } = answer
             const isValid = decisions.isValid(found.version, node.oldestValid.get(page) ?? 0)
-            if (isValid && decisions.isKept(isExpired)) keep(node, page, found)
+            if (isValid && decisions.isKept(isExpired)) keep(node, page, { ...found, fetchId })
             serve(page, found, readers, false, ctx)
           },
 
@@ -160,15 +173,15 @@ export function edgeCache(
             const cached = node.cache.get(page)
             if (cached !== undefined && decisions.isLatest(cached.version, latest))
               serve(page, cached, [reader], true, ctx)
-            else fetch(node, page, reader, ctx)
+            else fetch(node, page, latest, reader, ctx)
           },
         },
 
         onTimer: {
-          expire(node, { page }, _ctx) {
-            node.cache.delete(page)
-            const current = node.fetches.get(page)
-            if (current !== undefined) node.fetches.set(page, { ...current, isExpired: true })
+          expire(node, { fetchId }, _ctx) {
+            for (const [page, copy] of node.cache) if (copy.fetchId === fetchId) node.cache.delete(page)
+            const current = node.fetches.get(fetchId)
+            if (current !== undefined) node.fetches.set(fetchId, { ...current, isExpired: true })
           },
         },
       },
@@ -180,14 +193,20 @@ export function edgeCache(
   }
 
   /** A copy is as old as the question for it, however long the answer takes. */
-  function fetch(node: Edge, page: string, reader: Ticket<'read'>, ctx: CacheContext): void {
-    const current = node.fetches.get(page)
-    const readers = current?.readers ?? []
-    if (readers.length === readersMax) return ctx.refuse(reader, 'too many are waiting')
-    node.fetches.set(page, { readers: [...readers, reader], isExpired: current?.isExpired ?? false })
-    if (decisions.isSameFetch(hasSharedFetches, current !== undefined)) return
-    ctx.call(origin, { type: 'fetch', page })
-    if (freshness === 'expiry') ctx.setTimer({ type: 'expire', page }, keepMs)
+  function fetch(node: Edge, page: string, versionMin: number, reader: Ticket<'read'>, ctx: CacheContext): void {
+    const open = [...node.fetches].filter(([, other]) => other.page === page)
+    if (open.flatMap(([, { readers }]) => readers).length === readersMax)
+      return ctx.refuse(reader, 'too many are waiting')
+    const same = open.find(([, other]) => decisions.isRecentEnough(other.versionMin, versionMin))
+    if (same !== undefined && decisions.isShared(hasSharedFetches)) {
+      const [fetchId, shared] = same
+      node.fetches.set(fetchId, { ...shared, readers: [...shared.readers, reader] })
+      return
+    }
+    const fetchId = node.nextFetchId++
+    node.fetches.set(fetchId, { page, versionMin, readers: [reader], isExpired: false })
+    ctx.call(origin, { type: 'fetch', page }, { fetchId })
+    if (freshness === 'expiry') ctx.setTimer({ type: 'expire', fetchId }, keepMs)
   }
 }
 
@@ -204,8 +223,8 @@ function serve(
   }
 }
 
-function keep({ cache }: Edge, page: string, publication: Publication): void {
+function keep({ cache }: Edge, page: string, copy: Copy): void {
   cache.delete(page)
-  cache.set(page, publication)
+  cache.set(page, copy)
   for (const oldest of cache.keys()) if (cache.size > pagesMax) cache.delete(oldest)
 }

@@ -1,19 +1,25 @@
 // Rules of edge caches: how old a page may be that somebody reads, for each way to get rid of old copies.
 
-import { emitted, sent } from '../../checkers/rules/completed-step.ts'
-import { rulesFor } from '../../checkers/rules/rule.ts'
-import type { Ticket } from '../../core/ids.ts'
-import { type EdgeCacheNode, type EdgeCacheOptions, origin } from './protocol.ts'
+import {
+  nodeWithFailingRequests,
+  noRequests,
+  noteRequest,
+  type OpenRequests,
+  observeRequests,
+  overdueRequest,
+  takeSettled,
+} from '../../checkers/rules/client-requests.ts'
+import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
+import { type Finding, rulesFor } from '../../checkers/rules/rule.ts'
+import type { PeerId } from '../../core/ids.ts'
+import type { Effect } from '../../core/protocol.ts'
+import { type EdgeCacheNode, type EdgeCacheOptions, origin, type Publication } from './protocol.ts'
 import type { EdgeCache } from './schemas.ts'
 
-const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<
-  EdgeCache,
-  EdgeCacheNode,
-  EdgeCacheOptions
->()
+const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<EdgeCache, EdgeCacheNode, EdgeCacheOptions>()
 
 export const rules = [
-  always({
+  alwaysAfterStep({
     id: 'R1',
     says: 'With an expiry date, nobody reads what was replaced longer ago than a copy is kept.',
     source: 'freshness lifetime, RFC 9111',
@@ -22,12 +28,11 @@ export const rules = [
       oldestMsMax: Math.max(keepMs, timeoutMs), // whoever waits for an answer reads it, however long it takes
       replacedMs: new Map<string, number>(),
     }),
-    check({ isChecked, oldestMsMax, replacedMs }, event) {
-      if (!isChecked || event.type !== 'step') return true
-      for (const { page, version } of emitted(event.effects, 'published'))
-        replacedMs.set(`${page} ${version - 1}`, event.atMs)
-      for (const { page, version } of emitted(event.effects, 'served')) {
-        const ageMs = event.atMs - (replacedMs.get(`${page} ${version}`) ?? Infinity)
+    check({ isChecked, oldestMsMax, replacedMs }, { effects }, { nowMs }) {
+      if (!isChecked) return true
+      for (const { page, version } of emitted(effects, 'published')) replacedMs.set(`${page} ${version - 1}`, nowMs)
+      for (const { page, version } of emitted(effects, 'served')) {
+        const ageMs = nowMs - (replacedMs.get(`${page} ${version}`) ?? Infinity)
         if (ageMs > oldestMsMax) return `somebody reads version ${version}, which is out of date for too long`
       }
       return true
@@ -36,12 +41,19 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R2',
-    says: 'An edge keeps nothing that it was told to delete.',
+    says: 'An edge keeps nothing that it was told to delete, and shows it to nobody who comes later.',
     source: 'purging',
-    check(_options, { peer, node }) {
+    /** `purged`: by edge and page, the version that has replaced all others. `reads`: that version when the reader came. */
+    memory: () => ({ purged: new Map<string, number>(), reads: new Map() as OpenRequests<number> }),
+    check({ purged, reads }, { peer, node, input, effects }) {
       if (node.role !== 'edge') return true
-      const old = [...node.cache].find(([page, { version }]) => version < (node.oldestValid.get(page) ?? 0))
-      return old === undefined || `${peer} still has version ${old[1].version}`
+      const oldestValid = (page: string) => purged.get(`${peer} ${page}`) ?? 0
+      const purge = received(input, 'purge')?.message
+      if (purge !== undefined) purged.set(`${peer} ${purge.page}`, Math.max(oldestValid(purge.page), purge.version))
+      const old = [...node.cache].find(([page, { version }]) => version < oldestValid(page))
+      if (old !== undefined) return `${peer} still has version ${old[1].version}`
+      noteRequest(reads, input, 'read', ({ page }) => oldestValid(page))
+      return checkVersions(reads, peer, effects)
     },
   }),
 
@@ -52,46 +64,78 @@ export const rules = [
     memory: ({ freshness }: EdgeCacheOptions) => ({
       isChecked: freshness === 'versionedNames',
       latest: new Map<string, number>(),
-      /** By request: the latest version when it was sent. */
-      expected: new Map<Ticket, number>(),
+      /** The latest version when the reader came. */
+      reads: new Map() as OpenRequests<number>,
     }),
-    check({ isChecked, latest, expected }, { peer, input, effects }) {
+    check({ isChecked, latest, reads }, { peer, input, effects }) {
+      if (!isChecked) return true
       for (const { page, version } of emitted(effects, 'published')) latest.set(page, version)
-      if (input.type === 'request' && input.request.type === 'read')
-        expected.set(input.ticket, latest.get(input.request.page) ?? 0)
-      const versions = emitted(effects, 'served').map(({ version }) => version)
-      const tickets = effects.flatMap(effect =>
-        effect.type === 'answer' && expected.has(effect.ticket) ? effect.ticket : [],
-      )
-      const old = tickets.findIndex((ticket, index) => (versions[index] ?? Infinity) < expected.get(ticket)!)
-      for (const ticket of tickets) expected.delete(ticket)
-      return !isChecked || old < 0 || `${peer} serves version ${versions[old]}, and there is a newer one`
+      noteRequest(reads, input, 'read', ({ page }) => latest.get(page) ?? 0)
+      return checkVersions(reads, peer, effects)
     },
   }),
 
   alwaysAfterStep({
     id: 'R4',
-    says: 'While an edge waits for a page, it does not ask for it again.',
+    says: 'While an edge waits for a page, it does not ask for it again, unless it has heard of a newer version.',
     source: 'request coalescing',
-    before: node => (node.role === 'edge' ? [...node.fetches.keys()] : []),
-    check({ hasSharedFetches }, { peer, input, effects }, _cluster, before = []) {
-      if (!hasSharedFetches || input.type !== 'request') return true
-      const again = sent(effects, 'fetch').find(({ message }) => before.includes(message.page))
-      return again === undefined || `${peer} asks for ${again.message.page} again`
+    check({ hasSharedFetches }, { peer, node, effects }) {
+      if (!hasSharedFetches || node.role !== 'edge') return true
+      for (const { message } of sent(effects, 'fetch')) {
+        const versions = [...node.fetches.values()].flatMap(({ page, versionMin }) =>
+          page === message.page ? versionMin : [],
+        )
+        if (new Set(versions).size < versions.length) return `${peer} asks for ${message.page} again`
+      }
+      return true
     },
   }),
 
   eventually({
     id: 'R5',
-    says: 'In the end no edge has an old copy, if it is told to delete it.',
-    check({ freshness }, cluster) {
+    says: 'In the end readers get their pages, and no edge has an old copy, if it is told to delete it.',
+    memory: ({ freshness }: EdgeCacheOptions) => ({ freshness, requests: noRequests<EdgeCache>() }),
+    observe: ({ requests }, event) =>
+      observeRequests(requests, event, {
+        isFailure: outcome => outcome.type !== 'answer' && outcome.reason !== 'another node serves this request',
+      }),
+    check({ freshness, requests }, cluster) {
       const node = cluster.node(origin)
-      if (freshness !== 'purge' || node?.role !== 'origin' || !cluster.livenessCore.includes(origin)) return true
-      for (const peer of cluster.livenessCore) {
+      if (node?.role !== 'origin' || !cluster.livenessCore.includes(origin)) return true
+      const stuck = overdueRequest(requests, cluster)?.peer ?? nodeWithFailingRequests(requests, cluster)
+      if (stuck !== undefined) return `a reader at ${stuck} gets no page`
+      for (const peer of freshness === 'purge' ? cluster.livenessCore : []) {
         const edge = cluster.node(peer)!
         if (edge.role === 'origin') continue
         for (const [page, { version }] of edge.cache)
           if (version !== node.saved.get(page)?.version) return `${peer} still has version ${version} of ${page}`
+      }
+      return true
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R7',
+    says: 'A reader gets a version of the page that was asked for, and the origin forgets no version.',
+    /** `texts`: by page and version. */
+    memory: () => ({
+      latest: new Map<string, number>(),
+      texts: new Map<string, string>(),
+      reads: new Map() as OpenRequests<string>,
+    }),
+    check({ latest, texts, reads }, { peer, node, input, effects }) {
+      if (node.role === 'origin') {
+        for (const [page, version] of latest)
+          if ((node.saved.get(page)?.version ?? 0) < version) return `${peer} has forgotten version ${version}`
+        for (const [page, { text, version }] of node.saved) {
+          latest.set(page, version)
+          if (!texts.has(`${page} ${version}`)) texts.set(`${page} ${version}`, text)
+        }
+      }
+      noteRequest(reads, input, 'read', ({ page }) => page)
+      for (const [page, outcome] of takeSettled(reads, effects)) {
+        const found = outcome.type === 'answer' ? foundIn(outcome.answer) : null
+        if (found !== null && texts.get(`${page} ${found.version}`) !== found.text) return `${peer} serves another page`
       }
       return true
     },
@@ -107,3 +151,15 @@ export const rules = [
     },
   }),
 ]
+
+const foundIn = (answer: unknown): Publication | null => (answer as { readonly found: Publication | null }).found
+
+/** `reads`: the oldest version that each reader may get. “There is no such page” counts as version 0. */
+function checkVersions(reads: OpenRequests<number>, peer: PeerId, effects: readonly Effect<EdgeCache>[]): Finding {
+  for (const [versionMin, outcome] of takeSettled(reads, effects)) {
+    if (outcome.type !== 'answer') continue
+    const version = foundIn(outcome.answer)?.version ?? 0
+    if (version < versionMin) return `${peer} serves version ${version}, and there is a newer one`
+  }
+  return true
+}

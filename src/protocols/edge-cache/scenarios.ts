@@ -30,18 +30,22 @@ const rush = Array.from({ length: 30 }, (_, reader) => read(4_600 + 5 * reader, 
 const newMenu = { emits: 'served', fields: { text: 'pizza' } } as const
 
 const dishes = ['fish', 'pizza', 'soup', 'rice', 'salad']
-const visitors: Workload<EdgeCache, { left: number }> = {
+/** Nothing changes in the last part of a run, where a later purge would make up for a lost one. */
+const visitors: Workload<EdgeCache, { left: number; isPublishing: boolean }> = {
   clientCount: 6,
-  thinkTimeMs: [5, 60],
-  attemptTimeoutMs: 1_000,
-  initialMemory: () => ({ left: 60 }),
+  thinkTimeMs: [5, 150],
+  attemptTimeoutMs: 500,
+  initialMemory: () => ({ left: 150, isPublishing: false }),
   nextOperation(memory, random, { nowMs, endMs }) {
     if (memory.left-- === 0 || nowMs > endMs - 1_000) return null
-    return random.chance(0.15) ? { f: 'publish', value: random.pick(dishes) } : { f: 'read', value: null }
+    const key = random.chance(0.2) ? 'dinner' : 'menu'
+    memory.isPublishing = nowMs < 0.6 * endMs && random.chance(0.15)
+    return memory.isPublishing ? { f: 'publish', key, value: random.pick(dishes) } : { f: 'read', key, value: null }
   },
-  requestFor: (_memory, { f, value }) =>
-    f === 'publish' ? { type: 'publish', page: 'menu', text: value as string } : { type: 'read', page: 'menu' },
-  chooseNode: (_memory, members, _attempt, random) => random.pick(members),
+  requestFor: (_memory, { f, key, value }) =>
+    f === 'publish' ? { type: 'publish', page: `${key}`, text: value as string } : { type: 'read', page: `${key}` },
+  chooseNode: ({ isPublishing }, members, _attempt, random) =>
+    isPublishing || members.length === 1 ? origin : random.pick(members.filter(member => member !== origin)),
 }
 
 export const scenarios: readonly Scenario<EdgeCache, EdgeCacheOptions>[] = [

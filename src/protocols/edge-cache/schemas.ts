@@ -18,8 +18,8 @@ export const vocabulary = {
     purge: { ask: { page, version: uint }, answer: empty },
   },
   timers: {
-    /** What the edge has asked for is too old from now on. */
-    expire: { page },
+    /** The answer to this fetch is too old from now on. */
+    expire: { fetchId: uint },
   },
   requests: {
     publish: { ask: { page, text }, answer: uint },

@@ -7,11 +7,12 @@ export const words: LabTexts = {
   says: 'Una copia cercana es rápida, y no sabe que es antigua.',
   rules: {
     R1: 'Con fecha de caducidad, nadie lee lo que se reemplazó hace más tiempo del que se guarda una copia.',
-    R2: 'Un borde no conserva nada que se le haya mandado borrar.',
+    R2: 'Un borde no conserva nada que se le haya mandado borrar, ni se lo muestra a quien llega después.',
     R3: 'Con un nombre nuevo para cada versión, nadie lee una antigua.',
-    R4: 'Mientras un borde espera una página, no la pide otra vez.',
-    R5: 'Al final ningún borde tiene una copia antigua, si se le manda borrarla.',
+    R4: 'Mientras un borde espera una página, no la pide otra vez, salvo que haya sabido de una versión más nueva.',
+    R5: 'Al final los lectores reciben sus páginas, y ningún borde tiene una copia antigua, si se le manda borrarla.',
     R6: 'Alguien lee una página que ya se reemplazó.',
+    R7: 'Un lector recibe una versión de la página que pidió, y el origen no olvida ninguna versión.',
   },
   scenarioTitles: {
     'until-it-expires': 'Hasta que caduca',
@@ -41,6 +42,8 @@ export const words: LabTexts = {
     tellsOnce: 'Avisa a cada borde una sola vez de que una página ha cambiado, responda o no.',
     servesWhatItHas: 'Muestra una copia aunque la última versión tenga otro nombre.',
     asksForEachReader: 'Pregunta a la cocina una vez por cada lector.',
+    forgetsItsPages: 'El origen tiene sus páginas solo en memoria, y tras una caída cuenta las versiones desde 1.',
+    joinsAnOldFetch: 'Un lector que llega tras un cambio espera una respuesta que se pidió antes de él.',
   },
   events: {
     published: '{node} cambia el {page}: {text}.',
@@ -105,5 +108,8 @@ export const words: LabTexts = {
       '{peer} muestra la versión {versions}, y hay una más nueva',
     '{peer} asks for {again} again': '{peer} pide {again} otra vez',
     '{peer} still has version {version} of {page}': '{peer} aún tiene la versión {version} de {page}',
+    '{peer} has forgotten version {version}': '{peer} ha olvidado la versión {version}',
+    '{peer} serves another page': '{peer} muestra otra página',
+    'a reader at {stuck} gets no page': 'un lector en {stuck} no recibe ninguna página',
   },
 }

@@ -7,11 +7,12 @@ export const words: LabTexts = {
   says: 'Uma cópia por perto é rápida, e não sabe que é antiga.',
   rules: {
     R1: 'Com prazo de validade, ninguém lê o que foi substituído há mais tempo do que uma cópia é guardada.',
-    R2: 'Uma borda não guarda nada que mandaram apagar.',
+    R2: 'Uma borda não guarda nada que mandaram apagar, nem o mostra a quem chega depois.',
     R3: 'Com um nome novo para cada versão, ninguém lê uma antiga.',
-    R4: 'Enquanto uma borda espera uma página, não a pede de novo.',
-    R5: 'No fim nenhuma borda tem uma cópia antiga, se mandam apagá-la.',
+    R4: 'Enquanto uma borda espera uma página, não a pede de novo, a menos que tenha sabido de uma versão mais nova.',
+    R5: 'No fim os leitores recebem suas páginas, e nenhuma borda tem uma cópia antiga, se mandam apagá-la.',
     R6: 'Alguém lê uma página que já foi substituída.',
+    R7: 'Um leitor recebe uma versão da página que pediu, e a origem não esquece nenhuma versão.',
   },
   scenarioTitles: {
     'until-it-expires': 'Até expirar',
@@ -41,6 +42,8 @@ export const words: LabTexts = {
     tellsOnce: 'Avisa cada borda uma só vez que uma página mudou, responda ou não.',
     servesWhatItHas: 'Mostra uma cópia embora a última versão tenha outro nome.',
     asksForEachReader: 'Pergunta à cozinha uma vez para cada leitor.',
+    forgetsItsPages: 'A origem tem suas páginas só na memória, e depois de uma queda conta as versões a partir de 1.',
+    joinsAnOldFetch: 'Um leitor que chega depois de uma mudança espera uma resposta pedida antes dela.',
   },
   events: {
     published: '{node} muda o {page}: {text}.',
@@ -103,5 +106,8 @@ export const words: LabTexts = {
       '{peer} mostra a versão {versions}, e há uma mais nova',
     '{peer} asks for {again} again': '{peer} pede {again} de novo',
     '{peer} still has version {version} of {page}': '{peer} ainda tem a versão {version} de {page}',
+    '{peer} has forgotten version {version}': '{peer} esqueceu a versão {version}',
+    '{peer} serves another page': '{peer} mostra outra página',
+    'a reader at {stuck} gets no page': 'um leitor em {stuck} não recebe nenhuma página',
   },
 }
