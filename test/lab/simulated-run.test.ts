@@ -4,6 +4,8 @@
 import { expect, test } from 'vitest'
 import { rulesFor } from '../../src/checkers/rules/rule.ts'
 import { peerId } from '../../src/core/ids.ts'
+import { recoveryTimeMs } from '../../src/lab/define-lab.ts'
+import { worstFaultScheduleOf } from '../../src/lab/full-lab.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
 import lostWrites from '../../src/protocols/lost-writes/lab.ts'
 import ping from '../../src/protocols/ping/lab.ts'
@@ -38,4 +40,9 @@ test('after a repair at its end, a run goes on until the replicas have had the t
   expect(run.nowMs).toBe(repairedMs + 5_000)
   expect(brokenRules()).toEqual([])
   expect(run.ruleVerdicts.isFinalAt(run.history.length)).toBe(true)
+})
+
+test('with random faults, a run ends only after the time to recover from them', () => {
+  const faultSchedule = { ...worstFaultScheduleOf(ping), untilMs: 60_000 }
+  expect(new SimulatedRun({ lab: ping, seed: 1, faultSchedule }).endMs).toBe(60_000 + recoveryTimeMs)
 })
