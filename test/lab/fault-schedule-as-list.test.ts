@@ -1,17 +1,17 @@
-// Goal: a random fault schedule and the list of its faults give the same run. Method: every scenario of every lab.
+// Goal: a random fault schedule and the list of its faults give the same run. Method: every scenario of several labs.
 
 import { describe, expect, test } from 'vitest'
 import { baseScenarioOf, plannedDurationMs } from '../../src/lab/define-lab.ts'
 import { type Experiment, runExperiment, withListedFaults } from '../../src/lab/experiment.ts'
 import { worstFaultScheduleOf } from '../../src/lab/full-lab.ts'
-import { labFolders, withoutRules } from '../protocols/all-labs.ts'
+import { sampleLabFolders, withoutRules } from '../protocols/all-labs.ts'
 
 function expectSameRunAsList(random: Experiment): void {
   const report = runExperiment(random)
   expect(runExperiment(withListedFaults(random, report)).digest, `seed ${random.seed}`).toBe(report.digest)
 }
 
-describe.each(labFolders.map(({ folder, lab }) => [folder, withoutRules(lab)] as const))('%s', (_name, lab) => {
+describe.each(sampleLabFolders.map(({ folder, lab }) => [folder, withoutRules(lab)] as const))('%s', (_name, lab) => {
   const worst = worstFaultScheduleOf(lab)
 
   test.each(lab.scenarios.map(({ name }) => name))(

@@ -14,7 +14,7 @@ import ping from '../../src/protocols/ping/lab.ts'
 import raft from '../../src/protocols/raft/lab.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
 import { serializeTrace } from '../../src/trace/json-lines.ts'
-import { labFolders, withoutRules } from '../protocols/all-labs.ts'
+import { labFolders, sampleLabFolders, withoutRules } from '../protocols/all-labs.ts'
 import { recordExperiment as recordedAs } from '../trace/record-trace.ts'
 
 function recorded(lab: Lab, chosen: { readonly mutant?: string; readonly scenario?: string } = {}) {
@@ -33,7 +33,7 @@ function recorded(lab: Lab, chosen: { readonly mutant?: string; readonly scenari
 
 const labNamed = async (name: string) => labFolders.find(({ lab }) => lab.name === name)?.lab ?? null
 
-describe.each(labFolders)('$folder', ({ lab }) => {
+describe.each(sampleLabFolders)('$folder', ({ lab }) => {
   test.each([false, true])(
     'every node and message is at every position as in the simulation, with random faults: %s',
     isStormy => {

@@ -16,3 +16,20 @@ export const labFolders: readonly LabFolder[] = Object.entries(found).map(([path
   folder: path.split('/').at(-2)!,
   lab,
 }))
+
+/** Between them, they have disks, jobs, calls, roles, churn, clocks and Byzantine nodes. */
+const sampleFolders = [
+  'byzantine-generals',
+  'crdt',
+  'kademlia',
+  'lease-lock',
+  'ping',
+  'proof-of-work',
+  'raft',
+  'two-phase-commit',
+]
+
+/** For slow tests of what all labs share. With `TABSWARM_SEEDS`, they take all labs. */
+export const sampleLabFolders: readonly LabFolder[] = labFolders.filter(
+  ({ folder }) => process.env.TABSWARM_SEEDS !== undefined || sampleFolders.includes(folder),
+)

@@ -9,7 +9,7 @@ import type { Lab } from '../../../src/lab/define-lab.ts'
 import { type Experiment, prepareExperiment } from '../../../src/lab/experiment.ts'
 import { worstFaultScheduleOf } from '../../../src/lab/full-lab.ts'
 import { RunHistory } from '../../../src/lab/recording/run-history.ts'
-import { labFolders } from '../../protocols/all-labs.ts'
+import { sampleLabFolders } from '../../protocols/all-labs.ts'
 
 interface Recorded {
   readonly history: RunHistory
@@ -50,7 +50,7 @@ function record(experiment: Experiment): Recorded {
 /** The first seven names, of which some may join later. */
 const isWatched = (peer: PeerId): boolean => Number(peer.slice(1)) <= 7
 
-describe.each(labFolders.map(({ lab }) => [lab.name, lab] as const))('%s', (_, lab: Lab) => {
+describe.each(sampleLabFolders.map(({ lab }) => [lab.name, lab] as const))('%s', (_, lab: Lab) => {
   describe.each<[string, Experiment]>([
     ['the base scenario', { lab, seed: 3 }],
     ['random faults', { lab, seed: 5, faultSchedule: worstFaultScheduleOf(lab) }],
