@@ -17,6 +17,9 @@ export const names: DisplayNames = {
     'modelos que o notebook mais ocupado envia, por rodada',
   ],
   knows: ['recognises {count}', 'reconoce {count}', 'reconhece {count}'],
+  drew: ['drew {digits}', 'dibujó {digits}', 'desenhou {digits}'],
+  modelPart: ['part {number}', 'parte {number}', 'parte {number}'],
+  wholeModel: ['whole model', 'modelo entero', 'modelo inteiro'],
   added: ['{added} of {count}', '{added} de {count}', '{added} de {count}'],
 }
 
@@ -24,16 +27,21 @@ interface Memory {
   /** Numbers that each laptop has sent. */
   readonly sent: Map<string, number>
   rounds: number
+  /** Laptops between two rounds. They show the complete sum, although their state is that of the next round already. */
+  readonly pausing: Set<string>
 }
 
 export const picture: ProtocolPicture<AllReduce, AllReduceNode, Memory> = {
-  memory: () => ({ sent: new Map(), rounds: 0 }),
+  memory: () => ({ sent: new Map(), rounds: 0, pausing: new Set() }),
 
   observe(memory, event) {
     if (event.type !== 'step') return
+    if (event.input.type === 'timer') memory.pausing.delete(event.node)
     for (const effect of event.effects) {
-      if (effect.type === 'emit' && effect.event.type === 'learned')
+      if (effect.type === 'emit' && effect.event.type === 'learned') {
         memory.rounds = Math.max(memory.rounds, effect.event.round)
+        memory.pausing.add(event.node)
+      }
       if (effect.type !== 'send') continue
       const { message } = effect
       const values =
@@ -54,9 +62,19 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Memory> = {
     const known = nodes.map(({ state }) => (state === undefined ? 0 : knownTo(state)))
     const models = Math.max(0, ...memory.sent.values()) / modelSize / Math.max(1, memory.rounds)
     const stateOf = new Map(nodes.map(({ id, state }) => [id as string, state]))
+    const partCount = Math.max(0, ...nodes.map(({ state }) => state?.current.members.length ?? 0))
+    const columns =
+      topology === 'star'
+        ? [text('wholeModel')]
+        : Array.from({ length: partCount }, (_, index) => text('modelPart', { number: index + 1 }))
 
     return {
-      node: ({ state }) => (state === undefined ? {} : { caption: text('knows', { count: knownTo(state) }) }),
+      node({ state }) {
+        if (state === undefined) return {}
+        const digits = [...new Set(state.saved.drawings.map(({ digit }) => digit))].sort().join(', ')
+        const caption = text('knows', { count: knownTo(state) })
+        return digits === '' ? { caption } : { caption: `${text('drew', { digits })}; ${caption}` }
+      },
 
       cluster: signs => ({
         type: 'column',
@@ -70,6 +88,7 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Memory> = {
           },
           {
             type: 'cells',
+            columns,
             rows: signs.map(sign => ({ header: sign, cells: partsOf(stateOf.get(sign.id), sign.id) })),
             messages: messages.map(({ id, from, to, progress, isLost }) => ({ id, from, to, progress, isLost })),
           },
@@ -88,6 +107,7 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Memory> = {
       if (node === undefined) return []
       const { members, step } = node.current
       const count = members.length
+      if (memory.pausing.has(id) && node.previous !== null) return columns.map(() => cellOf(count, count))
       if (topology === 'star') return [cellOf(node.collected.size + 1, count)]
       const added = Array<number>(count).fill(1)
       const place = members.indexOf(id as PeerId)

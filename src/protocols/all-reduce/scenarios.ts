@@ -67,14 +67,15 @@ export const scenarios: readonly Scenario<AllReduce, AllReduceOptions>[] = [
         name: 'parts-go-round',
         title: 'Round and round',
         caption:
-          'Each laptop passes on one fifth of its corrections, and adds its own to what it gets. All work, and all work the same.',
+          'Each laptop splits its corrections to the model into five parts, which go around the ring. “3 of 5”: three laptops have added theirs to that part.',
         when: { receives: 'getPart' },
         count: 31,
       },
       {
         name: 'all-add-up-the-same',
         title: 'The same for all',
-        caption: 'Once around to add up, and once more to copy. All five have the same sum now, and the same model.',
+        caption:
+          'Once around to add up, and once more to copy: all have the same sum. Each has sent less than two models, as it would on any ring.',
         when: { emits: 'learned' },
         count: 10,
       },
@@ -82,7 +83,8 @@ export const scenarios: readonly Scenario<AllReduce, AllReduceOptions>[] = [
         name: 'all-ten',
         title: 'All ten',
         caption: 'After some rounds each laptop recognises all ten digits. Eight of them it has never seen.',
-        when: { node: n1, emits: 'learned', fields: { round: 15 } },
+        when: { emits: 'learned', fields: { round: 15 } },
+        count: 5,
         isOpening: true,
       },
     ],

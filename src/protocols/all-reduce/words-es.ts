@@ -43,11 +43,12 @@ export const words: LabTexts = {
     'parts-go-round': {
       title: 'Vuelta a vuelta',
       caption:
-        'Cada portátil pasa un quinto de sus correcciones, y suma las suyas a lo que recibe. Todos trabajan, y todos lo mismo.',
+        'Cada portátil divide sus correcciones al modelo en cinco partes, que recorren el anillo. «3 de 5»: tres portátiles han sumado las suyas a esa parte.',
     },
     'all-add-up-the-same': {
       title: 'Lo mismo para todos',
-      caption: 'Una vuelta para sumar, y otra para copiar. Los cinco tienen ahora la misma suma, y el mismo modelo.',
+      caption:
+        'Una vuelta para sumar, y otra para copiar: todos tienen la misma suma. Cada uno envió menos de dos modelos, como en cualquier anillo.',
     },
     'all-ten': {
       title: 'Las diez',

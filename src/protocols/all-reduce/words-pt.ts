@@ -43,11 +43,12 @@ export const words: LabTexts = {
     'parts-go-round': {
       title: 'Volta após volta',
       caption:
-        'Cada notebook passa um quinto de suas correções, e soma as suas ao que recebe. Todos trabalham, e todos o mesmo.',
+        'Cada notebook divide suas correções do modelo em cinco partes, que percorrem o anel. “3 de 5”: três notebooks somaram as suas a essa parte.',
     },
     'all-add-up-the-same': {
       title: 'O mesmo para todos',
-      caption: 'Uma volta para somar, e outra para copiar. Os cinco têm agora a mesma soma, e o mesmo modelo.',
+      caption:
+        'Uma volta para somar, e outra para copiar: todos têm a mesma soma. Cada um enviou menos de dois modelos, como em qualquer anel.',
     },
     'all-ten': {
       title: 'Todos os dez',
