@@ -13,11 +13,12 @@ export const names: DisplayNames = {
   closed: ['kitchen', 'cocina', 'cozinha'],
   oldMenu: ['old menu', 'menú viejo', 'cardápio antigo'],
   /** How long the latest guest has waited there. */
-  withWait: ['{menu} · {seconds} s', '{menu} · {seconds} s', '{menu} · {seconds} s'],
+  latestWait: ['wait: {ms} ms', 'espera: {ms} ms', 'espera: {ms} ms'],
   noCopy: ['no copy', 'sin copia', 'sem cópia'],
   questions: ['questions to the kitchen', 'preguntas a la cocina', 'perguntas à cozinha'],
   waited: ['seconds of waiting on average', 'segundos de espera de media', 'segundos de espera em média'],
-  wrong: ['wrong menus', 'menús equivocados', 'cardápios errados'],
+  wrong: ['wrong menus served', 'menús equivocados servidos', 'cardápios errados entregues'],
+  oneWrong: ['wrong menu served', 'menú equivocado servido', 'cardápio errado entregue'],
   fish: ['fish', 'pescado', 'peixe'],
   pizza: ['pizza', 'pizza', 'pizza'],
   soup: ['soup', 'sopa', 'sopa'],
@@ -72,13 +73,13 @@ export const picture: ProtocolPicture<EdgeCache, EdgeCacheNode, Memory> = {
     const waited = memory.served === 0 ? 0 : memory.waitedMs / memory.served / 1000
     const { freshness } = options as EdgeCacheOptions
     const metrics: readonly MetricPart[] = [
-      { type: 'metric', value: memory.wrong, text: text('wrong'), hue: 'vermillion' },
+      { type: 'metric', value: memory.wrong, text: text(memory.wrong === 1 ? 'oneWrong' : 'wrong'), hue: 'vermillion' },
       { type: 'metric', value: memory.questions, text: text('questions') },
       { type: 'metric', value: Math.round(waited * 100) / 100, text: text('waited') },
     ]
-    const withWait = (edge: PeerId, menu: string) => {
+    const withWait = (edge: PeerId, caption: string) => {
       const waitMs = memory.latestWaitMs.get(edge)
-      return waitMs === undefined ? menu : text('withWait', { menu, seconds: Math.round(waitMs / 10) / 100 })
+      return waitMs === undefined ? { caption } : { caption, detail: text('latestWait', { ms: Math.round(waitMs) }) }
     }
 
     return {
@@ -90,10 +91,10 @@ export const picture: ProtocolPicture<EdgeCache, EdgeCacheNode, Memory> = {
         }
         const copy = state.cache.get('menu')
         if (copy === undefined) return { caption: text('noCopy') }
-        if (copy.version === menu?.version) return { caption: withWait(id, translated(copy.text)), hue: 'blue' }
+        if (copy.version === menu?.version) return { ...withWait(id, translated(copy.text)), hue: 'blue' }
         // It is not served any more: whoever asks for the latest menu gets one with another name.
         if (freshness === 'versionedNames') return { caption: text('oldMenu') }
-        return { caption: withWait(id, translated(copy.text)), hue: 'vermillion' }
+        return { ...withWait(id, translated(copy.text)), hue: 'vermillion' }
       },
 
       cluster(signs) {
@@ -104,11 +105,11 @@ export const picture: ProtocolPicture<EdgeCache, EdgeCacheNode, Memory> = {
             { type: 'row', parts: metrics },
             {
               type: 'network',
-              aspectRatio: 2.3,
+              aspectRatio: 1.8,
               nodes: signs.map((sign, index) =>
                 index === 0
-                  ? { ...sign, x: 50, y: 32, isCaptionAbove: true }
-                  : { ...sign, x: (100 * (index - 0.5)) / edgeCount, y: 82 },
+                  ? { ...sign, x: 50, y: 26, isCaptionAbove: true }
+                  : { ...sign, x: (100 * (index - 0.5)) / edgeCount, y: 70 },
               ),
               messages: messages.map(({ id, from, to, progress, isLost }) => ({ id, from, to, progress, isLost })),
             },

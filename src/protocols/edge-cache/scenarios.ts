@@ -60,7 +60,7 @@ export const scenarios: readonly Scenario<EdgeCache, EdgeCacheOptions>[] = [
         name: 'near-is-fast',
         title: 'A copy nearby',
         caption:
-          'The first guest at {n2} has waited for an answer from far away. Everybody after that gets the copy at once.',
+          'The first guest at canteen {n2} has waited for the menu from the distant kitchen. Everybody after that gets the copy at once.',
         when: { node: n2, emits: 'served', fields: { isCached: true } },
       },
       {

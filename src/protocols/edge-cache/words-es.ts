@@ -53,7 +53,7 @@ export const words: LabTexts = {
     'near-is-fast': {
       title: 'Una copia cerca',
       caption:
-        'El primer comensal de {n2} ha esperado una respuesta de muy lejos. Todos los siguientes reciben la copia al momento.',
+        'El primer comensal del comedor {n2} ha esperado el menú de la cocina lejana. Todos los siguientes reciben la copia al momento.',
     },
     'still-fish': {
       title: 'Aún pescado',

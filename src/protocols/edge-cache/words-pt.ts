@@ -53,7 +53,7 @@ export const words: LabTexts = {
     'near-is-fast': {
       title: 'Uma cópia por perto',
       caption:
-        'O primeiro cliente de {n2} esperou uma resposta de muito longe. Todos os seguintes recebem a cópia na hora.',
+        'O primeiro cliente do refeitório {n2} esperou o cardápio da cozinha distante. Todos os seguintes recebem a cópia na hora.',
     },
     'still-fish': {
       title: 'Ainda peixe',
