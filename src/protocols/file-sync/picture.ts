@@ -11,6 +11,7 @@ import type { FileSync } from './schemas.ts'
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
   server: ['server', 'servidor', 'servidor'],
+  savedVersion: ['version {version}', 'versión {version}', 'versão {version}'],
   laptop: ['laptop', 'portátil', 'notebook'],
   lettersSent: ['of {count} letters sent', 'de {count} letras enviadas', 'de {count} letras enviadas'],
 }
@@ -39,7 +40,10 @@ export const picture: ProtocolPicture<FileSync, FileSyncNode, Memory> = {
     const sent = laptop?.role === 'laptop' ? latestUpload(laptop) : undefined
 
     return {
-      node: ({ id }) => ({ caption: text(id === server ? 'server' : 'laptop') }),
+      node: ({ id, state }) => ({
+        caption: text(id === server ? 'server' : 'laptop'),
+        ...(state?.role === 'server' && { detail: text('savedVersion', { version: state.saved.version }) }),
+      }),
 
       cluster: signs => ({
         type: 'column',

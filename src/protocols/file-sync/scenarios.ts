@@ -122,7 +122,8 @@ export const scenarios: readonly Scenario<FileSync, FileSyncOptions>[] = [
       {
         name: 'last-one-wins',
         title: 'The last one',
-        caption: 'The song is that of {n3} now, and the first note is gone. Nothing is mixed, and nothing is merged.',
+        caption:
+          '{n1} has the song of {n3} now, cut into new blocks. The note that {n2} had added is gone: nothing is merged.',
         when: { node: server, emits: 'saved' },
         isOpening: true,
       },

@@ -70,7 +70,8 @@ export const words: LabTexts = {
     },
     'last-one-wins': {
       title: 'El último',
-      caption: 'La canción es ahora la de {n3}, y la primera nota ya no está. Nada se mezcla, y nada se une.',
+      caption:
+        '{n1} tiene ahora la canción de {n3}, cortada en bloques nuevos. La nota que añadió {n2} ya no está: nada se une.',
     },
   },
   evidence: {

@@ -67,7 +67,8 @@ export const words: LabTexts = {
     },
     'last-one-wins': {
       title: 'O último',
-      caption: 'A canção agora é a de {n3}, e a primeira nota sumiu. Nada se mistura, e nada se une.',
+      caption:
+        '{n1} agora tem a canção de {n3}, cortada em blocos novos. A nota que {n2} acrescentou sumiu: nada se une.',
     },
   },
   evidence: {
