@@ -67,7 +67,8 @@ export const scenarios: readonly Scenario<MapReduce, MapReduceOptions>[] = [
       {
         name: 'line-for-each',
         title: 'A line for each',
-        caption: 'Each counts one line. {n2} will take the fifth when it is done.',
+        caption:
+          'Each laptop counts five words in one line of the text: this step is called map. {n2} will take the fifth line when it is done.',
         when: { node: coordinator, receives: 'count' },
       },
       {
@@ -81,13 +82,15 @@ export const scenarios: readonly Scenario<MapReduce, MapReduceOptions>[] = [
       {
         name: 'done-again',
         title: 'Done again',
-        caption: '{n1} misses {n4}. What was counted there has gone with it, so somebody counts the line again.',
+        caption:
+          '{n1} hears nothing from {n4}. What was counted there has gone with it, so somebody must count the line again.',
         when: { node: coordinator, emits: 'lost' },
       },
       {
         name: 'added-up',
         title: 'Added up',
-        caption: 'Done twice, counted once: all words are added up, and the numbers are those of one laptop alone.',
+        caption:
+          'Each column is added up: this step is called reduce. Done twice, counted once: the sums are those that one laptop alone would get.',
         when: { node: coordinator, emits: 'addedUp' },
         count: 5,
       },

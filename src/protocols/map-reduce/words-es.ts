@@ -43,7 +43,8 @@ export const words: LabTexts = {
   keyMoments: {
     'line-for-each': {
       title: 'Una línea cada uno',
-      caption: 'Cada uno cuenta una línea. {n2} tomará la quinta cuando termine.',
+      caption:
+        'Cada portátil cuenta cinco palabras en una línea del texto: este paso se llama map. {n2} tomará la quinta línea cuando termine.',
     },
     'lid-closes': {
       title: 'Una tapa se cierra',
@@ -53,12 +54,12 @@ export const words: LabTexts = {
     'done-again': {
       title: 'Otra vez',
       caption:
-        '{n1} echa de menos a {n4}. Lo que se contó allí se fue con él, así que alguien cuenta la línea otra vez.',
+        '{n1} no sabe nada de {n4}. Lo que se contó allí se fue con él, así que alguien debe contar la línea otra vez.',
     },
     'added-up': {
       title: 'Sumado',
       caption:
-        'Hecho dos veces, contado una: todas las palabras están sumadas, y los números son los de un solo portátil.',
+        'Se suma cada columna: este paso se llama reduce. Hecho dos veces, contado una: las sumas son las que obtendría un solo portátil.',
     },
     'too-late': {
       title: 'Demasiado tarde',

@@ -41,7 +41,8 @@ export const words: LabTexts = {
   keyMoments: {
     'line-for-each': {
       title: 'Uma linha para cada',
-      caption: 'Cada um conta uma linha. {n2} pegará a quinta quando terminar.',
+      caption:
+        'Cada notebook conta cinco palavras em uma linha do texto: este passo se chama map. {n2} pegará a quinta linha quando terminar.',
     },
     'lid-closes': {
       title: 'Uma tampa se fecha',
@@ -50,11 +51,13 @@ export const words: LabTexts = {
     },
     'done-again': {
       title: 'De novo',
-      caption: '{n1} sente falta de {n4}. O que foi contado lá se foi com ele, então alguém conta a linha de novo.',
+      caption:
+        '{n1} não tem notícias de {n4}. O que foi contado lá se foi com ele, então alguém precisa contar a linha de novo.',
     },
     'added-up': {
       title: 'Somado',
-      caption: 'Feito duas vezes, contado uma: todas as palavras estão somadas, e os números são os de um só laptop.',
+      caption:
+        'Cada coluna é somada: este passo se chama reduce. Feito duas vezes, contado uma: as somas são as que um só notebook obteria.',
     },
     'too-late': {
       title: 'Tarde demais',
