@@ -60,7 +60,7 @@ export const scenarios: readonly Scenario<Actors, ActorOptions>[] = [
         name: 'one-at-a-time',
         title: 'One at a time',
         caption:
-          '{n1} takes orders, and {n3} cooks. Each has a mailbox, and does one thing at a time: so nobody needs a lock.',
+          '{n1} takes orders, and {n3} cooks. Each is an actor: its row is its mailbox, and it does one thing at a time. So nobody needs a lock.',
         when: { node: n3, receives: 'cook' },
         count: 3,
       },
@@ -74,7 +74,7 @@ export const scenarios: readonly Scenario<Actors, ActorOptions>[] = [
         name: 'starts-anew',
         title: 'Anew',
         caption:
-          'The manager {n2} lets {n3} start anew, with a clean pan. The order that did it is gone. The mail has waited.',
+          'The manager {n2} lets {n3} start anew, with a clean pan. The soufflé is gone, and the soups have waited in the mailbox.',
         when: { node: n3, emits: 'restarted' },
       },
       {
@@ -168,7 +168,7 @@ export const scenarios: readonly Scenario<Actors, ActorOptions>[] = [
       {
         name: 'manager-is-back',
         title: 'Back',
-        caption: '{n2} can be reached again, and hears it. The soups have waited for all that time.',
+        caption: '{n2} can be reached again, and learns that {n3} has failed. The soups have waited for all that time.',
         when: { node: n3, emits: 'restarted' },
         isOpening: true,
       },

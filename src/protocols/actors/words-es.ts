@@ -60,7 +60,7 @@ export const words: LabTexts = {
     'one-at-a-time': {
       title: 'Una a la vez',
       caption:
-        '{n1} toma los pedidos, y {n3} cocina. Cada uno tiene un buzón, y hace una cosa a la vez: así nadie necesita un candado.',
+        '{n1} toma pedidos, y {n3} cocina. Cada uno es un actor: su fila es su buzón, y hace una cosa a la vez. Así nadie necesita un candado.',
     },
     'cook-fails': {
       title: 'Falla',
@@ -69,7 +69,7 @@ export const words: LabTexts = {
     'starts-anew': {
       title: 'De nuevo',
       caption:
-        'El gerente {n2} deja que {n3} empiece de nuevo, con la sartén limpia. El pedido culpable ya no está. El correo ha esperado.',
+        'El gerente {n2} deja que {n3} empiece de nuevo, con la sartén limpia. El suflé ya no está, y las sopas han esperado en el buzón.',
     },
     'one-dinner': {
       title: 'Una cena',
@@ -103,7 +103,8 @@ export const words: LabTexts = {
     },
     'manager-is-back': {
       title: 'De vuelta',
-      caption: 'Se puede hablar otra vez con {n2}, que ahora lo oye. Las sopas han esperado todo ese tiempo.',
+      caption:
+        'Se puede hablar otra vez con {n2}, que se entera de que {n3} falló. Las sopas han esperado todo ese tiempo.',
     },
     'waiter-asks': {
       title: '¿Hay pescado?',

@@ -60,7 +60,7 @@ export const words: LabTexts = {
     'one-at-a-time': {
       title: 'Uma de cada vez',
       caption:
-        '{n1} anota os pedidos, e {n3} cozinha. Cada um tem uma caixa de mensagens, e faz uma coisa de cada vez: ninguém precisa de trava.',
+        '{n1} anota pedidos, e {n3} cozinha. Cada um é um ator: sua linha é sua caixa de mensagens, e faz uma coisa por vez. Ninguém precisa de trava.',
     },
     'cook-fails': {
       title: 'Falha',
@@ -69,7 +69,7 @@ export const words: LabTexts = {
     'starts-anew': {
       title: 'De novo',
       caption:
-        'O gerente {n2} deixa {n3} começar de novo, com a panela limpa. O pedido culpado sumiu. As mensagens esperaram.',
+        'O gerente {n2} deixa {n3} começar de novo, com a panela limpa. O suflê sumiu, e as sopas esperaram na caixa de mensagens.',
     },
     'one-dinner': {
       title: 'Um jantar',
@@ -103,7 +103,7 @@ export const words: LabTexts = {
     },
     'manager-is-back': {
       title: 'De volta',
-      caption: '{n2} pode ser alcançado de novo, e ouve. As sopas esperaram todo esse tempo.',
+      caption: '{n2} pode ser alcançado de novo, e fica sabendo que {n3} falhou. As sopas esperaram todo esse tempo.',
     },
     'waiter-asks': {
       title: 'Tem peixe?',

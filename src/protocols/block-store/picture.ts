@@ -11,7 +11,9 @@ import { type BlockStore, dataCount, type StoredFile } from './schemas.ts'
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
   counts: ['counts copies', 'cuenta copias', 'conta cópias'],
-  room: ['times the room of the file', 'veces el espacio del archivo', 'vezes o espaço do arquivo'],
+  room: ['times the size of the file', 'veces el tamaño del archivo', 'vezes o tamanho do arquivo'],
+  pieceColumn: ['piece {label}', 'pieza {label}', 'peça {label}'],
+  oneReadToRepair: ['piece read to repair', 'pieza leída para reparar', 'peça lida para reparar'],
   readToRepair: ['pieces read to repair', 'piezas leídas para reparar', 'peças lidas para reparar'],
 }
 
@@ -46,12 +48,16 @@ export const picture: ProtocolPicture<BlockStore, BlockStoreNode, { readCount: n
             type: 'row',
             parts: [
               { type: 'metric', value: storedCount / dataCount, text: text('room') },
-              { type: 'metric', value: memory.readCount, text: text('readToRepair') },
+              {
+                type: 'metric',
+                value: memory.readCount,
+                text: text(memory.readCount === 1 ? 'oneReadToRepair' : 'readToRepair'),
+              },
             ],
           },
           {
             type: 'cells',
-            columns: indexes.map(labelOf),
+            columns: indexes.map(index => text('pieceColumn', { label: labelOf(index) })),
             rows: signs.map(sign => ({ header: sign, cells: cellsOf(sign.id) })),
             messages: messages.map(({ id, from, to, progress, isLost, body }) => ({
               id,
@@ -81,7 +87,7 @@ export const picture: ProtocolPicture<BlockStore, BlockStoreNode, { readCount: n
       if (reports.size === 0) return { text: '?', status: 'plain' }
       const key = keyOf({ file: id, index })
       const count = [...reports].filter(([peer, { pieces }]) => !missed.has(peer) && pieces.has(key)).length
-      return { text: `${count}`, status: 'plain', ...(count < needed && { hue: 'vermillion' }) }
+      return { text: `${count}×`, status: 'plain', ...(count < needed && { hue: 'vermillion', isChanged: true }) }
     }
   },
 }

@@ -73,7 +73,7 @@ export const scenarios: readonly Scenario<BlockStore, BlockStoreOptions>[] = [
       {
         name: 'three-again',
         title: 'Three again',
-        caption: 'It has the two pieces copied, from laptops that still have them. Nobody had to ask for it.',
+        caption: '{n1} tells laptops to copy the two pieces from those that still have them. Nobody had to ask for it.',
         when: { node: nameNode, emits: 'counted' },
         count: 2,
         isOpening: true,

@@ -79,7 +79,7 @@ export const words: LabTexts = {
     },
     'three-again': {
       title: 'Tres otra vez',
-      caption: 'Hace copiar las dos piezas, desde portátiles que aún las tienen. Nadie ha tenido que pedirlo.',
+      caption: '{n1} hace copiar las dos piezas, desde portátiles que aún las tienen. Nadie ha tenido que pedirlo.',
     },
     'one-too-many': {
       title: 'Una de más',

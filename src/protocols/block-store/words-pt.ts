@@ -79,7 +79,7 @@ export const words: LabTexts = {
     },
     'three-again': {
       title: 'Três de novo',
-      caption: 'Ele manda copiar as duas peças, de notebooks que ainda as têm. Ninguém precisou pedir.',
+      caption: '{n1} manda copiar as duas peças, de notebooks que ainda as têm. Ninguém precisou pedir.',
     },
     'one-too-many': {
       title: 'Uma a mais',

@@ -10,6 +10,7 @@ import type { LoadBalancing } from './schemas.ts'
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
   longestWait: ['is the longest wait', 'es la espera más larga', 'é a maior espera'],
+  waitsLong: ['waits more than {seconds} s', 'espera más de {seconds} s', 'espera mais de {seconds} s'],
   door: ['door', 'puerta', 'porta'],
   till: ['till', 'caja', 'caixa'],
   slowTill: ['slow till', 'caja lenta', 'caixa lento'],
@@ -45,6 +46,7 @@ export const picture: ProtocolPicture<LoadBalancing, LoadBalancingNode, { longes
     )
     const inSharedQueue = [...(door?.guests.values() ?? [])].filter(({ server }) => server === null)
     const longestMs = Math.max(memory.longestWaitMs, ...[...waitsMs.values()].flat())
+    const patienceMs = patienceInServings * options.serviceMs
 
     return {
       node({ id, state }) {
@@ -55,7 +57,13 @@ export const picture: ProtocolPicture<LoadBalancing, LoadBalancingNode, { longes
       cluster: signs => ({
         type: 'column',
         parts: [
-          { type: 'metric', value: `${Math.round(longestMs / 1000)} s`, text: text('longestWait') },
+          {
+            type: 'row',
+            parts: [
+              { type: 'metric', value: `${Math.round(longestMs / 1000)} s`, text: text('longestWait') },
+              { type: 'metric', hue: 'vermillion', text: text('waitsLong', { seconds: patienceMs / 1000 }) },
+            ],
+          },
           {
             type: 'cells',
             isCompact: true,
@@ -71,8 +79,7 @@ export const picture: ProtocolPicture<LoadBalancing, LoadBalancingNode, { longes
       return Array.from({ length: Math.max(placesMin, waits.length) }, (_, place) => {
         const waitMs = waits[place]
         if (waitMs === undefined) return null
-        const isLong = waitMs > patienceInServings * options.serviceMs
-        return { icon: 'person', status: 'plain', hue: isLong ? 'vermillion' : 'blue' }
+        return { icon: 'person', status: 'plain', hue: waitMs > patienceMs ? 'vermillion' : 'blue' }
       })
     }
   },

@@ -62,7 +62,8 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
       {
         name: 'rome-no-oslo',
         title: 'Rome. No, Oslo!',
-        caption: 'Send my parcel to Rome, writes {Mia}. Then: no, to Oslo! Each note goes to whichever queue is next.',
+        caption:
+          'Each row is a queue with its clerk. Send my parcel to Rome, writes {Mia}. Then: no, to Oslo! Each note goes to whichever queue is next.',
         when: { receives: 'post', fields: { name: 'Mia', address: 'Oslo' } },
       },
       {

@@ -56,7 +56,8 @@ export const words: LabTexts = {
     },
     'rome-no-oslo': {
       title: 'Roma. ¡No, Oslo!',
-      caption: 'Envíen mi paquete a Roma, escribe {Mia}. Y luego: ¡no, a Oslo! Cada nota va a la cola que toque.',
+      caption:
+        'Cada fila es una cola con su empleado. Envíen mi paquete a Roma, escribe {Mia}. Y luego: ¡no, a Oslo! Cada nota va a la cola que toque.',
     },
     'quick-clerk': {
       title: 'El empleado rápido',

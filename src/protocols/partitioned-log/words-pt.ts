@@ -56,7 +56,7 @@ export const words: LabTexts = {
     'rome-no-oslo': {
       title: 'Roma. Não, Oslo!',
       caption:
-        'Mandem meu pacote para Roma, escreve {Mia}. E depois: não, para Oslo! Cada bilhete vai para a fila da vez.',
+        'Cada linha é uma fila com seu funcionário. Mandem meu pacote para Roma, escreve {Mia}. Depois: não, para Oslo! Cada bilhete vai para a fila da vez.',
     },
     'quick-clerk': {
       title: 'O funcionário rápido',

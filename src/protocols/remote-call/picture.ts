@@ -15,7 +15,7 @@ import { price, type RemoteCall } from './schemas.ts'
 export const names: DisplayNames = {
   attempt: ['try {number}', 'intento {number}', 'tentativa {number}'],
   sees: ['{client} sees', '{client} ve', '{client} vê'],
-  pays: ['pays', 'paga', 'paga'],
+  pays: ['{client} pays', '{client} paga', '{client} paga'],
   nothing: ['nothing', 'nada', 'nada'],
   payAmount: ['pay {amount}', 'cobra {amount}', 'cobre {amount}'],
   seat: ['seat {seat}', 'asiento {seat}', 'lugar {seat}'],
@@ -151,7 +151,7 @@ function draw({
           ),
         },
         {
-          header: text('pays'),
+          header: text('pays', { client }),
           cells: own.map(({ isPaid }, index) => (isPaid ? { text: `${price}`, hue: hueOf(own, index) } : nothing)),
         },
       ]),

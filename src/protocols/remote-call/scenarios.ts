@@ -244,7 +244,7 @@ export const scenarios: readonly Scenario<RemoteCall, RemoteCallOptions>[] = [
       {
         name: 'sells-again',
         title: 'All is well',
-        caption: 'Some had to come back later. Without that, everybody would ask in vain until now.',
+        caption: 'Some had to come back later. Without the circuit breaker, everybody would still be asking in vain.',
         when: { node: server, emits: 'paid' },
         count: 50,
         isOpening: true,

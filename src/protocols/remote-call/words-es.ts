@@ -124,7 +124,7 @@ export const words: LabTexts = {
     },
     'sells-again': {
       title: 'Todo bien',
-      caption: 'Algunos tuvieron que volver más tarde. Sin eso, todos seguirían pidiendo en vano.',
+      caption: 'Algunos tuvieron que volver más tarde. Sin el cortacircuitos, todos seguirían pidiendo en vano.',
     },
   },
   evidence: {

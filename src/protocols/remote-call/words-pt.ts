@@ -125,7 +125,7 @@ export const words: LabTexts = {
     },
     'sells-again': {
       title: 'Tudo bem',
-      caption: 'Alguns tiveram que voltar mais tarde. Sem isso, todos ainda pediriam em vão.',
+      caption: 'Alguns tiveram que voltar mais tarde. Sem o disjuntor, todos ainda pediriam em vão.',
     },
   },
   evidence: {
