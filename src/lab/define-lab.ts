@@ -112,6 +112,8 @@ export interface Lab<V extends Vocabulary = any, Node = any, Options = any, Deci
    * base scenario.
    */
   readonly variedScenarios?: readonly string[]
+  /** Cluster sizes for random faults, of which tests draw one for every seed; by default that of the scenario. */
+  readonly variedNodeCounts?: readonly number[]
   /** Values of options with which random faults reach rare paths. Tests draw one of each for every seed. */
   readonly variedOptions?: { readonly [K in keyof Options]?: readonly Options[K][] }
   /** Default bounds of the state-space exploration. */

@@ -89,7 +89,9 @@ export function withFaultSchedule(lab: Lab, faultSchedule: FaultSchedule, seed: 
   const options = Object.fromEntries(varied.map(([name, values]) => [name, random.pick(values)]))
   const name = random.pick(lab.variedScenarios ?? [lab.baseScenario])
   const scenario = findByName(lab.scenarios, 'scenario', name)
-  return { lab, seed, scenario: name, options, faultSchedule, durationMs: plannedDurationMs(scenario, faultSchedule) }
+  const size = lab.variedNodeCounts && { nodeCount: random.pick(lab.variedNodeCounts) }
+  const durationMs = plannedDurationMs(scenario, faultSchedule)
+  return { lab, seed, scenario: name, options, ...size, faultSchedule, durationMs }
 }
 
 function minimized(longest: Experiment, rule: string, onRun: (runs: number) => void): BrokenRun {
