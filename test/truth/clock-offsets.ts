@@ -1,6 +1,6 @@
 // Offset and delay between two clocks, by which a node sets its own, against worked examples of NTP.
 
-import { clocksDecisions } from '../../src/protocols/clocks/protocol.ts'
+import { clocksDecisions } from '../../src/protocols/clocks/node-state.ts'
 import { count, listOf, number, objectOf, parseJson } from './format.ts'
 import { type CaseResult, compareValues, defineTopic, notCovered } from './topic.ts'
 

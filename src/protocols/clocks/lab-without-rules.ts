@@ -1,8 +1,9 @@
 // The clocks lab without its rules and mutants: what a page loads to show a run.
 
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
+import { clocksDecisions, options } from './node-state.ts'
 import { names, picture } from './picture.ts'
-import { clocks, clocksDecisions, options } from './protocol.ts'
+import { clocks } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({

@@ -14,7 +14,10 @@ export default defineLab({
     countMax: [3, 65_535],
     offsetMaxMs: [500, 5_000],
     uncertaintyMs: [7, 200],
+    assumedDriftPerMillion: [0, 25_000],
+    setBy: ['nobody', 'server', 'average', 'majority'],
   },
+  variedNodeCounts: [3, 4],
   explorationBounds: {
     requests: [
       { type: 'write', text: 'me' },

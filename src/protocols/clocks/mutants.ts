@@ -1,7 +1,7 @@
 // Mutants of clocks: each replaces one decision function by a wrong one.
 
 import type { Mutant } from '../../lab/define-lab.ts'
-import type { ClocksDecisions, ClocksOptions } from './protocol.ts'
+import type { ClocksDecisions, ClocksOptions } from './node-state.ts'
 
 export const mutants: readonly Mutant<ClocksOptions, ClocksDecisions>[] = [
   {
@@ -66,7 +66,37 @@ export const mutants: readonly Mutant<ClocksOptions, ClocksDecisions>[] = [
     name: 'ignoresNames',
     description: 'Of two notes with the same number, the one that arrives first comes first.',
     breaks: 'R5',
-    demonstration: { scenario: 'many-notes', seed: 4 },
+    demonstration: { scenario: 'many-notes', seed: 3 },
     decisions: { compareAuthors: () => 0 },
+  },
+  {
+    name: 'trustsItsClock',
+    description: 'Is as sure of its clock long after it was set as at first.',
+    breaks: 'R3',
+    scenario: 'doubt-grows',
+    decisions: { driftMaxMs: () => 0 },
+  },
+  {
+    name: 'usesOldAnswers',
+    description: 'Sets its clock by an answer that comes late, or twice.',
+    breaks: 'R6',
+    demonstration: { scenario: 'many-notes', seed: 6, hasRandomFaults: true },
+    options: { setBy: 'server' },
+    decisions: { isAwaited: () => true },
+  },
+  {
+    name: 'followsOneServer',
+    description: 'Takes the time of one server, although the others do not agree.',
+    breaks: 'R8',
+    demonstration: { scenario: 'agree-on-a-time' },
+    options: { setBy: 'majority' },
+    decisions: { areEnoughServers: () => true },
+  },
+  {
+    name: 'correctsTwice',
+    description: 'Moves its clock again when a correction arrives twice.',
+    breaks: 'R9',
+    demonstration: { scenario: 'told-twice' },
+    decisions: { isCorrectionCurrent: () => true },
   },
 ]

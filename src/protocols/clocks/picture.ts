@@ -7,7 +7,8 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MessageMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues, type PictureCell, type PictureMessage } from '../../pictures/model/marks.ts'
 import type { Picture, ProcessEvent } from '../../pictures/model/parts.ts'
-import { areConcurrent, type ClocksNode, type ClocksOptions, isSameNote } from './protocol.ts'
+import type { ClocksNode, ClocksOptions } from './node-state.ts'
+import { areConcurrent, isSameNote } from './protocol.ts'
 import type { Clocks, Timestamp } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */

@@ -1,101 +1,21 @@
 // Notes that everybody reads in the order of their times: by physical clocks, Lamport's clock (1978), hybrid logical clocks
 // (Kulkarni et al., 2014), or intervals in which the true time is (Corbett et al., "Spanner", 2012).
 
-import { dominates, mergeVersionVectors, type VersionVector } from '../../core/crdt/version-vector.ts'
-import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
-import type { Context, Durable, Protocol } from '../../core/protocol.ts'
-import { protocolOptions } from '../../core/protocol-options.ts'
-import { enumOf, intBetween } from '../../core/schema.ts'
-import { agreedInterval } from './marzullo.ts'
-import { type Clocks, type Note, notesMax, type Timestamp, timestampCount, vocabulary } from './schemas.ts'
-
-export interface ClocksNode {
-  saved: Durable<Clocks>
-  /** By which the node has set its clock. */
-  correctionMs: number
-  /** How far the others are ahead, as far as they have told. */
-  readonly offsets: Map<PeerId, ClockDifference>
-  /** Notes whose time may not have passed everywhere, by the number of the event. */
-  readonly unpublished: Map<number, { readonly note: Note; readonly ticket: Ticket<'write'> }>
-}
+import { dominates } from '../../core/crdt/version-vector.ts'
+import type { PeerId, Ticket } from '../../core/ids.ts'
+import type { Context, Protocol } from '../../core/protocol.ts'
+import { agreedOffset, averageOffsetMs, type ClockDifference } from './clock-synchronization.ts'
+import { type ClocksNode, type ClocksOptions, clocksDecisions, isLater, options, timeServer } from './node-state.ts'
+import { type Clocks, type Note, notesMax, type Timestamp, vocabulary } from './schemas.ts'
 
 type ClocksContext = Context<Clocks>
-
-export const options = protocolOptions({
-  clock: [enumOf('physical', 'lamport', 'vector', 'hybrid', 'interval'), 'lamport'],
-  /** CockroachDB's default. A hybrid clock does not follow a time that is further ahead. */
-  offsetMaxMs: [intBetween(0, 60_000), 500],
-  /** How far a clock may be off, for intervals. Spanner: 1 to 7 ms. */
-  uncertaintyMs: [intBetween(0, 60_000), 7],
-  /** When the time of a logical or hybrid clock moves on by itself. */
-  countMax: [timestampCount, 2 ** 16 - 1],
-  repeatMs: [intBetween(1, 600_000), 60_000],
-  /** `server`: Cristian's algorithm, 1989. `average`: the Berkeley algorithm, 1989. `majority`: several servers, as in NTP. */
-  setBy: [enumOf('nobody', 'server', 'average', 'majority'), 'nobody'],
-  synchronizeMs: [intBetween(1, 600_000), 2_000],
-})
-export type ClocksOptions = typeof options.defaultOptions
-
-export const isLater = (left: Timestamp, right: Timestamp): boolean =>
-  left.time > right.time || (left.time === right.time && left.count > right.count)
-
-/** Knows the time, or asks all others for theirs. */
-export const timeServer = peerId('n1')
-
-export const clocksDecisions = {
-  /**
-   * How far the other clock is ahead, and by how much that may be wrong: NTP, RFC 5905, §8. Nothing tells which way took how
-   * long, so each gets one half.
-   */
-  compareClocks: ({ sentMs, receivedMs, answeredMs, nowMs }: Exchange): ClockDifference => ({
-    offsetMs: (receivedMs - sentMs + answeredMs - nowMs) / 2,
-    errorMaxMs: (nowMs - sentMs - (answeredMs - receivedMs)) / 2,
-  }),
-
-  /** Whoever hears of a later time goes on from there. */
-  latestOf: (own: Timestamp, heard: Timestamp): Timestamp => (isLater(heard, own) ? heard : own),
-
-  /** Also a clock that was set back does not go back. */
-  isPast: (latest: Timestamp, nowMs: number): boolean => nowMs > latest.time,
-
-  /** When the counter is full, the time moves on before the clock does. */
-  following: ({ time, count }: Timestamp, countMax: number): Timestamp =>
-    count < countMax ? { time, count: count + 1 } : { time: time + 1, count: 0 },
-
-  /** One wrong clock must not take all others with it. */
-  isTooFarAhead: (heard: Timestamp, nowMs: number, offsetMaxMs: number): boolean => heard.time > nowMs + offsetMaxMs,
-
-  /** Whoever hears of an event knows all that happened before. */
-  mergeVectors: mergeVersionVectors as (own: VersionVector, heard: VersionVector) => VersionVector,
-
-  /** Until the time has passed on every clock ("commit wait"). */
-  waitMs: (time: number, nowMs: number, uncertaintyMs: number): number => Math.max(0, time + uncertaintyMs + 1 - nowMs),
-
-  /** Of two notes with the same time, that of the lower name comes first: all agree on the order. */
-  compareAuthors: compareMembers as (left: PeerId, right: PeerId) => number,
-}
-export type ClocksDecisions = typeof clocksDecisions
-
-/** A question and its answer; the times of the other clock are in the middle. */
-export interface Exchange {
-  readonly sentMs: number
-  readonly receivedMs: number
-  readonly answeredMs: number
-  readonly nowMs: number
-}
-
-export interface ClockDifference {
-  readonly offsetMs: number
-  readonly errorMaxMs: number
-}
 
 /** What tells notes apart: who wrote it, at which event. */
 type NoteName = Pick<Note, 'author' | 'vector'>
 export const numberOf = ({ author, vector }: NoteName): number => vector.get(author) ?? 0
 
 export function clocks(given: Partial<ClocksOptions> = {}, decisions = clocksDecisions): Protocol<Clocks, ClocksNode> {
-  const { clock, offsetMaxMs, uncertaintyMs, countMax, repeatMs, setBy, synchronizeMs } = {
+  const { clock, offsetMaxMs, uncertaintyMs, assumedDriftPerMillion, countMax, repeatMs, setBy, synchronizeMs } = {
     ...options.defaultOptions,
     ...given,
   }
@@ -108,18 +28,15 @@ export function clocks(given: Partial<ClocksOptions> = {}, decisions = clocksDec
     start(ctx, saved = { notes: [], timestamp: { time: 0, count: 0 }, vector: new Map() }) {
       ctx.setTimer({ type: 'repeat' }, repeatMs)
       if (setBy !== 'nobody') ctx.setTimer({ type: 'synchronize' }, synchronizeMs)
-      return { saved, unpublished: new Map(), correctionMs: 0, offsets: new Map() }
+      const lastSet = { number: saved.vector.get(ctx.self) ?? 0, clockMs: 0, errorMaxMs: 0 }
+      return { saved, unpublished: new Map(), correctionMs: 0, lastSet, askedMs: null, offsets: new Map() }
     },
 
     onMessage: {
       notes(node, { notes, timestamp, vector }, from, ctx) {
         const unknown = notes.filter(note => !node.saved.notes.some(known => isSameNote(known, note)))
         if (unknown.length === 0 || !ctx.peers.includes(from)) return
-        if (
-          decisions.isTooFarAhead(timestamp, physicalTime(node, ctx), offsetMaxMs) &&
-          (isLogical || clock === 'hybrid')
-        )
-          return ctx.emit({ type: 'refusedTime', peer: from })
+        if (isTooFarAhead(node, timestamp, ctx)) return ctx.emit({ type: 'refusedTime', peer: from })
         if (!keep(node, unknown)) return // later notes have taken the place of all of these
         tick(node, { timestamp, vector }, ctx)
         ctx.save(node.saved)
@@ -134,30 +51,21 @@ export function clocks(given: Partial<ClocksOptions> = {}, decisions = clocksDec
 
       tellTime(node, { sentMs, clockMs, ...heard }, from, ctx) {
         if (setBy === 'nobody' || !ctx.peers.includes(from)) return
+        if (!decisions.isAwaited(sentMs, node.askedMs)) return
         const exchange = { sentMs, receivedMs: clockMs, answeredMs: clockMs, nowMs: clockOf(node, ctx) }
-        const { offsetMs, errorMaxMs } = decisions.compareClocks(exchange)
-        if (setBy === 'server') return moveClock(node, offsetMs, errorMaxMs, heard, ctx)
-        node.offsets.set(from, { offsetMs, errorMaxMs })
-        if (node.offsets.size < ctx.peers.length) return showTime(node, heard, ctx)
-        const differences = [...node.offsets.values()]
-        if (setBy === 'majority') {
-          const { low, high } = agreedInterval(
-            differences.map(({ offsetMs, errorMaxMs }) => ({
-              low: offsetMs - errorMaxMs,
-              high: offsetMs + errorMaxMs,
-            })),
-          )
-          return moveClock(node, (low + high) / 2, (high - low) / 2, heard, ctx)
-        }
-        const sum = differences.reduce((sum, { offsetMs }) => sum + offsetMs, 0)
-        const averageMs = sum / (node.offsets.size + 1)
-        moveClock(node, averageMs, errorMaxMs, heard, ctx)
-        for (const [peer, difference] of node.offsets)
-          ctx.send(peer, { type: 'moveClock', byMs: Math.round(averageMs - difference.offsetMs), ...readingOf(node) })
+        const difference = decisions.compareClocks(exchange)
+        if (difference.errorMaxMs < 0) return // the clock has jumped back meanwhile
+        if (setBy === 'server') return moveClock(node, difference, heard, ctx)
+        node.offsets.set(from, { ...difference, number: heard.vector.get(from) ?? 0 })
+        if (node.offsets.size < ctx.peers.length) showTime(node, heard, ctx)
+        else if (setBy === 'majority') followMajority(node, heard, ctx)
+        else moveAllToAverage(node, heard, ctx)
       },
 
-      moveClock(node, { byMs, ...heard }, from, ctx) {
-        if (setBy === 'average' && from === timeServer) moveClock(node, byMs, 0, heard, ctx)
+      moveClock(node, { byMs, number, ...heard }, from, ctx) {
+        if (setBy !== 'average' || from !== timeServer) return
+        if (decisions.isCorrectionCurrent(number, node.lastSet.number))
+          moveClock(node, { offsetMs: byMs, errorMaxMs: 0 }, heard, ctx)
       },
     },
 
@@ -167,15 +75,16 @@ export function clocks(given: Partial<ClocksOptions> = {}, decisions = clocksDec
         const asked = setBy === 'server' ? [timeServer] : [...ctx.peers]
         if ((setBy === 'server') === (ctx.self === timeServer) || !asked.every(peer => ctx.peers.includes(peer))) return
         node.offsets.clear()
+        node.askedMs = clockOf(node, ctx)
         showTime(node, null, ctx)
-        for (const peer of asked) ctx.send(peer, { type: 'askTime', sentMs: clockOf(node, ctx), ...readingOf(node) })
+        for (const peer of asked) ctx.send(peer, { type: 'askTime', sentMs: node.askedMs, ...readingOf(node) })
       },
 
       publish(node, { number }, ctx) {
         const waiting = node.unpublished.get(number)
         if (waiting === undefined) return
         const { note, ticket } = waiting
-        if (waitFor(node, note, ctx)) return // the clock was set back
+        if (waitFor(node, note, ctx)) return // the clock was set back, or its uncertainty has grown
         node.unpublished.delete(number)
         tick(node, null, ctx)
         ctx.emit({ type: 'published', text: note.text, ...readingOf(node) })
@@ -215,11 +124,42 @@ export function clocks(given: Partial<ClocksOptions> = {}, decisions = clocksDec
     ctx.emit({ type: 'comparedClocks', ...readingOf(node) })
   }
 
-  function moveClock(node: ClocksNode, byMs: number, errorMaxMs: number, heard: Reading, ctx: ClocksContext): void {
-    node.correctionMs += Math.round(byMs)
+  function followMajority(node: ClocksNode, heard: Reading, ctx: ClocksContext): void {
+    const agreed = agreedOffset([...node.offsets.values()])
+    if (decisions.areEnoughServers(agreed.sourceCount, node.offsets.size)) moveClock(node, agreed, heard, ctx)
+    else showTime(node, heard, ctx)
+  }
+
+  function moveAllToAverage(node: ClocksNode, heard: Reading, ctx: ClocksContext): void {
+    const offsets = [...node.offsets.values()]
+    const averageMs = averageOffsetMs(offsets)
+    const errorMaxMs = Math.max(...offsets.map(({ errorMaxMs }) => errorMaxMs))
+    moveClock(node, { offsetMs: averageMs, errorMaxMs }, heard, ctx)
+    for (const [peer, { offsetMs, number }] of node.offsets)
+      ctx.send(peer, { type: 'moveClock', byMs: Math.round(averageMs - offsetMs), number, ...readingOf(node) })
+  }
+
+  function moveClock(node: ClocksNode, by: ClockDifference, heard: Reading, ctx: ClocksContext): void {
+    const errorMaxMs = Math.ceil(by.errorMaxMs)
+    node.correctionMs += Math.round(by.offsetMs)
+    node.askedMs = null
+    const number = (node.saved.vector.get(ctx.self) ?? 0) + 1
+    node.lastSet = { number, clockMs: clockOf(node, ctx) - 2 * errorMaxMs, errorMaxMs }
     tick(node, heard, ctx)
     ctx.save(node.saved)
-    ctx.emit({ type: 'setClock', errorMaxMs: Math.max(0, Math.ceil(errorMaxMs)), ...readingOf(node) })
+    ctx.emit({ type: 'setClock', errorMaxMs, ...readingOf(node) })
+  }
+
+  /** TrueTime's ε: a sawtooth that grows with the drift, and falls when the clock is set (Spanner, §3). */
+  function uncertaintyOf(node: ClocksNode, ctx: ClocksContext): number {
+    if (setBy === 'server' && ctx.self === timeServer) return uncertaintyMs
+    const { clockMs, errorMaxMs } = node.lastSet
+    const sinceMs = Math.max(0, clockOf(node, ctx) - clockMs)
+    return uncertaintyMs + errorMaxMs + decisions.driftMaxMs(sinceMs, assumedDriftPerMillion)
+  }
+
+  function isTooFarAhead(node: ClocksNode, heard: Timestamp, ctx: ClocksContext): boolean {
+    return (isLogical || clock === 'hybrid') && decisions.isTooFarAhead(heard, physicalTime(node, ctx), offsetMaxMs)
   }
 
   /** Lamport's clock is a hybrid one whose physical clock stands still. */
@@ -232,22 +172,25 @@ export function clocks(given: Partial<ClocksOptions> = {}, decisions = clocksDec
     const { timestamp, vector } = node.saved
     const merged = heard === null ? vector : decisions.mergeVectors(vector, heard.vector)
     const members = [...merged].filter(([peer]) => ctx.peers.includes(peer as PeerId))
+    // A clock that is far ahead may still ask for the time, or be asked.
+    const isFollowed = heard !== null && !isTooFarAhead(node, heard.timestamp, ctx)
     node.saved = {
       ...node.saved,
-      timestamp: timestampAfter(heard === null ? timestamp : decisions.latestOf(timestamp, heard.timestamp), node, ctx),
+      timestamp: timestampAfter(isFollowed ? decisions.latestOf(timestamp, heard.timestamp) : timestamp, node, ctx),
       vector: new Map(members).set(ctx.self, (vector.get(ctx.self) ?? 0) + 1),
     }
   }
 
   function timestampAfter(latest: Timestamp, node: ClocksNode, ctx: ClocksContext): Timestamp {
     if (clock === 'physical') return { time: clockOf(node, ctx), count: 0 }
-    if (clock === 'interval') return { time: clockOf(node, ctx) + uncertaintyMs, count: 0 }
+    if (clock === 'interval') return { time: clockOf(node, ctx) + uncertaintyOf(node, ctx), count: 0 }
     const nowMs = physicalTime(node, ctx)
     return decisions.isPast(latest, nowMs) ? { time: nowMs, count: 0 } : decisions.following(latest, countMax)
   }
 
   function waitFor(node: ClocksNode, note: Note, ctx: ClocksContext): boolean {
-    const waitMs = clock === 'interval' ? decisions.waitMs(note.timestamp.time, clockOf(node, ctx), uncertaintyMs) : 0
+    if (clock !== 'interval') return false
+    const waitMs = decisions.waitMs(note.timestamp.time, clockOf(node, ctx), uncertaintyOf(node, ctx))
     if (waitMs > 0) ctx.setTimer({ type: 'publish', number: numberOf(note) }, waitMs)
     return waitMs > 0
   }

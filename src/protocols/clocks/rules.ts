@@ -5,16 +5,11 @@ import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { type ObservedEvent, rulesFor } from '../../checkers/rules/rule.ts'
 import { dominates, type VersionVector } from '../../core/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
+import type { Fault } from '../../faults/fault.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
-import {
-  areConcurrent,
-  type ClocksNode,
-  type ClocksOptions,
-  isLater,
-  isSameNote,
-  numberOf,
-  timeServer,
-} from './protocol.ts'
+import { type ClocksNode, type ClocksOptions, isLater, timeServer } from './node-state.ts'
+import { areConcurrent, isSameNote, numberOf } from './protocol.ts'
+import { averageRule, clockOffsetMs, majorityRule, serverRule } from './rules/clock-synchronization.ts'
 import { type Clocks, type Note, notesMax, type Timestamp } from './schemas.ts'
 
 const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Clocks, ClocksNode, ClocksOptions>()
@@ -24,7 +19,12 @@ export const rules = [
     id: 'R1',
     says: 'Whoever has read a note writes a later one.',
     source: 'clock condition: if a happened before b, then C(a) < C(b)',
-    check({ clock }, { peer, node, effects }) {
+    memory: ({ clock }) => ({ clock, latest: new Map<PeerId, Timestamp>() }),
+    check({ clock, latest }, { peer, node, effects }) {
+      const before = latest.get(peer)
+      latest.set(peer, node.saved.timestamp)
+      if (before && clock !== 'physical' && clock !== 'interval' && isLater(before, node.saved.timestamp))
+        return `the clock of ${peer} goes back`
       const [wrote] = emitted(effects, 'wrote')
       if (wrote === undefined || clock === 'interval') return true // R3 says more
       const read = node.saved.notes.filter(note => !isSameNote(note, { ...wrote, author: peer }))
@@ -67,9 +67,15 @@ export const rules = [
     id: 'R3',
     says: 'Whoever waits until it is sure writes a time that is later than all notes that can be seen.',
     source: 'external consistency; commit wait',
-    memory: options => ({ options, areClocksRight: true, latest: null as Note | null }),
+    memory: options => ({
+      options,
+      areClocksRight: true,
+      isDriftAsAssumed: options.setBy !== 'average',
+      latest: null as Note | null,
+    }),
     check(memory, event, cluster) {
       const { clock, uncertaintyMs } = memory.options
+      if (event.type === 'fault') memory.isDriftAsAssumed &&= isAssumed(event.fault, memory.options)
       if (clock !== 'interval' || event.type !== 'step' || !cluster.isHonest(event.node)) return true
       memory.areClocksRight &&= clockErrorMs(event, cluster) <= uncertaintyMs
       const [wrote] = emitted(event.effects, 'wrote')
@@ -77,8 +83,12 @@ export const rules = [
       for (const { message } of sent(event.effects, 'notes'))
         for (const note of message.notes)
           if (memory.latest === null || isLater(note.timestamp, memory.latest.timestamp)) memory.latest = note
-      if (!memory.areClocksRight || !wrote || latest === null || isLater(wrote.timestamp, latest.timestamp)) return true
-      return `${event.node} writes a note that seems older than one that could be seen`
+      if (!memory.areClocksRight && !memory.isDriftAsAssumed) return true
+      if (wrote && latest !== null && !isLater(wrote.timestamp, latest.timestamp))
+        return `${event.node} writes a note that seems older than one that could be seen`
+      if (wrote && wrote.timestamp.time < Math.floor(event.atMs)) return `${event.node} writes a time that has passed`
+      const isEarly = memory.latest !== null && memory.latest.timestamp.time >= event.atMs
+      return !isEarly || `${event.node} shows a note before its time has passed`
     },
   }),
 
@@ -100,23 +110,32 @@ export const rules = [
     id: 'R5',
     says: 'In the end all read the same notes in the same order, and no note is lost.',
     source: 'total order by (time, name)',
-    memory: options => ({ options, areClocksRight: true, latest: new Map<PeerId, Note>() }),
+    memory: options => ({
+      options,
+      areClocksRight: true,
+      lists: new Map<PeerId, readonly Note[]>(),
+      loser: null as PeerId | null,
+    }),
     observe(memory, event, cluster) {
       const { clock, offsetMaxMs } = memory.options
       if (clock === 'hybrid' && event.type === 'step')
         memory.areClocksRight &&= clockErrorMs(event, cluster) <= offsetMaxMs / 2
-      const { peer, effects = [] } = completedStep(event, cluster) ?? {}
-      const isAnswered = effects.some(({ type }) => type === 'answer')
-      for (const { message } of isAnswered ? sent(effects, 'notes') : []) memory.latest.set(peer!, message.notes[0]!)
+      const step = completedStep(event, cluster)
+      if (step === null) return
+      const { peer, node, effects } = step
+      const { notes } = node.saved
+      const before = memory.lists.get(peer) ?? []
+      const shown = sent(effects, 'notes')
+        .slice(0, 1)
+        .flatMap(({ message }) => message.notes)
+      const mustStay = before === notes ? shown : [...before, ...shown]
+      if (mustStay.some(note => isLost(note, notes))) memory.loser = peer
+      memory.lists.set(peer, notes)
     },
-    check({ areClocksRight, latest }, cluster) {
+    check({ areClocksRight, loser }, cluster) {
+      if (loser !== null) return `${loser} has lost a note`
       if (!areClocksRight) return true
       const lists = cluster.livenessCore.map(peer => ({ peer, notes: cluster.node(peer)!.saved.notes }))
-      for (const { peer, notes } of lists) {
-        const note = latest.get(peer)
-        const isDropped = notes.length === notesMax && note && !isLater(note.timestamp, notes[0]!.timestamp)
-        if (note && !isDropped && !notes.some(other => isSameNote(other, note))) return `${peer} has lost its own note`
-      }
       const twice = lists.find(({ notes }) =>
         notes.some((note, index) => index > 0 && isSameNote(note, notes[index - 1]!)),
       )
@@ -126,23 +145,7 @@ export const rules = [
     },
   }),
 
-  always({
-    id: 'R6',
-    says: 'Whoever sets its clock by a server is off by at most half of the time that the answer took.',
-    source: 'Cristian 1989; RFC 5905, §8',
-    memory: options => ({ options, serverOffsetMs: 0, changedMs: Number.NEGATIVE_INFINITY }),
-    check(memory, event, cluster) {
-      if (event.type === 'fault' && (event.fault.type === 'skew' || event.fault.type === 'drift'))
-        memory.changedMs = event.atMs
-      if (event.type !== 'step' || memory.options.setBy !== 'server') return true
-      if (event.node === timeServer) memory.serverOffsetMs = clockOffsetMs(event, cluster)
-      const [set] = emitted(event.effects, 'setClock')
-      if (set === undefined || event.atMs - 2 * set.errorMaxMs - 2 <= memory.changedMs) return true
-      const errorMs = Math.abs(Math.round(clockOffsetMs(event, cluster) - memory.serverOffsetMs))
-      const isRight = errorMs <= set.errorMaxMs + 1
-      return isRight || `${event.node} is ${errorMs} ms off, and the answer took ${2 * set.errorMaxMs} ms`
-    },
-  }),
+  serverRule,
 
   sometimesAfterStep({
     id: 'R7',
@@ -152,6 +155,9 @@ export const rules = [
       return heard !== undefined && node.saved.notes.some(note => areConcurrent(note, heard))
     },
   }),
+
+  majorityRule,
+  averageRule,
 ]
 
 type Reading = { readonly timestamp: Timestamp; readonly vector: VersionVector }
@@ -161,9 +167,18 @@ type Step = Extract<ObservedEvent<Clocks>, { readonly type: 'step' }>
 const readingsOf = (event: Step): readonly Reading[] =>
   event.effects.flatMap(effect => (effect.type === 'emit' && 'vector' in effect.event ? [effect.event] : []))
 
-/** How far the clock of the node is ahead, as the node has set it. */
-const clockOffsetMs = ({ node, clockMs, atMs }: Step, cluster: ClusterView<ClocksNode>): number =>
-  (clockMs ?? atMs) - atMs + (cluster.node(node)?.correctionMs ?? 0)
+/** TrueTime assumes a right time server, clocks that do not jump, and a limited drift, which a node measures by its own clock. */
+function isAssumed(fault: Fault, { setBy, assumedDriftPerMillion }: ClocksOptions): boolean {
+  if (fault.type !== 'drift') return fault.type !== 'skew'
+  const isBounded = setBy === 'nobody' || (setBy === 'server' && fault.node !== timeServer)
+  const perMillion = Math.abs(fault.perMillion) / (1 + fault.perMillion / 1_000_000)
+  return perMillion <= (isBounded ? assumedDriftPerMillion : 0)
+}
+
+/** A full list drops its oldest notes. */
+const isLost = (note: Note, notes: readonly Note[]): boolean =>
+  !notes.some(other => isSameNote(other, note)) &&
+  (notes.length < notesMax || isLater(note.timestamp, notes[0]!.timestamp))
 
 const clockErrorMs = (step: Step, cluster: ClusterView<ClocksNode>): number => Math.abs(clockOffsetMs(step, cluster))
 

@@ -1,18 +1,11 @@
 // Scenarios of clocks: two who want one ticket, a note whose author has a wrong clock, and many who write.
 
-import { type PeerId, peerId } from '../../core/ids.ts'
-import { healthyNetwork, linkKey, networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import type { ClocksOptions } from './protocol.ts'
+import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
+import type { Scenario, Workload } from '../../trace/scenario.ts'
+import type { ClocksOptions } from './node-state.ts'
+import { synchronizations } from './scenarios/clock-synchronization.ts'
+import { link, n1, n2, n3, writeAt } from './scenarios/script-lines.ts'
 import type { Clocks } from './schemas.ts'
-
-const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
-
-const writeAt = (atMs: number, node: PeerId, text: string): ScriptLine<Clocks> => ({
-  atMs,
-  ask: { node, request: { type: 'write', text } },
-})
-const link = (from: PeerId, to: PeerId, ms: number) => [linkKey(from, to), { lowMs: ms, highMs: ms }] as const
 
 /** n3 is first, but has done more before. */
 const ticket = {
@@ -42,14 +35,26 @@ const cake = {
   script: [wrongClock, writeAt(1_000, n1, 'nuts'), writeAt(3_000, n2, 'apples')],
 } as const
 
+/** The clock of n1 jumps back between two of its notes. */
+const setBack = {
+  nodeCount: 2,
+  durationMs: 5_000,
+  network: networkLatency(500, 500),
+  script: [
+    writeAt(2_000, n1, 'nuts'),
+    { atMs: 2_500, fault: { type: 'skew', node: n1, byMs: -2_000 } },
+    writeAt(3_000, n1, 'apples'),
+  ],
+} as const
+
 /** Each client writes through one node after another, and what a node does besides counts as well. */
-const writers: Workload<Clocks, { left: number }> = {
+const writers: Workload<Clocks> = {
   clientCount: 4,
-  thinkTimeMs: [10, 400],
+  thinkTimeMs: [10, 800],
   attemptTimeoutMs: 2_000,
-  initialMemory: () => ({ left: 8 }),
-  nextOperation: (memory, random) => {
-    if (memory.left-- <= 0) return null
+  initialMemory: () => null,
+  nextOperation: (_memory, random, { nowMs, endMs }) => {
+    if (nowMs > 0.6 * endMs) return null // so that all can read the same in the end
     return random.chance(0.2) ? { f: 'work', value: null } : { f: 'write', value: 'me' }
   },
   requestFor: (_memory, { f }) => (f === 'work' ? { type: 'work' } : { type: 'write', text: 'me' }),
@@ -187,17 +192,47 @@ export const scenarios: readonly Scenario<Clocks, ClocksOptions>[] = [
     ],
   },
   {
+    name: 'doubt-grows',
+    description:
+      'The longer a clock has not been set, the further it may be off, and the longer a note waits (TrueTime).',
+    nodeCount: 2,
+    durationMs: 9_000,
+    network: networkLatency(100, 100),
+    options: {
+      clock: 'interval',
+      setBy: 'server',
+      synchronizeMs: 7_000,
+      uncertaintyMs: 0,
+      assumedDriftPerMillion: 200_000,
+    },
+    script: [
+      { atMs: 0, fault: { type: 'drift', node: n2, perMillion: 150_000 } },
+      writeAt(3_000, n2, 'nuts'),
+      writeAt(7_400, n2, 'apples'),
+    ],
+    keyMoments: [
+      {
+        name: 'long-wait',
+        title: 'A long wait',
+        caption:
+          'The clock of {n2} was never set, and it may be further off with every second. So its note has waited for a second and a half.',
+        when: { node: n2, emits: 'published' },
+      },
+      {
+        name: 'short-wait',
+        title: 'A short wait',
+        caption:
+          '{n2} has just asked {n1} for the time, so its doubt is small again. This note has waited for half a second.',
+        when: { node: n2, emits: 'published' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
     name: 'clock-set-back',
     description: 'A clock is set back between two notes of the same author.',
-    nodeCount: 2,
-    durationMs: 5_000,
-    network: networkLatency(500, 500),
+    ...setBack,
     options: { clock: 'hybrid' },
-    script: [
-      writeAt(2_000, n1, 'nuts'),
-      { atMs: 2_500, fault: { type: 'skew', node: n1, byMs: -2_000 } },
-      writeAt(3_000, n1, 'apples'),
-    ],
     keyMoments: [
       {
         name: 'stands-still',
@@ -211,86 +246,30 @@ export const scenarios: readonly Scenario<Clocks, ClocksOptions>[] = [
     ],
   },
   {
-    name: 'ask-the-time',
-    description:
-      'n2 sets its clock by that of n1, and takes half of the way into account. Then the way back becomes slower.',
-    nodeCount: 2,
-    durationMs: 7_400,
-    network: networkLatency(500, 500),
-    options: { clock: 'physical', setBy: 'server', synchronizeMs: 2_500 },
-    script: [
-      { atMs: 0, fault: { type: 'skew', node: n2, byMs: -1_500 } },
-      { atMs: 4_000, fault: { type: 'delay', from: n1, to: n2, lowMs: 1_500, highMs: 1_500 } },
-    ],
+    name: 'counter-is-full',
+    description: 'A clock is set back, and the counter of the hybrid clock has room for only one step.',
+    ...setBack,
+    options: { clock: 'hybrid', countMax: 1 },
+    script: [...setBack.script, writeAt(3_800, n1, 'nuts')],
     keyMoments: [
       {
-        name: 'half-of-the-way',
-        title: 'Half of the way',
+        name: 'time-moves-on',
+        title: 'Time moves on',
         caption:
-          '{n1} says 3. There and back took a second, so the answer is half a second old. {n2} sets its clock to 3.5, and is right.',
-        when: { node: n2, emits: 'setClock' },
-      },
-      {
-        name: 'slow-way-back',
-        title: 'A slow way back',
-        caption:
-          'Now only the way back is slower. {n2} sees two seconds, takes half again, and is half a second off. Nothing can tell it.',
-        when: { node: n2, emits: 'setClock' },
-        isOpening: true,
-      },
-    ],
-  },
-  {
-    name: 'agree-on-a-time',
-    description: 'Nobody knows the right time. One asks all, and tells each how far it is from the average (Berkeley).',
-    nodeCount: 3,
-    durationMs: 3_800,
-    network: { ...networkLatency(300, 300), links: new Map([link(n3, n1, 500)]) },
-    options: { clock: 'physical', setBy: 'average' },
-    script: [
-      { atMs: 0, fault: { type: 'skew', node: n2, byMs: 1_300 } },
-      { atMs: 0, fault: { type: 'skew', node: n3, byMs: -700 } },
-    ],
-    keyMoments: [
-      {
-        name: 'one-time-for-all',
-        title: 'One time for all',
-        caption:
-          '{n1} has asked all for their time, and told each how far it is from the average. Now all agree, nearly. Whether they are right, nobody knows.',
-        when: { emits: 'setClock' },
+          'The counter of {n1} is full, and its clock is still behind. So its time moves on by a thousandth of a second, and the counter begins again.',
+        when: { node: n2, emits: 'heard' },
         count: 3,
         isOpening: true,
       },
     ],
   },
-  {
-    name: 'one-server-is-wrong',
-    description: 'n1 asks three servers for the time, and one of them is four seconds ahead.',
-    nodeCount: 4,
-    durationMs: 3_800,
-    network: { ...networkLatency(300, 300), links: new Map([link(n3, n1, 500)]) },
-    options: { clock: 'physical', setBy: 'majority' },
-    script: [
-      { atMs: 0, fault: { type: 'skew', node: n1, byMs: -1_000 } },
-      { atMs: 0, fault: { type: 'skew', node: n4, byMs: 4_000 } },
-    ],
-    keyMoments: [
-      {
-        name: 'two-against-one',
-        title: 'Two against one',
-        caption:
-          'Each answer leaves some room for the time on its way. Those of {n2} and {n3} overlap, and that of {n4} does not: so {n1} ignores it.',
-        when: { node: n1, emits: 'setClock' },
-        isOpening: true,
-      },
-    ],
-  },
+  ...synchronizations,
   {
     name: 'many-notes',
     description: 'Four clients write through three nodes.',
     nodeCount: 3,
     durationMs: 5_000,
-    options: { repeatMs: 800 },
+    options: { repeatMs: 800, synchronizeMs: 500 },
     workload: writers,
   },
 ]

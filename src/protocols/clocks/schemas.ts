@@ -29,7 +29,8 @@ export const vocabulary = {
     /** `sentMs` comes back with the answer. */
     askTime: { sentMs: clockTime, ...reading },
     tellTime: { sentMs: clockTime, clockMs: clockTime, ...reading },
-    moveClock: { byMs: clockTime, ...reading },
+    /** `number`: the event at which the receiver has told its time. */
+    moveClock: { byMs: clockTime, number: uint, ...reading },
   },
   timers: {
     /** The note that was written at this event may be seen. */

@@ -13,6 +13,8 @@ export const words: LabTexts = {
     R5: 'Al final todos leen las mismas notas en el mismo orden, y ninguna se pierde.',
     R6: 'Quien ajusta su reloj por un servidor yerra como mucho en la mitad de lo que tardó la respuesta.',
     R7: 'Dos escriben sin haber oído el uno del otro, y nadie puede saber quién fue primero.',
+    R8: 'Quien pregunta a varios servidores solo toma una hora con la que coincide la mayoría.',
+    R9: 'Quien se ajusta al promedio de todos los relojes yerra como mucho en lo que tardaron las respuestas.',
   },
   scenarioTitles: {
     'one-number-for-all': 'Un número para todos',
@@ -26,6 +28,9 @@ export const words: LabTexts = {
     'agree-on-a-time': 'Acordar una hora',
     'one-server-is-wrong': 'Un servidor se equivoca',
     'many-notes': 'Muchas notas',
+    'doubt-grows': 'La duda crece',
+    'counter-is-full': 'El contador está lleno',
+    'told-twice': 'Avisado dos veces',
   },
   scenarios: {
     'one-number-for-all':
@@ -47,6 +52,9 @@ export const words: LabTexts = {
       'Nadie sabe la hora correcta. Uno pregunta a todos, y dice a cada uno cuánto se aparta del promedio (Berkeley).',
     'one-server-is-wrong': 'n1 pregunta la hora a tres servidores, y uno de ellos va cuatro segundos adelantado.',
     'many-notes': 'Cuatro clientes escriben por medio de tres nodos.',
+    'doubt-grows': 'Cuanto más hace que no se ajusta un reloj, más puede errar, y más espera una nota (TrueTime).',
+    'counter-is-full': 'Un reloj se atrasa, y en el contador del reloj híbrido solo cabe un paso.',
+    'told-twice': 'Lo mismo, pero la corrección para n2 llega dos veces.',
   },
   mutants: {
     countsAlone: 'Sigue contando desde su propio número, oiga lo que oiga.',
@@ -57,6 +65,10 @@ export const words: LabTexts = {
     followsEveryClock: 'Sigue a un reloj que va muy adelantado.',
     ignoresTheWay: 'Pone su reloj a la hora de la respuesta, y olvida cuánto estuvo en camino.',
     ignoresNames: 'De dos notas con el mismo número, va primero la que llega primero.',
+    trustsItsClock: 'Está tan seguro de su reloj mucho después de ajustarlo como al principio.',
+    usesOldAnswers: 'Ajusta su reloj por una respuesta que llega tarde, o dos veces.',
+    followsOneServer: 'Toma la hora de un servidor, aunque los demás no coinciden.',
+    correctsTwice: 'Mueve su reloj otra vez cuando una corrección llega dos veces.',
   },
   events: {
     wrote: '{node} escribe «{text}».',
@@ -140,6 +152,26 @@ export const words: LabTexts = {
       caption:
         'Cada respuesta deja un margen por el tiempo de viaje. Los de {n2} y {n3} coinciden en parte, y el de {n4} no: por eso {n1} no le hace caso.',
     },
+    'long-wait': {
+      title: 'Una espera larga',
+      caption:
+        'El reloj de {n2} nunca se ajustó, y puede errar más con cada segundo. Por eso su nota ha esperado un segundo y medio.',
+    },
+    'short-wait': {
+      title: 'Una espera corta',
+      caption:
+        '{n2} acaba de preguntar la hora a {n1}, así que su duda vuelve a ser pequeña. Esta nota ha esperado medio segundo.',
+    },
+    'time-moves-on': {
+      title: 'La hora avanza',
+      caption:
+        'El contador de {n1} está lleno, y su reloj sigue atrasado. Así que su hora avanza una milésima de segundo, y el contador empieza de nuevo.',
+    },
+    'set-only-once': {
+      title: 'Una sola vez',
+      caption:
+        'A {n2} le dicen dos veces que atrase su reloj. La corrección nombra la lectura a la que se refiere, así que {n2} ignora la segunda.',
+    },
   },
   evidence: {
     '{node} writes a note that seems older than one that it has read':
@@ -150,9 +182,15 @@ export const words: LabTexts = {
       '{node} escribe una nota que parece más vieja que una ya visible',
     'at {now} the clock of {node} says {time}': 'a las {now} el reloj de {node} dice {time}',
     '{node} reads a note twice': '{node} lee una nota dos veces',
-    '{node} has lost its own note': '{node} ha perdido su propia nota',
     '{node} is {error} ms off, and the answer took {time} ms':
       '{node} yerra en {error} ms, y la respuesta tardó {time} ms',
     '{node} and {other} read the notes in another order': '{node} y {other} leen las notas en otro orden',
+    '{node} has lost a note': '{node} ha perdido una nota',
+    'the clock of {node} goes back': 'el reloj de {node} retrocede',
+    '{node} writes a time that has passed': '{node} escribe una hora que ya pasó',
+    '{node} shows a note before its time has passed': '{node} muestra una nota antes de que pase su hora',
+    '{node} takes a time with which most servers do not agree':
+      '{node} toma una hora con la que no coincide la mayoría de los servidores',
+    '{node} is {error} ms away from the average': '{node} se aparta {error} ms del promedio',
   },
 }

@@ -13,6 +13,8 @@ export const words: LabTexts = {
     R5: 'No fim todos leem as mesmas notas na mesma ordem, e nenhuma se perde.',
     R6: 'Quem acerta seu relógio por um servidor erra no máximo a metade do tempo que a resposta levou.',
     R7: 'Dois escrevem sem ter ouvido falar um do outro, e ninguém pode saber quem foi o primeiro.',
+    R8: 'Quem pergunta a vários servidores só adota uma hora com que a maioria concorda.',
+    R9: 'Quem é acertado pela média de todos os relógios erra no máximo pelo tempo que as respostas levaram.',
   },
   scenarioTitles: {
     'one-number-for-all': 'Um número para todos',
@@ -26,6 +28,9 @@ export const words: LabTexts = {
     'agree-on-a-time': 'Combinar uma hora',
     'one-server-is-wrong': 'Um servidor está errado',
     'many-notes': 'Muitas notas',
+    'doubt-grows': 'A dúvida cresce',
+    'counter-is-full': 'O contador está cheio',
+    'told-twice': 'Avisado duas vezes',
   },
   scenarios: {
     'one-number-for-all':
@@ -47,6 +52,10 @@ export const words: LabTexts = {
       'Ninguém sabe a hora certa. Um pergunta a todos, e diz a cada um quanto está longe da média (Berkeley).',
     'one-server-is-wrong': 'n1 pergunta a hora a três servidores, e um deles está quatro segundos adiantado.',
     'many-notes': 'Quatro clientes escrevem por meio de três nós.',
+    'doubt-grows':
+      'Quanto mais tempo um relógio fica sem ser acertado, mais pode errar, e mais uma nota espera (TrueTime).',
+    'counter-is-full': 'Um relógio é atrasado, e no contador do relógio híbrido só cabe um passo.',
+    'told-twice': 'O mesmo, mas a correção para n2 chega duas vezes.',
   },
   mutants: {
     countsAlone: 'Continua contando do próprio número, não importa o que ouça.',
@@ -57,6 +66,10 @@ export const words: LabTexts = {
     followsEveryClock: 'Segue um relógio muito adiantado.',
     ignoresTheWay: 'Acerta seu relógio pela hora da resposta, e esquece quanto tempo ela ficou a caminho.',
     ignoresNames: 'De duas notas com o mesmo número, vem primeiro a que chega primeiro.',
+    trustsItsClock: 'Confia no seu relógio muito depois de acertá-lo tanto quanto no início.',
+    usesOldAnswers: 'Acerta seu relógio por uma resposta que chega tarde, ou duas vezes.',
+    followsOneServer: 'Adota a hora de um servidor, embora os outros não concordem.',
+    correctsTwice: 'Move seu relógio de novo quando uma correção chega duas vezes.',
   },
   events: {
     wrote: '{node} escreve “{text}”.',
@@ -140,6 +153,26 @@ export const words: LabTexts = {
       caption:
         'Cada resposta deixa uma margem pelo tempo de viagem. As de {n2} e {n3} se sobrepõem, e a de {n4} não: por isso {n1} a ignora.',
     },
+    'long-wait': {
+      title: 'Uma espera longa',
+      caption:
+        'O relógio de {n2} nunca foi acertado, e pode errar mais a cada segundo. Por isso sua nota esperou um segundo e meio.',
+    },
+    'short-wait': {
+      title: 'Uma espera curta',
+      caption:
+        '{n2} acaba de perguntar a hora a {n1}, então sua dúvida é pequena de novo. Esta nota esperou meio segundo.',
+    },
+    'time-moves-on': {
+      title: 'A hora avança',
+      caption:
+        'O contador de {n1} está cheio, e seu relógio continua atrasado. Então sua hora avança um milésimo de segundo, e o contador recomeça.',
+    },
+    'set-only-once': {
+      title: 'Uma só vez',
+      caption:
+        '{n2} é avisado duas vezes para atrasar seu relógio. A correção cita a leitura a que se refere, então {n2} ignora a segunda.',
+    },
   },
   evidence: {
     '{node} writes a note that seems older than one that it has read':
@@ -150,9 +183,15 @@ export const words: LabTexts = {
       '{node} escreve uma nota que parece mais velha que uma já visível',
     'at {now} the clock of {node} says {time}': 'às {now} o relógio de {node} diz {time}',
     '{node} reads a note twice': '{node} lê uma nota duas vezes',
-    '{node} has lost its own note': '{node} perdeu a própria nota',
     '{node} is {error} ms off, and the answer took {time} ms':
       '{node} erra em {error} ms, e a resposta levou {time} ms',
     '{node} and {other} read the notes in another order': '{node} e {other} leem as notas em outra ordem',
+    '{node} has lost a note': '{node} perdeu uma nota',
+    'the clock of {node} goes back': 'o relógio de {node} volta atrás',
+    '{node} writes a time that has passed': '{node} escreve uma hora que já passou',
+    '{node} shows a note before its time has passed': '{node} mostra uma nota antes de a hora dela passar',
+    '{node} takes a time with which most servers do not agree':
+      '{node} adota uma hora com que a maioria dos servidores não concorda',
+    '{node} is {error} ms away from the average': '{node} está a {error} ms da média',
   },
 }

@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
-import { areConcurrent, type ClocksOptions, clocks } from '../../../src/protocols/clocks/protocol.ts'
+import type { ClocksOptions } from '../../../src/protocols/clocks/node-state.ts'
+import { areConcurrent, clocks } from '../../../src/protocols/clocks/protocol.ts'
 import type { Note } from '../../../src/protocols/clocks/schemas.ts'
 import { testGroundTruth } from '../../ground-truth.ts'
 import { hybridClocks } from '../../truth/hybrid-clocks.ts'
@@ -103,6 +104,8 @@ test('Cristian: a node adds half of the way to the time of the server, and knows
   const reading = { timestamp: { time: 2_500, count: 0 }, vector: new Map([[n1, 1]]) }
   node.receiveMessage(n1, { type: 'tellTime', sentMs: 500, clockMs: 2_500, ...reading })
   expect(node.events).toMatchObject([{ type: 'setClock', errorMaxMs: 500, timestamp: { time: 3_000 } }])
+  node.receiveMessage(n1, { type: 'tellTime', sentMs: 500, clockMs: 2_500, ...reading }) // a duplicate
+  expect(node.state.correctionMs).toBe(1_500)
 })
 
 test('Berkeley: one node asks all, and tells each how far it is from the average', () => {
@@ -129,4 +132,14 @@ test('Marzullo: a node takes the time on which most servers agree, and ignores a
   node.receiveMessage(n3, { type: 'tellTime', sentMs: 1_000, clockMs: 1_270, ...reading }) // 170 to 270 ms ahead
   expect(node.state.correctionMs).toBe(210)
   expect(node.events).toMatchObject([{ type: 'setClock', errorMaxMs: 40 }])
+})
+
+test('Berkeley: a correction that arrives twice moves the clock once', () => {
+  const node = new SteppedNode(clocks({ clock: 'physical', setBy: 'average' }), n2, [n1, n3])
+  const reading = { timestamp: { time: 0, count: 0 }, vector: new Map() }
+  node.receiveMessage(n1, { type: 'askTime', sentMs: 0, ...reading })
+  const correction = { type: 'moveClock', byMs: -800, number: 1, ...reading } as const
+  node.receiveMessage(n1, correction)
+  node.receiveMessage(n1, correction)
+  expect(node.state.correctionMs).toBe(-800)
 })
