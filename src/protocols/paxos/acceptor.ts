@@ -2,27 +2,33 @@
 
 import type { Context } from '../../core/protocol.ts'
 import type { HandlersOfRole } from '../../core/roles.ts'
-import { type Acceptor, acceptorCount, isAcceptor, type PaxosDecisions, type PaxosOptions } from './node-state.ts'
+import { askForWhatIsMissing, diskHandlers } from './disk-replacement.ts'
+import type { Acceptor, PaxosDecisions, PaxosOptions } from './node-state.ts'
 import type { Paxos } from './schemas.ts'
 
 const diskIdMax = 1_000_000_000
 
 export function acceptor(
-  { checksDisks }: PaxosOptions,
-  { canPromise, canAccept, mustSave, isReplaced }: PaxosDecisions,
+  { checksDisks, timeoutMs }: PaxosOptions,
+  decisions: PaxosDecisions,
 ): HandlersOfRole<Paxos, Acceptor> {
+  const { canPromise, canAccept, mustSave } = decisions
   return {
     start(ctx, saved) {
-      const node: Acceptor = { role: 'acceptor', saved: saved ?? emptyDisk(ctx), knownBy: new Set() }
+      const node: Acceptor = { role: 'acceptor', saved: saved ?? emptyDisk(ctx), knownBy: new Set(), rebuilding: null }
       if (saved === undefined && checksDisks) ctx.save(node.saved)
-      if (!node.saved.isVoter) introduce(node, ctx)
+      catchUp(node, ctx)
       return node
+    },
+
+    onTimer: {
+      catchUp: (node, _timer, ctx) => catchUp(node, ctx),
     },
 
     onMessage: {
       prepare(node, { ballot, slot }, from, ctx) {
         const { promised, accepted, isVoter } = node.saved
-        if (!isVoter) return introduce(node, ctx) // it may have promised something else, on a disk that is lost
+        if (!isVoter) return // it may have promised something else, on a disk that is lost
         if (!canPromise(ballot, promised)) return ctx.send(from, { type: 'reject', ballot, promised })
         if (ballot !== promised) {
           change(node, { promised: ballot })
@@ -46,18 +52,7 @@ export function acceptor(
         ctx.send(from, { type: 'accepted', ballot, slot })
       },
 
-      introduce(node, { disk }, from, ctx) {
-        const known = node.saved.disks.get(from)
-        if (known === undefined) save(node, { disks: new Map(node.saved.disks).set(from, disk) }, ctx)
-        ctx.send(from, { type: 'introduced', disk, isReplaced: isReplaced(disk, known) })
-      },
-
-      /** It votes only once all others know its disk: then any of them can tell that a later one is empty. */
-      introduced(node, { disk, isReplaced }, from, ctx) {
-        if (isReplaced || disk !== node.saved.disk || !isAcceptor(from) || node.saved.isVoter) return
-        node.knownBy.add(from)
-        if (node.knownBy.size === acceptorCount - 1) save(node, { isVoter: true }, ctx)
-      },
+      ...diskHandlers(decisions),
     },
   }
 
@@ -66,16 +61,13 @@ export function acceptor(
     return { type: 'acceptor', promised: 0, accepted: [], isVoter: !checksDisks, disk, disks: new Map() }
   }
 
-  function introduce({ saved }: Acceptor, ctx: Context<Paxos>): void {
-    for (const peer of ctx.peers) if (isAcceptor(peer)) ctx.send(peer, { type: 'introduce', disk: saved.disk })
+  function catchUp(node: Acceptor, ctx: Context<Paxos>): void {
+    if (node.saved.isVoter) return
+    ctx.setTimer({ type: 'catchUp' }, timeoutMs)
+    askForWhatIsMissing(node, ctx)
   }
 }
 
 function change(node: Acceptor, changes: Partial<Acceptor['saved']>): void {
   node.saved = { ...node.saved, ...changes }
-}
-
-function save(node: Acceptor, changes: Partial<Acceptor['saved']>, ctx: Context<Paxos>): void {
-  change(node, changes)
-  ctx.save(node.saved)
 }

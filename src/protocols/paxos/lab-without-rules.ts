@@ -20,6 +20,7 @@ export const labWithoutRules = defineLabWithoutRules({
     accepted: '{node} writes down: {value}.',
     adopted: '{node} takes over what may be decided already: {value}.',
     leads: '{node} leads: it has the promises of a majority for all that follows.',
+    rejoined: '{node} has caught up with its new disk, and votes again.',
     learned: '{node} learns the decision: {value}.',
   },
   picture,

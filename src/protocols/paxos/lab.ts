@@ -1,5 +1,6 @@
 // The Paxos lab.
 
+import { defaultFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -10,8 +11,15 @@ export default defineLab({
   rules,
   mutants,
   alternatives: { protocols: ['raft', 'zab'], scenario: 'leader-faints' },
-  variedScenarios: ['sixteen-days', 'busy-box-office'],
-  variedOptions: { checksDisks: [false, false, true] },
+  /** Frequent and short faults, so that attempts follow each other while answers to earlier ones are still on their way. */
+  faultSchedule: {
+    ...defaultFaultSchedule,
+    everyMs: [10, 150],
+    weights: { ...defaultFaultSchedule.weights, heal: 6, delay: 4, duplicate: 4, reorder: 6, restart: 12, resume: 6 },
+    downMax: 2,
+  },
+  variedOptions: { timeoutMs: [300, 500] },
+  variedScenarios: ['sixteen-days', 'busy-box-office', 'disks-wear-out'],
   /** Two proposers with one attempt each: the smallest case in which they can disagree. Whoever knows the decision is done. */
   explorationBounds: {
     requests: [

@@ -14,7 +14,7 @@ export const mutants: readonly Mutant<PaxosOptions, PaxosDecisions>[] = [
   {
     name: 'adoptsTheOldest',
     description: 'Of several earlier proposals, a proposer takes over the one with the lowest number.',
-    breaks: 'R1',
+    breaks: 'R15',
     scenario: 'the-higher-number',
     decisions: {
       proposalToAdopt: accepted => accepted.toSorted((left, right) => left.ballot - right.ballot)[0],
@@ -45,7 +45,7 @@ export const mutants: readonly Mutant<PaxosOptions, PaxosDecisions>[] = [
     name: 'countsOldPromises',
     description: 'A proposer counts promises for its earlier attempts.',
     breaks: 'R13',
-    demonstration: { scenario: 'sixteen-days', seed: 4, hasRandomFaults: true },
+    demonstration: { scenario: 'sixteen-days', seed: 3, hasRandomFaults: true },
     decisions: { isForBallot: (answer, ballot) => answer.type === 'promise' || answer.ballot === ballot },
   },
   {
@@ -53,7 +53,7 @@ export const mutants: readonly Mutant<PaxosOptions, PaxosDecisions>[] = [
     description: 'A new leader does not fill the gaps in the log.',
     breaks: 'R7',
     options: { variant: 'log' },
-    demonstration: { scenario: 'one-promise-for-all', seed: 20, hasRandomFaults: true },
+    demonstration: { scenario: 'one-promise-for-all' },
     decisions: { valueForGap: () => undefined },
   },
   {
@@ -87,8 +87,8 @@ export const mutants: readonly Mutant<PaxosOptions, PaxosDecisions>[] = [
   {
     name: 'keepsItsNumber',
     description: 'A proposer that was rejected does not choose a number above that of the other one.',
-    breaks: 'R7',
-    demonstration: { scenario: 'sixteen-days', seed: 13, hasRandomFaults: true },
+    breaks: 'R14',
+    demonstration: { scenario: 'sixteen-days' },
     decisions: { highestBallotAfter: highestBallot => highestBallot },
   },
   {
@@ -114,7 +114,22 @@ export const mutants: readonly Mutant<PaxosOptions, PaxosDecisions>[] = [
     description: 'A leader answers reads with what it has, although another one may lead by now.',
     breaks: 'R4',
     options: { variant: 'log' },
-    demonstration: { scenario: 'busy-box-office', seed: 3, hasRandomFaults: true },
+    demonstration: { scenario: 'busy-box-office', seed: 11, hasRandomFaults: true },
     decisions: { mustLogQuery: () => false },
+  },
+  {
+    name: 'asksOneAcceptor',
+    description: 'An acceptor with a new disk votes again when one other has told what it has accepted.',
+    breaks: 'R1',
+    scenario: 'a-new-disk',
+    decisions: { isRebuilt: () => true },
+  },
+  {
+    name: 'refusesWhatItProposed',
+    description: 'A leader that is replaced tells its clients that their commands have failed.',
+    breaks: 'R16',
+    options: { variant: 'log' },
+    demonstration: { scenario: 'busy-box-office', seed: 3, hasRandomFaults: true },
+    decisions: { outcomeWhenReplaced: () => 'refuse' },
   },
 ]

@@ -11,7 +11,7 @@ import { type ClientRecord, findCachedAnswer } from '../../protocol-families/rep
 import type { AcceptedProposal, LogCommand, Paxos } from './schemas.ts'
 
 export const acceptorCount = 3
-const proposers = [peerId('n4'), peerId('n5')] as const
+export const proposers = [peerId('n4'), peerId('n5')] as const
 
 /** In Multi-Paxos, the proposers are replicas: they also apply what was chosen. */
 const numbers = { acceptor: acceptorCount, proposer: 0, replica: 0, learner: 'rest' } as const
@@ -29,6 +29,14 @@ export interface Acceptor {
   saved: Extract<Durable<Paxos>, { readonly type: 'acceptor' }>
   /** Who knows its disk. */
   readonly knownBy: Set<PeerId>
+  /** From when it hears that it had another disk, until it votes again. */
+  rebuilding: Rebuilding | null
+}
+
+export interface Rebuilding {
+  /** The last ballot of each proposer. */
+  readonly ballots: Map<PeerId, number>
+  readonly recoveries: Map<PeerId, Extract<Message<Paxos>, { readonly type: 'recovery' }>>
 }
 
 export interface Proposer {
@@ -90,7 +98,7 @@ export const options = protocolOptions({
   backoffMs: [intBetween(0, 60_000), 200],
   /** When a proposer without enough answers begins another attempt, and how often a learner asks for what it has missed. */
   timeoutMs: [intBetween(1, 60_000), 500],
-  /** Whether an acceptor that has lost its disk notices it, and votes no more. Then all must be up at the beginning. */
+  /** Whether an acceptor that has lost its disk notices it, and votes only once it has caught up. Then all must be up at the beginning. */
   checksDisks: [bool, false],
   /** Whether a proposer keeps to its own value, whatever it was told. Then there can be two decisions. */
   insists: [bool, false],
@@ -125,6 +133,9 @@ export const paxosDecisions = {
   /** A leader may have been replaced without knowing it, so what it has may be old. */
   mustLogQuery: (): boolean => true,
 
+  /** The next leader may find what this one has proposed, so its clients cannot be told that it failed. */
+  outcomeWhenReplaced: (): 'abandon' | 'refuse' => 'abandon',
+
   /** Of several earlier proposals, only that with the highest ballot can have been chosen (P2c). */
   proposalToAdopt: (accepted: readonly AcceptedProposal[]): AcceptedProposal | undefined =>
     accepted.toSorted((left, right) => right.ballot - left.ballot)[0],
@@ -135,8 +146,11 @@ export const paxosDecisions = {
   /** A rejected proposer needs a ballot above that which it was rejected for. */
   highestBallotAfter: (highestBallot: number, promised: number): number => Math.max(highestBallot, promised),
 
-  /** An empty disk has forgotten promises: whoever has another one than at first may not vote. */
+  /** An empty disk has forgotten promises: whoever has another one than at first must catch up before it votes. */
   isReplaced: (disk: number, firstDisk: number | undefined): boolean => firstDisk !== undefined && firstDisk !== disk,
+
+  /** What it has accepted may be chosen with the vote of any one of the others. */
+  isRebuilt: (recoveries: number): boolean => recoveries === acceptorCount - 1,
 
   /** A command may be chosen in two slots: the second time it gets the answer of the first. */
   cachedAnswer: findCachedAnswer,

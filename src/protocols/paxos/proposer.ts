@@ -69,6 +69,8 @@ export function proposer(
       },
 
       getChosen: (node, { slot }, from, ctx) => sendChosen(node.chosen, slot, from, ctx),
+      getBallot: (node, { disk }, from, ctx) =>
+        ctx.send(from, { type: 'lastBallot', disk, ballot: node.highestBallot }),
     },
 
     onTimer: {

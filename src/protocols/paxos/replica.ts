@@ -108,6 +108,8 @@ export function replica(
       },
 
       getChosen: (node, { slot }, from, ctx) => sendChosen(node.chosen, slot, from, ctx),
+      getBallot: (node, { disk }, from, ctx) =>
+        ctx.send(from, { type: 'lastBallot', disk, ballot: node.highestBallot }),
     },
 
     onTimer: {
@@ -152,9 +154,8 @@ export function replica(
     ctx.broadcast({ type: 'heartbeat', ballot, chosenUpTo: appliedUpTo })
   }
 
-  /** What it has proposed may still be chosen, by the next leader. */
   function follow(node: Replica, ctx: Context<Paxos>): void {
-    for (const { ticket } of node.tickets.splice(0)) ctx.abandon(ticket, 'another node leads')
+    for (const { ticket } of node.tickets.splice(0)) ctx[decisions.outcomeWhenReplaced()](ticket, 'another node leads')
     node.leadership = null
     ctx.cancelTimer({ type: 'heartbeat' })
     expectLeader(ctx)

@@ -1,6 +1,6 @@
 // Rules of Paxos: one value is chosen, whoever learns it learns the same one, and in the end everybody does.
 
-import { type CompletedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
+import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { Digest, PeerId, Ticket } from '../../core/ids.ts'
 import { majority } from '../../core/quorum.ts'
@@ -14,20 +14,11 @@ import {
   type OutcomesByIndex,
 } from '../../protocol-families/replicated-logs/rules.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { acceptorCount, type PaxosNode, type PaxosOptions } from './node-state.ts'
+import { acceptorCount, isProposer, type PaxosNode, type PaxosOptions, proposers } from './node-state.ts'
+import { acceptedIn, chosenFor, countVotes, noVotes } from './rules/votes.ts'
 import type { AcceptedProposal, Paxos } from './schemas.ts'
 
 const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Paxos, PaxosNode, PaxosOptions>()
-
-/** The acceptors that have accepted a proposal. */
-interface Votes {
-  readonly ballot: number
-  readonly value: WireValue
-  readonly acceptors: Set<PeerId>
-}
-/** By slot, and there by proposal. */
-type VotesBySlot = Map<number, Map<Digest, Votes>>
-const noVotes = (): { readonly votes: VotesBySlot } => ({ votes: new Map() })
 
 export const rules = [
   alwaysAfterStep({
@@ -134,8 +125,11 @@ export const rules = [
       if (voters.length < majority(acceptorCount)) return true
       const isLate = (atMs = 0) => nowMs - atMs > patienceMs
       for (const [peer, node] of nodes)
-        if (node.role === 'proposer' && node.waiting.some(({ ticket }) => isLate(askedAtMs.get(ticket))))
+        if (waitingAt(node).some(({ ticket }) => isLate(askedAtMs.get(ticket))))
           return `${peer} still waits for a decision`
+      const silent = nodes.find(([, node]) => node.role === 'acceptor' && !node.saved.isVoter)
+      if (silent !== undefined && livenessCore.filter(isProposer).length === proposers.length)
+        return `${silent[0]} still does not vote`
       const replicas = nodes.flatMap(([, node]) => (node.role === 'replica' ? [node] : []))
       if (replicas.length > 0 && replicas.every(({ leadership }) => leadership?.proposals == null))
         return 'nobody leads, so the log does not grow'
@@ -207,8 +201,11 @@ export const rules = [
           [...own.accepted].some(([slot, ballot]) => slot >= firstSlot && (kept.get(slot) ?? 0) < ballot)
         )
       }
+      // With a new disk it knows what may be chosen, and need not know what it alone had accepted.
+      const hasRejoined = emitted(effects, 'rejoined').length > 0
+      if (hasRejoined) own.accepted.clear()
       // After a restart, its disk tells at once.
-      const isRestarted = input.type === 'start' && node.role === 'acceptor' && node.saved.isVoter
+      const isRestarted = (input.type === 'start' || hasRejoined) && node.role === 'acceptor' && node.saved.isVoter
       if (
         (isRestarted && hasForgotten(node.saved.promised, node.saved.accepted, 1)) ||
         sent(effects, 'promise').some(({ message }) => hasForgotten(message.ballot, message.accepted, asked!.slot)) ||
@@ -241,15 +238,54 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R14',
-    says: 'Each attempt of a proposer has a higher number than all before it, even after a crash.',
+    says: 'Each attempt of a proposer has a higher number than all its own, even after a crash, and than any for which it was rejected.',
     source: '§2.5',
-    memory: () => ({ latest: new Map<PeerId, number>() }),
-    check({ latest }, { peer, effects }) {
+    /** `rejectedFor`: the highest number of another one of which it was told since its start. */
+    memory: () => ({ latest: new Map<PeerId, number>(), rejectedFor: new Map<PeerId, number>() }),
+    check({ latest, rejectedFor }, { peer, input, effects }) {
+      if (input.type === 'start') rejectedFor.delete(peer)
+      const promised = received(input, 'reject')?.message.promised ?? 0
+      if (promised > (rejectedFor.get(peer) ?? 0)) rejectedFor.set(peer, promised)
       const ballot = sent(effects, 'prepare')[0]?.message.ballot
       if (ballot === undefined) return true
-      const before = latest.get(peer) ?? 0
+      const before = Math.max(latest.get(peer) ?? 0, rejectedFor.get(peer) ?? 0)
       latest.set(peer, ballot)
       return ballot > before || `${peer} begins an attempt with number ${ballot}, after number ${before}`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R15',
+    says: 'Once a value is chosen, all that is accepted with a higher number has this value.',
+    source: 'P2a',
+    memory: noVotes,
+    check({ votes }, step) {
+      countVotes(votes, step)
+      for (const { slot } of acceptedIn(step))
+        for (const { ballot, value } of chosenFor(votes, slot)) {
+          const other = [...votes.get(slot)!.values()].find(
+            vote => vote.ballot > ballot && !deepEqual(vote.value, value),
+          )
+          if (other !== undefined)
+            return `${shown(other.value)} has a higher number than ${shown(value)}, which was chosen`
+        }
+      return true
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R16',
+    says: 'No client is told that its command has failed while it may still be chosen.',
+    memory: () => ({ proposed: new Set<Ticket>() }),
+    check({ proposed }, { peer, input, effects }) {
+      if (input.type === 'request' && sent(effects, 'accept').length > 0) proposed.add(input.ticket)
+      for (const effect of effects) {
+        const wasProposed = 'ticket' in effect && proposed.delete(effect.ticket)
+        // The state machine may refuse a command when it is applied.
+        if (wasProposed && effect.type === 'refuse' && emitted(effects, 'learned').length === 0)
+          return `${peer} refuses a command that it has proposed`
+      }
+      return true
     },
   }),
 ]
@@ -257,24 +293,8 @@ export const rules = [
 /** So long may an attempt, or asking for what was missed, take. */
 const patienceMs = 2_500
 
-/** What an acceptor says that it has accepted. Its disk may have it since before a crash. */
-function acceptedIn({ input, effects }: CompletedStep<Paxos, PaxosNode>): readonly AcceptedProposal[] {
-  const asked = received(input, 'accept')
-  return asked !== undefined && sent(effects, 'accepted').length > 0 ? [asked.message] : []
-}
-
-function countVotes(votes: VotesBySlot, step: CompletedStep<Paxos, PaxosNode>): void {
-  for (const { slot, ballot, value } of acceptedIn(step)) {
-    const proposals = votes.get(slot) ?? new Map<Digest, Votes>()
-    const proposal = digest([ballot, value])
-    if (!proposals.has(proposal)) proposals.set(proposal, { ballot, value, acceptors: new Set() })
-    proposals.get(proposal)!.acceptors.add(step.peer)
-    votes.set(slot, proposals)
-  }
-}
-
-const chosenFor = (votes: VotesBySlot, slot: number): readonly Votes[] =>
-  [...(votes.get(slot)?.values() ?? [])].filter(({ acceptors }) => acceptors.size >= majority(acceptorCount))
+const waitingAt = (node: PaxosNode): readonly { readonly ticket: Ticket }[] =>
+  node.role === 'proposer' ? node.waiting : node.role === 'replica' ? node.tickets : []
 
 /** A value as a reader knows it. */
 const shown = (value: WireValue): string => (typeof value === 'string' ? value : JSON.stringify(value))

@@ -41,6 +41,12 @@ export const vocabulary = {
     introduce: { disk: uint },
     /** Replaced: it had another disk before. */
     introduced: { disk: uint, isReplaced: bool },
+    /** An acceptor with a new disk asks a proposer for the highest ballot that it may have used. */
+    getBallot: { disk: uint },
+    lastBallot: { disk: uint, ballot },
+    /** Then it asks the other acceptors to promise a higher one, and to tell all that they have accepted. */
+    recover: { disk: uint, ballot },
+    recovery: { disk: uint, ownDisk: uint, promised: ballot, accepted: list(acceptedProposal, slotsMax) },
     /** What was chosen, for all who need to know. */
     chosen: { decisions: list(decision, decisionsPerMessageMax) },
     /** Asks for the decisions from this one on. */
@@ -51,7 +57,7 @@ export const vocabulary = {
   timers: {
     /** The proposer begins another attempt. */
     retry: {},
-    /** The learner asks for what it has missed. */
+    /** A learner, or an acceptor that may not vote yet, asks for what it lacks. */
     catchUp: {},
     /** The leader sends again what acceptors have not answered. */
     heartbeat: {},
@@ -70,6 +76,8 @@ export const vocabulary = {
     learned: { slot, value: wireValue },
     /** It has the promises of a majority for all later slots. */
     leads: { ballot },
+    /** An acceptor with a new disk votes again. */
+    rejoined: {},
   },
   durable: variantOf({
     acceptor: {

@@ -19,7 +19,9 @@ export const words: LabTexts = {
     R11: 'Un líder llena un hueco del registro con una entrada vacía.',
     R12: 'Un aceptador cumple su palabra: no olvida ni una promesa ni lo que aceptó.',
     R13: 'Quien propone un valor tiene las promesas de una mayoría para su número.',
-    R14: 'Cada intento de un proponente tiene un número mayor que todos los anteriores, también tras una caída.',
+    R14: 'Cada intento de un proponente tiene un número mayor que todos los suyos, también tras una caída, y que cualquiera por el que fue rechazado.',
+    R15: 'Una vez elegido un valor, todo lo que se acepta con un número mayor tiene ese valor.',
+    R16: 'A ningún cliente se le dice que su orden ha fallado mientras aún pueda elegirse.',
   },
   scenarioTitles: {
     'keep-the-beach': 'Seguir con la playa',
@@ -34,6 +36,7 @@ export const words: LabTexts = {
     'one-promise-for-all': 'Una promesa para todo',
     'leader-faints': 'El líder se desmaya',
     'busy-box-office': 'Una taquilla concurrida',
+    'disks-wear-out': 'Los discos se gastan',
   },
   scenarios: {
     'keep-the-beach': 'Algo está decidido, y nadie que esté despierto lo sabe. Entonces otro quiere otra cosa.',
@@ -43,7 +46,8 @@ export const words: LabTexts = {
     duel: 'Dos quieren decidir en el mismo momento, y quien es rechazado lo intenta de nuevo enseguida.',
     'chance-ends-the-duel': 'Los mismos dos, pero quien es rechazado espera un momento, tanto como diga el azar.',
     'an-empty-notebook': 'Un aceptador pierde su disco, y empieza de nuevo como si nada.',
-    'a-new-disk': 'Lo mismo, pero los aceptadores conocen los discos de los demás. Quien tiene uno nuevo ya no vota.',
+    'a-new-disk':
+      'Lo mismo, pero los aceptadores conocen los discos de los demás. Quien tiene uno nuevo primero se pone al día.',
     'sixteen-days':
       'Cuatro estudiantes deciden adónde ir en cada uno de dieciséis días. Un sexto nodo solo quiere saberlo.',
     'one-promise-for-all':
@@ -52,6 +56,7 @@ export const words: LabTexts = {
       'El líder cae con dos pedidos sin terminar. El siguiente no tenía lista, y pregunta qué puede estar decidido.',
     'busy-box-office':
       'Multi-Paxos con tres clientes, que compran, devuelven y consultan asientos, y preguntan otra vez si no hay respuesta.',
+    'disks-wear-out': 'Los mismos dieciséis días, en los que dos aceptadores pierden su disco, uno tras otro.',
   },
   mutants: {
     ignoresWhatWasAccepted: 'Un proponente ignora lo que se aceptó antes, y propone su propio valor.',
@@ -69,6 +74,8 @@ export const words: LabTexts = {
     appliesTwice: 'Una orden que está dos veces en el registro surte efecto dos veces.',
     skipsGaps: 'Una orden surte efecto en cuanto se elige, aunque aún falte una anterior.',
     readsAtOnce: 'Un líder responde a las lecturas con lo que tiene, aunque quizá ya lidere otro.',
+    asksOneAcceptor: 'Un aceptador con un disco nuevo vuelve a votar cuando otro le ha dicho lo que aceptó.',
+    refusesWhatItProposed: 'Un líder sustituido dice a sus clientes que sus órdenes han fallado.',
   },
   events: {
     promised: '{node} promete no aceptar nada con un número menor que {ballot}.',
@@ -76,6 +83,7 @@ export const words: LabTexts = {
     adopted: '{node} adopta lo que quizá ya está decidido: {value}.',
     leads: '{node} lidera: tiene las promesas de una mayoría para todo lo que sigue.',
     learned: '{node} se entera de la decisión: {value}.',
+    rejoined: '{node} se ha puesto al día con su disco nuevo, y vuelve a votar.',
   },
   keyMoments: {
     'beach-chosen': {
@@ -152,7 +160,7 @@ export const words: LabTexts = {
     },
     'beach-remembered': {
       title: 'Valió la espera',
-      caption: '{n1} despierta, y recuerda la {beach}. La decisión se mantiene.',
+      caption: '{n1} ha recordado la {beach}, y {n5} la adopta. La decisión se mantiene.',
     },
     'sold-in-one-round': {
       title: 'Una promesa para todo',
@@ -193,6 +201,11 @@ export const words: LabTexts = {
       title: 'Nunca escrito',
       caption: '{n4} ha vuelto, y se entera de lo que se decidió sin él. Nadie tiene que tachar el taco.',
     },
+    'votes-again': {
+      title: 'Al día',
+      caption:
+        '{n1} despierta. Los otros dos han prometido terminar todo intento anterior, y han dicho a {n2} lo que anotaron. Solo ahora vuelve a votar.',
+    },
   },
   evidence: {
     '{node} has forgotten what it promised or accepted': '{node} ha olvidado lo que prometió o aceptó',
@@ -216,5 +229,9 @@ export const words: LabTexts = {
     '{node} still waits for a decision': '{node} todavía espera una decisión',
     '{node} has not learned what another node knows': '{node} no se ha enterado de lo que sabe otro nodo',
     'nobody leads, so the log does not grow': 'nadie lidera, así que el registro no crece',
+    '{other} has a higher number than {value}, which was chosen':
+      '{other} tiene un número mayor que {value}, que se eligió',
+    '{node} still does not vote': '{node} todavía no vota',
+    '{node} refuses a command that it has proposed': '{node} rechaza una orden que ha propuesto',
   },
 }

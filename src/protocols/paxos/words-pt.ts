@@ -19,7 +19,9 @@ export const words: LabTexts = {
     R11: 'Um líder preenche uma lacuna do registro com uma entrada vazia.',
     R12: 'Um aceitador cumpre a palavra: não esquece nem uma promessa nem o que aceitou.',
     R13: 'Quem propõe um valor tem as promessas de uma maioria para o seu número.',
-    R14: 'Cada tentativa de um proponente tem um número maior que todas as anteriores, também depois de uma queda.',
+    R14: 'Cada tentativa de um proponente tem um número maior que todos os seus, mesmo depois de uma queda, e que qualquer um pelo qual foi rejeitado.',
+    R15: 'Depois que um valor é escolhido, tudo o que é aceito com um número maior tem esse valor.',
+    R16: 'Nenhum cliente é avisado de que seu comando falhou enquanto ele ainda puder ser escolhido.',
   },
   scenarioTitles: {
     'keep-the-beach': 'Manter a praia',
@@ -34,6 +36,7 @@ export const words: LabTexts = {
     'one-promise-for-all': 'Uma promessa para tudo',
     'leader-faints': 'O líder desmaia',
     'busy-box-office': 'Uma bilheteria movimentada',
+    'disks-wear-out': 'Os discos se desgastam',
   },
   scenarios: {
     'keep-the-beach': 'Algo está decidido, e ninguém que esteja acordado sabe. Então outro quer outra coisa.',
@@ -43,7 +46,8 @@ export const words: LabTexts = {
     duel: 'Dois querem decidir no mesmo momento, e quem é rejeitado tenta de novo na hora.',
     'chance-ends-the-duel': 'Os mesmos dois, mas quem é rejeitado espera um momento, tanto quanto o acaso disser.',
     'an-empty-notebook': 'Um aceitador perde o disco, e recomeça como se nada tivesse acontecido.',
-    'a-new-disk': 'O mesmo, mas os aceitadores conhecem os discos uns dos outros. Quem tem um novo não vota mais.',
+    'a-new-disk':
+      'O mesmo, mas os aceitadores conhecem os discos uns dos outros. Quem tem um novo primeiro se atualiza.',
     'sixteen-days': 'Quatro estudantes decidem aonde ir em cada um de dezesseis dias. Um sexto nó só quer saber.',
     'one-promise-for-all':
       'Multi-Paxos: um líder pede promessas uma só vez, e depois vende um assento após o outro. Então ele cai.',
@@ -51,6 +55,7 @@ export const words: LabTexts = {
       'O líder cai com dois pedidos inacabados. O próximo não tinha lista, e pergunta o que pode estar decidido.',
     'busy-box-office':
       'Multi-Paxos com três clientes, que compram, devolvem e consultam assentos, e perguntam de novo se não há resposta.',
+    'disks-wear-out': 'Os mesmos dezesseis dias, em que dois aceitadores perdem o disco, um após o outro.',
   },
   mutants: {
     ignoresWhatWasAccepted: 'Um proponente ignora o que foi aceito antes, e propõe seu próprio valor.',
@@ -68,6 +73,8 @@ export const words: LabTexts = {
     appliesTwice: 'Um comando que está duas vezes no registro tem efeito duas vezes.',
     skipsGaps: 'Um comando tem efeito assim que é escolhido, embora ainda falte um anterior.',
     readsAtOnce: 'Um líder responde às leituras com o que tem, embora outro talvez já lidere.',
+    asksOneAcceptor: 'Um aceitador com disco novo volta a votar quando um outro lhe disse o que aceitou.',
+    refusesWhatItProposed: 'Um líder substituído diz aos seus clientes que os comandos deles falharam.',
   },
   events: {
     promised: '{node} promete não aceitar nada com um número menor que {ballot}.',
@@ -75,6 +82,7 @@ export const words: LabTexts = {
     adopted: '{node} adota o que talvez já esteja decidido: {value}.',
     leads: '{node} lidera: tem as promessas de uma maioria para tudo o que segue.',
     learned: '{node} fica sabendo da decisão: {value}.',
+    rejoined: '{node} se atualizou com seu disco novo, e volta a votar.',
   },
   keyMoments: {
     'beach-chosen': {
@@ -151,7 +159,7 @@ export const words: LabTexts = {
     },
     'beach-remembered': {
       title: 'Valeu a espera',
-      caption: '{n1} acorda, e se lembra da {beach}. A decisão permanece.',
+      caption: '{n1} se lembrou da {beach}, e {n5} a adota. A decisão se mantém.',
     },
     'sold-in-one-round': {
       title: 'Uma promessa para tudo',
@@ -191,6 +199,11 @@ export const words: LabTexts = {
       title: 'Nunca escrito',
       caption: '{n4} voltou, e fica sabendo o que foi decidido sem ele. Ninguém precisa riscar o taco.',
     },
+    'votes-again': {
+      title: 'Em dia',
+      caption:
+        '{n1} acorda. Os outros dois prometeram encerrar toda tentativa anterior, e disseram a {n2} o que anotaram. Só agora ele volta a votar.',
+    },
   },
   evidence: {
     '{node} has forgotten what it promised or accepted': '{node} esqueceu o que prometeu ou aceitou',
@@ -214,5 +227,9 @@ export const words: LabTexts = {
     '{node} still waits for a decision': '{node} ainda espera uma decisão',
     '{node} has not learned what another node knows': '{node} não soube do que outro nó sabe',
     'nobody leads, so the log does not grow': 'ninguém lidera, então o registro não cresce',
+    '{other} has a higher number than {value}, which was chosen':
+      '{other} tem um número maior que {value}, que foi escolhido',
+    '{node} still does not vote': '{node} ainda não vota',
+    '{node} refuses a command that it has proposed': '{node} recusa um comando que propôs',
   },
 }

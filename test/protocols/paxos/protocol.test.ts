@@ -95,3 +95,24 @@ test('a leader that is rejected does not know whether its commands take effect',
   node.receiveMessage(n3, { type: 'reject', ballot: 1, promised: 2 })
   expect(node.outcome).toBe('unknown')
 })
+
+test('an acceptor with a new disk votes once both others have promised a ballot above those of both proposers', () => {
+  const node = new SteppedNode(paxos({ checksDisks: true }), n1, [n2, n3, n4, n5])
+  const { disk } = messagesOf(node)[0]
+  node.receiveMessage(n2, { type: 'introduced', disk, isReplaced: true })
+  node.receiveMessage(n4, { type: 'lastBallot', disk, ballot: 7 })
+  expect(messagesOf(node)).toEqual([])
+  node.receiveMessage(n5, { type: 'lastBallot', disk, ballot: 2 })
+  expect(messagesOf(node)).toEqual([n2, n3].map(() => ({ type: 'recover', disk, ballot: 8 })))
+  const recovery = (ballot: number, value: string) =>
+    ({ type: 'recovery', disk, ownDisk: 1, promised: 8, accepted: [{ slot: 1, ballot, value }] }) as const
+  node.receiveMessage(n2, recovery(7, 'beach'))
+  node.receiveMessage(n4, prepare(9))
+  expect(messagesOf(node)).toEqual([])
+  node.receiveMessage(n3, recovery(2, 'museum'))
+  node.restart()
+  node.receiveMessage(n4, accept(7, 'beach'))
+  expect(messagesOf(node)).toEqual([{ type: 'reject', ballot: 7, promised: 8 }])
+  node.receiveMessage(n4, prepare(9))
+  expect(messagesOf(node)).toEqual([promise(9, { slot: 1, ballot: 7, value: 'beach' })])
+})

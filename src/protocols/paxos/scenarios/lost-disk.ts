@@ -1,9 +1,15 @@
 // What an acceptor that has lost its disk may not do.
 
-import type { Scenario } from '../../../trace/scenario.ts'
+import type { PeerId } from '../../../core/ids.ts'
+import type { Scenario, ScriptLine } from '../../../trace/scenario.ts'
 import type { PaxosOptions } from '../node-state.ts'
 import type { Paxos } from '../schemas.ts'
 import { n1, n2, n3, n4, n5, notebooks, proposeAt } from './script-lines.ts'
+
+export const newDiskAt = (atMs: number, node: PeerId): readonly ScriptLine<Paxos>[] => [
+  { atMs, fault: { type: 'crash', node, disk: 'lost' } },
+  { atMs: atMs + 200, fault: { type: 'restart', node } },
+]
 
 /** Of those who know of the beach, one loses its disk and the other one sleeps for a while. */
 const lostDisk = {
@@ -13,9 +19,8 @@ const lostDisk = {
     proposeAt(200, n4, 'beach'),
     { atMs: 290, fault: { type: 'cut', from: n4, to: n3 } },
     { atMs: 290, fault: { type: 'cut', from: n4, to: n5 } },
-    { atMs: 1_000, fault: { type: 'crash', node: n2, disk: 'lost' } },
-    { atMs: 1_200, fault: { type: 'restart', node: n2 } },
-    { atMs: 1_500, fault: { type: 'pause', node: n1 } },
+    ...newDiskAt(1_000, n2),
+    { atMs: 1_300, fault: { type: 'pause', node: n1 } },
     proposeAt(2_000, n5, 'museum'),
     { atMs: 3_000, fault: { type: 'resume', node: n1 } },
   ],
@@ -26,7 +31,7 @@ export const lostDisks: readonly Scenario<Paxos, PaxosOptions>[] = [
     name: 'an-empty-notebook',
     description: 'An acceptor loses its disk, and starts again as if nothing had happened.',
     ...lostDisk,
-    breaks: ['R1', 'R12'],
+    breaks: ['R1', 'R12', 'R15'],
     keyMoments: [
       {
         name: 'disk-lost',
@@ -47,7 +52,7 @@ export const lostDisks: readonly Scenario<Paxos, PaxosOptions>[] = [
   },
   {
     name: 'a-new-disk',
-    description: 'The same, but acceptors know the disks of each other. Whoever has a new one votes no more.',
+    description: 'The same, but acceptors know the disks of each other. Whoever has a new one first catches up.',
     ...lostDisk,
     options: { checksDisks: true },
     keyMoments: [
@@ -56,13 +61,21 @@ export const lostDisks: readonly Scenario<Paxos, PaxosOptions>[] = [
         title: 'No vote',
         caption:
           '{n2} heard that it had another disk before, so it is silent: who knows what it promised? {n3} alone is no majority, and {n5} must wait.',
-        when: { node: n3, emits: 'promised', fields: { ballot: 2 } },
+        when: { node: n3, emits: 'promised' },
+        count: 2,
+      },
+      {
+        name: 'votes-again',
+        title: 'Caught up',
+        caption:
+          '{n1} wakes up. Both others have now promised to end all earlier attempts, and told {n2} what they have written down. Only now does it vote again.',
+        when: { node: n2, emits: 'rejoined' },
       },
       {
         name: 'beach-remembered',
         title: 'Worth the wait',
-        caption: '{n1} wakes up, and remembers the {beach}. The decision stands.',
-        when: { node: n1, emits: 'accepted' },
+        caption: '{n1} has remembered the {beach}, and {n5} takes it over. The decision stands.',
+        when: { node: n5, emits: 'learned' },
         isOpening: true,
       },
     ],

@@ -20,7 +20,7 @@ export const logs: readonly Scenario<Paxos, PaxosOptions>[] = [
     description:
       'Multi-Paxos: a leader asks for promises once, and then sells one seat after another. Then it crashes.',
     ...notebooks,
-    durationMs: 3_000,
+    durationMs: 4_500,
     options: { variant: 'log' },
     script: [
       buyAt(300, n4, 'Ana', '1'),
