@@ -19,5 +19,7 @@ export default defineLab({
     weights: { ...defaultFaultSchedule.weights, partition: 8, disk: 2, restart: 12, resume: 6 },
     downMax: 2,
   },
-  variedOptions: { snapshotThreshold: [4, 32], proposalsPerEpochMax: [20, 2 ** 32 - 1] },
+  variedNodeCounts: [3, 4, 5],
+  // With few proposals in each epoch, many faults hit an election or a synchronization.
+  variedOptions: { snapshotThreshold: [4, 32], proposalsPerEpochMax: [3, 20, 2 ** 32 - 1] },
 })

@@ -1,7 +1,9 @@
 // Mutants of ZAB: each replaces one decision function by a wrong one. Several are bugs that ZooKeeper has had.
 
+import { compareMembers } from '../../core/member-order.ts'
 import type { Mutant } from '../../lab/define-lab.ts'
 import type { ZabDecisions } from './server/decision-functions.ts'
+import { compareZxids } from './server/history.ts'
 import type { ZabOptions } from './server/node-state.ts'
 
 export const mutants: readonly Mutant<ZabOptions, ZabDecisions>[] = [
@@ -79,5 +81,31 @@ export const mutants: readonly Mutant<ZabOptions, ZabDecisions>[] = [
     description: 'A server never takes a snapshot.',
     breaks: 'R9',
     decisions: { mustTakeSnapshot: () => false },
+  },
+  {
+    name: 'countsFromItsOwnEpoch',
+    description: 'A leader takes the epoch after its own, whatever its followers have accepted.',
+    breaks: 'R14',
+    scenario: 'a-promise-is-no-list',
+    decisions: { nextEpoch: own => own + 1 },
+  },
+  {
+    name: 'promisesAgain',
+    description: 'A server promises an epoch that it has promised before, perhaps to another leader.',
+    breaks: 'R14',
+    scenario: 'joins-in-the-middle',
+    decisions: { isPromise: (epoch, acceptedEpoch) => epoch >= acceptedEpoch },
+  },
+  {
+    name: 'comparesOnlyEntries',
+    description:
+      'Takes the list with the later last entry for the more recent one, whichever leader has handed it out.',
+    breaks: 'R15',
+    demonstration: { scenario: 'leader-faints', seed: 8, hasRandomFaults: true },
+    decisions: {
+      isBetterVote: (one, other) =>
+        (compareZxids(one.lastZxid, other.lastZxid) || compareMembers(one.leader, other.leader)) > 0,
+      canLead: (own, follower) => compareZxids(own.lastZxid, follower.lastZxid) >= 0,
+    },
   },
 ]

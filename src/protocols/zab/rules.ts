@@ -1,6 +1,6 @@
 // Rules of ZAB: one leader in each epoch, the same entries in the same order everywhere, and what clients are promised.
 
-import { type CompletedStep, emitted } from '../../checkers/rules/completed-step.ts'
+import { type CompletedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
@@ -199,6 +199,37 @@ export const rules = [
       memory.committed = Math.max(memory.committed, node.commitIndex)
       const isAnswered = effects.some(({ type }) => type === 'answer')
       return isAnswered && isPlainRead(input) && node.commitIndex < memory.committed
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R14',
+    says: 'A new epoch is later than all that its leader was told of, and each server promises it only once.',
+    source: 'phase 1',
+    before: ({ durable }) => durable.acceptedEpoch,
+    check(_options, { peer, node: { role, durable }, input, effects }, _cluster, before = 0) {
+      if (role.type === 'leader' && durable.acceptedEpoch > before) {
+        const ahead = [...role.learners].find(([, { acceptedEpoch }]) => acceptedEpoch >= durable.acceptedEpoch)
+        if (ahead !== undefined) return `${peer} begins epoch ${role.epoch}, which is not new for ${ahead[0]}`
+      }
+      const epoch = received(input, 'newEpoch')?.message.epoch
+      if (epoch === undefined || epoch > before) return true
+      const isPromised = sent(effects, 'ackEpoch').some(({ message }) => message.isPromise)
+      return !isPromised || `${peer} promises epoch ${epoch} again`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R15',
+    says: 'A leader hands out its list only if nobody who has promised has the list of a later epoch.',
+    source: 'phase 1',
+    before: ({ durable }) => durable.currentEpoch,
+    check(_options, { peer, node: { role, durable } }, _cluster, before = 0) {
+      if (role.type !== 'leader' || durable.currentEpoch === before) return true
+      const ahead = [...role.learners].find(
+        ([, { hasPromised, history }]) => hasPromised && history!.currentEpoch > before,
+      )
+      return ahead === undefined || `${peer} hands out its list, although ${ahead[0]} has a later one`
     },
   }),
 ]

@@ -19,6 +19,8 @@ export const words: LabTexts = {
     R11: 'Un seguidor borra entradas que su líder no tiene.',
     R12: 'Un seguidor va tan atrasado que su líder le envía una instantánea.',
     R13: 'Un cliente que no pide lo último lee algo antiguo.',
+    R14: 'Una época nueva es posterior a todas las que le dijeron a su líder, y cada servidor la promete una sola vez.',
+    R15: 'Un líder reparte su lista solo si nadie que haya prometido tiene la lista de una época posterior.',
   },
   scenarioTitles: {
     'leader-faints': 'El líder se desmaya',
@@ -50,6 +52,11 @@ export const words: LabTexts = {
     readsWithoutSync: 'Un servidor responde enseguida, aunque un cliente haya pedido lo último.',
     appliesTwice: 'Un comando que un cliente ha enviado dos veces tiene efecto dos veces.',
     keepsWholeLog: 'Un servidor nunca hace una instantánea.',
+    countsFromItsOwnEpoch:
+      'Un líder toma la época siguiente a la suya, hayan aceptado lo que hayan aceptado sus seguidores.',
+    promisesAgain: 'Un servidor promete una época que ya prometió, quizá a otro líder.',
+    comparesOnlyEntries:
+      'Toma la lista con la última entrada más tardía por la más reciente, sin importar qué líder la repartió.',
   },
   events: {
     elected: '{node} tiene los votos de una mayoría.',
@@ -152,5 +159,10 @@ export const words: LabTexts = {
     'the log of {server} has {count} entries': 'el registro de {server} tiene {count} entradas',
     'there is no leader among {servers}': 'no hay líder entre {servers}',
     '{server} lacks entry {index}, which was committed': 'a {server} le falta la entrada {index}, que se confirmó',
+    '{server} begins epoch {epoch}, which is not new for {other}':
+      '{server} empieza la época {epoch}, que no es nueva para {other}',
+    '{server} promises epoch {epoch} again': '{server} promete otra vez la época {epoch}',
+    '{server} hands out its list, although {other} has a later one':
+      '{server} reparte su lista, aunque {other} tiene una posterior',
   },
 }

@@ -19,6 +19,8 @@ export const words: LabTexts = {
     R11: 'Um seguidor apaga entradas que o seu líder não tem.',
     R12: 'Um seguidor está tão atrasado que o seu líder lhe envia um snapshot.',
     R13: 'Um cliente que não pede o mais recente lê algo antigo.',
+    R14: 'Uma época nova é posterior a todas as que contaram ao seu líder, e cada servidor a promete uma só vez.',
+    R15: 'Um líder distribui sua lista só se ninguém que prometeu tem a lista de uma época posterior.',
   },
   scenarioTitles: {
     'leader-faints': 'O líder desmaia',
@@ -49,6 +51,10 @@ export const words: LabTexts = {
     readsWithoutSync: 'Um servidor responde na hora, embora um cliente tenha pedido o mais recente.',
     appliesTwice: 'Um comando que um cliente enviou duas vezes tem efeito duas vezes.',
     keepsWholeLog: 'Um servidor nunca faz um snapshot.',
+    countsFromItsOwnEpoch: 'Um líder toma a época seguinte à sua, não importa o que seus seguidores aceitaram.',
+    promisesAgain: 'Um servidor promete uma época que já prometeu, talvez a outro líder.',
+    comparesOnlyEntries:
+      'Toma a lista com a última entrada mais tardia pela mais recente, não importa qual líder a distribuiu.',
   },
   events: {
     elected: '{node} tem os votos de uma maioria.',
@@ -149,5 +155,10 @@ export const words: LabTexts = {
     'the log of {server} has {count} entries': 'o registro de {server} tem {count} entradas',
     'there is no leader among {servers}': 'não há líder entre {servers}',
     '{server} lacks entry {index}, which was committed': 'falta a {server} a entrada {index}, que foi confirmada',
+    '{server} begins epoch {epoch}, which is not new for {other}':
+      '{server} começa a época {epoch}, que não é nova para {other}',
+    '{server} promises epoch {epoch} again': '{server} promete de novo a época {epoch}',
+    '{server} hands out its list, although {other} has a later one':
+      '{server} distribui sua lista, embora {other} tenha uma posterior',
   },
 }

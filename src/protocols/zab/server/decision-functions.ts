@@ -24,6 +24,12 @@ export const zabDecisions = {
   /** A follower that is ahead may have what was committed. */
   canLead: (own: History, follower: History): boolean => compareHistories(own, follower) >= 0,
 
+  /** The epoch must be later than all that a majority has accepted. */
+  nextEpoch: (own: number, followers: readonly number[]): number => Math.max(own, ...followers) + 1,
+
+  /** Two leaders may have chosen the same epoch: only the first one gets the promise. */
+  isPromise: (epoch: number, acceptedEpoch: number): boolean => epoch > acceptedEpoch,
+
   /** A promise outlives a crash. */
   acceptedEpochAfterRestart: ({ acceptedEpoch }: Saved): number => acceptedEpoch,
 

@@ -35,7 +35,7 @@ export function followerHandlers(
       if (role === null) return
       const { epoch } = message
       const history = historyOf(node.durable, decisions.epochOfHistory)
-      const isPromise = epoch > node.durable.acceptedEpoch
+      const isPromise = decisions.isPromise(epoch, node.durable.acceptedEpoch)
       if (isPromise) {
         node.durable = { ...node.durable, acceptedEpoch: epoch }
         ctx.save(node.durable)

@@ -79,11 +79,11 @@ export const leaderHandlers = (variant: ZabVariant): MessageHandlers<'followerIn
   },
 })
 
-/** Phase 1: the epoch must be later than all that a majority has accepted. */
+/** Phase 1, once a majority has told which epochs it has accepted. */
 function chooseEpoch(node: ZabNode, role: Leading, variant: ZabVariant, ctx: ZabContext): void {
   if (!hasQuorum([ctx.self, ...role.learners.keys()], node, variant)) return
   const accepted = [...role.learners.values()].map(({ acceptedEpoch }) => acceptedEpoch)
-  const epoch = Math.max(node.durable.acceptedEpoch, ...accepted) + 1
+  const epoch = variant.decisions.nextEpoch(node.durable.acceptedEpoch, accepted)
   role.epoch = epoch
   save(node, { acceptedEpoch: epoch }, ctx)
   for (const [peer, learner] of role.learners) send(peer, learner, { type: 'newEpoch', epoch }, ctx)
