@@ -10,5 +10,6 @@ export default defineLab({
   rules,
   mutants,
   variedOptions: { algorithm: ['bully', 'ring'] },
+  variedNodeCounts: [3, 4, 5],
   explorationBounds: { requests: [{ type: 'elect' }] },
 })

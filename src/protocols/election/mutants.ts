@@ -41,4 +41,11 @@ export const mutants: readonly Mutant<ElectionOptions, ElectionDecisions>[] = [
     scenario: 'many-elections',
     decisions: { isHigher: (one, other) => compareMembers(one, other) < 0 },
   },
+  {
+    name: 'leadsAlone',
+    description: 'Leads as soon as it has asked the others, before any of them agrees.',
+    breaks: 'R7',
+    scenario: 'three-of-five',
+    decisions: { isMajority: () => true },
+  },
 ]

@@ -1,14 +1,16 @@
 // Rules of a leader election: one leader in each epoch, and in the end the highest node that is there.
 
 import { emitted } from '../../checkers/rules/completed-step.ts'
+import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { compareMembers } from '../../core/member-order.ts'
 import type { Durable } from '../../core/protocol.ts'
-import type { ElectionNode } from './protocol.ts'
+import { majority } from '../../core/quorum.ts'
+import type { ElectionNode, ElectionOptions } from './protocol.ts'
 import type { Election } from './schemas.ts'
 
-const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Election, ElectionNode>()
+const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Election, ElectionNode, ElectionOptions>()
 
 export const rules = [
   alwaysAfterStep({
@@ -83,5 +85,21 @@ export const rules = [
     id: 'R6',
     says: 'A leader learns that it was replaced.',
     check: (_options, { effects }) => emitted(effects, 'stepsDown').length > 0,
+  }),
+
+  alwaysAfterStep({
+    id: 'R7',
+    says: 'If a majority is needed, nobody leads an epoch before more than half have agreed to it.',
+    source: 'quorum',
+    memory: ({ needsMajority }) => ({ needsMajority, agreed: new Map<string, Set<PeerId>>() }),
+    check({ needsMajority, agreed }, { peer, node: { saved }, effects }, cluster) {
+      const candidacy = `${saved.agreedTo} ${saved.epoch}`
+      agreed.set(candidacy, (agreed.get(candidacy) ?? new Set()).add(peer))
+      evictOldest(agreed)
+      const [leads] = emitted(effects, 'leads')
+      if (!needsMajority || leads === undefined) return true
+      const count = agreed.get(`${peer} ${leads.epoch}`)?.size ?? 0
+      return count >= majority(cluster.members.length) || `${peer} leads, and only ${count} have agreed`
+    },
   }),
 ]

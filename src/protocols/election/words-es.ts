@@ -12,6 +12,7 @@ export const words: LabTexts = {
     R4: 'Nadie sigue a un nodo menor.',
     R5: 'Al final, todos los que pueden hablarse siguen al mayor de ellos.',
     R6: 'Un líder se entera de que fue sustituido.',
+    R7: 'Si hace falta una mayoría, nadie lidera una época antes de que más de la mitad lo haya aceptado.',
   },
   scenarioTitles: {
     'ask-all-higher': 'Preguntar a los mayores',
@@ -35,6 +36,7 @@ export const words: LabTexts = {
     announcesTooEarly: 'Dice a los clientes que lidera un candidato antes de que sea elegido.',
     followsAnybody: 'Sigue a quien lidere, aunque sea menor.',
     lowestLeads: 'Cede ante los nodos menores, no ante los mayores.',
+    leadsAlone: 'Lidera en cuanto ha preguntado a los demás, antes de que ninguno acepte.',
   },
   events: {
     leads: '{node} lidera ahora.',
@@ -96,5 +98,6 @@ export const words: LabTexts = {
       '{node} había aceptado a {candidate} en la época {epoch}, y lo olvida',
     '{node} follows {leader}, which is lower': '{node} sigue a {leader}, que es menor',
     '{node} does not follow {highest}': '{node} no sigue a {highest}',
+    '{node} leads, and only {count} have agreed': '{node} lidera, y solo han aceptado {count}',
   },
 }

@@ -12,6 +12,7 @@ export const words: LabTexts = {
     R4: 'Ninguém segue um nó menor.',
     R5: 'No fim, todos os que podem se falar seguem o maior deles.',
     R6: 'Um líder fica sabendo que foi substituído.',
+    R7: 'Se é preciso uma maioria, ninguém lidera uma época antes que mais da metade tenha aceitado.',
   },
   scenarioTitles: {
     'ask-all-higher': 'Perguntar aos maiores',
@@ -33,6 +34,7 @@ export const words: LabTexts = {
     announcesTooEarly: 'Diz aos clientes que um candidato lidera antes de ser eleito.',
     followsAnybody: 'Segue quem lidera, mesmo que seja menor.',
     lowestLeads: 'Cede aos nós menores, não aos maiores.',
+    leadsAlone: 'Lidera assim que pergunta aos outros, antes que algum aceite.',
   },
   events: {
     leads: '{node} lidera agora.',
@@ -95,5 +97,6 @@ export const words: LabTexts = {
       '{node} tinha aceitado {candidate} na época {epoch}, e esquece isso',
     '{node} follows {leader}, which is lower': '{node} segue {leader}, que é menor',
     '{node} does not follow {highest}': '{node} não segue {highest}',
+    '{node} leads, and only {count} have agreed': '{node} lidera, e só {count} aceitaram',
   },
 }
