@@ -1,5 +1,6 @@
 // The mutual-exclusion lab.
 
+import { defaultFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -9,6 +10,12 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  /** One silent node stops all, so faults are short: a node is back while another one is still inside. */
+  faultSchedule: {
+    ...defaultFaultSchedule,
+    everyMs: [10, 150],
+    weights: { ...defaultFaultSchedule.weights, heal: 12, duplicate: 5, reorder: 8, crash: 8, restart: 30, resume: 15 },
+  },
   variedOptions: { algorithm: ['ricartAgrawala', 'centralCoordinator', 'tokenRing'], insideMs: [20, 300] },
   explorationBounds: { requests: [{ type: 'enter' }, { type: 'enter' }] },
 })

@@ -41,4 +41,12 @@ export const mutants: readonly Mutant<MutualExclusionOptions, MutualExclusionDec
     scenario: 'all-say-yes',
     decisions: { isEarlier: (one, other) => one.timestamp <= other.timestamp },
   },
+  {
+    name: 'servesTheLatest',
+    description: 'The coordinator gives the key to whoever has asked last.',
+    breaks: 'R5',
+    demonstration: { scenario: 'busy-flat' },
+    options: { algorithm: 'centralCoordinator' },
+    decisions: { nextInLine: waiting => waiting.at(-1) },
+  },
 ]

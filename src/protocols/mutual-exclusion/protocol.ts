@@ -51,6 +51,9 @@ export const mutualExclusionDecisions = {
   /** There is only one key. */
   canLend: (lentTo: TimedRequest | null): boolean => lentTo === null,
 
+  /** First come, first served: otherwise some may wait for ever. */
+  nextInLine: (waiting: readonly PeerId[]): PeerId | undefined => waiting[0],
+
   /** A token that was sent again may arrive twice. */
   isNewToken: (number: number, latest: number): boolean => number > latest,
 }
@@ -223,10 +226,11 @@ export function mutualExclusion(
     const { lentTo } = node.saved
     if (lentTo?.peer !== peer || lentTo.timestamp !== timestamp) return // it has come back already
     save(node, { lentTo: null }, ctx)
-    const [next] = node.waiting
+    const next = decisions.nextInLine([...node.waiting.keys()])
     if (next === undefined) return
-    node.waiting.delete(next[0])
-    lendKey(node, { peer: next[0], timestamp: next[1] }, ctx)
+    const request = { peer: next, timestamp: node.waiting.get(next)! }
+    node.waiting.delete(next)
+    lendKey(node, request, ctx)
   }
 
   function passToken(node: MutualExclusionNode, ctx: MutualExclusionContext): void {

@@ -1,10 +1,15 @@
 // Rules of mutual exclusion: one at a time, in order, and nobody is forgotten.
 
-import { emitted, received } from '../../checkers/rules/completed-step.ts'
+import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
-import { type MutualExclusionNode, type MutualExclusionOptions, mutualExclusionDecisions } from './protocol.ts'
+import {
+  coordinator,
+  type MutualExclusionNode,
+  type MutualExclusionOptions,
+  mutualExclusionDecisions,
+} from './protocol.ts'
 import type { MutualExclusion, TimedRequest } from './schemas.ts'
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<
@@ -18,10 +23,18 @@ export const rules = [
     id: 'R1',
     says: 'Whoever is told to go in is inside, and alone.',
     source: 'mutual exclusion',
-    check(_options, { peer, node, effects }, cluster) {
+    /** `passes`: how often the token was passed on. */
+    memory: ({ algorithm }) => ({ algorithm, passes: 0 }),
+    check(memory, { peer, node, input, effects }, cluster) {
+      const other = cluster.members.find(other => other !== peer && cluster.node(other)?.ownRequest?.isInside)
+      const isCoordinatorBack =
+        input.type === 'start' && peer === coordinator && memory.algorithm === 'centralCoordinator'
+      if (isCoordinatorBack && other !== undefined && node.saved.lentTo?.peer !== other)
+        return `${peer} has forgotten that ${other} has the key`
+      for (const { message } of sent(effects, 'token')) memory.passes = Math.max(memory.passes, message.number)
+      if (node.saved.hasToken && node.saved.tokenNumber < memory.passes) return `${peer} has a second key`
       const isInside = node.ownRequest?.isInside === true
       if (!isInside) return effects.every(({ type }) => type !== 'answer') || `${peer} says “go in”, and stays outside`
-      const other = cluster.members.find(other => other !== peer && cluster.node(other)?.ownRequest?.isInside)
       return other === undefined || `${peer} and ${other} are inside`
     },
   }),
@@ -55,6 +68,26 @@ export const rules = [
     check: (_options, { node, input }) =>
       node.ownRequest?.isInside === false &&
       received(input, 'request')?.message.timestamp === node.ownRequest.timestamp,
+  }),
+
+  alwaysAfterStep({
+    id: 'R5',
+    says: 'While one waits in line for the key, no other goes in twice.',
+    source: 'bounded waiting',
+    /** By node in line: who has gone in before it. */
+    memory: ({ algorithm }) => ({ algorithm, ahead: new Map<PeerId, Set<PeerId>>() }),
+    check({ algorithm, ahead }, { peer, input, effects }, cluster) {
+      if (input.type === 'start') ahead.clear() // a crash ends a turn, or the line
+      if (algorithm === 'ricartAgrawala' || emitted(effects, 'entered').length === 0) return true // R2 says more
+      ahead.delete(peer)
+      for (const { peer: other, timestamp } of waitingRequests(cluster)) {
+        const isInLine = algorithm === 'tokenRing' || cluster.node(coordinator)?.waiting.get(other) === timestamp
+        if (!isInLine) continue
+        if (ahead.get(other)?.has(peer)) return `${peer} goes in again, while ${other} waits`
+        ahead.set(other, (ahead.get(other) ?? new Set()).add(peer))
+      }
+      return true
+    },
   }),
 ]
 

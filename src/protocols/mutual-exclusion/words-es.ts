@@ -10,6 +10,7 @@ export const words: LabTexts = {
     R2: 'Si todos los demás deben decir que sí, nadie entra antes que una petición anterior.',
     R3: 'Si todos están despiertos, quien pide entrar acaba entrando.',
     R4: 'Dos preguntan a la misma hora, y deciden los nombres.',
+    R5: 'Mientras uno espera la llave en la cola, ningún otro entra dos veces.',
   },
   scenarioTitles: {
     'all-say-yes': 'Todos dicen que sí',
@@ -31,6 +32,7 @@ export const words: LabTexts = {
     copiesTheToken: 'Toma una llave que llega dos veces por una segunda.',
     ignoresOtherClocks: 'No aprende la hora de las peticiones de los demás.',
     ignoresNames: 'De dos que preguntan a la misma hora, cada uno hace esperar al otro.',
+    servesTheLatest: 'El coordinador da la llave a quien la pidió el último.',
   },
   events: {
     entered: '{node} entra.',
@@ -93,5 +95,8 @@ export const words: LabTexts = {
     '{node} and {other} are inside': '{node} y {other} están dentro',
     '{node} goes in, although {other} has asked earlier': '{node} entra, aunque {other} preguntó antes',
     '{node} still waits': '{node} sigue esperando',
+    '{node} goes in again, while {other} waits': '{node} entra otra vez, mientras {other} espera',
+    '{node} has a second key': '{node} tiene una segunda llave',
+    '{node} has forgotten that {other} has the key': '{node} ha olvidado que {other} tiene la llave',
   },
 }

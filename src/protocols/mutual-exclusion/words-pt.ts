@@ -10,6 +10,7 @@ export const words: LabTexts = {
     R2: 'Se todos os outros precisam dizer sim, ninguém entra antes de um pedido anterior.',
     R3: 'Se todos estão acordados, quem pede para entrar acaba entrando.',
     R4: 'Dois perguntam na mesma hora, e os nomes decidem.',
+    R5: 'Enquanto um espera a chave na fila, nenhum outro entra duas vezes.',
   },
   scenarioTitles: {
     'all-say-yes': 'Todos dizem sim',
@@ -32,6 +33,7 @@ export const words: LabTexts = {
     copiesTheToken: 'Toma uma chave que chega duas vezes por uma segunda.',
     ignoresOtherClocks: 'Não aprende a hora com os pedidos dos outros.',
     ignoresNames: 'De dois que perguntam na mesma hora, cada um faz o outro esperar.',
+    servesTheLatest: 'O coordenador dá a chave a quem pediu por último.',
   },
   events: {
     entered: '{node} entra.',
@@ -92,5 +94,8 @@ export const words: LabTexts = {
     '{node} and {other} are inside': '{node} e {other} estão dentro',
     '{node} goes in, although {other} has asked earlier': '{node} entra, embora {other} tenha perguntado antes',
     '{node} still waits': '{node} ainda espera',
+    '{node} goes in again, while {other} waits': '{node} entra de novo, enquanto {other} espera',
+    '{node} has a second key': '{node} tem uma segunda chave',
+    '{node} has forgotten that {other} has the key': '{node} esqueceu que {other} está com a chave',
   },
 }
