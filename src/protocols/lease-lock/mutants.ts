@@ -14,7 +14,7 @@ export const mutants: readonly Mutant<LeaseLockOptions, LeaseLockDecisions>[] = 
   {
     name: 'forgetsReaders',
     description: 'The storage does not remember the number of whoever reads, only of whoever writes.',
-    breaks: 'R1',
+    breaks: 'R7',
     scenario: 'wakes-up-earlier',
     decisions: { highestAfterRead: highest => highest },
   },
@@ -31,5 +31,13 @@ export const mutants: readonly Mutant<LeaseLockOptions, LeaseLockDecisions>[] = 
     breaks: 'R3',
     scenario: 'lock-with-a-number',
     decisions: { nextToken: () => 1 },
+  },
+  {
+    name: 'ignoresTheTime',
+    description: 'An author saves without looking whether its time is over.',
+    breaks: 'R6',
+    demonstration: { scenario: 'lock-with-a-number' },
+    options: { workMs: 11_000 },
+    decisions: { leaseEndMs: () => Number.MAX_SAFE_INTEGER },
   },
 ]

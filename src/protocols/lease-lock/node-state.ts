@@ -74,6 +74,9 @@ export type LeaseLockOptions = typeof options.defaultOptions
 export const leaseLockDecisions = {
   ...lockDecisions,
 
+  /** Earlier than the server takes it back, even if its clock is a little faster, and however long its answer took. */
+  leaseEndMs: (askedMs: number, leaseMs: number): number => askedMs + Math.floor(0.95 * leaseMs),
+
   isAccepted: (token: number, highestToken: number): boolean => token >= highestToken,
 
   /** From now on nobody may change what this client has read. */

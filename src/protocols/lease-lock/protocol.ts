@@ -102,8 +102,7 @@ export function leaseLock(
               return ctx.setTimer({ type: 'tryAgain' }, retryMs)
             }
             const { token } = answer
-            // Earlier than the server takes it back, even if its clock is a little faster.
-            node.lease = { token, untilMs: askedMs + Math.floor(0.95 * leaseMs), slides: null }
+            node.lease = { token, untilMs: decisions.leaseEndMs(askedMs, leaseMs), slides: null }
             ctx.call(storage, { type: 'read', token }, { ticket: null })
           },
 

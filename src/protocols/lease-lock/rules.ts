@@ -1,11 +1,11 @@
 // Rules of a lock that is lent for a time: nothing that was saved is lost, and whoever asks for the lock gets it.
 
-import { completedStep, emitted, sent } from '../../checkers/rules/completed-step.ts'
+import { completedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { clientsSeeOneCopy } from '../../protocol-families/replicated-logs/rules.ts'
-import type { LeaseLockNode, LeaseLockOptions } from './node-state.ts'
+import { type LeaseLockNode, type LeaseLockOptions, storage } from './node-state.ts'
 import type { LeaseLock } from './schemas.ts'
 
 /** The clock of a lock server may be a little faster than others. */
@@ -78,5 +78,34 @@ export const rules = [
     id: 'R5',
     says: 'Somebody believes to have the lock, and is refused.',
     check: (_options, { effects }) => emitted(effects, 'refusedToken').length > 0,
+  }),
+
+  alwaysAfterStep({
+    id: 'R6',
+    says: 'Nobody begins to save when its own clock says that the time may be over, counted from when it asked.',
+    source: 'Gray and Cheriton, §5',
+    memory: ({ leaseMs }) => ({ leaseMs, askedMs: new Map<PeerId, number>() }),
+    check({ leaseMs, askedMs }, { peer, effects, clockMs }) {
+      if (sent(effects, 'acquire').length > 0) askedMs.set(peer, clockMs)
+      const isLate = emitted(effects, 'saves').length > 0 && clockMs >= askedMs.get(peer)! + leaseMs
+      return !isLate || `${peer} begins to save, although its time may be over`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R7',
+    says: 'A storage that checks numbers forgets none that it has seen, and accepts no lower one.',
+    source: 'fencing',
+    memory: ({ isFenced }) => ({ isFenced, highest: 0 }),
+    check(memory, { peer, node, input, effects }) {
+      if (!memory.isFenced || peer !== storage || node.role !== 'server') return true
+      if (input.type === 'start' && node.saved.highestToken < memory.highest)
+        return `${peer} has forgotten the number ${memory.highest}`
+      const [saved] = emitted(effects, 'saved')
+      if (saved !== undefined && saved.token < memory.highest)
+        return `${saved.peer} has saved with the number ${saved.token}, after ${memory.highest}`
+      memory.highest = Math.max(memory.highest, saved?.token ?? received(input, 'read')?.message.token ?? 0)
+      return true
+    },
   }),
 ]

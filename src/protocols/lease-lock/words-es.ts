@@ -11,6 +11,8 @@ export const words: LabTexts = {
     R3: 'El cerrojo se presta a uno cada vez, y cada vez con un número más alto.',
     R4: 'Si todos están despiertos, quien quiere guardar recibe el cerrojo, y guarda.',
     R5: 'Alguien cree tener el cerrojo, y es rechazado.',
+    R6: 'Nadie empieza a guardar cuando su propio reloj dice que el tiempo puede haberse acabado, contado desde que lo pidió.',
+    R7: 'Un almacén que comprueba los números no olvida ninguno que haya visto, y no acepta uno menor.',
   },
   scenarioTitles: {
     'lock-alone': 'Solo un cerrojo',
@@ -39,6 +41,7 @@ export const words: LabTexts = {
     forgetsReaders: 'El almacén no recuerda el número de quien lee, solo el de quien escribe.',
     lendsTwice: 'Presta el cerrojo a quien lo pida.',
     sameNumber: 'Presta el cerrojo siempre con el mismo número.',
+    ignoresTheTime: 'Un autor guarda sin mirar si se acabó su tiempo.',
   },
   events: {
     lent: '{node} anota: {peer} tiene el cerrojo, con el número {token}.',
@@ -121,5 +124,10 @@ export const words: LabTexts = {
       '{node} recibe el cerrojo con el número {token}, que ya tuvo {other}',
     '{node} gets the lock of {other}': '{node} recibe el cerrojo de {other}',
     '{node} still has not saved': '{node} aún no ha guardado',
+    '{node} begins to save, although its time may be over':
+      '{node} empieza a guardar, aunque su tiempo puede haberse acabado',
+    '{node} has forgotten the number {token}': '{node} ha olvidado el número {token}',
+    '{node} has saved with the number {token}, after {highest}':
+      '{node} ha guardado con el número {token}, después del {highest}',
   },
 }

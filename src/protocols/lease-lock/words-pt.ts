@@ -11,6 +11,8 @@ export const words: LabTexts = {
     R3: 'A trava é emprestada a um de cada vez, e cada vez com um número maior.',
     R4: 'Se todos estão acordados, quem quer salvar recebe a trava, e salva.',
     R5: 'Alguém acredita ter a trava, e é recusado.',
+    R6: 'Ninguém começa a salvar quando seu próprio relógio diz que o tempo pode ter acabado, contado desde que pediu.',
+    R7: 'Um armazenamento que confere os números não esquece nenhum que viu, e não aceita um menor.',
   },
   scenarioTitles: {
     'lock-alone': 'Só uma trava',
@@ -37,6 +39,7 @@ export const words: LabTexts = {
     forgetsReaders: 'O armazenamento não lembra o número de quem lê, só o de quem escreve.',
     lendsTwice: 'Empresta a trava a quem pedir.',
     sameNumber: 'Empresta a trava sempre com o mesmo número.',
+    ignoresTheTime: 'Um autor salva sem olhar se o seu tempo acabou.',
   },
   events: {
     lent: '{node} anota: {peer} tem a trava, com o número {token}.',
@@ -113,5 +116,10 @@ export const words: LabTexts = {
       '{node} recebe a trava com o número {token}, que já foi de {other}',
     '{node} gets the lock of {other}': '{node} recebe a trava de {other}',
     '{node} still has not saved': '{node} ainda não salvou',
+    '{node} begins to save, although its time may be over':
+      '{node} começa a salvar, embora seu tempo possa ter acabado',
+    '{node} has forgotten the number {token}': '{node} esqueceu o número {token}',
+    '{node} has saved with the number {token}, after {highest}':
+      '{node} salvou com o número {token}, depois do {highest}',
   },
 }
