@@ -97,16 +97,13 @@ export function snapshot(
 
       report(node, report, from, ctx) {
         if (!receive(node, report, from, ctx)) return
+        dropConfirmed(node, from, report.receivedCount)
         if (report.round === node.saved.round) keepReport(node, from, report.coins, ctx)
         finishPart(node, ctx)
       },
 
       confirm(node, { receivedCount }, from, ctx) {
-        const channel = channelOf(node, from)
-        const unconfirmed = channel.unconfirmed.filter(({ number }) => number > receivedCount)
-        if (unconfirmed.length === channel.unconfirmed.length) return
-        changeChannel(node, from, { unconfirmed })
-        ctx.save(node.saved)
+        if (dropConfirmed(node, from, receivedCount)) ctx.save(node.saved)
       },
 
       askCopies: (node, _message, from, ctx) => ctx.send(from, { type: 'tellCopies', copies: node.saved.copies }),
@@ -156,9 +153,11 @@ export function snapshot(
       saveCopy(node, _ask, ticket, ctx) {
         const { coins, channels, copies } = node.saved
         if (copies.length === copiesMax) return ctx.refuse(ticket, 'no room for another copy')
-        const numbers = (field: 'sentCount' | 'receivedCount') =>
-          new Map([...channels].map(([peer, channel]) => [peer, channel[field]]))
-        const copy = { coins, sent: numbers('sentCount'), received: numbers('receivedCount') }
+        const numbers = (latest: (channel: Channel) => number) =>
+          new Map([...channels].map(([peer, channel]) => [peer, latest(channel)]))
+        // What has overtaken a missing message is in the purse as well.
+        const received = numbers(({ receivedCount, receivedBeyond }) => Math.max(receivedCount, ...receivedBeyond))
+        const copy = { coins, sent: numbers(({ sentCount }) => sentCount), received }
         change(node, { copies: [...copies, copy] })
         ctx.save(node.saved)
         ctx.emit({ type: 'savedCopy', number: copies.length + 1 })
@@ -196,6 +195,14 @@ export function snapshot(
   function changeChannel(node: SnapshotNode, peer: PeerId, changes: Partial<Channel>): void {
     const channel = { ...channelOf(node, peer), ...changes }
     change(node, { channels: new Map(node.saved.channels).set(peer, channel) })
+  }
+
+  /** Returns whether there was any. */
+  function dropConfirmed(node: SnapshotNode, peer: PeerId, receivedCount: number): boolean {
+    const before = channelOf(node, peer).unconfirmed
+    const unconfirmed = before.filter(({ number }) => number > receivedCount)
+    if (unconfirmed.length < before.length) changeChannel(node, peer, { unconfirmed })
+    return unconfirmed.length < before.length
   }
 
   function send(node: SnapshotNode, to: PeerId, item: Unsent, ctx: SnapshotContext): number {
@@ -246,7 +253,8 @@ export function snapshot(
     if (part !== null && (method === 'call' || [...ctx.peers].every(isDone))) {
       const coins = part.coins + part.onTheWay
       change(node, { part: null })
-      for (const peer of ctx.peers) send(node, peer, { type: 'report', coins }, ctx)
+      for (const peer of ctx.peers)
+        send(node, peer, { type: 'report', coins, receivedCount: channelOf(node, peer).receivedCount }, ctx)
       keepReport(node, ctx.self, coins, ctx)
     }
     ctx.save(node.saved)
@@ -261,6 +269,6 @@ export function snapshot(
   }
 }
 
-type Unsent = { readonly type: 'payment' | 'report'; readonly coins: number } | { readonly type: 'marker' }
+type Unsent<Item = ChannelItem> = Item extends ChannelItem ? Omit<Item, 'number' | 'round'> : never
 
 export const channelOf = ({ saved }: SnapshotNode, peer: PeerId): Channel => saved.channels.get(peer) ?? emptyChannel

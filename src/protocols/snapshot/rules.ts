@@ -7,7 +7,7 @@ import type { ClusterView } from '../../trace/cluster-interface.ts'
 import { channelOf, type SnapshotNode, type SnapshotOptions, snapshotDecisions } from './protocol.ts'
 import type { Snapshot } from './schemas.ts'
 
-const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Snapshot, SnapshotNode, SnapshotOptions>()
+const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Snapshot, SnapshotNode, SnapshotOptions>()
 
 export const rules = [
   alwaysAfterStep({
@@ -45,20 +45,37 @@ export const rules = [
     },
   }),
 
-  alwaysAfterStep({
+  always({
     id: 'R4',
-    says: 'If all go back to their copies, nobody has a coin that nobody has paid.',
+    says: 'All go back to their copies only as far as needed, so that nobody has a coin that nobody has paid.',
     source: 'recovery line without orphan messages',
-    check({ coins }, { effects }, cluster) {
+    memory: () => ({
+      /** The channels of each node at each of its copies. */
+      copies: new Map<PeerId, Channels[]>(),
+      /** By the node that searches: how many copies each has told it of. */
+      told: new Map<PeerId, Map<PeerId, number>>(),
+    }),
+    // Each step, since a copy may reach the disk although its node crashes.
+    check({ copies, told }, event, cluster) {
+      if (event.type !== 'step') return true
+      const { node: peer, input, effects } = event
+      const { saved } = cluster.node(peer)!
+      for (const { number } of emitted(effects, 'savedCopy'))
+        copies.set(peer, [...(copies.get(peer) ?? []).slice(0, number - 1), saved.channels])
+      const answer = received(input, 'tellCopies')
+      if (answer === undefined) return true
+      const counts = (told.get(peer) ?? new Map<PeerId, number>()).set(answer.from, answer.message.copies.length)
+      told.set(peer, counts.set(peer, saved.copies.length))
       const [found] = emitted(effects, 'foundLine')
-      const nodes = cluster.members.map(peer => [peer, cluster.node(peer)] as const)
-      if (found === undefined || nodes.some(([, node]) => node === undefined)) return true
-      const sum = nodes.reduce((sum, [peer, node]) => {
-        const copy = node!.saved.copies[(found.line.get(peer) ?? 0) - 1]
-        return sum + (copy?.coins ?? coins)
-      }, 0)
-      const all = coins * cluster.members.length
-      return sum <= all || `there were ${all} coins, and the copies have ${sum}`
+      if (found === undefined) return true
+      const { line } = found
+      const orphaned = holderOfOrphan(line, copies)
+      if (orphaned !== undefined) return `the copy of ${orphaned} has received what nobody has sent`
+      const early = [...line].find(
+        ([other, number]) =>
+          number < counts.get(other)! && !holderOfOrphan(new Map(line).set(other, number + 1), copies),
+      )
+      return early === undefined || `${early[0]} goes back further than it must`
     },
   }),
 
@@ -82,6 +99,22 @@ export const rules = [
     check: (_options, { effects }) => emitted(effects, 'gotCoins').some(({ isNoted }) => isNoted),
   }),
 ]
+
+type Channels = SnapshotNode['saved']['channels']
+
+/** A node that has received a message at its copy which the sender had not sent at its own. Copy 0 is the beginning. */
+function holderOfOrphan(
+  line: ReadonlyMap<PeerId, number>,
+  copies: ReadonlyMap<PeerId, Channels[]>,
+): PeerId | undefined {
+  const channelsOf = (peer: PeerId): Channels => copies.get(peer)?.[line.get(peer)! - 1] ?? new Map()
+  return [...line.keys()].find(peer =>
+    [...channelsOf(peer)].some(
+      ([from, { receivedCount, receivedBeyond }]) =>
+        line.has(from) && Math.max(receivedCount, ...receivedBeyond) > (channelsOf(from).get(peer)?.sentCount ?? 0),
+    ),
+  )
+}
 
 /** Paid, and not received yet. */
 const coinsOnTheWay = (cluster: ClusterView<SnapshotNode>): number =>

@@ -40,14 +40,14 @@ const becomesFaster: ScriptLine<Snapshot> = {
 }
 
 /** Each client pays, and sometimes counts. */
-const customers: Workload<Snapshot, { left: number; readonly index: number }> = {
+const customers: Workload<Snapshot> = {
   clientCount: 4,
-  thinkTimeMs: [10, 200],
+  thinkTimeMs: [10, 500],
   attemptTimeoutMs: 2_000,
-  initialMemory: (_client, random) => ({ left: 10, index: random.between(0, 1_000) }),
-  nextOperation(memory, random, { members }) {
-    if (memory.left-- <= 0) return null
-    if (random.chance(0.1)) return { f: random.pick(['saveCopy', 'goBack']), value: null }
+  initialMemory: () => null,
+  nextOperation(_memory, random, { members, nowMs, endMs }) {
+    if (nowMs > 0.6 * endMs) return null // so that all are answered in the end
+    if (random.chance(0.3)) return { f: random.pick(['saveCopy', 'saveCopy', 'goBack']), value: null }
     return random.chance(0.3)
       ? { f: 'count', value: null }
       : { f: 'pay', key: random.pick(members), value: random.between(1, 4) }

@@ -26,8 +26,8 @@ const items = {
   payment: { ...sent, coins },
   /** The call to count, called marker by Chandy and Lamport. */
   marker: sent,
-  /** What the sender had, and what was on its way to it. */
-  report: { ...sent, coins: purse },
+  /** What the sender had, and what was on its way to it. It also confirms, so that counts do not fill the channel. */
+  report: { ...sent, coins: purse, receivedCount: uint },
 }
 export const channelItem = variantOf(items)
 export type ChannelItem = Infer<typeof channelItem>
@@ -47,7 +47,7 @@ export type Channel = Infer<typeof channel>
 /** One's own part of a count, until the call has come in on every channel. */
 const part = record({ coins: purse, onTheWay: purse, markers: mapOf(peer, uint) })
 
-/** What a node has saved on its own, without asking anybody: its purse, and how many messages it had sent and received. */
+/** What a node has saved on its own, without asking anybody: its purse, and the numbers of the latest messages sent and received. */
 const copy = record({ coins: purse, sent: mapOf(peer, uint), received: mapOf(peer, uint) })
 export type Copy = Infer<typeof copy>
 export const copiesMax = 8

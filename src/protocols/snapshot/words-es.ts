@@ -9,7 +9,7 @@ export const words: LabTexts = {
     R1: 'Cada recuento encuentra todas las monedas, y ninguna dos veces.',
     R2: 'Quien aún no ha contado no recibe monedas pagadas después del recuento.',
     R3: 'Ninguna moneda se pierde ni se duplica, pase lo que pase con mensajes y nodos.',
-    R4: 'Si todos vuelven a sus copias, nadie tiene una moneda que nadie haya pagado.',
+    R4: 'Todos vuelven a sus copias solo lo necesario para que nadie tenga una moneda que nadie haya pagado.',
     R5: 'Si todos están despiertos, quien pregunta recibe una respuesta.',
     R6: 'Hay monedas en camino durante un recuento, y se anotan cuando llegan.',
   },
@@ -107,7 +107,8 @@ export const words: LabTexts = {
     '{node} has not counted yet, and gets coins that {other} has paid after its count':
       '{node} aún no ha contado, y recibe monedas que {other} ha pagado después de su recuento',
     'there were {all} coins, and now there are {sum}': 'había {all} monedas, y ahora hay {sum}',
-    'there were {all} coins, and the copies have {sum}': 'había {all} monedas, y las copias tienen {sum}',
     '{node} still waits for an answer': '{node} sigue esperando una respuesta',
+    'the copy of {node} has received what nobody has sent': 'la copia de {node} ha recibido lo que nadie ha enviado',
+    '{node} goes back further than it must': '{node} retrocede más de lo necesario',
   },
 }

@@ -9,7 +9,7 @@ export const words: LabTexts = {
     R1: 'Cada contagem encontra todas as moedas, e nenhuma duas vezes.',
     R2: 'Quem ainda não contou não recebe moedas pagas depois da contagem.',
     R3: 'Nenhuma moeda se perde ou se duplica, não importa o que aconteça com mensagens e nós.',
-    R4: 'Se todos voltam às suas cópias, ninguém tem uma moeda que ninguém pagou.',
+    R4: 'Todos voltam às suas cópias só o necessário para que ninguém tenha uma moeda que ninguém pagou.',
     R5: 'Se todos estão acordados, quem pergunta recebe uma resposta.',
     R6: 'Há moedas a caminho durante uma contagem, e elas são anotadas quando chegam.',
   },
@@ -102,7 +102,8 @@ export const words: LabTexts = {
     '{node} has not counted yet, and gets coins that {other} has paid after its count':
       '{node} ainda não contou, e recebe moedas que {other} pagou depois da sua contagem',
     'there were {all} coins, and now there are {sum}': 'havia {all} moedas, e agora há {sum}',
-    'there were {all} coins, and the copies have {sum}': 'havia {all} moedas, e as cópias têm {sum}',
     '{node} still waits for an answer': '{node} ainda espera uma resposta',
+    'the copy of {node} has received what nobody has sent': 'a cópia de {node} recebeu o que ninguém enviou',
+    '{node} goes back further than it must': '{node} volta mais do que precisa',
   },
 }

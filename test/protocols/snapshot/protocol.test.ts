@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { type SnapshotOptions, snapshot } from '../../../src/protocols/snapshot/protocol.ts'
+import { unconfirmedMax } from '../../../src/protocols/snapshot/schemas.ts'
 import { testGroundTruth } from '../../ground-truth.ts'
 import { snapshots } from '../../truth/snapshots.ts'
 import { SteppedNode } from '../stepped-node.ts'
@@ -60,7 +61,7 @@ test('whoever asks gets the sum of all reports', () => {
   for (const peer of [n2, n3]) {
     node.receiveMessage(peer, marker(1))
     expect(node.outcome).toBeUndefined()
-    node.receiveMessage(peer, { type: 'report', number: 2, round: 1, coins: 7 })
+    node.receiveMessage(peer, { type: 'report', number: 2, round: 1, coins: 7, receivedCount: 1 })
   }
   expect(node.outcome).toEqual({ answer: 24 })
 })
@@ -81,4 +82,23 @@ test('copies without a plan: one that has a coin from nobody is left out, and wi
       [n3, 0],
     ]),
   })
+})
+
+test('a copy includes a payment that has overtaken another, so it is left out if that payment is undone', () => {
+  const node = nodeWith('laiYang')
+  node.receiveMessage(n2, payment(2, 0))
+  node.ask({ type: 'saveCopy' })
+  node.ask({ type: 'goBack' })
+  for (const peer of [n2, n3]) node.receiveMessage(peer, { type: 'tellCopies', copies: [] })
+  expect(node.outcome).toEqual({ answer: new Map([n1, n2, n3].map(peer => [peer, 0])) })
+})
+
+test('many counts in a row do not fill a channel, although nothing is sent again', () => {
+  const node = new SteppedNode(snapshot(), n1, [n2])
+  for (let round = 1; round <= unconfirmedMax; round++) {
+    const number = 2 * round - 1
+    node.receiveMessage(n2, { type: 'marker', number, round })
+    node.receiveMessage(n2, { type: 'report', number: number + 1, round, coins: 10, receivedCount: number })
+  }
+  expect(node.saved!.channels.get(n2)!.unconfirmed).toMatchObject([{ type: 'report' }])
 })
