@@ -25,4 +25,11 @@ export const mutants: readonly Mutant<TerminationOptions, TerminationDecisions>[
     scenario: 'who-counts-calls',
     decisions: { goesRoundAgain: () => false },
   },
+  {
+    name: 'trustsEveryToken',
+    description: 'Believes a new token, although the one that seemed lost may still take stains away.',
+    breaks: 'R4',
+    scenario: 'two-tokens',
+    decisions: { isTrusted: () => true },
+  },
 ]

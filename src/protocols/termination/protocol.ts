@@ -42,6 +42,9 @@ export const terminationDecisions = {
    */
   isStainedByCall: (): boolean => true,
 
+  /** An earlier token that seems lost may still take stains away, so the one that replaces it begins stained. */
+  isTrusted: (round: number, finishedRound: number): boolean => finishedRound === round - 1,
+
   goesRoundAgain: (): boolean => true,
 }
 export type TerminationDecisions = typeof terminationDecisions
@@ -130,8 +133,9 @@ export function termination(
     ctx.setTimer({ type: 'nextRound' }, lostAfterRounds * roundMs)
     const round = node.saved.latestRound + 1
     node.token = null
+    const isStained = !decisions.isTrusted(round, node.saved.finishedRound)
     change(node, { latestRound: round, isStained: false }, ctx)
-    ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { type: 'token', round, balance: 0, isStained: false })
+    ctx.send(nextInRing(ctx.self, ctx.peers) ?? ctx.self, { type: 'token', round, balance: 0, isStained })
   }
 
   /** A node that works keeps the token until it is done. */
@@ -147,11 +151,9 @@ export function termination(
   }
 
   function finishRound(node: TerminationNode, balance: number, isStained: boolean, ctx: TerminationContext): void {
-    const { latestRound, finishedRound } = node.saved
+    const { latestRound } = node.saved
     node.token = null
-    // While an earlier token is still on its way, it may take stains away.
-    const isTrusted = finishedRound === latestRound - 1
-    const isOver = method === 'whoSits' || (isTrusted && decisions.areCallsReceived(balance) && !isStained)
+    const isOver = method === 'whoSits' || (decisions.areCallsReceived(balance) && !isStained)
     change(node, { finishedRound: latestRound, hasEnded: isOver }, ctx)
     ctx.emit({ type: isOver ? 'ended' : 'notYet', balance, isStained })
     if (isOver || !decisions.goesRoundAgain()) ctx.cancelTimer({ type: 'nextRound' })

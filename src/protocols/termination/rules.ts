@@ -1,13 +1,17 @@
 // Rules of termination detection: nobody says too early that all are done, and somebody says it in the end.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { completedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import { first, type TerminationNode, type TerminationOptions } from './protocol.ts'
 import type { Termination } from './schemas.ts'
 
-const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Termination, TerminationNode, TerminationOptions>()
+const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<
+  Termination,
+  TerminationNode,
+  TerminationOptions
+>()
 
 const statesOf = (cluster: ClusterView<TerminationNode>) =>
   cluster.members.flatMap((peer): readonly (readonly [PeerId, TerminationNode])[] => {
@@ -23,24 +27,39 @@ const whoWorks = (cluster: ClusterView<TerminationNode>): PeerId | undefined =>
   statesOf(cluster).find(([, { saved }]) => saved.tasks > 0)?.[0]
 
 export const rules = [
-  alwaysAfterStep({
+  always({
     id: 'R1',
     says: 'When somebody says that all are done, they are, and no call is on its way.',
-    check(_options, { peer, effects }, cluster) {
-      // Of a node that is down nobody knows what it has still to do.
-      if (emitted(effects, 'ended').length === 0 || statesOf(cluster).length < cluster.members.length) return true
-      const working = whoWorks(cluster)
-      if (working !== undefined) return `${peer} says that all are done, and ${working} works`
-      return callsOnTheirWay(cluster) === 0 || `${peer} says that all are done, and a call is on its way`
+    /** Calls by their ids, whatever the nodes have counted. A node that is down keeps its work. */
+    memory: () => ({ calls: new Set<number>(), working: new Set<PeerId>() }),
+    check({ calls, working }, event, cluster) {
+      if (event.type === 'step') {
+        working[cluster.node(event.node)!.saved.tasks > 0 ? 'add' : 'delete'](event.node)
+        const call = received(event.input, 'call')
+        if (call !== undefined) calls.delete(call.message.id)
+      }
+      const step = completedStep(event, cluster)
+      if (step === null) return true
+      for (const { message } of sent(step.effects, 'call')) calls.add(message.id)
+      if (emitted(step.effects, 'ended').length === 0) return true
+      const worker = cluster.members.find(peer => working.has(peer))
+      if (worker !== undefined) return `${step.peer} says that all are done, and ${worker} works`
+      return calls.size === 0 || `${step.peer} says that all are done, and a call is on its way`
     },
   }),
 
   eventually({
     id: 'R2',
     says: 'When all are done and no call was lost, somebody says so in the end.',
-    check(_options, cluster) {
-      const areAllThere = cluster.livenessCore.length === cluster.members.length
-      if (!areAllThere || whoWorks(cluster) !== undefined || callsOnTheirWay(cluster) !== 0) return true
+    /** Also calls that a crash has kept from being sent: they may be counted on the disk. */
+    memory: () => ({ calls: new Set<number>() }),
+    observe({ calls }, event) {
+      if (event.type === 'step') for (const { message } of sent(event.effects, 'call')) calls.add(message.id)
+    },
+    check({ calls }, cluster) {
+      if (cluster.livenessCore.length < cluster.members.length || whoWorks(cluster) !== undefined) return true
+      const arrived = new Set(statesOf(cluster).flatMap(([, { saved }]) => [...saved.receivedCalls]))
+      if ([...calls].some(id => !arrived.has(id))) return true
       return cluster.node(first)?.saved.hasEnded === true || 'all are done, and nobody has noticed'
     },
   }),
@@ -50,5 +69,22 @@ export const rules = [
     says: 'All sit while a call is on its way.',
     check: (_options, { effects }, cluster) =>
       emitted(effects, 'sat').length > 0 && whoWorks(cluster) === undefined && callsOnTheirWay(cluster) > 0,
+  }),
+
+  alwaysAfterStep({
+    id: 'R4',
+    says: 'If a node is called during a round before the token has passed it, the token comes back stained.',
+    source: 'EWD 998',
+    memory: () => ({ round: 0, passed: new Set<PeerId>(), called: null as PeerId | null }),
+    before: ({ saved }) => saved.receivedCalls.size,
+    check(memory, { peer, node, input, effects }, _cluster, before = 0) {
+      const round = sent(effects, 'token')[0]?.message.round
+      if (round !== undefined && peer === first) Object.assign(memory, { round, passed: new Set(), called: null })
+      else if (round === memory.round) memory.passed.add(peer)
+      const isCalled = received(input, 'call') !== undefined && node.saved.receivedCalls.size > before
+      if (isCalled && !memory.passed.has(peer)) memory.called = peer
+      const isClean = [...emitted(effects, 'ended'), ...emitted(effects, 'notYet')].some(({ isStained }) => !isStained)
+      return !isClean || memory.called === null || `the token comes back clean, although ${memory.called} was called`
+    },
   }),
 ]

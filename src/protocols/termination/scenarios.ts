@@ -25,14 +25,14 @@ const slowCall = {
   ],
 } as const satisfies Partial<Scenario<Termination>>
 
-/** Those who work call others now and then. */
+/** Those who work call others now and then: so seldom that the work comes to an end while there are faults. */
 const callers: Workload<Termination, { node: PeerId; peer: PeerId }> = {
-  clientCount: 3,
-  thinkTimeMs: [20, 200],
+  clientCount: 2,
+  thinkTimeMs: [100, 1_000],
   attemptTimeoutMs: 1_000,
   initialMemory: () => ({ node: first, peer: n2 }),
   nextOperation(memory, random, { members, nowMs, endMs }) {
-    if (nowMs > endMs - 2_000 || members.length < 2) return null
+    if (nowMs > endMs / 3 || members.length < 2) return null
     const [node, peer] = random.shuffle([...members])
     Object.assign(memory, { node, peer })
     return { f: 'callForHelp', value: random.between(1, 2) }
@@ -121,11 +121,45 @@ export const scenarios: readonly Scenario<Termination, TerminationOptions>[] = [
     ],
   },
   {
+    name: 'two-tokens',
+    description: 'The token is away for so long that it seems lost, and a second one is sent after it.',
+    nodeCount: 3,
+    durationMs: 8_000,
+    network: networkLatency(100, 100),
+    options: { taskMs: 500, roundMs: 200 },
+    script: [
+      callAt(50, first, n3, 4),
+      { atMs: 1_850, fault: { type: 'delay', lowMs: 1_300, highMs: 1_300, from: n2, to: n3 } },
+      { atMs: 1_950, fault: { type: 'heal' } },
+      callAt(1_950, n3, n2, 6),
+      callAt(2_100, n2, n3, 1),
+    ],
+    keyMoments: [
+      {
+        name: 'stain-taken-away',
+        title: 'The old token',
+        caption:
+          '{n3} had the old token all along. That one has taken its stain away, and {n1} no longer waits for it.',
+        when: { node: first, receives: 'token' },
+      },
+      {
+        name: 'stained-from-the-start',
+        title: 'The new token',
+        caption:
+          'The new token has found no stain, and the calls add up. But {n2} works! That is why a token that replaces another begins stained.',
+        when: { node: first, emits: 'notYet' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
     name: 'much-to-do',
     description: 'Five laptops call each other again and again, until there is nothing left to do.',
     nodeCount: 5,
     durationMs: 6_000,
-    options: { firstTasks: 3, taskMs: 60, callPerMille: 850, roundMs: 150 },
+    // Some calls are on their way for longer than a round of the token.
+    network: { everywhere: { ...networkLatency(1, 20).everywhere, reorderPerMille: 150, reorderByMs: 200 } },
+    options: { firstTasks: 2, taskMs: 20, callPerMille: 850, roundMs: 30 },
     workload: callers,
   },
 ]

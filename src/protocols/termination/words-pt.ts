@@ -9,23 +9,27 @@ export const words: LabTexts = {
     R1: 'Quando alguém diz que todos acabaram, é verdade, e nenhum pedido está a caminho.',
     R2: 'Quando todos acabaram e nenhum pedido se perdeu, alguém acaba dizendo.',
     R3: 'Todos estão sentados enquanto um pedido está a caminho.',
+    R4: 'Se durante uma volta um nó é chamado antes de o bastão passar por ele, o bastão volta manchado.',
   },
   scenarioTitles: {
     'who-sits': 'Quem está sentado?',
     'who-counts-calls': 'Contar pedidos',
     'behind-its-back': 'Pelas costas',
     'much-to-do': 'Muito a fazer',
+    'two-tokens': 'Dois bastões',
   },
   scenarios: {
     'who-sits': 'Quatro notebooks arrumam a sala. Um bastão dá a volta, e pergunta a cada um se está sentado.',
     'who-counts-calls': 'O mesmo pedido. Mas o bastão também conta pedidos: os que foram enviados, e os que chegaram.',
     'behind-its-back': 'Um nó que o bastão viu sentado é chamado depois, e ele mesmo chama outro.',
     'much-to-do': 'Cinco notebooks se chamam de novo e de novo, até que não haja mais nada a fazer.',
+    'two-tokens': 'O bastão demora tanto que parece perdido, e outro é enviado atrás dele.',
   },
   mutants: {
     countsNoCalls: 'Não olha se todos os pedidos chegaram.',
     leavesNoStain: 'Esquece que um nó foi chamado depois que o bastão passou.',
     goesRoundOnce: 'Manda o bastão dar uma só volta.',
+    trustsEveryToken: 'Acredita num bastão novo, embora o que parecia perdido ainda possa tirar manchas.',
   },
   events: {
     called: '{node} pede ajuda a {peer}.',
@@ -65,11 +69,22 @@ export const words: LabTexts = {
         'O bastão voltou. A conta dos pedidos fecha, e {n2} ainda trabalha! Mas {n3} foi chamado no caminho, e o manchou. Mais uma volta.',
     },
     'clean-round': { title: 'Limpo', caption: 'Uma volta em que ninguém foi chamado: agora {n1} tem certeza.' },
+    'stain-taken-away': {
+      title: 'O bastão antigo',
+      caption: '{n3} estava com o bastão antigo o tempo todo. Ele levou sua mancha, e {n1} não o espera mais.',
+    },
+    'stained-from-the-start': {
+      title: 'O bastão novo',
+      caption:
+        'O bastão novo não encontrou manchas, e os pedidos batem. Mas {n2} trabalha! Por isso um bastão que substitui outro começa manchado.',
+    },
   },
   evidence: {
     '{peer} says that all are done, and {working} works': '{peer} diz que todos acabaram, e {working} trabalha',
     '{peer} says that all are done, and a call is on its way':
       '{peer} diz que todos acabaram, e um pedido está a caminho',
     'all are done, and nobody has noticed': 'todos acabaram, e ninguém notou',
+    'the token comes back clean, although {called} was called':
+      'o bastão volta limpo, embora {called} tenha sido chamado',
   },
 }
