@@ -16,6 +16,11 @@ export const displayNames: DisplayNames = {
   sound: ['sound the alarm', 'dar la alarma', 'dar o alarme'],
   // State of a node
   saved: ['saved', 'guardado', 'salvo'],
+  laterNumbers: [
+    'later alarms that others speak of',
+    'alarmas posteriores de las que hablan otros',
+    'alarmes posteriores de que outros falam',
+  ],
   alarms: ['alarms', 'alarmas', 'alarmes'],
   siren: ['siren', 'sirena', 'sirene'],
   echoes: ['what others have heard', 'lo que oyeron otros', 'o que outros ouviram'],

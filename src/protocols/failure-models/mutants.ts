@@ -8,7 +8,7 @@ export const mutants: readonly Mutant<SirenOptions, SirenDecisions>[] = [
     name: 'believesMessengers',
     description: 'Anybody can begin an alarm in the name of another node.',
     breaks: 'R3',
-    demonstration: { scenario: 'many-alarms', seed: 41, hasRandomFaults: true },
+    demonstration: { scenario: 'many-alarms', seed: 10, hasRandomFaults: true },
     decisions: { isGenuine: () => true },
   },
   {
@@ -21,8 +21,8 @@ export const mutants: readonly Mutant<SirenOptions, SirenDecisions>[] = [
   {
     name: 'hearsTooEarly',
     description: 'A node hears an alarm as soon as one other is ready.',
-    breaks: 'R3',
-    demonstration: { scenario: 'many-alarms', seed: 2, hasRandomFaults: true },
+    breaks: 'R5',
+    demonstration: { scenario: 'agreed' },
     decisions: { readyNeeded: () => 1 },
   },
   {
@@ -31,5 +31,12 @@ export const mutants: readonly Mutant<SirenOptions, SirenDecisions>[] = [
     breaks: 'R1',
     demonstration: { scenario: 'many-alarms', seed: 3, hasRandomFaults: true },
     decisions: { isSentAgain: () => false },
+  },
+  {
+    name: 'believesEveryNumber',
+    description: 'Forgets an alarm as soon as anybody speaks of a later one.',
+    breaks: 'R4',
+    demonstration: { scenario: 'invented-alarm' },
+    decisions: { witnessesNeeded: () => 1 },
   },
 ]

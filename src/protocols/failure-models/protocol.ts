@@ -11,6 +11,8 @@ import { type Alarm, type Phase, type Siren, vocabulary } from './schemas.ts'
 
 export interface SirenNode {
   saved: Durable<Siren>
+  /** By source: the number of a later alarm than this node knows, from each who has spoken of one. */
+  readonly laterNumbers: Map<PeerId, Map<PeerId, number>>
 }
 
 export const methods = ['once', 'repeated', 'passedOnIfCrashed', 'passedOn', 'agreed'] as const
@@ -30,6 +32,9 @@ export const sirenDecisions = {
 
   /** Most of them are honest, and will convince all others. */
   readyNeeded: (memberCount: number): number => 2 * liarsMax(memberCount) + 1,
+
+  /** A later alarm replaces the one before, so a liar must not be able to invent it. */
+  witnessesNeeded: (memberCount: number): number => liarsMax(memberCount) + 1,
 
   isSentAgain: (isAnswered: boolean): boolean => !isAnswered,
 }
@@ -52,7 +57,7 @@ export function failureModels(
     timeoutMs,
 
     start(ctx, saved = { alarms: new Map() }) {
-      const node = { saved }
+      const node: SirenNode = { saved, laterNumbers: new Map() }
       for (const [source, alarm] of saved.alarms) {
         const { number, siren } = alarm
         // Written down before a crash, and perhaps not said yet.
@@ -82,6 +87,8 @@ export function failureModels(
     onCall: {
       tell(node, { phase, source, number, reason }, caller, ctx) {
         const isGenuine = method !== 'agreed' || decisions.isGenuine(phase, caller.peer, source)
+        const isHearsay = method === 'agreed' && phase !== 'siren' && caller.peer !== source
+        if (isHearsay && !isNumberBelieved(node, source, number, caller.peer, ctx)) return // unanswered, so it comes again
         if (isGenuine) receive(node, phase, source, number, reason, caller.peer, ctx)
         ctx.reply(caller, undefined)
       },
@@ -117,6 +124,17 @@ export function failureModels(
     node.saved = { alarms: new Map(node.saved.alarms).set(source, alarm) }
     ctx.save(node.saved)
     if (alarm.heard !== null && before.heard === null) ctx.emit({ type: 'hears', source, number, reason: alarm.heard })
+  }
+
+  /** A later alarm than the known one is believed from others than its source only if they are so many that one of them is honest. */
+  function isNumberBelieved(node: SirenNode, source: PeerId, number: number, from: PeerId, ctx: SirenContext): boolean {
+    if (number <= (node.saved.alarms.get(source)?.number ?? 0)) return true
+    if (!ctx.initialMembers.includes(source) && !ctx.peers.includes(source)) return false // nobody has this name
+    if (source === ctx.self || !ctx.peers.includes(from)) return false
+    const numbers = node.laterNumbers.get(source) ?? new Map<PeerId, number>()
+    node.laterNumbers.set(source, numbers.set(from, Math.max(number, numbers.get(from) ?? 0)))
+    const witnesses = [...numbers.values()].filter(other => other >= number)
+    return witnesses.length >= decisions.witnessesNeeded(ctx.peers.length + 1)
   }
 
   function isPassedOn(source: PeerId, { self, peers }: SirenContext): boolean {

@@ -1,11 +1,14 @@
 // Rules of the siren: all hear it or none, all hear the same, and nobody hears what was not said.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { completedStep, emitted } from '../../checkers/rules/completed-step.ts'
+import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
-import { liarsMax, type SirenNode } from './protocol.ts'
+import type { PeerId } from '../../core/ids.ts'
+import type { ClusterView } from '../../trace/cluster-interface.ts'
+import { liarsMax, type SirenNode, type SirenOptions } from './protocol.ts'
 import type { Siren } from './schemas.ts'
 
-const { alwaysAfterStep, eventually } = rulesFor<Siren, SirenNode>()
+const { alwaysAfterStep, eventually } = rulesFor<Siren, SirenNode, SirenOptions>()
 
 export const rules = [
   eventually({
@@ -13,10 +16,7 @@ export const rules = [
     says: 'If one hears the alarm, all who work hear it.',
     source: 'agreement',
     check(_memory, cluster) {
-      const working = cluster.livenessCore.filter(peer => cluster.isHonest(peer))
-      const { length } = cluster.members
-      if (working.length < length - liarsMax(length)) return true
-      const nodes = working.map(peer => [peer, cluster.node(peer)!.saved.alarms] as const)
+      const nodes = workingNodes(cluster).map(peer => [peer, cluster.node(peer)!.saved.alarms] as const)
       for (const [peer, alarms] of nodes) {
         for (const [source, { number, heard }] of alarms) {
           const isDeaf = ([, others]: (typeof nodes)[number]) => {
@@ -59,4 +59,54 @@ export const rules = [
       return wrong === undefined || `${peer} hears “${wrong.reason}” from ${wrong.source}, which has not said so`
     },
   }),
+
+  eventually({
+    id: 'R4',
+    says: 'If a node that works and has never lied sounds the alarm, all who work hear it.',
+    source: 'termination',
+    memory: () => ({ latest: new Map<PeerId, number>(), liars: new Set<PeerId>() }),
+    observe({ latest, liars }, event, cluster) {
+      if (event.type === 'fault' && event.fault.type === 'byzantine') liars.add(event.fault.node)
+      const step = completedStep(event, cluster)
+      if (step !== null) for (const { number } of emitted(step.effects, 'sounds')) latest.set(step.peer, number)
+    },
+    check({ latest, liars }, cluster) {
+      const working = workingNodes(cluster)
+      for (const source of working.filter(peer => latest.has(peer) && !liars.has(peer))) {
+        const deaf = working.find(peer => {
+          const alarm = cluster.node(peer)!.saved.alarms.get(source)
+          return alarm?.number !== latest.get(source) || alarm?.heard === null
+        })
+        if (deaf !== undefined) return `${source} has sounded the alarm, and ${deaf} has not heard it`
+      }
+      return true
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R5',
+    says: 'Where nodes must agree, nobody hears an alarm before enough honest ones are ready to convince all others.',
+    source: 'Bracha 1987',
+    memory: ({ method }) => ({ method, ready: new Map<string, Set<PeerId>>() }),
+    check({ method, ready }, { peer, node, effects }, cluster) {
+      if (method !== 'agreed') return true
+      for (const [source, alarm] of node.saved.alarms) {
+        const name = `${source} ${alarm.number} ${alarm.ready.get(peer)}`
+        if (alarm.ready.has(peer)) ready.set(name, (ready.get(name) ?? new Set()).add(peer))
+      }
+      evictOldest(ready)
+      const early = emitted(effects, 'hears').find(
+        ({ source, number, reason }) =>
+          (ready.get(`${source} ${number} ${reason}`)?.size ?? 0) <= liarsMax(cluster.members.length),
+      )
+      return early === undefined || `${peer} hears the alarm of ${early.source}, and too few are ready for it`
+    },
+  }),
 ]
+
+/** None if so many have failed that nothing is promised. */
+function workingNodes(cluster: ClusterView<SirenNode>): readonly PeerId[] {
+  const working = cluster.livenessCore.filter(peer => cluster.isHonest(peer))
+  const { length } = cluster.members
+  return working.length < length - liarsMax(length) ? [] : working
+}

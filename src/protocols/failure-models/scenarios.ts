@@ -55,7 +55,7 @@ export const scenarios: readonly Scenario<Siren, SirenOptions>[] = [
     ...town,
     options: { method: 'once' },
     script: twoLost,
-    breaks: ['R1'],
+    breaks: ['R1', 'R4'],
     keyMoments: [
       {
         name: 'two-sleep-on',
@@ -192,6 +192,33 @@ export const scenarios: readonly Scenario<Siren, SirenOptions>[] = [
         caption:
           'Now each asks what the others have heard. Three of four say “fire”, so {n4} does not believe the drill.',
         when: { node: n4, emits: 'hears' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'invented-alarm',
+    description: 'Another lie: a node speaks of a later alarm, which nobody has sounded.',
+    ...town,
+    script: [
+      {
+        atMs: 400,
+        fault: {
+          type: 'byzantine',
+          node: n4,
+          actions: [{ type: 'claim', message: 'tell', to: null, field: 'number', value: 99 }],
+        },
+      },
+      soundAt(500),
+    ],
+    keyMoments: [
+      {
+        name: 'one-is-not-believed',
+        title: 'One is too few',
+        caption:
+          '{n4} says that this alarm is out of date. But nobody else knows of a later one, so all hear of the fire.',
+        when: { emits: 'hears' },
+        count: 4,
         isOpening: true,
       },
     ],

@@ -9,6 +9,8 @@ export const words: LabTexts = {
     R1: 'Si uno oye la alarma, la oyen todos los que funcionan.',
     R2: 'Todos los que oyen una alarma oyen lo mismo.',
     R3: 'Nadie oye una alarma que un nodo honesto no ha dado.',
+    R4: 'Si un nodo que funciona y nunca ha mentido da la alarma, la oyen todos los que funcionan.',
+    R5: 'Donde los nodos deben ponerse de acuerdo, nadie oye una alarma antes de que bastantes honestos estén listos para convencer a los demás.',
   },
   scenarioTitles: {
     'lost-messages': 'Mensajes perdidos',
@@ -20,6 +22,7 @@ export const words: LabTexts = {
     liar: 'Mentiroso',
     agreed: 'De acuerdo',
     'many-alarms': 'Muchas alarmas',
+    'invented-alarm': 'Una alarma inventada',
   },
   scenarios: {
     'lost-messages': 'Omisión: se pierden mensajes, y cada uno se envía una sola vez.',
@@ -31,12 +34,14 @@ export const words: LabTexts = {
     liar: 'Bizantino: el origen cuenta otra historia a un nodo.',
     agreed: 'La misma mentira, pero un nodo solo cree lo que también dicen bastantes otros.',
     'many-alarms': 'Dos personas dan alarmas en cuatro nodos.',
+    'invented-alarm': 'Otra mentira: un nodo habla de una alarma posterior, que nadie ha dado.',
   },
   mutants: {
     believesMessengers: 'Cualquiera puede dar una alarma en nombre de otro nodo.',
     needsTwoEchoes: 'Basta con dos nodos que digan lo mismo.',
     hearsTooEarly: 'Un nodo oye una alarma en cuanto otro está listo.',
     neverRepeats: 'Un mensaje que se pierde no se envía otra vez.',
+    believesEveryNumber: 'Olvida una alarma en cuanto alguien habla de una posterior.',
   },
   events: {
     sounds: '{node} da la alarma: {reason}.',
@@ -82,11 +87,19 @@ export const words: LabTexts = {
       caption:
         'Ahora cada uno pregunta qué oyeron los demás. Tres de cuatro dicen «fuego», así que {n4} no cree en el simulacro.',
     },
+    'one-is-not-believed': {
+      title: 'Uno no basta',
+      caption:
+        '{n4} dice que esta alarma ya es vieja. Pero nadie más sabe de una posterior, así que todos se enteran del fuego.',
+    },
   },
   evidence: {
     '{peer} heard the alarm of {source}, and {deaf} did not': '{peer} oyó la alarma de {source}, y {deaf} no',
     '{peer} hears “{reason}”, and another one heard “{first}”': '{peer} oye «{reason}», y otro oyó «{first}»',
     '{peer} hears “{wrong}” from {source}, which has not said so':
       '{peer} oye «{wrong}» de {source}, que no lo ha dicho',
+    '{source} has sounded the alarm, and {deaf} has not heard it': '{source} ha dado la alarma, y {deaf} no la ha oído',
+    '{peer} hears the alarm of {source}, and too few are ready for it':
+      '{peer} oye la alarma de {source}, y son demasiado pocos los que están listos',
   },
 }

@@ -9,6 +9,8 @@ export const words: LabTexts = {
     R1: 'Se um ouve o alarme, todos os que funcionam ouvem.',
     R2: 'Todos os que ouvem um alarme ouvem o mesmo.',
     R3: 'Ninguém ouve um alarme que um nó honesto não deu.',
+    R4: 'Se um nó que funciona e nunca mentiu dá o alarme, todos os que funcionam ouvem.',
+    R5: 'Onde os nós precisam concordar, ninguém ouve um alarme antes que honestos suficientes estejam prontos para convencer os outros.',
   },
   scenarioTitles: {
     'lost-messages': 'Mensagens perdidas',
@@ -20,6 +22,7 @@ export const words: LabTexts = {
     liar: 'Mentiroso',
     agreed: 'De acordo',
     'many-alarms': 'Muitos alarmes',
+    'invented-alarm': 'Um alarme inventado',
   },
   scenarios: {
     'lost-messages': 'Omissão: mensagens se perdem, e cada uma é enviada uma só vez.',
@@ -31,12 +34,14 @@ export const words: LabTexts = {
     liar: 'Bizantino: a origem conta outra história a um nó.',
     agreed: 'A mesma mentira, mas um nó só acredita no que outros suficientes também dizem.',
     'many-alarms': 'Duas pessoas dão alarmes em quatro nós.',
+    'invented-alarm': 'Outra mentira: um nó fala de um alarme posterior, que ninguém deu.',
   },
   mutants: {
     believesMessengers: 'Qualquer um pode dar um alarme em nome de outro nó.',
     needsTwoEchoes: 'Bastam dois nós que digam o mesmo.',
     hearsTooEarly: 'Um nó ouve um alarme assim que outro está pronto.',
     neverRepeats: 'Uma mensagem que se perde não é enviada de novo.',
+    believesEveryNumber: 'Esquece um alarme assim que alguém fala de um posterior.',
   },
   events: {
     sounds: '{node} dá o alarme: {reason}.',
@@ -82,11 +87,19 @@ export const words: LabTexts = {
       caption:
         'Agora cada um pergunta o que os outros ouviram. Três de quatro dizem “fogo”, então {n4} não acredita no simulado.',
     },
+    'one-is-not-believed': {
+      title: 'Um não basta',
+      caption:
+        '{n4} diz que este alarme já é antigo. Mas ninguém mais sabe de um posterior, então todos ficam sabendo do fogo.',
+    },
   },
   evidence: {
     '{peer} heard the alarm of {source}, and {deaf} did not': '{peer} ouviu o alarme de {source}, e {deaf} não',
     '{peer} hears “{reason}”, and another one heard “{first}”': '{peer} ouve “{reason}”, e outro ouviu “{first}”',
     '{peer} hears “{wrong}” from {source}, which has not said so':
       '{peer} ouve “{wrong}” de {source}, que não disse isso',
+    '{source} has sounded the alarm, and {deaf} has not heard it': '{source} deu o alarme, e {deaf} não o ouviu',
+    '{peer} hears the alarm of {source}, and too few are ready for it':
+      '{peer} ouve o alarme de {source}, e poucos demais estão prontos',
   },
 }
