@@ -12,15 +12,9 @@ import { raft } from '../../src/protocols/raft/protocol.ts'
 import type { Raft } from '../../src/protocols/raft/schemas.ts'
 import type { RaftNode } from '../../src/protocols/raft/server/node-state.ts'
 import { Simulator } from '../../src/simulator/simulator.ts'
+import { coordinationCases, type MessageCountCase } from './coordination-message-counts.ts'
 import { count, type Format, mapOf, matching, objectOf, optional, parseJson } from './format.ts'
 import { type CaseResult, compare, defineTopic, notCovered } from './topic.ts'
-
-interface MessageCountCase {
-  readonly name: string
-  readonly messages: number
-  /** Runs the protocol. */
-  measure(): number
-}
 
 export const checkMessageCounts = (cases: readonly MessageCountCase[]): CaseResult[] =>
   cases.map(({ name, messages, measure }) => compare(name, messages, measure))
@@ -100,7 +94,7 @@ export const messageCounts = defineTopic<MessageCountCase | string>({
         return casesOf('Ricart-Agrawala, one turn', Number(perFollower(facts, name)[1]), size =>
           messagesPerTurn(size, 'ricartAgrawala'),
         )
-      return name.startsWith('_') ? [] : [name]
+      return name.startsWith('_') ? [] : (coordinationCases(name, facts) ?? [name])
     }),
   check: cases => cases.flatMap(item => (typeof item === 'string' ? notCovered(item) : checkMessageCounts([item]))),
 })
