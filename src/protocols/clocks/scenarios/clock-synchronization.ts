@@ -98,7 +98,7 @@ export const synchronizations: readonly Scenario<Clocks, ClocksOptions>[] = [
         name: 'two-against-one',
         title: 'Two against one',
         caption:
-          'Each answer leaves some room for the time on its way. Those of {n2} and {n3} overlap, and that of {n4} does not: so {n1} ignores it.',
+          '{n2} and {n3} say 2.3: give or take the time on the way, their answers agree. {n4} says 6.3, which cannot fit, so {n1} ignores it.',
         when: { node: n1, emits: 'setClock' },
         isOpening: true,
       },
