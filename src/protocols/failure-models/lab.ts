@@ -22,7 +22,6 @@ export default defineLab({
       [{ type: 'claim', message: 'tell', to: null, field: 'source', value: 'n1' }],
       [{ type: 'claim', message: 'tell', to: null, field: 'phase', value: 'siren' }],
       [{ type: 'claim', message: 'tell', to: null, field: 'phase', value: 'ready' }],
-      [{ type: 'claim', message: 'tell', to: null, field: 'number', value: 99 }],
     ],
   },
 })
