@@ -8,7 +8,7 @@ import type { ClusterView } from '../../trace/cluster-interface.ts'
 import { liarsMax, type SirenNode, type SirenOptions } from './protocol.ts'
 import type { Siren } from './schemas.ts'
 
-const { alwaysAfterStep, eventually } = rulesFor<Siren, SirenNode, SirenOptions>()
+const { always, alwaysAfterStep, eventually } = rulesFor<Siren, SirenNode, SirenOptions>()
 
 export const rules = [
   eventually({
@@ -46,15 +46,20 @@ export const rules = [
     },
   }),
 
-  alwaysAfterStep({
+  always({
     id: 'R3',
     says: 'Nobody hears an alarm that an honest node has not sounded.',
     source: 'validity',
-    memory: () => new Set<string>(),
-    check(sounded, { peer, effects }, cluster) {
+    /** A lie may be heard after its node has stopped lying. */
+    memory: () => ({ sounded: new Set<string>(), liars: new Set<PeerId>() }),
+    check({ sounded, liars }, event, cluster) {
+      if (event.type === 'fault' && event.fault.type === 'byzantine') liars.add(event.fault.node)
+      const step = completedStep(event, cluster)
+      if (step === null) return true
+      const { peer, effects } = step
       for (const { number, reason } of emitted(effects, 'sounds')) sounded.add(`${peer} ${number} ${reason}`)
       const wrong = emitted(effects, 'hears').find(
-        ({ source, number, reason }) => cluster.isHonest(source) && !sounded.has(`${source} ${number} ${reason}`),
+        ({ source, number, reason }) => !liars.has(source) && !sounded.has(`${source} ${number} ${reason}`),
       )
       return wrong === undefined || `${peer} hears “${wrong.reason}” from ${wrong.source}, which has not said so`
     },
