@@ -19,11 +19,12 @@ export const rules = [
       const nodes = workingNodes(cluster).map(peer => [peer, cluster.node(peer)!.saved.alarms] as const)
       for (const [peer, alarms] of nodes) {
         for (const [source, { number, heard }] of alarms) {
-          const isDeaf = ([, others]: (typeof nodes)[number]) => {
-            const other = others.get(source)
-            return other === undefined || other.number < number || (other.number === number && other.heard === null)
-          }
-          const deaf = heard === null ? undefined : nodes.find(isDeaf)
+          // Nodes keep only the latest alarm of a source: one that knows a later one no longer vouches for this one.
+          const isReplaced = nodes.some(([, others]) => (others.get(source)?.number ?? 0) > number)
+          if (heard === null || isReplaced) continue
+          const deaf = nodes.find(
+            ([, others]) => others.get(source)?.number !== number || others.get(source)!.heard === null,
+          )
           if (deaf !== undefined) return `${peer} heard the alarm of ${source}, and ${deaf[0]} did not`
         }
       }
