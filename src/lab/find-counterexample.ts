@@ -91,8 +91,9 @@ export function withFaultSchedule(lab: Lab, faultSchedule: FaultSchedule, seed: 
   const scenario = findByName(lab.scenarios, 'scenario', name)
   const givenUp = lab.rulesGivenUpBy?.(protocolOptionsOf(lab, { scenario: name, options }))
   const checked = givenUp === undefined ? lab : { ...lab, rules: lab.rules.filter(({ id }) => !givenUp.includes(id)) }
+  const size = lab.variedNodeCounts && { nodeCount: random.pick(lab.variedNodeCounts) }
   const durationMs = plannedDurationMs(scenario, faultSchedule)
-  return { lab: checked, seed, scenario: name, options, faultSchedule, durationMs }
+  return { lab: checked, seed, scenario: name, options, ...size, faultSchedule, durationMs }
 }
 
 function minimized(longest: Experiment, rule: string, onRun: (runs: number) => void): BrokenRun {

@@ -21,6 +21,7 @@ export const labWithoutRules = defineLabWithoutRules({
     adopted: '{node} takes over what may be decided already.',
     leads: '{node} leads: it has the promises of a majority for all that follows.',
     learned: '{node} learns the outcome of decision {slot}.',
+    rejoined: '{node} has caught up with its new disk, and votes again.',
   },
   picture,
   names,
