@@ -104,7 +104,7 @@ export function textsOfMoment(
     case 'reached':
       return faultTexts?.ofReachedRule(labTexts.rules[moment.rule]!) ?? { title: '', text: '' }
     case 'violation': {
-      const text = `${shellTexts.brokenRule}: ${labTexts.rules[moment.rule]}`
+      const text = `${shellTexts.brokenRule}: “${labTexts.rules[moment.rule]}”`
       return { title: text, text, evidence: translatedEvidence(labTexts, moment.evidence) }
     }
   }

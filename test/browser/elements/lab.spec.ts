@@ -225,7 +225,7 @@ test('a mutant leads to the rule that it breaks, the page hears of it, and the r
   )
   await openSection(lab, 'Break something')
   await lab.getByRole('combobox', { name: 'Mutant' }).selectOption('takesOldAnswers')
-  await expect(caption).toContainText('A rule is broken: A peer is reported alive only after')
+  await expect(caption).toContainText('A rule is broken: “A peer is reported alive only after')
   await expect(lab.locator('.about')).toContainText(
     'Now showing “Slow answers” with 3 nodes, because the bug shows there.',
   )
@@ -249,7 +249,7 @@ test('each broken rule is named, and leads to where it broke', async ({ page }) 
   await expect(lab.locator('.broken-rules li')).toHaveCount(2)
   await lab.locator('.broken-rules').getByRole('button', { name: 'All servers apply the same entries' }).click()
   await expect(lab.locator('.sentences > p').first()).toContainText(
-    'A rule is broken: All servers apply the same entries',
+    'A rule is broken: “All servers apply the same entries',
   )
 })
 

@@ -263,7 +263,7 @@ test('a broken rule is told in words, with its evidence', () => {
   session.playToEnd(() => false)
   session.goToViolation()
   expect(captionOf(session, textsOf(ping))).toMatchObject({
-    text: `A rule is broken: ${ping.rules[0]!.says}`,
+    text: `A rule is broken: “${ping.rules[0]!.says}”`,
     evidence: expect.stringContaining('for its answer to round'),
     isCurrent: true,
   })
