@@ -11,6 +11,8 @@ import type { DataChannelMultiaddrConnection } from './data-channel-multiaddr-co
 import { DataChannelStream } from './data-channel-stream.ts'
 import { frameHeaderBytes, type MuxerFrame, type MuxerFrameKind, readFrame, writeFrameHeader } from './muxer-frames.ts'
 
+/** The room's own streams, and gossipsub's. */
+export const streamsPerConnectionMax = 32
 const protocol = '/tabswarm/direct/1.0.0'
 /**
  * The send buffer is flushed at this size, and otherwise at the end of the turn, so that transmission starts while a

@@ -10,8 +10,9 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { Dialer, type SignalingAdapter } from '../webrtc/dialer.ts'
 import type { IceOptions, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
+import { streamsPerConnectionMax } from './data-channel-muxer.ts'
 import { DialerTransport } from './dialer-transport.ts'
-import { importNoise, lazyNoise } from './lazy-noise.ts'
+import { importNoiseAndYamux, lazyNoiseAndYamux } from './lazy-noise-and-yamux.ts'
 import { noopLogger } from './noop-logger.ts'
 import { polyfillPromiseWithResolvers } from './promise-with-resolvers-polyfill.ts'
 import {
@@ -20,7 +21,6 @@ import {
   type WebSocketFactory,
   WebSocketTransport,
 } from './web-socket-transport.ts'
-import { streamsPerConnectionMax, yamuxMuxer } from './yamux-muxer.ts'
 
 /** Dials a relay by its URL, such as `wss://school.example/relay`. */
 export type DialRelay = (url: string, signal: AbortSignal) => Promise<Connection>
@@ -75,8 +75,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
       components => (transport = new DialerTransport(dialer, components, streamsPerConnectionMax)),
       components => new WebSocketTransport(components, openWebSocket),
     ],
-    connectionEncrypters: [lazyNoise],
-    streamMuxers: [yamuxMuxer],
+    ...lazyNoiseAndYamux(),
     connectionGater: { denyDialMultiaddr: () => false },
     connectionManager: {
       inboundConnectionThreshold: Number.POSITIVE_INFINITY, // a class may share one address
@@ -88,7 +87,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     connectionMonitor: { enabled: false },
   })
   assert(transport !== undefined, 'libp2p made its transport')
-  const stopFetching = startTimeout(noisePrefetchDelayMs, () => void importNoise().catch(() => {})) // retried on demand
+  const stopFetching = startTimeout(prefetchDelayMs, () => void importNoiseAndYamux().catch(() => {})) // retried on demand
   return {
     self,
     libp2p,
@@ -106,7 +105,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
 }
 
 /** Connections to the peers that were present are open by then. */
-const noisePrefetchDelayMs = 5000
+const prefetchDelayMs = 5000
 
 async function closeConnections(libp2p: Libp2p): Promise<void> {
   const closed = libp2p.getConnections().map(

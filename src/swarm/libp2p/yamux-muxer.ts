@@ -4,10 +4,9 @@ import type { Stream, StreamMuxerFactory } from '@libp2p/interface'
 import { AbstractStream } from '@libp2p/utils'
 import { yamux } from '@libp2p/yamux'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
+import { streamsPerConnectionMax } from './data-channel-muxer.ts'
 import { frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
 
-/** The room's own streams, and gossipsub's. */
-export const streamsPerConnectionMax = 32
 /** A stream with more unread or unsent bytes is reset. */
 export const streamBufferBytesMax = 4_194_304
 
