@@ -7,7 +7,7 @@ export interface ProtocolOptions<Options> {
   readonly optionSchemas: { readonly [K in keyof Options]: Schema<Options[K]> }
 }
 
-export function protocolOptions<Options extends object>(
+export function protocolOptions<Options extends object = Record<never, never>>(
   declarations: {
     readonly [K in keyof Options]: readonly [schema: Schema<Options[K]>, defaultValue: NoInfer<Options[K]>]
   },

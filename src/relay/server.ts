@@ -41,7 +41,7 @@ export interface RelayOptions {
   readonly allowedOrigins?: readonly string[]
   /** Keeps the relay's identity. Without it, pages opened after a restart do not meet those opened before. */
   readonly identityFile?: string
-  readonly tls?: { readonly cert: string | Buffer; readonly key: string | Buffer }
+  readonly tls?: { readonly cert: string | Uint8Array; readonly key: string | Uint8Array }
   readonly limits?: Partial<RelayLimits>
   /** Receives one plain object per log line. */
   readonly log?: (line: Readonly<Record<string, unknown>>) => void
@@ -81,7 +81,12 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     trafficLimit: new TrafficLimit(limits),
   }
   const server = tls
-    ? createTlsServer({ ...tls, ...requestTimeouts, handshakeTimeout: limits.joinTimeoutMs })
+    ? createTlsServer({
+        cert: Buffer.from(tls.cert),
+        key: Buffer.from(tls.key),
+        ...requestTimeouts,
+        handshakeTimeout: limits.joinTimeoutMs,
+      })
     : createServer(requestTimeouts)
   server.setTimeout(limits.downloadTimeoutMs)
   const privateKey = await loadOrCreateRelayKey(identityFile)

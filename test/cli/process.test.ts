@@ -162,21 +162,15 @@ describe('installed from a package', limit, () => {
     writeFileSync(
       join(project, 'main.ts'),
       `import { joinRoom, type Room } from 'tabswarm'
+      import 'tabswarm/elements'
+      import { type Lab, protocolOptions } from 'tabswarm/protocol'
       import raft from 'tabswarm/protocols/raft'
+      import 'tabswarm/relay'
+      export const withoutOptions: Lab['optionSchemas'] = protocolOptions({}).optionSchemas
       export const room: Promise<Room> = joinRoom({ room: 'cs101' })
       export const title: string = raft.title`,
     )
-    const options = [
-      '--noEmit',
-      '--strict',
-      '--module',
-      'nodenext',
-      '--target',
-      'es2023',
-      '--skipLibCheck',
-      '--types',
-      '',
-    ]
+    const options = ['--noEmit', '--strict', '--module', 'nodenext', '--target', 'es2023', '--types', '']
     const checked = await call(join(root, 'node_modules/.bin/tsc'), [...options, 'main.ts'], project)
     expect(checked).toMatchObject({ code: 0, out: '' })
   })

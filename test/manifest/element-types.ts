@@ -21,6 +21,7 @@ export function elementTypes(): string {
   return `${Object.entries(propertyTypes)
     .map(([name, path]) => `import type { ${name} } from '${path}'`)
     .join('\n')}
+import type { ClassroomEventMap } from './classroom/events.ts'
 import type { DocumentEventMap } from './document/events.ts'
 import type { LabEventMap } from './lab/events.ts'
 import type { RoomEventMap } from './room/events.ts'
@@ -28,7 +29,7 @@ import type { RoomEventMap } from './room/events.ts'
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
 
-type SwarmEventMap = LabEventMap & DocumentEventMap & RoomEventMap
+type SwarmEventMap = LabEventMap & DocumentEventMap & RoomEventMap & ClassroomEventMap
 
 ${elements.map(interfaceOf).join('\n\n')}
 

@@ -8,7 +8,10 @@ export class ClassJoinedEvent extends CustomEvent<{ readonly classCode: string; 
 }
 
 declare global {
-  interface HTMLElementEventMap {
-    'swarm-class-joined': ClassJoinedEvent
-  }
+  /** Of elements, and of the document, to which the events bubble. */
+  interface GlobalEventHandlersEventMap extends ClassroomEventMap {}
+}
+
+export interface ClassroomEventMap {
+  readonly 'swarm-class-joined': ClassJoinedEvent
 }
