@@ -13,6 +13,7 @@ import { reproducePaper } from './commands/reproduce-paper.ts'
 import { simulate } from './commands/simulate.ts'
 import { testMutants } from './commands/test-mutants.ts'
 import { updateProtocolTexts } from './commands/update-protocol-texts.ts'
+import { readPackageManifest } from './package-manifest.ts'
 import type { ProcessIo } from './process-io.ts'
 import { formatTable } from './text-table.ts'
 
@@ -35,6 +36,10 @@ export async function dispatchCommand(typed: readonly string[], io: ProcessIo): 
   if (name === undefined || name === '--help') {
     io.writeOutput(formatOverview())
     return name === undefined ? 2 : 0
+  }
+  if (name === '--version') {
+    io.writeOutput(readPackageManifest().version)
+    return 0
   }
   const command = commands.find(command => command.name === name)
   try {

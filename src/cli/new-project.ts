@@ -1,7 +1,7 @@
 // A project for a protocol outside of the repository: it shows the protocol in a page, and tests it.
 
-import { readFileSync } from 'node:fs'
-import { readTemplate, sourceFolder, type TemplateFiles } from './template-files.ts'
+import { readPackageManifest } from './package-manifest.ts'
+import { readTemplate, type TemplateFiles } from './template-files.ts'
 
 /** The files of a protocol folder that a project has too; it has no translations, and a `lab.ts` of its own. */
 const protocolFiles = ['schemas.ts', 'protocol.ts', 'rules.ts', 'mutants.ts', 'scenarios.ts', 'picture.ts']
@@ -38,18 +38,16 @@ const nameOf = (imported: string): string => imported.replace('type ', '')
 
 /** With the versions of the tools with which this version of the package was tested. */
 function projectManifest(): string {
-  const { version, devDependencies } = JSON.parse(readFileSync(`${sourceFolder}../../package.json`, 'utf8')) as {
-    readonly version: string
-    readonly devDependencies: Readonly<Record<string, string>>
-  }
-  const tools = ['typescript', 'vite', 'vitest'].map(name => [name, `^${devDependencies[name]}`])
+  const { version, devDependencies } = readPackageManifest()
+  const { '@typescript/native': compiler, vite, vitest } = devDependencies
+  const tools = { typescript: compiler!.replace('npm:typescript@', '^'), vite: `^${vite}`, vitest: `^${vitest}` }
   const manifest = {
     name: 'template',
     private: true,
     type: 'module',
     scripts: { start: 'vite', build: 'tsc && vite build', test: 'vitest run' },
     dependencies: { tabswarm: `^${version}` },
-    devDependencies: Object.fromEntries(tools),
+    devDependencies: tools,
   }
   return `${JSON.stringify(manifest, null, 2)}\n`
 }

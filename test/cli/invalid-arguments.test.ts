@@ -121,6 +121,10 @@ describe.each(commands.map(command => [command.name, command] as const))(
   },
 )
 
+test('tabswarm --version prints the version of the package', async () => {
+  expect(await runCommand('--version')).toEqual({ code: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), err: '' })
+})
+
 test('tabswarm --help lists each command; tabswarm alone does too, and exits with 2', async () => {
   const { code, out } = await runCommand('--help')
   expect(code).toBe(0)

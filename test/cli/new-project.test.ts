@@ -32,6 +32,11 @@ test.each([
   }
 })
 
+test('its dependencies are ranges of versions: npm takes anything else for a folder, without a warning', () => {
+  const { dependencies, devDependencies } = JSON.parse(projectFiles(messages)['package.json']!)
+  for (const range of Object.values({ ...dependencies, ...devDependencies })) expect(range).toMatch(/^\^[\d.]+$/)
+})
+
 test('its protocol keeps its rules, and its mutant breaks one', () => {
   expect(findCounterexample(template, { seeds: 10 })).toBeNull()
   expect(findCounterexample(template, { mutant: 'takesEveryNumber' })?.rule).toBe('R1')
