@@ -3,6 +3,7 @@
 
 import { assert } from '../core/assert.ts'
 import { deriveSeed, SeededRandom } from '../core/seeded-random.ts'
+import { strictStep } from '../core/strict-step.ts'
 import type { FaultSchedule } from '../faults/fault-schedule.ts'
 import { formatCounterexample } from './counterexample-formatter.ts'
 import { minimizeCounterexample } from './counterexample-minimizer.ts'
@@ -30,8 +31,13 @@ export interface RuleCounterexample {
   readonly events: readonly string[]
 }
 
-/** Null if all runs keep all rules. An exception that a handler throws is not caught. */
+/**
+ * Null if all runs keep all rules. Throws what a handler throws, and if a scenario breaks the contract of protocols, such as by a
+ * message that does not fit its schema.
+ */
 export function findCounterexample(lab: Lab, search: CounterexampleSearch = {}): RuleCounterexample | null {
+  if (search.mutant === undefined)
+    for (const { name } of lab.scenarios) runExperiment({ lab, seed: defaultSeed, scenario: name, step: strictStep })
   const found = findBrokenRun(lab, search)
   if (found === null) return null
   const { rule, explanation, experiment } = found

@@ -16,6 +16,20 @@ test('finds the rule that a mutant breaks, and shows the smallest run', () => {
   expect(found.events).toContain(`[R1] ${found.explanation}`)
 })
 
+test('throws if a scenario has an effect that does not fit its schema', () => {
+  const protocol: typeof ping.protocol = options => {
+    const correct = ping.protocol(options)
+    return {
+      ...correct,
+      start(ctx, durable) {
+        ctx.broadcast({ type: 'ping', sequenceNumber: 0.5 })
+        return correct.start(ctx, durable)
+      },
+    }
+  }
+  expect(() => findCounterexample({ ...ping, protocol }, { seeds: 0 })).toThrow(/sequenceNumber: expected/)
+})
+
 describe('a rule that is broken in a scenario', () => {
   const { always } = rulesFor<any, any>()
   const impossible = always({ id: 'R0', says: 'Nothing happens.', check: () => 'something happened' })
