@@ -1,5 +1,5 @@
 // What an embedder imports: rooms, and documents in them, for a page of one's own. Elements come from `tabswarm/elements`,
-// protocols with their rules from `tabswarm/protocols/raft` and its like, and what runs them from `tabswarm/lab`.
+// protocols with their rules from `tabswarm/protocols/raft` and its like, and what runs them from `tabswarm/protocol`.
 
 export { AssertionError } from './core/assert.ts'
 export { MalformedError } from './core/byte-reader-writer.ts'

@@ -1,5 +1,5 @@
-// Ping: every node asks the others whether they are there, and suspects
-// those that do not answer in time.
+// Ping: every node asks the others whether they are there,
+// and suspects those that do not answer in time.
 
 import {
   type Context,
