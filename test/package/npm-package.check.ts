@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Page } from 'playwright'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -67,12 +67,19 @@ test('an installation has no warning, and few packages', async () => {
   })
 })
 
-test('the links of its README lead to files that it contains', async () => {
+test('the links of its README, and those between its documents, lead to files that it contains', async () => {
   await inProject({}, async project => {
     const folder = join(project.folder, 'node_modules/tabswarm')
-    const links = [...readFileSync(join(folder, 'README.md'), 'utf8').matchAll(/\]\((?!https?:|#)([^)#]+)/g)]
-    expect(links.length).toBeGreaterThan(10)
-    expect(links.map(([, path]) => path!).filter(path => !existsSync(join(folder, path)))).toEqual([])
+    const linksIn = (document: string) =>
+      [...readFileSync(join(folder, document), 'utf8').matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, path]) =>
+        join(folder, dirname(document), path!),
+      )
+    const documents = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
+      path => path.endsWith('.md') && !path.startsWith('dist'),
+    )
+    const links = [...linksIn('README.md'), ...documents.flatMap(linksIn).filter(path => path.endsWith('.md'))]
+    expect(links.length).toBeGreaterThan(50)
+    expect(links.filter(path => !existsSync(path))).toEqual([])
   })
 })
 
@@ -98,13 +105,29 @@ describe('the snippets of the documents', () => {
     const snippets = readmes.flatMap(typeScriptSnippets)
     expect(snippets.length).toBeGreaterThan(10)
     const files = {
-      'tsconfig.json': JSON.stringify({ compilerOptions: { ...strictTypes, types: ['node'] } }),
+      'tsconfig.json': JSON.stringify({ compilerOptions: { ...strictTypes, types: [] } }),
       'react.tsx': embeddingSnippet('In React'),
       'react-types.ts': embeddingSnippet('Types of the tags in React'),
       ...Object.fromEntries(snippets.map((code, index) => [`snippet-${index}.ts`, code])),
     }
-    const packages = ['typescript', '@types/node', '@types/react-dom', 'react', 'react-dom']
+    const packages = ['typescript', '@types/react-dom', 'react', 'react-dom']
     await inProject({ files, packages }, async project => void (await project.run('npx', ['tsc'])))
+  })
+
+  test('run in a page, up to their last line', async () => {
+    // A relay runs on a server, see below; `anywhere` would contact third parties.
+    const snippets = readmes.flatMap(typeScriptSnippets).filter(code => !/tabswarm\/relay|'anywhere'/.test(code))
+    const files = {
+      'index.html': pageWith('main.js'),
+      'main.js': `const snippets = [${snippets.map((_, index) => `() => import('./snippet-${index}.ts')`)}]
+        window.runSnippet = async index => void (await snippets[index]())`,
+      ...Object.fromEntries(snippets.map((code, index) => [`snippet-${index}.ts`, code])),
+    }
+    await inProject({ packages: tools, files }, async project => {
+      await project.run('npx', ['vite', 'build'])
+      for (const index of snippets.keys())
+        await withPage(join(project.folder, 'dist'), '', page => page.evaluate(`runSnippet(${index})`))
+    })
   })
 
   test.each([
@@ -188,7 +211,7 @@ const readmes = [
 /** tabswarm, yjs and the few packages that Node needs. */
 const packagesMax = 10
 /** Compressed. */
-const chatBytesMax = 150_000
+const chatBytesMax = 130_000
 
 async function expectLab(page: Page): Promise<void> {
   await page.locator('swarm-lab .player').waitFor()

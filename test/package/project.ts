@@ -72,7 +72,7 @@ export async function withPage(folder: string, path: string, use: (page: Page) =
   await new Promise<void>(resolve => server.listen(0, '127.0.0.1', resolve))
   const executablePath = findChromium()
   browser ??= await chromium.launch({
-    args: [...chromiumFlags],
+    args: [...chromiumFlags, '--use-fake-device-for-media-stream', '--use-fake-ui-for-media-stream'],
     ...(executablePath === null ? {} : { executablePath }),
   })
   const page = await browser.newPage()
