@@ -5,6 +5,9 @@ export interface PageTexts {
   readonly playground: string
   readonly rooms: string
   readonly classroom: string
+  readonly preparingLesson: string
+  readonly withoutRelay: string
+  readonly usePublicServers: string
   readonly documents: string
   readonly embedding: string
   readonly title: string
@@ -52,6 +55,10 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     playground: 'Taller',
     rooms: 'Salas',
     classroom: 'Clases',
+    preparingLesson: 'Para docentes: preparar una clase, y diez planes de clase',
+    withoutRelay:
+      'Este sitio no tiene relay, así que solo pueden entrar pestañas de este navegador. Unos servidores públicos pueden encontrar otros dispositivos; ven las direcciones IP, pero no lo que se envía.',
+    usePublicServers: 'Usar servidores públicos',
     documents: 'Documentos',
     embedding: 'Insertar',
     title: 'Dos líderes venden el mismo asiento.',
@@ -100,6 +107,10 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     playground: 'Oficina',
     rooms: 'Salas',
     classroom: 'Aulas',
+    preparingLesson: 'Para professores: preparar uma aula, e dez planos de aula',
+    withoutRelay:
+      'Este site não tem relay, então só abas deste navegador podem entrar. Servidores públicos podem encontrar outros dispositivos; eles veem os endereços IP, mas não o que é enviado.',
+    usePublicServers: 'Usar servidores públicos',
     documents: 'Documentos',
     embedding: 'Incorporar',
     title: 'Dois líderes vendem o mesmo assento.',

@@ -6,6 +6,7 @@ import type { Fault } from '../../faults/fault.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import type { RoomCluster } from '../../swarm/cluster/cluster.ts'
 import type { ClusterPermissions } from '../../swarm/cluster/permissions.ts'
+import { pageMiner } from '../../swarm/mining/page-miner.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { traitorFaults } from '../faults/node-fault-actions.ts'
 import { requireLab } from '../lab/session/load-changed-experiment.ts'
@@ -33,6 +34,7 @@ export class ClassCluster {
   #isCutRecorded = false
   /** Nodes that were told to lie. */
   readonly #traitors = new Set<PeerId>()
+  #mayMine = true
 
   private constructor({ epoch, attributes }: ClassClusterOptions, live: LiveLabSession) {
     this.epoch = epoch
@@ -121,8 +123,21 @@ export class ClassCluster {
     for (const node of nodes) this.#traitors.add(node)
   }
 
+  get mayMine(): boolean {
+    return this.#mayMine
+  }
+
+  /** Only a change counts: whoever may mine can still stop, to save the battery. */
+  allowMining(mayMine: boolean): void {
+    if (mayMine === this.#mayMine) return
+    this.#mayMine = mayMine
+    if (mayMine) pageMiner.resume()
+    else pageMiner.stop()
+  }
+
   /** Leaves its nodes to the others. */
   close(): Promise<void> {
+    this.allowMining(true)
     return this.#live.close()
   }
 

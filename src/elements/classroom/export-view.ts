@@ -13,12 +13,11 @@ export interface SavingOptions {
   readonly classCode: string
   readonly session: ClassSession
   readonly seats: readonly Seat[]
-  /** What the lab shows. */
-  readonly labSession: () => LabSession | null
+  readonly recording: () => LabSession | null
   readonly texts: ClassroomTexts
 }
 
-export function renderSaving({ classCode, session, seats, labSession, texts }: SavingOptions): TemplateResult {
+export function renderSaving({ classCode, session, seats, recording, texts }: SavingOptions): TemplateResult {
   const save = (extension: string, text: string) =>
     downloadFile(`${texts.fileName}-${classCode}.${extension}`, new Blob([text]))
   const saveReport = (extension: string, serialize: (report: ClassReport) => string) => (event: Event) => {
@@ -30,7 +29,7 @@ export function renderSaving({ classCode, session, seats, labSession, texts }: S
     save(extension, serialize({ classCode, questions, seats: hasNames ? seats : null }))
   }
   const saveRecording = () => {
-    const shown = labSession()
+    const shown = recording()
     if (shown !== null) save('jsonl', serializeTrace({ header: shown.run.header, events: shown.history.events }))
   }
   return html`<details><summary>${texts.save}</summary>

@@ -1,35 +1,25 @@
-// How others find a class, and how this tab remembers that it leads one.
+// How others find a class.
 
 import { sharedPageUrl } from '../room/shared-page-url.ts'
 
-const storageKey = 'tabswarm class'
 const classParameter = 'class'
 
 export const classCodeInUrl = (): string => new URL(location.href).searchParams.get(classParameter) ?? ''
 
 export function classLink(classCode: string): string {
-  const url = sharedPageUrl()
-  const language = new URL(location.href).searchParams.get('lang')
-  url.search = url.hash = ''
-  if (language !== null) url.searchParams.set('lang', language)
+  const url = pageUrlWith(['lang', 'meet'])
   url.searchParams.set(classParameter, classCode)
   return url.href
 }
 
-/** Until the tab is closed: after a reload it leads the class again. */
-export function rememberedRecoveryCode(): string | null {
-  try {
-    return sessionStorage.getItem(storageKey)
-  } catch {
-    return null // storage may be disabled, for example in a frame
-  }
-}
+/** Where students enter the class code; as short as possible, as they type it. */
+export const typedAddress = (): string => pageUrlWith(['meet']).href.replace(/^https?:\/\//, '')
 
-export function rememberRecoveryCode(recoveryCode: string | null): void {
-  try {
-    if (recoveryCode === null) sessionStorage.removeItem(storageKey)
-    else sessionStorage.setItem(storageKey, recoveryCode)
-  } catch {
-    // storage may be disabled
-  }
+/** Without any other parameters of this page. */
+function pageUrlWith(parameters: readonly string[]): URL {
+  const url = sharedPageUrl()
+  url.search = url.hash = ''
+  for (const [name, value] of new URL(location.href).searchParams)
+    if (parameters.includes(name)) url.searchParams.set(name, value)
+  return url
 }

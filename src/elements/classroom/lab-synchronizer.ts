@@ -2,15 +2,18 @@
 // in the simulator or on the devices of the class.
 
 import type { LitElement } from 'lit'
+import type { LabSession } from '../../lab/interactive/session.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { randomId } from '../../swarm/identity/random-id.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
 import type { Room } from '../../swarm/room/room.ts'
+import { defaultRun } from '../lab/scenario-choice.ts'
+import { openFromAttributes } from '../lab/session/open-from-attributes.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { ClassCluster } from './class-cluster.ts'
 import type { ClassSession } from './class-session.ts'
-import { followClassRun, followSimulatedRun, isNews, shownRunOf } from './shown-run.ts'
-import type { RunAttributes, ShownRun } from './signed-lesson.ts'
+import { followClassRun, followSimulatedRun, goToFirstKeyMoment, isNews, shownRunOf } from './shown-run.ts'
+import { mayUseLab, type RunAttributes, type ShownRun } from './signed-lesson.ts'
 
 /** Between two changes of the lesson, while the lecturer drags the track of the player. */
 const publishIntervalMs = 100
@@ -31,7 +34,9 @@ export class LabSynchronizer {
   /** What the lab shows, as far as it concerns the lesson. */
   #shown: ShownRun | null = null
   #run: ClassCluster | null = null
+  #recording: LabSession | null = null
   #isBusy = false
+  #mayUseLab = false
 
   constructor(options: LabSynchronizerOptions) {
     this.#options = options
@@ -43,6 +48,11 @@ export class LabSynchronizer {
     return this.#run
   }
 
+  /** That of the latest run on the devices, also after its end; without one, what the lab shows. */
+  get recording(): LabSession | null {
+    return this.#recording ?? this.#lab?.session ?? null
+  }
+
   get isBusy(): boolean {
     return this.#isBusy
   }
@@ -51,8 +61,12 @@ export class LabSynchronizer {
   update(lab: SwarmLab | null): void {
     if (lab === null) return
     const { isLecturer, lesson } = this.#options.session
-    if (lab !== this.#lab && isLecturer) lab.addController({ hostUpdated: () => this.#publish(lab) })
+    if (lab !== this.#lab && isLecturer) this.#watch(lab)
     this.#lab = lab
+    // A student who has explored the lab returns to what the lecturer shows.
+    const mayUse = mayUseLab(lesson, this.#options.room.self)
+    if (!isLecturer && this.#mayUseLab && !mayUse) this.#shown = null
+    this.#mayUseLab = mayUse
     // The lecturer follows only once: the lesson of the page before this one.
     if (!isLecturer || this.#shown === null) void this.#follow(lab)
     if (!isLecturer || this.#run === null) return
@@ -73,9 +87,28 @@ export class LabSynchronizer {
     lab.playback.play()
   }
 
+  /** By the lecturer: returns to the simulation of the same scenario. */
+  async endRun(): Promise<void> {
+    if (this.#run === null) return
+    const { protocol, scenario, mutant, options } = this.#run.attributes
+    const attributes = { ...defaultRun, scenario, mutant, options }
+    await this.#lab?.openSession(openFromAttributes(protocol, attributes).then(session => ({ session, attributes })))
+  }
+
   async close(): Promise<void> {
     this.#published.clear()
     await this.#run?.close()
+  }
+
+  #watch(lab: SwarmLab): void {
+    let previous = ''
+    lab.addEventListener('swarm-run', ({ detail: { session } }) => {
+      const { protocol, scenario, backend } = session.run.header
+      const opened = `${protocol} ${scenario} ${backend}`
+      if (opened !== previous && !this.#isBusy) goToFirstKeyMoment(session)
+      previous = opened
+    })
+    lab.addController({ hostUpdated: () => this.#publish(lab) })
   }
 
   #publish(lab: SwarmLab): void {
@@ -84,7 +117,9 @@ export class LabSynchronizer {
     if (session === null || shown === null || !isNews(shown, this.#shown, session)) return
     this.#shown = shown
     this.#published.receive('shown', shown)
-    if (shown.type === 'simulated') void this.#closeRun()
+    if (shown.type === 'live' || this.#run === null) return
+    void this.#closeRun()
+    this.#options.session.change({ sides: [] })
   }
 
   async #follow(lab: SwarmLab): Promise<void> {
@@ -124,6 +159,7 @@ export class LabSynchronizer {
     })
     await this.#closeRun()
     this.#run = run
+    this.#recording = run.session
     await showRun(lab, run)
   }
 

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import type { RoomTexts } from '../../locales/room/texts.ts'
+import type { Room } from '../../swarm/room/room.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import type { Attendance } from './attendance.ts'
 import { formatCode } from './class-keys.ts'
@@ -14,6 +15,7 @@ import { renderLobby, renderRecoveryCode } from './lobby-view.ts'
 import { renderPredictions } from './prediction-poll-view.ts'
 import type { SeatMap } from './seat-map.ts'
 import type { StudentRole } from './signed-lesson.ts'
+import { renderRunWallet } from './wallet-view.ts'
 
 /** One for each device, unless that is more than a run on real devices can bear. */
 const proposedNodesMax = 16
@@ -21,6 +23,7 @@ const proposedNodesMax = 16
 export interface LecturerViewOptions {
   readonly classCode: string
   readonly recoveryCode: string
+  readonly room: Room
   readonly session: ClassSession
   readonly labSynchronizer: LabSynchronizer
   readonly attendance: Attendance
@@ -56,21 +59,21 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
         <section aria-labelledby="seats"><h3 id="seats">${texts.seats}</h3>${renderSeats(options)}</section>
         <section aria-labelledby="prediction"><h3 id="prediction">${texts.prediction}</h3>
           ${renderPredictions(session, students, texts)}</section>
-        ${renderSaving({ classCode, session, seats: attendance.all, labSession: () => options.labElement()?.session ?? null, texts })}
+        ${renderSaving({ classCode, session, seats: attendance.all, recording: () => options.labSynchronizer.recording, texts })}
       </div>
     </div>`
 }
 
 function renderLab(options: LecturerViewOptions): TemplateResult {
   const { session, labSynchronizer, labChoice, texts, language, trouble, lab, labElement, chooseLab } = options
-  const { run, isBusy } = labSynchronizer
   return html`<div class="row">
       ${labChoice.render(labElement()?.protocol ?? '', language, texts, chooseLab)}
       ${lab === nothing ? nothing : renderRunForm(options)}
     </div>
     ${trouble === null ? nothing : html`<p class="trouble" role="alert">${trouble}</p>`}
-    ${lab === nothing ? nothing : html`<p class="quiet small" role="status">${isBusy ? texts.starting : run === null ? texts.followHint : texts.onDevices}</p>`}
-    ${lab}
+    ${lab === nothing ? nothing : html`<p class="quiet small" role="status">${statusOf(options)}</p>`}
+    ${labSynchronizer.run?.cluster.isLogFull === true ? html`<p class="trouble" role="alert">${texts.recordingIsFull}</p>` : nothing}
+    ${lab} ${renderRunWallet(labSynchronizer.run, options.room)}
     ${
       lab === nothing
         ? nothing
@@ -79,7 +82,16 @@ function renderLab(options: LecturerViewOptions): TemplateResult {
     }`
 }
 
+function statusOf({ labSynchronizer: { run, isBusy }, attendance, texts }: LecturerViewOptions): string {
+  if (isBusy) return texts.starting
+  if (run === null) return texts.followHint
+  const keepsOwnNode = run.session.lab.onRealPeers?.hasNodePerParticipant === true
+  const isMigrating = !keepsOwnNode && attendance.present.length > 0 && run.nodesOf(run.cluster.self).length > 0
+  return isMigrating ? texts.migrating : texts.onDevices
+}
+
 function renderRunForm({ labSynchronizer, attendance, texts, labElement }: LecturerViewOptions): TemplateResult {
+  const { run, isBusy } = labSynchronizer
   const shown = labElement()?.session
   const hasNodePerStudent = shown?.lab.onRealPeers?.hasNodePerParticipant === true
   const start = (event: SubmitEvent) => {
@@ -87,11 +99,12 @@ function renderRunForm({ labSynchronizer, attendance, texts, labElement }: Lectu
     const nodes = Number(new FormData(event.target as HTMLFormElement).get('nodes'))
     void labSynchronizer.startRun(nodes > 0 ? nodes : null)
   }
-  const students = Math.min(attendance.present.length, proposedNodesMax)
+  const students = run !== null ? 0 : Math.min(attendance.present.length, proposedNodesMax)
   const nodes = Math.max(students, shown?.members.length ?? 0)
   return html`<form class="row" @submit=${start}>
     ${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}<input name="nodes" type="number" min="1" max="128" .value=${`${nodes || ''}`} /></label>`}
-    <button ?disabled=${labSynchronizer.isBusy}>${texts.runOnDevices}</button>
+    <button ?disabled=${isBusy}>${run === null ? texts.runOnDevices : texts.restartRun}</button>
+    ${run === null ? nothing : html`<button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.endRun()}>${texts.endRun}</button>`}
   </form>`
 }
 

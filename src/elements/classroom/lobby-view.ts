@@ -5,7 +5,7 @@ import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { qrCode } from '../qr-code.ts'
 import { isLocalUrl } from '../room/shared-page-url.ts'
 import { formatCode } from './class-keys.ts'
-import { classLink } from './join-link.ts'
+import { classLink, typedAddress } from './join-link.ts'
 
 export function renderLobby(classCode: string, texts: ClassroomTexts): TemplateResult {
   const link = classLink(classCode)
@@ -13,7 +13,9 @@ export function renderLobby(classCode: string, texts: ClassroomTexts): TemplateR
     <a href=${link} target="_blank" rel="noopener">${qrCode(link, texts.qrCode)}</a>
     <div>
       <p class="lead">${texts.howToJoin}</p>
-      <p>${texts.orType(link.replace(/^https?:\/\/|\?.*$/g, ''))}</p>
+      <p class="lead">${texts.orOpen}</p>
+      <p class="address">${typedAddress()}</p>
+      <p class="lead">${texts.andType}</p>
       <p class="class-code">${formatCode(classCode)}</p>
       ${isLocalUrl(link) ? html`<p class="trouble">${texts.localhostHint}</p>` : nothing}
     </div>

@@ -28,6 +28,7 @@ export function renderPredictions(session: ClassSession, studentCount: number, t
   const counts = options.map((_, option) => [...session.predictions.values()].filter(one => one === option).length)
   if (phase === 'open')
     return html`<p class="question">${text}</p>
+      <ul class="options">${options.map(option => html`<li>${option}</li>`)}</ul>
       <p role="status">${texts.predictedCount(session.predictions.size, studentCount)}</p>
       <button type="button" class="primary" @click=${() => change({ phase: 'counted', counts })}>${texts.showDistribution}</button>`
   return html`<p class="question">${text}</p>

@@ -52,11 +52,13 @@ export class SeatMap {
   #renderSeat(seat: Seat, options: SeatMapOptions): TemplateResult {
     const { student, name } = seat
     const side = sideOf(options.lesson, student)
+    const nodes = options.run?.nodesOf(student) ?? []
     const isSelected = student === this.#selected
     const state = seat.leftMs !== null ? 'left' : options.run?.isAsleep(student) === true ? 'asleep' : 'here'
     return html`<button type="button" class="seat ${state}" data-student=${student} data-side=${side < 0 ? nothing : side} aria-pressed=${isSelected}
       @click=${() => this.#select(isSelected ? null : student)}>
       <span class="name">${name}</span>
+      ${nodes.length === 0 ? nothing : html`<span class="nodes">${nodes.join(', ')}</span>`}
       <span class="small">${wordsOf(seat, side, options).join(' · ')}</span>
     </button>`
   }

@@ -2,6 +2,7 @@
 
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { serializeShareLink } from '../../lab/interactive/share-link.ts'
+import { keyMomentsOf } from '../../lab/key-moments.ts'
 import { momentsOf } from '../../lab/player-moments.ts'
 import { SimulatedRun } from '../../lab/simulated-run.ts'
 import { openFromShareLink } from '../lab/session/open-from-share-link-or-trace.ts'
@@ -33,6 +34,12 @@ export function isNews(shown: ShownRun, previous: ShownRun | null, session: LabS
   if (shown.type === 'live' || previous?.type !== 'simulated' || !shown.isPlaying || !previous.isPlaying) return true
   const isSameRun = runIn(shown.link) === runIn(previous.link)
   return !isSameRun || momentsOf(session.run).some(({ position }) => position === session.position)
+}
+
+/** A lab opens at its most telling moment, which is what a class should predict. */
+export function goToFirstKeyMoment(session: LabSession): void {
+  const [first] = keyMomentsOf(session.run).declared
+  if (first === undefined || !session.goToKeyMoment(first.name)) session.goTo(0)
 }
 
 /** Shows a simulated run at the position of the link. */

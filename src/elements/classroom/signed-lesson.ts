@@ -18,6 +18,7 @@ import {
 } from '../../core/schema.ts'
 import { clusterEpoch } from '../../swarm/cluster/messages.ts'
 import { decodeOrNull, encodeWithSchema } from '../../swarm/encoding/schema-codec.ts'
+import type { Room } from '../../swarm/room/room.ts'
 import { classCodeOf } from './class-keys.ts'
 
 /** With the manual actions of the lecturer, a link can be long. */
@@ -51,8 +52,11 @@ const shownRun = variantOf({
 })
 export type ShownRun = Infer<typeof shownRun>
 
-/** `client`: may send requests. `adversary`: may also disturb the network. `traitor`: its nodes lie. */
-export const studentRoles = ['client', 'adversary', 'traitor'] as const
+/**
+ * `client`: may send requests. `adversary`: may also disturb the network. `traitor`: its nodes lie. `miner`: searches for blocks,
+ * and those who are no miners do not.
+ */
+export const studentRoles = ['client', 'adversary', 'traitor', 'miner'] as const
 export type StudentRole = (typeof studentRoles)[number]
 
 const question = record({
@@ -135,3 +139,14 @@ export function currentQuestionOf({ questions }: Lesson): Question | null {
 
 export const roleOf = ({ roles }: Lesson, student: string): StudentRole | null =>
   roles.find(assigned => assigned.student === student)?.role ?? null
+
+export function mayUseLab(lesson: Lesson, student: string): boolean {
+  const role = roleOf(lesson, student)
+  return lesson.mayExplore || role === 'client' || role === 'adversary'
+}
+
+/** While no miner is present everybody mines, or the chain would stop growing. */
+export function mayMine({ roles }: Lesson, { self, peers }: Pick<Room, 'self' | 'peers'>): boolean {
+  const miners = roles.flatMap(({ student, role }) => (role === 'miner' ? [student] : []))
+  return miners.includes(self) || !miners.some(miner => peers.has(miner))
+}

@@ -40,5 +40,6 @@ export function renderEntrance(options: EntranceOptions): TemplateResult {
         <label>${texts.recoveryCode}<input name="code" class="code" required autocomplete="off" autocapitalize="characters" spellcheck="false" /></label>
         <button part="button">${texts.recover}</button>
       </form>
-    </details>`
+    </details>
+    <slot></slot>`
 }

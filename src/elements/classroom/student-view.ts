@@ -9,7 +9,7 @@ import { stepOfPeerConnection } from '../room/connectivity-steps.ts'
 import type { ClassCluster } from './class-cluster.ts'
 import type { ClassSession } from './class-session.ts'
 import { renderBallot } from './prediction-poll-view.ts'
-import { roleOf } from './signed-lesson.ts'
+import { mayUseLab, roleOf } from './signed-lesson.ts'
 import { renderRunWallet } from './wallet-view.ts'
 
 /** A character has up to four bytes. */
@@ -43,7 +43,9 @@ export function renderStudentView(options: StudentViewOptions): TemplateResult {
     ${trouble === null ? nothing : html`<p class="trouble" role="alert">${trouble}</p>`}
     ${renderBallot(session, texts)}
     ${session.lesson.shown === null ? html`<p class="lead">${texts.waiting}</p>` : nothing}
-    ${lab} ${renderRunWallet(run, room)}`
+    ${lab}
+    ${lab === nothing || mayUseLab(session.lesson, room.self) ? nothing : html`<p class="quiet small">${texts.following}</p>`}
+    ${renderRunWallet(run, room)}`
 }
 
 function connectionText({ room, session, texts, roomTexts }: StudentViewOptions): string {

@@ -41,6 +41,7 @@ export const classroomStyles = css`
   .lobby { grid-template-columns: minmax(0, 1fr); align-items: center; gap: var(--space-4); padding: var(--space-4); border-radius: var(--radius-surface); background: var(--raised); }
   .lobby svg { display: block; inline-size: min(100%, 80svh - 8rem, 34rem); min-inline-size: min(100%, 12rem); border-radius: var(--radius-cell); }
   .lobby p { overflow-wrap: anywhere; }
+  .address { font-size: clamp(1.25rem, 2.4cqi, 3rem); font-weight: 700; line-height: 1.3; margin-block-end: var(--space-3); }
   .class-code { font: 700 clamp(2rem, 9cqi, 6rem) / 1.2 var(--mono); letter-spacing: 0.02em; white-space: nowrap; }
 
   .lesson, .shown, .class { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--space-3); }
@@ -52,6 +53,7 @@ export const classroomStyles = css`
   .seat { display: grid; align-content: start; inline-size: 100%; block-size: 100%; min-block-size: 4rem; padding: var(--space-2); border-width: 2px; text-align: start; line-height: 1.3; overflow-wrap: anywhere; }
   .seat .small { color: var(--quiet); }
   .seat .name { font-weight: 600; }
+  .seat .nodes { font-weight: 700; }
   .seat[aria-pressed='true'] { border-color: var(--ink); }
   .seat.left { border-style: dashed; color: var(--quiet); }
   .seat.asleep { background: var(--hatching); }
@@ -63,6 +65,7 @@ export const classroomStyles = css`
 
   .ballot { padding: var(--space-3); border: 2px solid var(--ink); border-radius: var(--radius-surface); }
   .ballot h3, .question { font-size: var(--large); font-weight: 600; line-height: 1.3; overflow-wrap: anywhere; }
+  .options { font-size: var(--large); list-style: disc inside; overflow-wrap: anywhere; }
   .choices { display: grid; gap: var(--space-2); }
   .choices button { min-block-size: 3rem; text-align: start; overflow-wrap: anywhere; }
   .choices [aria-pressed='true'] { border-color: var(--accent); box-shadow: inset 0 0 0 1px var(--accent); font-weight: 600; }

@@ -23,15 +23,16 @@ import { Attendance } from './attendance.ts'
 import { classCodeLength, keysFromRecoveryCode, newRecoveryCode, parseCode } from './class-keys.ts'
 import { ClassSession } from './class-session.ts'
 import { ClassJoinedEvent } from './events.ts'
-import { classCodeInUrl, rememberedRecoveryCode, rememberRecoveryCode } from './join-link.ts'
+import { classCodeInUrl } from './join-link.ts'
 import { LabChoice } from './lab-choice.ts'
 import { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLecturerView } from './lecturer-view.ts'
 import { SeatMap } from './seat-map.ts'
-import { roleOf, type ShownRun } from './signed-lesson.ts'
+import { mayMine, mayUseLab, type ShownRun } from './signed-lesson.ts'
 import { renderEntrance } from './start-or-join-view.ts'
 import { renderStudentView } from './student-view.ts'
 import { classroomStyles } from './styles.ts'
+import { remember, remembered } from './tab-storage.ts'
 
 interface JoinedClass {
   readonly classCode: string
@@ -43,11 +44,19 @@ interface JoinedClass {
   readonly seats: Attendance
 }
 
+interface FirstLab {
+  readonly protocol: string
+  readonly scenario?: string
+  readonly options?: string
+}
+
 export class SwarmClassroom extends LitElement {
   static override readonly styles = [baseStyles, classroomStyles]
   static override readonly properties = {
     code: textAttribute,
     protocol: textAttribute,
+    scenario: textAttribute,
+    options: textAttribute,
     name: textAttribute,
     relays: textAttribute,
     meet: textAttribute,
@@ -61,6 +70,10 @@ export class SwarmClassroom extends LitElement {
   declare code: string
   /** Name of the lab with which the lecturer begins. */
   declare protocol: string
+  /** Scenario of that lab. */
+  declare scenario: string
+  /** Options of its protocol, as a JSON object. */
+  declare options: string
   declare name: string
   declare relays: string
   declare meet: string
@@ -73,19 +86,19 @@ export class SwarmClassroom extends LitElement {
   readonly #seatMap = new SeatMap(this)
   readonly #labChoice = new LabChoice(this)
   /** Of the lab element, which changes its lab by itself from then on. */
-  #firstProtocol = ''
+  #firstLab: FirstLab | null = null
 
   constructor() {
     super()
-    this.code = this.protocol = this.name = this.relays = this.meet = ''
+    this.code = this.protocol = this.scenario = this.options = this.name = this.relays = this.meet = ''
     this.joined = this.trouble = null
     this.isJoining = this.isLobbyOpen = false
   }
 
   override connectedCallback(): void {
     super.connectedCallback()
-    const recoveryCode = rememberedRecoveryCode()
-    const classCode = parseCode(this.code || classCodeInUrl(), classCodeLength)
+    const recoveryCode = remembered('recovery code')
+    const classCode = parseCode(this.code || classCodeInUrl() || (remembered('class code') ?? ''), classCodeLength)
     const isLecturer = recoveryCode !== null && [null, keysFromRecoveryCode(recoveryCode).classCode].includes(classCode)
     if (isLecturer) void this.#lead(recoveryCode)
     else if (classCode !== null) void this.#join(classCode, null)
@@ -97,13 +110,14 @@ export class SwarmClassroom extends LitElement {
   }
 
   #lead(recoveryCode: string): Promise<void> {
-    rememberRecoveryCode(recoveryCode)
+    remember('recovery code', recoveryCode)
     return this.#join(keysFromRecoveryCode(recoveryCode).classCode, recoveryCode)
   }
 
   async #join(classCode: string, recoveryCode: string | null): Promise<void> {
     this.trouble = null
     this.isJoining = true
+    remember('class code', classCode)
     try {
       await this.#language.loaded
       const name = recoveryCode === null ? this.name || savedDisplayName() || this.#generatedName() : ''
@@ -130,17 +144,27 @@ export class SwarmClassroom extends LitElement {
 
   #generatedName(): string {
     const { animals } = this.#language.texts
-    return `${animals[randomInteger(16) % animals.length]} ${10 + (randomInteger(16) % 90)}`
+    const name =
+      remembered('generated name') ?? `${animals[randomInteger(16) % animals.length]} ${10 + (randomInteger(16) % 90)}`
+    remember('generated name', name)
+    return name
   }
 
   async #leave(): Promise<void> {
     const { joined } = this
     this.joined = null
-    this.#firstProtocol = ''
+    this.#firstLab = null
     if (joined === null) return
     joined.session.close()
     await joined.lab.close() // leaves its nodes to the others
     await joined.room.leave()
+  }
+
+  /** By a click on the button: unlike a reload, it is final. */
+  #leaveAndForget(): void {
+    remember('recovery code', null)
+    remember('class code', null)
+    void this.#leave()
   }
 
   #showTrouble(why: string | null): void {
@@ -155,17 +179,18 @@ export class SwarmClassroom extends LitElement {
   /** By the lecturer. */
   #chooseLab(protocol: string): void {
     this.isLobbyOpen = false
-    this.#firstProtocol ||= protocol
+    this.#firstLab ??= { protocol }
     if (this.#lab !== null) Object.assign(this.#lab, defaultRun, { scenario: null, protocol })
     this.requestUpdate()
   }
 
   protected override willUpdate(): void {
     if (this.joined === null) return
-    const { seats, session, room } = this.joined
+    const { seats, session, room, lab } = this.joined
     const { lecturers, shown } = session.lesson
     if (session.isLecturer) seats.update(room.peers, lecturers, Date.now())
-    if (shown !== null) this.#firstProtocol ||= protocolOf(shown)
+    if (shown !== null) this.#firstLab ??= { protocol: protocolOf(shown) }
+    lab.run?.allowMining(mayMine(session.lesson, room))
   }
 
   protected override updated(): void {
@@ -185,7 +210,8 @@ export class SwarmClassroom extends LitElement {
     return renderEntrance({
       ...{ texts, isJoining, trouble },
       start: () => {
-        this.#firstProtocol = this.protocol // else the lesson tells what it was
+        const { protocol, scenario, options } = this
+        if (protocol !== '') this.#firstLab = { protocol, scenario, options }
         this.isLobbyOpen = true
         void this.#lead(newRecoveryCode())
       },
@@ -196,41 +222,38 @@ export class SwarmClassroom extends LitElement {
   }
 
   #renderStudent({ room, session, lab }: JoinedClass): TemplateResult {
-    const role = roleOf(session.lesson, room.self)
-    const isFree = session.lesson.mayExplore || role === 'client' || role === 'adversary'
     return renderStudentView({
       ...{ room, session, run: lab.run, trouble: this.trouble },
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts },
-      lab: this.#renderLab(isFree),
+      lab: this.#renderLab(mayUseLab(session.lesson, room.self)),
       setName: name => {
         saveDisplayName(name)
         room.setName(name)
       },
-      leave: () => void this.#leave(),
+      leave: () => this.#leaveAndForget(),
     })
   }
 
   #renderLecturer(joined: JoinedClass, recoveryCode: string): TemplateResult {
-    const { classCode, session, lab, seats } = joined
+    const { classCode, room, session, lab, seats } = joined
     return renderLecturerView({
-      ...{ classCode, recoveryCode, session, labSynchronizer: lab, attendance: seats, trouble: this.trouble },
+      ...{ classCode, recoveryCode, room, session, labSynchronizer: lab, attendance: seats, trouble: this.trouble },
       ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen },
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts, language: this.#language.code },
       lab: this.#renderLab(true),
       labElement: () => this.#lab,
       chooseLab: name => this.#chooseLab(name),
       toggleLobby: () => void (this.isLobbyOpen = !this.isLobbyOpen),
-      leave: () => {
-        rememberRecoveryCode(null)
-        void this.#leave()
-      },
+      leave: () => this.#leaveAndForget(),
     })
   }
 
   /** A lab that only follows has no panels, and does not react to a touch. It can be read with a screen reader. */
   #renderLab(isFree: boolean): TemplateResult | typeof nothing {
-    if (this.#firstProtocol === '') return nothing
-    return html`<swarm-lab protocol=${this.#firstProtocol} ?compact=${!isFree} keys=${isFree ? nothing : 'off'}></swarm-lab>`
+    if (this.#firstLab === null) return nothing
+    const { protocol, scenario, options } = this.#firstLab
+    return html`<swarm-lab protocol=${protocol} scenario=${scenario || nothing} options=${options || nothing}
+      ?compact=${!isFree} keys=${isFree ? nothing : 'off'}></swarm-lab>`
   }
 }
 

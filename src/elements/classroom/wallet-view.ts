@@ -11,7 +11,10 @@ export function renderRunWallet(run: ClassCluster | null, room: Room): TemplateR
   void loadElement('swarm-wallet')
   const { cluster } = run
   const names = new Map(
-    [...cluster.participantsByNode].map(([node, peer]) => [node, room.peers.get(peer)?.name || room.name || node]),
+    [...cluster.participantsByNode].map(([node, peer]) => [
+      node,
+      (peer === room.self ? room : room.peers.get(peer))?.name || node,
+    ]),
   )
-  return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names}></swarm-wallet>`
+  return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names} .mayMine=${run.mayMine}></swarm-wallet>`
 }

@@ -25,7 +25,7 @@ export async function joinRoomOfElement({ room, name, password, relays, meet }: 
 }
 
 /** Whether the room looks for peers outside of this browser. */
-export async function usesServers({ relays, meet }: RoomAttributes): Promise<boolean> {
+export async function usesServers({ relays, meet }: Pick<RoomAttributes, 'relays' | 'meet'>): Promise<boolean> {
   const { relayMetaName } = await import('../../swarm/join-room.ts')
   return meet === 'anywhere' || relays !== null || document.querySelector(`meta[name="${relayMetaName}"]`) !== null
 }

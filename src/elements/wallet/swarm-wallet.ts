@@ -35,6 +35,7 @@ export class SwarmWallet extends LitElement {
     cluster: { attribute: false },
     wallet: { attribute: false },
     names: { attribute: false },
+    mayMine: { attribute: false },
     payments: { state: true },
   }
 
@@ -43,6 +44,8 @@ export class SwarmWallet extends LitElement {
   declare wallet: Wallet | null
   /** The participant of each node that has one. */
   declare names: ReadonlyMap<PeerId, string>
+  /** False for a participant who only pays. */
+  declare mayMine: boolean
   declare private payments: readonly SentPayment[]
   readonly #language = new LocalizeController(this, en, loadWalletTexts)
   #redrawTimer: ReturnType<typeof setInterval> | undefined
@@ -52,6 +55,7 @@ export class SwarmWallet extends LitElement {
     super()
     this.cluster = this.wallet = null
     this.names = new Map()
+    this.mayMine = true
     this.payments = []
   }
 
@@ -84,7 +88,7 @@ export class SwarmWallet extends LitElement {
     const node = self && cluster.node(self)
     return html`<section part="wallet" aria-labelledby="title">
       <h4 id="title">${texts.title}</h4>
-      ${self && node ? [this.#renderMiner(), this.#renderAccounts(cluster.members, self, wallet.accountsIn(node)), this.#renderPaymentForm(cluster, wallet, self), this.#renderPayments(wallet, node)] : html`<p role="status">${texts.joining}</p>`}
+      ${self && node ? [this.mayMine ? this.#renderMiner() : nothing, this.#renderAccounts(cluster.members, self, wallet.accountsIn(node)), this.#renderPaymentForm(cluster, wallet, self), this.#renderPayments(wallet, node)] : html`<p role="status">${texts.joining}</p>`}
     </section>`
   }
 

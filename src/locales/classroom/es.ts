@@ -43,7 +43,8 @@ export const es: ClassroomTexts = {
   ],
 
   howToJoin: 'Escanea este código para entrar.',
-  orType: address => `O abre ${address} y escribe:`,
+  orOpen: 'O abre esta dirección',
+  andType: 'y escribe el código de la clase:',
   qrCode: 'Código QR del enlace a esta clase',
   localhostHint:
     'Este enlace solo funciona en este ordenador. Para una clase, abre esta página en la dirección que ha mostrado el relay.',
@@ -58,10 +59,15 @@ export const es: ClassroomTexts = {
   followHint:
     'Todos los estudiantes ven lo que muestra este laboratorio. Elige un escenario, reproduce, avanza paso a paso o rebobina.',
   runOnDevices: 'Ejecutar en los dispositivos de la clase',
+  restartRun: 'Reiniciar la ejecución',
+  endRun: 'Volver a la simulación',
   nodes: 'Nodos',
   starting: 'Iniciando…',
+  migrating:
+    'Los nodos se trasladan a los dispositivos de la clase. Cada traslado aparece como una caída y un reinicio.',
   onDevices:
     'Se ejecuta en los dispositivos de la clase. Pausa para rebobinar la grabación en todas las pantallas; la ejecución continúa.',
+  recordingIsFull: 'La grabación está llena. Guárdala y reinicia la ejecución.',
   mayExplore: 'Los estudiantes pueden usar el laboratorio',
   seats: 'Asientos',
   noSeats: 'Todavía no ha entrado nadie.',
@@ -80,7 +86,7 @@ export const es: ClassroomTexts = {
   openLid: 'Abrir la tapa',
   role: 'Papel',
   noRole: 'Estudiante',
-  roles: { client: 'Cliente', adversary: 'Adversario de la red', traitor: 'Traidor' },
+  roles: { client: 'Cliente', adversary: 'Adversario de la red', traitor: 'Traidor', miner: 'Minero' },
   prediction: 'Predicción',
   question: 'Pregunta',
   options: 'Opciones',
@@ -105,14 +111,17 @@ export const es: ClassroomTexts = {
   withoutLecturer: 'Tienes conexión con la clase. El docente no está; la lección continúa.',
   alone: 'Todavía no se encuentra a nadie. ¿Está este dispositivo en la misma red que la clase?',
   waiting: 'Estás dentro. El docente aún no ha elegido un laboratorio.',
+  following: 'El docente controla este laboratorio.',
   predict: '¿Qué crees que ocurrirá?',
   yourPrediction: option => `Tu predicción: ${option}. Puedes cambiarla hasta que se muestren todas.`,
   distribution: 'Lo que predijo la clase',
   happened: 'Esto ocurrió',
   roleHints: {
-    client: 'Eres un cliente: envía peticiones al sistema.',
-    adversary: 'Eres el adversario de la red: retrasa, pierde y corta lo que envían los demás.',
+    client: 'Eres un cliente: envía peticiones al sistema, en «Romper algo».',
+    adversary: 'Eres el adversario de la red: retrasa, pierde y corta lo que envían los demás, en «Romper algo».',
     traitor: 'Eres un traidor: tu parte del sistema miente a las demás.',
+    miner:
+      'Eres un minero: en una cadena de bloques con prueba de trabajo, solo los dispositivos de los mineros buscan bloques.',
   },
   hostingHint: nodes => `Este dispositivo ejecuta ${nodes}. Mantén la página abierta.`,
   onlyLecturer: 'Solo el docente puede hacer esto.',

@@ -43,7 +43,8 @@ export const pt: ClassroomTexts = {
   ],
 
   howToJoin: 'Escaneie este código para entrar.',
-  orType: address => `Ou abra ${address} e digite:`,
+  orOpen: 'Ou abra este endereço',
+  andType: 'e digite o código da aula:',
   qrCode: 'Código QR do link desta aula',
   localhostHint:
     'Este link só funciona neste computador. Para uma turma, abra esta página no endereço que o relay mostrou.',
@@ -58,10 +59,14 @@ export const pt: ClassroomTexts = {
   followHint:
     'Todos os estudantes veem o que este laboratório mostra. Escolha um cenário, reproduza, avance passo a passo ou volte.',
   runOnDevices: 'Executar nos dispositivos da turma',
+  restartRun: 'Reiniciar a execução',
+  endRun: 'Voltar à simulação',
   nodes: 'Nós',
   starting: 'Iniciando…',
+  migrating: 'Os nós estão passando para os dispositivos da turma. Cada mudança aparece como uma queda e um reinício.',
   onDevices:
     'Executa nos dispositivos da turma. Pause para voltar a gravação em todas as telas; a execução em si continua.',
+  recordingIsFull: 'A gravação está cheia. Salve-a e reinicie a execução.',
   mayExplore: 'Os estudantes podem usar o laboratório',
   seats: 'Lugares',
   noSeats: 'Ninguém entrou ainda.',
@@ -80,7 +85,7 @@ export const pt: ClassroomTexts = {
   openLid: 'Abrir a tampa',
   role: 'Papel',
   noRole: 'Estudante',
-  roles: { client: 'Cliente', adversary: 'Adversário da rede', traitor: 'Traidor' },
+  roles: { client: 'Cliente', adversary: 'Adversário da rede', traitor: 'Traidor', miner: 'Minerador' },
   prediction: 'Previsão',
   question: 'Pergunta',
   options: 'Opções',
@@ -105,14 +110,17 @@ export const pt: ClassroomTexts = {
   withoutLecturer: 'Você está conectado à turma. O professor não está; a aula continua.',
   alone: 'Ninguém foi encontrado ainda. Este dispositivo está na mesma rede que a turma?',
   waiting: 'Você entrou. O professor ainda não escolheu um laboratório.',
+  following: 'O professor controla este laboratório.',
   predict: 'O que você acha que vai acontecer?',
   yourPrediction: option => `Sua previsão: ${option}. Você pode mudá-la até que todas sejam mostradas.`,
   distribution: 'O que a turma previu',
   happened: 'Isto aconteceu',
   roleHints: {
-    client: 'Você é um cliente: envie pedidos ao sistema.',
-    adversary: 'Você é o adversário da rede: atrase, perca e corte o que os outros enviam.',
+    client: 'Você é um cliente: envie pedidos ao sistema, em “Quebrar algo”.',
+    adversary: 'Você é o adversário da rede: atrase, perca e corte o que os outros enviam, em “Quebrar algo”.',
     traitor: 'Você é um traidor: sua parte do sistema mente para as outras.',
+    miner:
+      'Você é um minerador: em uma blockchain com prova de trabalho, só os dispositivos dos mineradores procuram blocos.',
   },
   hostingHint: nodes => `Este dispositivo executa ${nodes}. Mantenha a página aberta.`,
   onlyLecturer: 'Só o professor pode fazer isto.',

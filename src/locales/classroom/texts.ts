@@ -1,6 +1,6 @@
 // Texts of <swarm-classroom>: live classes.
 
-type StudentRole = 'client' | 'adversary' | 'traitor'
+type StudentRole = 'client' | 'adversary' | 'traitor' | 'miner'
 
 export interface ClassroomTexts {
   readonly title: string
@@ -21,7 +21,8 @@ export interface ClassroomTexts {
 
   // For the lecturer
   readonly howToJoin: string
-  readonly orType: (address: string) => string
+  readonly orOpen: string
+  readonly andType: string
   readonly qrCode: string
   readonly localhostHint: string
   readonly studentCount: (students: number) => string
@@ -33,9 +34,13 @@ export interface ClassroomTexts {
   readonly chooseLab: string
   readonly followHint: string
   readonly runOnDevices: string
+  readonly restartRun: string
+  readonly endRun: string
   readonly nodes: string
   readonly starting: string
+  readonly migrating: string
   readonly onDevices: string
+  readonly recordingIsFull: string
   readonly mayExplore: string
   readonly seats: string
   readonly noSeats: string
@@ -79,6 +84,7 @@ export interface ClassroomTexts {
   readonly withoutLecturer: string
   readonly alone: string
   readonly waiting: string
+  readonly following: string
   readonly predict: string
   readonly yourPrediction: (option: string) => string
   readonly distribution: string

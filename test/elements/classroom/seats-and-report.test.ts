@@ -9,6 +9,7 @@ import {
   serializeReport,
 } from '../../../src/elements/classroom/class-report.ts'
 import { middleLine, sidesOf } from '../../../src/elements/classroom/partition-line.ts'
+import { emptyLesson, mayMine } from '../../../src/elements/classroom/signed-lesson.ts'
 import type { RoomPeer } from '../../../src/swarm/room/room.ts'
 
 const peerOf = (id: string, name = id): RoomPeer => ({
@@ -24,6 +25,13 @@ const seats = [
   { id: 'c', centre: { x: 10, y: 50 } },
   { id: 'd', centre: { x: 50, y: 50 } },
 ]
+
+test('only miners mine, unless none is present', () => {
+  const lesson = { ...emptyLesson, roles: [{ student: peerId('ann'), role: 'miner' as const }] }
+  expect(mayMine(lesson, { self: peerId('ann'), peers: peersOf('bob') })).toBe(true)
+  expect(mayMine(lesson, { self: peerId('bob'), peers: peersOf('ann') })).toBe(false)
+  expect(mayMine(lesson, { self: peerId('bob'), peers: peersOf('cleo') })).toBe(true)
+})
 
 test('a seat stays when its student leaves, and is the same when the student returns', () => {
   const list = new Attendance()
