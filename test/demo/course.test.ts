@@ -117,7 +117,7 @@ describe.each(lessonNames)('%s', name => {
   })
 
   test('names only labs, scenarios, moments, options and chapters that exist', () => {
-    for (const link of outlineOf(source).filter(line => line.startsWith('../../lab.html?'))) {
+    for (const link of outlineOf(source).filter(line => /^\.\.\/\.\.\/(lab|classroom)\.html\?/.test(line))) {
       const { protocol, moment, ...attributes } = Object.fromEntries(new URLSearchParams(link.split('?')[1]))
       const lab = findByName(allLabs, 'protocol', protocol!)
       const { scenario } = experimentFromAttributes(lab, attributes)
