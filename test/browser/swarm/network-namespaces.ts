@@ -34,17 +34,37 @@ export interface NetworkedBrowser {
   plugIn(): void
 }
 
-export interface TestNetwork {
-  readonly origin: string
-  /** URL of the STUN server, for computers behind a router. */
-  readonly stunServer: string
+export interface NetworkSwitch {
+  /** What precedes a command that runs on the switch, where all computers reach it. */
+  readonly commandPrefix: readonly string[]
   laptop(number: number): Promise<NetworkedBrowser>
   /** A browser behind a router that drops unsolicited packets. */
   laptopAtHome(number: number): Promise<NetworkedBrowser>
   close(): Promise<void>
 }
 
+export interface TestNetwork extends NetworkSwitch {
+  readonly origin: string
+  /** URL of the STUN server, for computers behind a router. */
+  readonly stunServer: string
+}
+
 export async function createTestNetwork(pages: string): Promise<TestNetwork> {
+  const network = await createNetworkSwitch()
+  const relay = await startRelayIn(switchSpace, pages)
+  return {
+    ...network,
+    origin: `http://${relayAddress}:${relay.port}`,
+    stunServer: `stun:${relayAddress}:${relay.stunPort}`,
+    async close() {
+      relay.process.kill()
+      await network.close()
+    },
+  }
+}
+
+/** Without a relay. */
+export async function createNetworkSwitch(): Promise<NetworkSwitch> {
   const undo: (() => unknown)[] = []
   const folder = await mkdtemp(join(tmpdir(), 'tabswarm-school-'))
   undo.push(() => rm(folder, { recursive: true }))
@@ -52,8 +72,6 @@ export async function createTestNetwork(pages: string): Promise<TestNetwork> {
   ip('-n', switchSpace, 'link', 'add', 'br0', 'type', 'bridge')
   ip('-n', switchSpace, 'address', 'add', `${relayAddress}/24`, 'dev', 'br0')
   ip('-n', switchSpace, 'link', 'set', 'br0', 'up')
-  const relay = await startRelayIn(switchSpace, pages)
-  undo.push(() => relay.process.kill())
   const openLaptop = async (space: string, gateway: string): Promise<NetworkedBrowser> => {
     const plug = (state: 'up' | 'down') => {
       ip('-n', space, 'link', 'set', 'eth0', state)
@@ -77,8 +95,7 @@ export async function createTestNetwork(pages: string): Promise<TestNetwork> {
     }
   }
   return {
-    origin: `http://${relayAddress}:${relay.port}`,
-    stunServer: `stun:${relayAddress}:${relay.stunPort}`,
+    commandPrefix: ['ip', 'netns', 'exec', switchSpace],
     async laptop(number) {
       const space = `${prefix}-l${number}`
       makeSpace(space, undo)

@@ -1,0 +1,217 @@
+// Goal: the lesson plan on Raft works for a class, from the command of the README to the saved files. Method: a lecturer and five
+// students, each with a browser of their own, use the pages of `tabswarm relay`; one of them loses the network in between.
+
+import { spawnSync } from 'node:child_process'
+import { readFile } from 'node:fs/promises'
+import { expect, type Page, test } from '@playwright/test'
+import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
+import type { RaftNode } from '../../../src/protocols/raft/server/node-state.ts'
+import { openSection } from '../elements/lab-sections.ts'
+import { type ClassComputer, type ClassNetwork, createClassNetwork } from './class-network.ts'
+import { tabswarmCommand } from './relay-command.ts'
+
+const names = ['Ann', 'Ben', 'Cleo', 'Dan', 'Eva'] as const
+
+let network: ClassNetwork
+let lecturer: Page
+let computers: ClassComputer[]
+let students: Page[]
+const pageErrors: string[] = []
+
+test.beforeAll(async () => {
+  network = await createClassNetwork()
+  lecturer = (await network.computer(1)).page
+  computers = []
+  for (const index of names.keys()) computers.push(await network.computer(index + 2))
+  students = computers.map(({ page }) => page)
+  for (const page of [lecturer, ...students]) page.on('pageerror', error => pageErrors.push(`${error.stack}`))
+})
+test.afterAll(() => network.close())
+
+test('a lecturer and five students hold the lesson on Raft', async () => {
+  await test.step(`the class meets, ${network.hasNamespaces ? 'in network namespaces' : 'on loopback'}`, meet)
+  await test.step('it predicts, and then sees the outcome', predict)
+  await test.step('each device runs a server', runOnDevices)
+  await test.step('a student is disconnected, and catches up', disconnectStudent)
+  await test.step('a line through the seats cuts the network', cutClass)
+  await test.step('the lecturer saves predictions, report and recording', saveFiles)
+  await test.step('in a blockchain, only the miner mines', assignMiner)
+  expect(pageErrors).toEqual([])
+})
+
+async function meet(): Promise<void> {
+  await lecturer.goto(network.url)
+  for (const name of ['Course', 'Raft: one seat, two leaders', 'a live class'])
+    await lecturer.getByRole('link', { name }).first().click()
+  await press(lecturer, 'Start a class')
+  const link = (await lecturer.getByRole('link', { name: 'QR code' }).getAttribute('href'))!
+  const [typing, ...scanning] = students as [Page, ...Page[]]
+  await Promise.all(scanning.map(page => page.goto(link)))
+  await typing.goto(`http://${await lecturer.locator('.address').textContent()}`)
+  await typing.getByLabel('Class code').fill((await lecturer.locator('.class-code').textContent())!)
+  await press(typing, 'Join a class')
+  const generatedName = await typing.getByLabel('Your name').inputValue()
+  await typing.reload()
+  await expect(typing.getByLabel('Your name')).toHaveValue(generatedName)
+  for (const [index, page] of students.entries()) {
+    await page.getByLabel('Your name').fill(names[index]!)
+    await page.getByLabel('Your name').press('Enter')
+    await expect(connectionOf(page)).toHaveText('You are connected with the lecturer: direct.')
+    await expect(seatOf(names[index]!)).toContainText('direct')
+  }
+  await press(lecturer, 'Hide the class code')
+}
+
+async function predict(): Promise<void> {
+  for (const page of [lecturer, ...students]) await expect(page.locator('swarm-lab time').first()).toHaveText('0.24 s')
+  await press(lecturer, /^The cut/)
+  for (const page of students) await expect(page.getByText('The network is cut in two.').first()).toBeVisible()
+  await ask('Who gets seat C?', 'Cleo, Emil, both')
+  for (const [index, page] of students.entries()) await choose(page, index < 2 ? 'Cleo' : 'Emil')
+  await showPredictions()
+  await press(lecturer, /^Seat C/)
+  for (const page of students) await expect(page.getByText('has sold it to Emil').first()).toBeVisible()
+  await markOutcome('Emil')
+}
+
+async function runOnDevices(): Promise<void> {
+  await press(lecturer, 'Run on the devices of the class')
+  for (const page of students) await expect(page.getByText(/^This device runs n\d\. /)).toBeVisible()
+  await seatOf('Ann').click()
+  await lecturer.getByLabel('Role').selectOption('Client')
+  await expect(students[0]!.getByText('You are a client')).toBeVisible()
+}
+
+async function disconnectStudent(): Promise<void> {
+  const { page: eva, unplug, plugIn } = computers.at(-1)!
+  const node = (await seatOf('Eva').locator('.nodes').textContent())!
+  unplug()
+  await expect(seatOf('Eva')).toContainText('has left')
+  if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Nobody else is found')
+  await sellSeat(students[0]!, 'Zoe')
+  expect(await nodesThatStore('Zoe', lecturer)).not.toContain(node)
+  await ask('Will the server catch up?', '')
+  plugIn()
+  await expect(connectionOf(eva)).toContainText('You are connected with the lecturer')
+  for (const page of students) await choose(page, 'Yes')
+  await showPredictions()
+  for (const page of [lecturer, eva]) await expect.poll(() => nodesThatStore('Zoe', page)).toContain(node)
+  await markOutcome('Yes')
+}
+
+async function cutClass(): Promise<void> {
+  const seats = lecturer.locator('.seat')
+  await lecturer.locator('.seat-map').scrollIntoViewIfNeeded()
+  const first = (await seats.first().boundingBox())!
+  await lecturer.mouse.move(first.x + first.width - 4, first.y + 4)
+  await lecturer.mouse.down()
+  await lecturer.mouse.move(first.x + first.width - 4, first.y + first.height - 4, { steps: 2 })
+  await lecturer.mouse.up()
+  const cut = (page: Page) => page.getByRole('button', { name: 'Reconnect the network' })
+  await expect(seats.filter({ hasText: /side [AB]/ })).toHaveCount(names.length)
+  for (const page of students) await expect(cut(page)).toBeVisible()
+  await press(lecturer, 'Reconnect all')
+  for (const page of students) await expect(cut(page)).toHaveCount(0)
+}
+
+async function saveFiles(): Promise<void> {
+  await press(lecturer, 'Back to the simulation')
+  for (const page of students) await expect(page.getByText('This device runs')).toHaveCount(0)
+  await lecturer.getByText('Save', { exact: true }).click()
+  expect((await readFile(await save('Predictions (CSV)'), 'utf8')).split('\r\n')).toEqual([
+    'question,option,predictions,happened',
+    ...['Who gets seat C?,Cleo,2,no', 'Who gets seat C?,Emil,3,yes', 'Who gets seat C?,both,0,no'],
+    ...['Will the server catch up?,Yes,5,yes', 'Will the server catch up?,No,0,no', ''],
+  ])
+  await lecturer.getByLabel('With names and attendance').check()
+  const report = JSON.parse(await readFile(await save('Report (JSON)'), 'utf8'))
+  expect(report.attendance).toHaveLength(names.length)
+  for (const name of names) expect(report.attendance).toContainEqual({ name, joined: expect.any(String), left: null })
+  expect(report.questions[1].students).toContainEqual({ name: 'Eva', prediction: 'Yes' })
+
+  const path = await save('Recording')
+  const recording = await readFile(path, 'utf8')
+  for (const part of ['"Zoe"', '"partition"', '"heal"']) expect(recording.includes(part), part).toBe(true)
+  const [program, ...rest] = tabswarmCommand
+  const { status, stdout, stderr } = spawnSync(program, [...rest, 'replay', path], { maxBuffer: 2 ** 28 })
+  expect(status, `${stdout.subarray(-2_000)}${stderr}`).toBe(0)
+}
+
+async function assignMiner(): Promise<void> {
+  const [miner, other] = students as [Page, Page]
+  const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop mining' })
+  await lecturer.getByLabel('Role').selectOption('Miner') // the seat of Ann is still selected
+  await lecturer.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
+  await expect(other.getByRole('group', { name: /^Lab: Blockchain/ })).toBeVisible()
+  await press(lecturer, 'Run on the devices of the class')
+  await expect(stopButton(miner)).toBeVisible()
+  await expect.poll(() => miningWorkersOf(miner)).toBeGreaterThan(0)
+  await expect(other.locator('swarm-wallet table')).toBeVisible()
+  await expect(stopButton(other)).toHaveCount(0)
+  expect(miningWorkersOf(other)).toBe(0)
+  await lecturer.getByLabel('Role').selectOption('Student')
+  await expect.poll(() => miningWorkersOf(other)).toBeGreaterThan(0)
+}
+
+const miningWorkersOf = (page: Page): number =>
+  page.workers().filter(worker => /mining-worker/.test(worker.url())).length
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).press('Enter')
+const choose = (page: Page, name: string) => page.locator('.choices').getByRole('button', { name }).press('Enter')
+const seatOf = (name: string) => lecturer.locator('.seat', { hasText: name })
+const connectionOf = (page: Page) => page.getByRole('status').first()
+
+async function ask(question: string, options: string): Promise<void> {
+  await lecturer.getByLabel('Question').fill(question)
+  await lecturer.getByLabel('Options', { exact: true }).fill(options)
+  await press(lecturer, 'Ask the class')
+}
+
+async function showPredictions(): Promise<void> {
+  await expect(lecturer.getByText('5 of 5 have predicted.')).toBeVisible()
+  await press(lecturer, 'Show the predictions')
+}
+
+async function markOutcome(option: string): Promise<void> {
+  await lecturer.getByLabel('What happened?').selectOption(option)
+  for (const page of students)
+    await expect(page.locator('.counts dt', { hasText: option })).toContainText('This happened')
+  await press(lecturer, 'Continue')
+}
+
+/** Like any client of Raft, asks again until a majority has the sale: the leader may change. */
+async function sellSeat(client: Page, buyer: string): Promise<void> {
+  await openSection(client, 'Break something')
+  await client.getByText('Client request', { exact: true }).press('Enter')
+  const form = client.locator('form.ask')
+  await form.getByLabel('seat').last().fill('Z')
+  await form.getByLabel('buyer').fill(buyer)
+  await expect(async () => {
+    const leaders = (await serversOn(client)).filter(({ isLeader }) => isLeader)
+    const [leader] = leaders.toSorted((left, right) => right.term - left.term)
+    await form.locator('select').first().selectOption(leader!.node)
+    await form.getByRole('button').press('Enter')
+    await expect.poll(async () => (await nodesThatStore(buyer, lecturer)).length, { timeout: 5_000 }).toBeGreaterThan(2)
+  }).toPass({ timeout: 180_000 })
+}
+
+const nodesThatStore = async (buyer: string, page: Page): Promise<readonly string[]> =>
+  (await serversOn(page)).filter(({ log }) => log.includes(`"${buyer}"`)).map(({ node }) => node)
+
+/** At the end of the recording of this page. */
+const serversOn = (page: Page) =>
+  page.locator('swarm-lab').evaluate(({ session }: SwarmLab) =>
+    session!.members.flatMap(node => {
+      const state = session!.history.nodeAt(node, session!.history.length).node as RaftNode | undefined
+      if (state === undefined) return []
+      return [{ node, term: state.term, isLeader: state.role.type === 'leader', log: JSON.stringify(state.log) }]
+    }),
+  )
+
+async function save(button: string): Promise<string> {
+  const download = lecturer.waitForEvent('download')
+  await lecturer.getByRole('button', { name: button, exact: true }).press('Enter')
+  const path = test.info().outputPath((await download).suggestedFilename())
+  await (await download).saveAs(path)
+  return path
+}
