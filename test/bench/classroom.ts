@@ -1,120 +1,146 @@
-// A class of thirty members at one relay, on one computer: how soon students are in, how soon they see what the lecturer does, and
-// whether everybody has the whole recording of a run at the end. `npm run bench classroom 10` takes ten minutes instead of one.
+// A class of thirty members at the relay's command, on one computer: the lecturer and four students are tabs of the real page, the
+// others peers in Node. Measures how soon students are in, how soon they see what the lecturer does, whether everybody has the whole
+// recording of a run at the end, and the memory of each tab. `npm run bench classroom 10` takes ten minutes instead of one, and
+// `npm run bench classroom 10 8` has eight students in tabs.
 
-import { WebSocket } from 'ws'
-import { keysFromRecoveryCode, newRecoveryCode } from '../../src/elements/classroom/class-keys.ts'
-import { ClassSession } from '../../src/elements/classroom/class-session.ts'
-import ping from '../../src/protocols/ping/lab.ts'
-import { type Relay, startRelay } from '../../src/relay/server.ts'
-import type { RoomCluster } from '../../src/swarm/cluster/cluster.ts'
-import { openCluster } from '../../src/swarm/cluster/open-cluster.ts'
-import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
-import { joinRoom } from '../../src/swarm/join-room.ts'
-import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
-import type { Room } from '../../src/swarm/room/room.ts'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as delay } from 'node:timers/promises'
+import type { Browser, Page } from '@playwright/test'
+import { siteMetaName } from '../../src/swarm/room/site.ts'
+import { launchOnLoopback, openPage } from '../browser/lesson/class-network.ts'
+import { runRelayCommand } from '../browser/lesson/relay-command.ts'
 import { atMost } from './at-most.ts'
+import { type ClassMember, joinInNode, latestEventMsIn, memberInTab, patienceMs } from './class-members.ts'
 
 const studentCount = 29
 const minutes = Number(process.argv[3] ?? 1)
+const studentTabCount = Number(process.argv[4] ?? 4)
 const commandIntervalMs = 2_000
 /** What is promised to a class. */
 const wanted = { joinSeconds: 5, commandSeconds: 1, missingEvents: 0, megabytes: 60 } as const
-/** Every page repeats the steps of all nodes, and here one processor does it for thirty. */
+/** Every page repeats the steps of all nodes, and here one computer does it for thirty. */
 const nodeCount = 5
-const pollMs = 10
-const patienceMs = 60_000
-
-interface Member {
-  readonly room: Room
-  readonly session: ClassSession
-}
+/** The buttons of the lecturer, and the phase of the question after each. */
+const commands = [
+  ['Ask the class', 'open'],
+  ['Show the predictions', 'counted'],
+  ['Continue', 'closed'],
+] as const
 
 export async function classroomBench(): Promise<boolean> {
   Reflect.deleteProperty(globalThis, 'BroadcastChannel') // the members are on different computers
-  const relay = await startRelay({ port: 0, host: '127.0.0.1' })
-  const { classCode, secretKey } = keysFromRecoveryCode(newRecoveryCode())
-  const lecturer = await join(relay, classCode, secretKey)
-  lecturer.session.change({ mayExplore: true })
+  const pages = mkdtempSync(join(tmpdir(), 'tabswarm-class-'))
+  process.once('exit', () => rmSync(pages, { recursive: true }))
+  // In another process, so that the heap of this one is that of its members.
+  execFileSync('npx', ['vite', 'build', '--outDir', pages, '--logLevel', 'error'], { stdio: 'inherit' })
+  const relay = await runRelayCommand(['--host', '127.0.0.1', '--pages', pages])
+  const browser = await launchOnLoopback()
+  try {
+    return await measureLesson(browser, relay.url)
+  } finally {
+    await browser.close()
+    relay.stop()
+  }
+}
+
+async function measureLesson(browser: Browser, url: string): Promise<boolean> {
+  const tabs = await Promise.all(Array.from({ length: 1 + studentTabCount }, () => openPage(browser)))
+  for (const tab of tabs) tab.setDefaultTimeout(patienceMs)
+  const [lecturer, ...studentTabs] = tabs as [Page, ...Page[]]
+  await lecturer.goto(`${url}demo/classroom.html?protocol=ping`)
+  await press(lecturer, 'Start a class')
+  await lecturer.locator('swarm-lab').scrollIntoViewIfNeeded()
+  await lecturer.locator('swarm-lab .player').waitFor()
+  const { students, joinTimes } = await joinAtOnce(lecturer, studentTabs)
+  await press(lecturer, 'Hide the class code')
+  await lecturer.getByRole('spinbutton', { name: 'Nodes' }).fill(`${nodeCount}`)
+  await press(lecturer, 'Run on the devices of the class')
+  const members = [memberInTab(lecturer), ...students]
+  await Promise.all(members.map(member => member.joinRun()))
+  const megabytesAtStart = await Promise.all(tabs.map(megabytesOf))
+
+  const commandTimes: number[] = []
+  const endMs = performance.now() + minutes * 60_000
+  while (performance.now() < endMs) commandTimes.push(...(await askForPredictions(lecturer, students)))
+
+  const untilMs = await latestEventMsIn(lecturer)
+  const counts = await Promise.all(members.map(member => member.countEventsBefore(untilMs)))
+  const megabytes = await Promise.all(tabs.map(megabytesOf))
+  const nodeMegabytes = process.memoryUsage().heapUsed / 1e6 / (studentCount - studentTabCount)
+  console.log(`${commandTimes.length / studentCount} commands, ${Math.max(...counts)} recorded events`)
+  return [
+    atMost('students are in, s (95 %)', percentile95(joinTimes) / 1000, wanted.joinSeconds),
+    atMost('students see a command, s (95 %)', percentile95(commandTimes) / 1000, wanted.commandSeconds),
+    atMost('events that a recording lacks', Math.max(...counts) - Math.min(...counts), wanted.missingEvents),
+    ...megabytes.map((atEnd, index) => {
+      const tab = index === 0 ? 'the lecturer' : `student ${index}`
+      return atMost(
+        `heap of the tab of ${tab}, MB (${megabytesAtStart[index]!.toFixed(0)} at first)`,
+        atEnd,
+        wanted.megabytes,
+      )
+    }),
+    atMost('heap of a member in Node, MB', nodeMegabytes, wanted.megabytes),
+  ].every(Boolean)
+}
+
+/** Until each student has the lesson. A tab first loads the page. */
+async function joinAtOnce(lecturer: Page, tabs: readonly Page[]) {
+  const link = new URL((await lecturer.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  const site = (await lecturer.locator(`meta[name="${siteMetaName}"]`).getAttribute('content'))!
+  const address = { site, relayUrl: `ws://${link.host}/relay`, classCode: link.searchParams.get('class')! }
+  const joinInTab = async (tab: Page) => {
+    await tab.goto(link.href)
+    await tab.locator('swarm-lab').waitFor({ state: 'attached' })
+    return memberInTab(tab)
+  }
+  const begunMs = performance.now()
   const joinTimes: number[] = []
   const students = await Promise.all(
-    Array.from({ length: studentCount }, async () => {
-      const begunMs = performance.now()
-      const student = await join(relay, classCode, null)
-      await until(() => student.session.lesson.mayExplore)
+    Array.from({ length: studentCount }, async (_, index) => {
+      const tab = tabs[index]
+      const student = await (tab === undefined ? joinInNode(address) : joinInTab(tab))
       joinTimes.push(performance.now() - begunMs)
       return student
     }),
   )
-  const clusters = await openRun([lecturer, ...students])
-  const commandTimes: number[] = []
-  const endMs = performance.now() + minutes * 60_000
-  while (performance.now() < endMs) {
-    commandTimes.push(...(await measureCommand(lecturer, students)))
-    await new Promise(resolve => setTimeout(resolve, commandIntervalMs))
-  }
-  const areMet = [
-    atMost('students are in, s (95 %)', percentile95(joinTimes) / 1000, wanted.joinSeconds),
-    atMost('students see a command, s (95 %)', percentile95(commandTimes) / 1000, wanted.commandSeconds),
-    atMost('events that a recording lacks', await missingEvents(clusters), wanted.missingEvents),
-    atMost('memory of a member, MB', process.memoryUsage().heapUsed / 1e6 / (studentCount + 1), wanted.megabytes),
-  ]
-  await Promise.all([lecturer, ...students].map(({ room }) => room.leave()))
-  await relay.stop()
-  return areMet.every(Boolean)
+  return { students, joinTimes }
 }
 
-async function join({ port }: Relay, classCode: string, secretKey: Uint8Array | null): Promise<Member> {
-  const room = await joinRoom({
-    room: `class ${classCode}`,
-    relays: [`ws://127.0.0.1:${port}/relay`],
-    storage: 'memory',
-    openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
+/** One question. Returns the time from each click of the lecturer until each student has seen its effect. */
+async function askForPredictions(lecturer: Page, students: readonly ClassMember[]): Promise<readonly number[]> {
+  const times: number[] = []
+  await lecturer.getByLabel('Question').fill('Will everybody answer?')
+  for (const [button, phase] of commands) {
+    const [clickedMs, ...seenMs] = await Promise.all([press(lecturer, button), ...students.map(one => one.see(phase))])
+    times.push(...seenMs.map(ms => ms - clickedMs))
+    if (phase === 'open') {
+      await Promise.all(students.map(student => student.predict()))
+      await lecturer.getByText(`${studentCount} of ${studentCount} have predicted.`).waitFor()
+    }
+    await delay(commandIntervalMs)
+  }
+  return times
+}
+
+/** Returns when, by the clock of the computer. */
+const press = (page: Page, name: string): Promise<number> =>
+  page.getByRole('button', { name, exact: true }).evaluate((button: HTMLElement) => {
+    const nowMs = Date.now()
+    button.click()
+    return nowMs
   })
-  return { room, session: new ClassSession({ room, classCode, secretKey, changed: () => {} }) }
-}
 
-/** The lecturer founds the run, and the students host its nodes. */
-async function openRun([lecturer, ...students]: readonly Member[]): Promise<readonly RoomCluster[]> {
-  const epoch = { generation: 0, startedMs: Date.now(), id: 'bench' }
-  const injectors = [lecturer!.room.self]
-  const open = ({ room }: Member, isFounder: boolean) => {
-    const permissions: ClusterPermissions = { epoch, isFounder, injectorsOf: () => injectors }
-    const protocol = () => ping.protocol({})
-    const options = { room, protocol, permissions, name: 'run', config: '', nodes: nodeCount, isObserver: isFounder }
-    return openCluster({ ...options, discoveryMs: isFounder ? 0 : patienceMs })
-  }
-  const founded = await open(lecturer!, true)
-  return [founded, ...(await Promise.all(students.map(student => open(student, false))))]
-}
-
-/** Until each student has it. */
-async function measureCommand(lecturer: Member, students: readonly Member[]): Promise<readonly number[]> {
-  const begunMs = performance.now()
-  lecturer.session.change({})
-  const { revision } = lecturer.session.lesson
-  return await Promise.all(
-    students.map(async ({ session }) => {
-      await until(() => session.lesson.revision >= revision)
-      return performance.now() - begunMs
-    }),
-  )
-}
-
-/** Of those up to now, once all pages had time to receive them: the most that any member lacks. */
-async function missingEvents(clusters: readonly RoomCluster[]): Promise<number> {
-  const untilMs = clusters[0]!.nowMs
-  const countIn = ({ events }: RoomCluster) => events.filter(({ atMs }) => atMs < untilMs).length
-  await until(() => clusters.every(({ events }) => (events.at(-1)?.atMs ?? 0) > untilMs))
-  const counts = clusters.map(countIn)
-  return Math.max(...counts) - Math.min(...counts)
-}
-
-async function until(isTrue: () => boolean): Promise<void> {
-  const endMs = performance.now() + patienceMs
-  while (!isTrue()) {
-    if (performance.now() > endMs) throw new Error(`it took more than ${patienceMs / 1000} s`)
-    await new Promise(resolve => setTimeout(resolve, pollMs))
-  }
+/** JavaScript objects, their buffers and the DOM, after a garbage collection. */
+async function megabytesOf(tab: Page): Promise<number> {
+  const devtools = await tab.context().newCDPSession(tab)
+  await devtools.send('HeapProfiler.collectGarbage')
+  const { usedSize, backingStorageSize, embedderHeapUsedSize } = await devtools.send('Runtime.getHeapUsage')
+  await devtools.detach()
+  return (usedSize + backingStorageSize + embedderHeapUsedSize) / 1e6
 }
 
 const percentile95 = (numbers: readonly number[]): number =>

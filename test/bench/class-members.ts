@@ -1,0 +1,101 @@
+// Members of the class that `classroom.ts` measures: tabs of the real page, and peers in Node that do the same without a screen.
+
+import type { Page } from '@playwright/test'
+import { WebSocket } from 'ws'
+import { ClassSession } from '../../src/elements/classroom/class-session.ts'
+import { currentQuestionOf, type Question } from '../../src/elements/classroom/signed-lesson.ts'
+import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
+import { LabClusterConfigReader } from '../../src/elements/live-cluster/cluster-config.ts'
+import ping from '../../src/protocols/ping/lab.ts'
+import type { RoomCluster } from '../../src/swarm/cluster/cluster.ts'
+import { openCluster } from '../../src/swarm/cluster/open-cluster.ts'
+import { joinRoom } from '../../src/swarm/join-room.ts'
+import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
+
+export const patienceMs = 60_000
+const pollMs = 10
+
+export interface ClassMember {
+  /** Resolves once it takes part in the run that the lecturer has started. */
+  joinRun(): Promise<void>
+  /** Resolves once it has the question in this phase, with the time by the clock of the computer. */
+  see(phase: Question['phase']): Promise<number>
+  predict(): Promise<void>
+  /** How many events before that time of the run it has recorded. Waits for a later one, so a full recording fails. */
+  countEventsBefore(atMs: number): Promise<number>
+}
+
+export interface ClassAddress {
+  readonly relayUrl: string
+  readonly site: string
+  readonly classCode: string
+}
+
+export function memberInTab(page: Page): ClassMember {
+  const lab = page.locator('swarm-lab')
+  const waitFor = async (selector: string): Promise<number> => {
+    const isShown = (selector: string) =>
+      document.querySelector('swarm-classroom')!.shadowRoot!.querySelector(selector) !== null && Date.now()
+    return (await (await page.waitForFunction(isShown, selector, { polling: pollMs })).jsonValue()) as number
+  }
+  const selectors = { open: '.choices', counted: '.counts', closed: '[part=classroom]:not(:has(.ballot))' }
+  return {
+    joinRun: () => until(() => lab.evaluate(({ session }: SwarmLab) => session?.isLive === true)),
+    see: phase => waitFor(selectors[phase]),
+    predict: () => page.locator('.choices button').first().press('Enter'),
+    async countEventsBefore(untilMs) {
+      await until(async () => (await latestEventMsIn(page)) > untilMs)
+      return await lab.evaluate(
+        ({ session }: SwarmLab, untilMs) => session!.history.events.filter(({ atMs }) => atMs < untilMs).length,
+        untilMs,
+      )
+    },
+  }
+}
+
+export const latestEventMsIn = (page: Page): Promise<number> =>
+  page.locator('swarm-lab').evaluate(({ session }: SwarmLab) => session!.history.events.at(-1)?.atMs ?? 0)
+
+/** Resolves once it has the lesson. */
+export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): Promise<ClassMember> {
+  const room = await joinRoom({
+    room: `class ${classCode}`,
+    site,
+    relays: [relayUrl],
+    storage: 'memory',
+    openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
+  })
+  const session = new ClassSession({ room, classCode, secretKey: null, changed: () => {} })
+  await until(() => session.lesson.shown !== null)
+  let cluster: RoomCluster
+  return {
+    async joinRun() {
+      await until(() => session.lesson.shown?.type === 'live')
+      const { shown } = session.lesson
+      if (shown?.type !== 'live') throw new Error('the run has ended')
+      const { text, nodes, protocol } = new LabClusterConfigReader(ping).write(shown.attributes)
+      cluster = await openCluster({
+        ...{ room, nodes, name: `run ${shown.epoch.id}`, config: text, discoveryMs: patienceMs },
+        protocol: () => protocol,
+        permissions: { epoch: shown.epoch, isFounder: false, injectorsOf: () => session.lesson.lecturers },
+      })
+    },
+    async see(phase) {
+      await until(() => (currentQuestionOf(session.lesson)?.phase ?? 'closed') === phase)
+      return Date.now()
+    },
+    predict: async () => session.predict(0),
+    async countEventsBefore(untilMs) {
+      await until(() => (cluster.events.at(-1)?.atMs ?? 0) > untilMs)
+      return cluster.events.filter(({ atMs }) => atMs < untilMs).length
+    },
+  }
+}
+
+async function until(isTrue: () => boolean | Promise<boolean>): Promise<void> {
+  const endMs = performance.now() + patienceMs
+  while (!(await isTrue())) {
+    if (performance.now() > endMs) throw new Error(`it took more than ${patienceMs / 1000} s`)
+    await new Promise(resolve => setTimeout(resolve, pollMs))
+  }
+}
