@@ -77,7 +77,11 @@ export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): P
       cluster = await openCluster({
         ...{ room, nodes, name: `run ${shown.epoch.id}`, config: text, discoveryMs: patienceMs },
         protocol: () => protocol,
-        permissions: { epoch: shown.epoch, isFounder: false, injectorsOf: () => session.lesson.lecturers },
+        permissions: {
+          ...{ epoch: shown.epoch, isFounder: false },
+          trustedParticipant: () => session.lecturer,
+          injectorsOf: () => session.lesson.lecturers,
+        },
       })
     },
     async see(phase) {

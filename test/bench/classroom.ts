@@ -12,6 +12,7 @@ import type { Browser, Page } from '@playwright/test'
 import { siteMetaName } from '../../src/swarm/room/site.ts'
 import { launchOnLoopback, openPage } from '../browser/lesson/class-network.ts'
 import { runRelayCommand } from '../browser/lesson/relay-command.ts'
+import { UnconnectedBroadcastChannel } from '../swarm/unconnected-broadcast-channel.ts'
 import { atMost } from './at-most.ts'
 import { type ClassMember, joinInNode, latestEventMsIn, memberInTab, patienceMs } from './class-members.ts'
 
@@ -31,7 +32,7 @@ const commands = [
 ] as const
 
 export async function classroomBench(): Promise<boolean> {
-  Reflect.deleteProperty(globalThis, 'BroadcastChannel') // the members are on different computers
+  Reflect.set(globalThis, 'BroadcastChannel', UnconnectedBroadcastChannel) // the members are on different computers
   const pages = mkdtempSync(join(tmpdir(), 'tabswarm-class-'))
   process.once('exit', () => rmSync(pages, { recursive: true }))
   // In another process, so that the heap of this one is that of its members.
