@@ -8,7 +8,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
-import type { Browser, Page } from '@playwright/test'
+import type { Page } from '@playwright/test'
 import { siteMetaName } from '../../src/swarm/room/site.ts'
 import { launchOnLoopback, openPage } from '../browser/lesson/class-network.ts'
 import { runRelayCommand } from '../browser/lesson/relay-command.ts'
@@ -38,17 +38,17 @@ export async function classroomBench(): Promise<boolean> {
   // In another process, so that the heap of this one is that of its members.
   execFileSync('npx', ['vite', 'build', '--outDir', pages, '--logLevel', 'error'], { stdio: 'inherit' })
   const relay = await runRelayCommand(['--host', '127.0.0.1', '--pages', pages])
-  const browser = await launchOnLoopback()
+  // A browser for each tab, as in a class.
+  const browsers = await Promise.all(Array.from({ length: 1 + studentTabCount }, launchOnLoopback))
   try {
-    return await measureLesson(browser, relay.url)
+    return await measureLesson(await Promise.all(browsers.map(browser => openPage(browser))), relay.url)
   } finally {
-    await browser.close()
+    await Promise.all(browsers.map(browser => browser.close()))
     relay.stop()
   }
 }
 
-async function measureLesson(browser: Browser, url: string): Promise<boolean> {
-  const tabs = await Promise.all(Array.from({ length: 1 + studentTabCount }, () => openPage(browser)))
+async function measureLesson(tabs: readonly Page[], url: string): Promise<boolean> {
   for (const tab of tabs) tab.setDefaultTimeout(patienceMs)
   const [lecturer, ...studentTabs] = tabs as [Page, ...Page[]]
   await lecturer.goto(`${url}demo/classroom.html?protocol=ping`)
@@ -61,7 +61,6 @@ async function measureLesson(browser: Browser, url: string): Promise<boolean> {
   await press(lecturer, 'Run on the devices of the class')
   const members = [memberInTab(lecturer), ...students]
   await Promise.all(members.map(member => member.joinRun()))
-  const megabytesAtStart = await Promise.all(tabs.map(megabytesOf))
 
   const commandTimes: number[] = []
   const endMs = performance.now() + minutes * 60_000
@@ -76,14 +75,9 @@ async function measureLesson(browser: Browser, url: string): Promise<boolean> {
     atMost('students are in, s (95 %)', percentile95(joinTimes) / 1000, wanted.joinSeconds),
     atMost('students see a command, s (95 %)', percentile95(commandTimes) / 1000, wanted.commandSeconds),
     atMost('events that a recording lacks', Math.max(...counts) - Math.min(...counts), wanted.missingEvents),
-    ...megabytes.map((atEnd, index) => {
-      const tab = index === 0 ? 'the lecturer' : `student ${index}`
-      return atMost(
-        `heap of the tab of ${tab}, MB (${megabytesAtStart[index]!.toFixed(0)} at first)`,
-        atEnd,
-        wanted.megabytes,
-      )
-    }),
+    ...megabytes.map((used, index) =>
+      atMost(`heap of the tab of ${index === 0 ? 'the lecturer' : `student ${index}`}, MB`, used, wanted.megabytes),
+    ),
     atMost('heap of a member in Node, MB', nodeMegabytes, wanted.megabytes),
   ].every(Boolean)
 }
