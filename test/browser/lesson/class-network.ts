@@ -1,5 +1,6 @@
 // The relay and the computers of a class: network namespaces where root allows them, and otherwise processes on the loopback interface.
 
+import { execFileSync } from 'node:child_process'
 import { type Browser, chromium, type Page } from '@playwright/test'
 import { findHeadlessShell } from '../find-chromium.ts'
 import { canCreateNetworkNamespaces, createNetworkSwitch, type NetworkedBrowser } from '../swarm/network-namespaces.ts'
@@ -59,8 +60,9 @@ async function networkOnLoopback(): Promise<ClassNetwork> {
     async computer() {
       const browser = await launchOnLoopback()
       const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo')
-      // Playwright starts each browser as the leader of a process group.
-      const group = -processInfo.find(({ type }) => type === 'browser')!.id
+      const { id } = processInfo.find(({ type }) => type === 'browser')!
+      // Playwright starts each browser in a process group of its own, whose leader may be a shell script.
+      const group = -Number(execFileSync('ps', ['-o', 'pgid=', '-p', `${id}`], { encoding: 'utf8' }))
       const plugIn = () => void process.kill(group, 'SIGCONT')
       undo.push(() => browser.close(), plugIn)
       return { page: await openPage(browser), unplug: () => void process.kill(group, 'SIGSTOP'), plugIn }
