@@ -101,7 +101,10 @@ async function disconnectStudent(): Promise<void> {
 
 async function cutClass(): Promise<void> {
   const seats = lecturer.locator('.seat')
-  await lecturer.locator('.seat-map').scrollIntoViewIfNeeded()
+  // The lab of the lecturer leaves the viewport: the screens of the class must go on all the same.
+  await lecturer.setViewportSize({ width: 800, height: 300 })
+  await seats.first().evaluate(seat => seat.scrollIntoView())
+  await expect(lecturer.locator('swarm-lab')).not.toBeInViewport()
   const first = (await seats.first().boundingBox())!
   await lecturer.mouse.move(first.x + first.width - 4, first.y + 4)
   await lecturer.mouse.down()
@@ -112,6 +115,8 @@ async function cutClass(): Promise<void> {
   for (const page of students) await expect(cut(page)).toBeVisible()
   await press(lecturer, 'Reconnect all')
   for (const page of students) await expect(cut(page)).toHaveCount(0)
+  await lecturer.setViewportSize({ width: 1280, height: 720 })
+  await lecturer.locator('swarm-lab').scrollIntoViewIfNeeded()
 }
 
 async function saveFiles(): Promise<void> {

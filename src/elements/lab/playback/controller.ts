@@ -1,5 +1,5 @@
 // Playback loop: advances a session's clock on each animation frame, and rests at each moment long enough to read its
-// caption. A scenario takes less than a minute. Pauses when the element leaves the viewport.
+// caption. A scenario takes less than a minute. A simulated run pauses when the element leaves the viewport.
 
 import type { ReactiveController, ReactiveControllerHost } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
@@ -80,7 +80,9 @@ export class PlaybackController implements ReactiveController {
 
   #onFrame(nowMs: number): void {
     const session = this.#session()
-    if (session === null || !this.#isVisible()) return this.pause()
+    if (session === null) return this.pause()
+    // A lecturer who scrolls to the seats must not freeze the screens of the class.
+    if (!this.#isVisible()) return session.isLive ? this.#requestFrame(session) : this.pause()
     const elapsedMs = Math.max(0, Math.min(frameMsMax, nowMs - this.#lastMs))
     this.#lastMs = nowMs
     this.#restsForMs -= elapsedMs
