@@ -2,6 +2,7 @@
 
 import { agreedIntervals } from './agreed-intervals.ts'
 import { availabilityTables } from './availability.ts'
+import { backupTasks } from './backup-tasks.ts'
 import { blockchains } from './blockchain.ts'
 import { clockOffsets } from './clock-offsets.ts'
 import { clockSynchronization } from './clock-synchronization.ts'
@@ -23,7 +24,7 @@ import { merkleTrees } from './merkle-proofs.ts'
 import { messageCounts } from './message-counts.ts'
 import { selfishMiningRevenue } from './mining-attacks.ts'
 import { groupAssignments, partitioners } from './partitioned-logs.ts'
-import { jumpHashes, ketamaRing, redisSlots } from './partitionings.ts'
+import { jumpHashes, ketamaRing, maglevTables, redisSlots } from './partitionings.ts'
 import { proofOfStakeTopics } from './proof-of-stake.ts'
 import { queues, weightedTurns } from './queues.ts'
 import { dottedVersionVectors, partialQuorums, staleness } from './quorum-stores.ts'
@@ -63,6 +64,7 @@ export const topics: readonly Topic[] = [
   zookeeperVotes,
   epidemics,
   collectives,
+  backupTasks,
   erasureCodes,
   rollingChecksums,
   failureDetectors,
@@ -70,6 +72,7 @@ export const topics: readonly Topic[] = [
   ketamaRing,
   redisSlots,
   jumpHashes,
+  maglevTables,
   partitioners,
   groupAssignments,
   weightedTurns,
