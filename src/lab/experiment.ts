@@ -82,7 +82,7 @@ export function runExperiment(experiment: Experiment): ExperimentReport {
     experiment.onTraceEvent?.(event)
   })
   const endMs = experiment.durationMs ?? scenario.durationMs
-  simulator.runUntil(() => experiment.stopsAtFirstViolation === true && monitor.firstViolation !== null, endMs)
+  simulator.runUntil(() => experiment.stopsAtFirstViolation === true && monitor.firstBrokenRule !== null, endMs)
   const known = [...(scenario.script ?? []), ...triggeredFaults, ...(experiment.manualActions ?? []).flatMap(faultsIn)]
   return {
     rules: monitor.finalReports(),

@@ -1,13 +1,9 @@
-// A BroadcastChannel that connects nobody: the peers of a test are laptops, not tabs of one browser.
+// Mutes all BroadcastChannels of a test file: the peers of a test are laptops, not tabs of one browser.
 
 import { afterEach, beforeEach, vi } from 'vitest'
-
-class MuteBroadcastChannel extends EventTarget {
-  postMessage(): void {}
-  close(): void {}
-}
+import { UnconnectedBroadcastChannel } from './unconnected-broadcast-channel.ts'
 
 export function muteBroadcastChannels(): void {
-  beforeEach(() => void vi.stubGlobal('BroadcastChannel', MuteBroadcastChannel))
+  beforeEach(() => void vi.stubGlobal('BroadcastChannel', UnconnectedBroadcastChannel))
   afterEach(() => void vi.unstubAllGlobals())
 }

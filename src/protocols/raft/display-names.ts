@@ -160,7 +160,7 @@ export const displayNames: DisplayNames = {
   hasRecentLeaderContact: ['hears its leader', 'oye a su líder', 'ouve seu líder'],
   incomingSnapshot: ['snapshot being received', 'instantánea que llega', 'snapshot que chega'],
   pendingReads: ['pending reads', 'lecturas pendientes', 'leituras pendentes'],
-  isElectionTimerRunning: ['waits for an election', 'espera una elección', 'espera uma eleição'],
+  isRandomTimeoutRunning: ['waits for an election', 'espera una elección', 'espera uma eleição'],
   noOpIndex: ['first entry of its term', 'primera entrada de su mandato', 'primeira entrada do seu mandato'],
   followers: ['followers', 'seguidores', 'seguidores'],
   peer: ['server', 'servidor', 'servidor'],

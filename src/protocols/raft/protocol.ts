@@ -165,7 +165,7 @@ export function raft(
       configuration: latest.configuration,
       configurationIndex: latest.index,
       role: newFollower(null, isRestarted),
-      isElectionTimerRunning: false,
+      isRandomTimeoutRunning: false,
     }
   }
 
