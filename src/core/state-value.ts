@@ -99,6 +99,7 @@ export function findDifference(left: unknown, right: unknown): string | null {
     const [leftItems, rightItems] = [left as ArrayLike<unknown>, right as ArrayLike<unknown>]
     if (!isSameType || leftItems.length !== rightItems.length) return ''
     for (let index = 0; index < leftItems.length; index++) {
+      if (leftItems[index] === rightItems[index]) continue // without a call for each byte
       const path = findDifference(leftItems[index], rightItems[index])
       if (path !== null) return `.${index}${path}`
     }
