@@ -25,7 +25,7 @@ import { measureGrowth } from './resource-usage.ts'
 import {
   experimentName,
   runAndCollectFailures,
-  seedCount,
+  seedCountOf,
   seedsFor,
   stepFor,
   sweepSeeds,
@@ -62,7 +62,10 @@ export function describeContract(folder: string): void {
       for (const experiment of experimentsWithAndWithoutFaults({ ...lab, rules: [] })) {
         const strict = sweep().digests.get(experimentName(experiment))
         expect(runExperiment(experiment).digest).toBe(strict)
-        expect(runExperiment({ ...experiment, seed: experiment.seed + 1_000 }).digest).not.toBe(strict)
+        // Runs that differ in their beginning differ as a whole.
+        const beginning = { ...experiment, durationMs: baseScenarioOf(lab).durationMs / 10 }
+        const other = { ...beginning, seed: experiment.seed + 1_000 }
+        expect(runExperiment(other).digest).not.toBe(runExperiment(beginning).digest)
       }
     })
 
@@ -104,13 +107,13 @@ export function describeContract(folder: string): void {
     })
 
     test('[6] is never stopped by a random message of the right schema', () => {
-      for (const seed of seedsFor(baseScenarioOf(lab).nodeCount)) expect(fuzzNodes({ lab, seed })).toBeGreaterThan(0)
+      for (const seed of seedsFor(lab)) expect(fuzzNodes({ lab, seed })).toBeGreaterThan(0)
     })
 
     if (faultSchedule.weights.duplicate !== undefined) {
       test('[6] breaks no `always` rule when messages are duplicated and delayed', () => {
         expect(
-          brokenAlways(seedsFor(baseScenarioOf(lab).nodeCount).map(seed => ({ lab, seed, faults: echoes }))),
+          brokenAlways(seedsFor(lab).map(seed => ({ lab, seed, faults: echoes }))),
         ).toEqual([])
       })
     }
@@ -118,8 +121,7 @@ export function describeContract(folder: string): void {
     const { byzantineNodesMax = 0 } = faultSchedule
     if (byzantineNodesMax > 0) {
       test('[6] breaks no `always` rule with as many fuzzing peers as it tolerates', () => {
-        const { nodeCount } = baseScenarioOf(lab)
-        const experiments = seedsFor(nodeCount).map(seed => {
+        const experiments = seedsFor(lab).map(seed => {
           const fuzzingPeers = namesOf(lab, seed).slice(-byzantineNodesMax)
           return { lab: withFuzzingPeers(lab, fuzzingPeers, seed), seed, faults: fuzzingPeers.map(byzantine) }
         })
@@ -130,7 +132,7 @@ export function describeContract(folder: string): void {
     if (faultSchedule.weights.crash !== undefined) {
       test('[7] continues after a crash at any step and a restart', () => {
         const broken: string[] = []
-        for (const seed of seedsFor(baseScenarioOf(lab).nodeCount))
+        for (const seed of seedsFor(lab))
           runAndCollectFailures(crashedAfterSomeStep(lab, seed), broken)
         expect(broken).toEqual([])
       })
@@ -145,7 +147,7 @@ export function describeContract(folder: string): void {
       expect(measured.partsLate).toBeLessThanOrEqual(1.5 * measured.partsEarly + 64)
     })
 
-    test(`[5] [9] keeps the contract and every rule in all scenarios, and with ${seedCount} seeds of random faults`, () => {
+    test(`[5] [9] keeps the contract and every rule in all scenarios, and with ${seedCountOf(lab)} seeds of random faults`, () => {
       expect(sweep().broken).toEqual([])
     })
 

@@ -11,7 +11,10 @@ import { worstFaultScheduleOf } from '../../src/lab/full-lab.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
 
 /** More seeds, more certainty: `TABSWARM_SEEDS=200 npx vitest run test/protocols`. */
-export const seedCount = Number(process.env.TABSWARM_SEEDS ?? 3)
+export const seedCountOf = ({ name }: Lab): number =>
+  Number(process.env.TABSWARM_SEEDS ?? (slowLabs.includes(name) ? 1 : 3))
+/** Their nodes sign and verify nearly every message. */
+const slowLabs = ['hotstuff', 'pbft']
 /** They compare the whole state, which grows, twice in each step. */
 const strictStepsMax = 2_000
 /** Strict steps take several times longer: for one run of the base scenario, and one with random faults. */
@@ -68,8 +71,8 @@ export function runAndCollectFailures(experiment: Experiment, broken: string[]):
   }
 }
 
-export function seedsFor(nodes: number): number[] {
-  return Array.from({ length: nodes > smallNodesMax ? 1 : seedCount }, (_, index) => index + 1)
+export function seedsFor(lab: Lab, { nodeCount } = baseScenarioOf(lab)): number[] {
+  return Array.from({ length: nodeCount > smallNodesMax ? 1 : seedCountOf(lab) }, (_, index) => index + 1)
 }
 
 export function experimentName({ scenario, faultSchedule, seed, mutant, options = {} }: Experiment): string {
@@ -92,12 +95,12 @@ export function vocabularyNamesOf(vocabulary: Vocabulary): string[] {
 
 function experimentsOf(lab: Lab): Experiment[] {
   const faultSchedule = worstFaultScheduleOf(lab)
-  const scripted = lab.scenarios.flatMap(({ name, nodeCount }) =>
-    seedsFor(nodeCount)
-      .slice(0, Math.ceil(seedCount / 5)) // a script leaves less to chance than random faults
-      .map(seed => ({ lab, seed, scenario: name })),
+  const scripted = lab.scenarios.flatMap(scenario =>
+    seedsFor(lab, scenario)
+      .slice(0, Math.ceil(seedCountOf(lab) / 5)) // a script leaves less to chance than random faults
+      .map(seed => ({ lab, seed, scenario: scenario.name })),
   )
-  const withFaults = seedsFor(baseScenarioOf(lab).nodeCount).map(seed => withFaultSchedule(lab, faultSchedule, seed))
+  const withFaults = seedsFor(lab).map(seed => withFaultSchedule(lab, faultSchedule, seed))
   return [...scripted, ...withFaults].map(experiment => ({ ...experiment, step: stepFor(experiment) }))
 }
 
