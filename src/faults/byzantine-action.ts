@@ -1,11 +1,24 @@
 // Byzantine nodes as data, with a schema: actions that change the messages of a node that runs the correct protocol. A page
 // needs the schema only for faults that come from outside.
 
-import { int, list, nullable, peer, type Schema, text, uint, type VariantOf, variantOf } from '../core/schema.ts'
+import {
+  int,
+  intBetween,
+  list,
+  nullable,
+  peer,
+  type Schema,
+  text,
+  uint,
+  type VariantOf,
+  variantOf,
+} from '../core/schema.ts'
 import { wireValue } from '../core/wire-value.ts'
 
 /** The messages that an action applies to; `null` means any. */
 const target = { message: nullable(text), to: nullable(peer) }
+
+export const byzantineDelayMsMax = 60_000
 
 export const byzantineActions = {
   /** Omits the message. */
@@ -20,6 +33,8 @@ export const byzantineActions = {
   repeat: { ...target, times: uint },
   /** Sends the latest message of the same type from an earlier step instead. */
   replay: target,
+  /** Sends the message so much later. Of several delays the longest counts. */
+  delay: { ...target, byMs: intBetween(0, byzantineDelayMsMax) },
 } as const
 
 export type ByzantineAction = VariantOf<typeof byzantineActions>

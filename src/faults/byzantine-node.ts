@@ -40,6 +40,14 @@ export const signatureOf =
   (message: Message<V>): Message<V> =>
     signAgain !== undefined && isWellFormed(vocabulary, message) ? signAgain(message, sender) : message
 
+/** How long a node with these actions holds a message back. The network adds it to the latency. */
+export const byzantineDelayMs = (actions: readonly ByzantineAction[], send: AddressedMessage): number =>
+  actions.reduce(
+    (longest, action) =>
+      action.type === 'delay' && isTargetOf(action, send) ? Math.max(longest, action.byMs) : longest,
+    0,
+  )
+
 /** It remains false: signing again would replace it. */
 const claimsSignature = (action: ByzantineAction): boolean =>
   action.type === 'claim' && action.field.split('.').at(-1) === 'signature'
@@ -82,15 +90,19 @@ function applyByzantineAction<V extends Vocabulary>(
       return Array.from({ length: Math.min(action.times, repeatTimesMax) }, () => send)
     case 'replay':
       return [{ ...send, message: sentMessages.get(send.message.type) ?? send.message }]
+    case 'delay': // see `byzantineDelayMs`
+      return [send]
     default:
       return unreachable(action)
   }
 }
 
-function isTargetOf(
-  action: ByzantineAction,
-  { to, message }: { readonly to: PeerId; readonly message: { readonly type: string } },
-): boolean {
+interface AddressedMessage {
+  readonly to: PeerId
+  readonly message: { readonly type: string }
+}
+
+function isTargetOf(action: ByzantineAction, { to, message }: AddressedMessage): boolean {
   return (action.message === null || action.message === message.type) && (action.to === null || action.to === to)
 }
 

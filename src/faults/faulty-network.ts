@@ -4,6 +4,8 @@ import { encode, schemasOf } from '../core/codec.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Message, Vocabulary } from '../core/protocol.ts'
 import type { Random } from '../core/seeded-random.ts'
+import type { ByzantineAction } from './byzantine-action.ts'
+import { byzantineDelayMs } from './byzantine-node.ts'
 import type { Fault } from './fault.ts'
 import {
   conditionsAfterFault,
@@ -23,6 +25,7 @@ export type DeliveryPlan =
 interface Sender {
   readonly peer: PeerId
   readonly networkRandom: Random
+  readonly byzantineActions: readonly ByzantineAction[]
 }
 
 export class FaultyNetwork<V extends Vocabulary> {
@@ -49,13 +52,15 @@ export class FaultyNetwork<V extends Vocabulary> {
     this.#conditions = conditionsAfterFault(this.#conditions, fault, this.initialConditions)
   }
 
-  /** Loss and delay of a message, including what order and bandwidth add. */
+  /** Loss and delay of a message, including what order, bandwidth and a Byzantine sender add. */
   planDelivery(from: Sender, to: PeerId, message: Message<V>, nowUs: number): DeliveryPlan {
     const { isFifo, bytesPerMs } = this.#conditions
     if (isLinkCut(this.#conditions, from.peer, to)) return lostByCut
     const conditions = linkConditionsOf(this.#conditions, from.peer, to)
     if (happens(conditions.lossPerMille, from.networkRandom)) return lostByChance
-    const copyDelaysUs = drawCopyDelaysUs(conditions, from.networkRandom)
+    const heldUs =
+      from.byzantineActions.length === 0 ? 0 : 1000 * byzantineDelayMs(from.byzantineActions, { to, message })
+    const copyDelaysUs = drawCopyDelaysUs(conditions, from.networkRandom, heldUs)
     if (!isFifo && bytesPerMs === 0) return { type: 'carried', copyDelaysUs }
     const link = linkKey(from.peer, to)
     const waitUs = bytesPerMs === 0 ? 0 : this.#transmissionUs(link, message, nowUs)
@@ -86,12 +91,12 @@ export class FaultyNetwork<V extends Vocabulary> {
 const lostByCut: DeliveryPlan = { type: 'lost', reason: 'cut' }
 const lostByChance: DeliveryPlan = { type: 'lost', reason: 'loss' }
 
-function drawCopyDelaysUs(conditions: LinkConditions, random: Random): readonly number[] {
+function drawCopyDelaysUs(conditions: LinkConditions, random: Random, heldUs: number): readonly number[] {
   const { lowMs, highMs, reorderPerMille, reorderByMs, duplicatePerMille } = conditions
-  const delayUs = random.between(lowMs * 1000, highMs * 1000)
+  const delayUs = heldUs + random.between(lowMs * 1000, highMs * 1000)
   const firstUs = happens(reorderPerMille, random) ? delayUs + reorderByMs * 1000 : delayUs
   if (!happens(duplicatePerMille, random)) return [firstUs]
-  return [firstUs, random.between(lowMs * 1000, (highMs + reorderByMs) * 1000)]
+  return [firstUs, heldUs + random.between(lowMs * 1000, (highMs + reorderByMs) * 1000)]
 }
 
 /** Draws no random number for what never happens. */

@@ -37,6 +37,7 @@ export class Host<V extends Vocabulary, Node, Alarm> {
   readonly clock = new SkewedClock()
   readonly disk: Disk<Durable<V>>
   node: Node | undefined = undefined
+  byzantineActions: readonly ByzantineAction[] = []
   stepDurationUs = 0
   readonly #environment: HostEnvironment<V, Node, Alarm>
   readonly #context: StepContext<V>
@@ -170,6 +171,7 @@ export class Host<V extends Vocabulary, Node, Alarm> {
   setByzantineActions(actions: readonly ByzantineAction[]): void {
     const signature = signatureOf(this.#environment.protocol, this.peer)
     this.#byzantineTransform = actions.length === 0 ? null : byzantineTransform(actions, signature)
+    this.byzantineActions = actions
     this.#wasByzantine ||= actions.length > 0
   }
 
@@ -179,7 +181,7 @@ export class Host<V extends Vocabulary, Node, Alarm> {
   }
 
   #processInbox(): void {
-    while (this.#inbox.length > 0 && this.#canStep()) {
+    while (this.#inbox.length > 0 && !this.#isPaused && !this.#isStepping && this.#awaitingSync === null) {
       if (this.#stepEndUs === null && this.stepDurationUs > 0)
         this.#stepEndUs = this.#environment.nowUs + this.stepDurationUs
       if (this.#stepEndUs !== null && this.#stepEndUs > this.#environment.nowUs) {
@@ -192,10 +194,6 @@ export class Host<V extends Vocabulary, Node, Alarm> {
       if (queued.input === null) this.#fireTimer(queued.timer)
       else this.#runStep(queued.input, queued.cause)
     }
-  }
-
-  #canStep(): boolean {
-    return !this.#isPaused && !this.#isStepping && this.#awaitingSync === null
   }
 
   #runStep(input: Input<V>, cause: number | null): void {

@@ -51,6 +51,18 @@ export interface Attacks {
   readonly surround: readonly Fault[]
 }
 
+/** The run in which a reader makes a node a traitor. */
+export interface AdversarySetting<Options = any> {
+  readonly node: PeerId
+  readonly members: readonly PeerId[]
+  readonly options: Options
+  /** The longest that a message takes without faults. */
+  readonly latencyMs: number
+}
+
+/** The faults of each kind of traitor. The formatter has a display name for `adversary.NAME`. */
+export type Adversaries = { readonly [name: string]: readonly Fault[] }
+
 /** What a page loads to show a run, before the rules. */
 export interface LabWithoutRules<V extends Vocabulary = any, Node = any, Options = any, Decisions = any> {
   readonly name: string
@@ -99,6 +111,8 @@ export interface Lab<V extends Vocabulary = any, Node = any, Options = any, Deci
   readonly hasVisibleRequestForm?: true
   /** Attacks that a reader can mount. */
   attacksOn?(peer: PeerId, node: Node): Attacks
+  /** The kinds of traitors among which a reader can choose. */
+  adversaries?(setting: AdversarySetting<Options>): Adversaries
   /** Other protocols for the same problem, and a scenario that they have as well. */
   readonly alternatives?: { readonly protocols: readonly string[]; readonly scenario: string }
   /** Goals that a user reaches by manual actions or options. */

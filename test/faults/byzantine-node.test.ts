@@ -5,7 +5,7 @@ import { type PeerId, peerId } from '../../src/core/ids.ts'
 import type { Effect, Message } from '../../src/core/protocol.ts'
 import { SeededRandom } from '../../src/core/seeded-random.ts'
 import { type ByzantineAction, byzantineAction } from '../../src/faults/byzantine-action.ts'
-import { byzantineTransform, repeatTimesMax } from '../../src/faults/byzantine-node.ts'
+import { byzantineDelayMs, byzantineTransform, repeatTimesMax } from '../../src/faults/byzantine-node.ts'
 import { type CountingVocabulary, countingVocabulary } from '../core/counting-protocol.ts'
 
 const [n2, n3] = ['n2', 'n3'].map(peerId) as [PeerId, PeerId]
@@ -85,6 +85,12 @@ describe('a Byzantine node', () => {
     const often = { type: 'repeat', message: null, to: n2, times: 1_000 } as const
     expect(told(often).length).toBe(repeatTimesMax + 2)
     expect(told(often, often, often, often, often).length).toBe(repeatTimesMax + 2)
+  })
+
+  test('can delay the messages to one peer, by the longest of its delays, and does not change them', () => {
+    const actions = [20, 70, 30].map(byMs => ({ type: 'delay', message: 'add', to: n2, byMs }) as const)
+    expect([toTwo, toThree].map(send => byzantineDelayMs(actions, send))).toEqual([70, 0])
+    expect(told(...actions)).toEqual(honest)
   })
 
   test('replays its previous message, and sends the first one unchanged', () => {

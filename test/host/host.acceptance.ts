@@ -300,6 +300,20 @@ export const hostAcceptance: readonly HostCheck[] = [
     },
   },
   {
+    claim: 'a Byzantine node can hold a message back',
+    async run(fixture) {
+      const { cluster, heard, asked } = await begin(fixture, 0)
+      const delay = { type: 'delay', message: 'told', to: bob, byMs: 200 } as const
+      cluster.injectFault({ type: 'byzantine', node: ann, actions: [delay] })
+      const outcomes = asked(ann, { type: 'keep', amount: 5 })
+      await until(fixture, () => outcomes.length > 0)
+      const { atMs: sentMs } = heard.find(({ input }: any) => isRequest(input))!
+      await until(fixture, () => cluster.node(bob)!.heard.length > 0)
+      const { atMs: arrivedMs } = heard.findLast(({ input }: any) => isMessage(input))!
+      assert(arrivedMs - sentMs >= 199, 'the message arrives after its delay')
+    },
+  },
+  {
     claim: 'a malformed message of a Byzantine node is lost, and its receiver continues',
     async run(fixture) {
       const { cluster, heard, asked } = await begin(fixture, 20)

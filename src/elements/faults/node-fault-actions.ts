@@ -5,7 +5,9 @@ import type { ByzantineAction } from '../../faults/byzantine-action.ts'
 import type { Fault } from '../../faults/fault.ts'
 import { isLinkCut, linkKey } from '../../faults/network-conditions.ts'
 import type { Attacks } from '../../lab/define-lab.ts'
+import { protocolOptionsOf } from '../../lab/experiment.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
+import type { LocalizedFormatter } from '../../lab/localized-formatter.ts'
 import type { InspectorTexts } from '../../locales/inspector/texts.ts'
 
 export interface NodeFaultAction {
@@ -74,6 +76,24 @@ function traitorActions(session: LabSession, node: PeerId, texts: InspectorTexts
   if (attacks !== undefined) return attackActions(attacks, members, texts)
   const faults = traitorFaults(session, node)
   return faults.length === 0 ? [] : [{ ...common(texts.makeTraitor, ...faults), isFromStart: true }]
+}
+
+/** The kinds of traitors that a node can become. */
+export function adversaryActions(
+  session: LabSession,
+  node: PeerId,
+  formatter: LocalizedFormatter,
+): readonly NodeFaultAction[] {
+  const { lab, members, run, history } = session
+  const { status, isHonest } = session.replayedNode(node)
+  if (lab.adversaries === undefined || status === 'down' || !isHonest) return []
+  const options = protocolOptionsOf(lab, run.header)
+  const latencyMs = history.networkConditionsAt(0).everywhere.highMs
+  return Object.entries(lab.adversaries({ node, members, options, latencyMs })).map(([name, faults]) => ({
+    label: formatter.name(`adversary.${name}`),
+    faults,
+    isFromStart: true,
+  }))
 }
 
 /** They make a node lie; none where the protocol is not about traitors. */

@@ -13,7 +13,7 @@ import { LabViewElement } from '../lab-view/base-element.ts'
 import { selectionOf } from '../lab-view/selection.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { type ControlContext, InvalidFieldError, readSchemaControls, renderSchemaControl } from '../schema-control.ts'
-import { injectFaults, nodeFaultActions } from './node-fault-actions.ts'
+import { adversaryActions, injectFaults, type NodeFaultAction, nodeFaultActions } from './node-fault-actions.ts'
 import { parsePartitionGroups, twoHalvesText } from './partition-groups-parser.ts'
 import { PendingEventList } from './pending-event-list.ts'
 import { nodeToAsk, type RequestResult, requestFormsOf, sendRequest } from './send-request.ts'
@@ -87,12 +87,13 @@ export class SwarmFaults extends LabViewElement {
     const { texts } = this.#language
     const node = this.#selectedNode(session)
     if (node === null) return html``
-    return html`${this.#renderNodeChoice(session)}
-      <div class="verbs">
-        ${nodeFaultActions(session, node, texts).map(
-          action => html`<button type="button" @click=${() => this.#inject(action, 'node')}>${action.label}</button>`,
-        )}
+    const buttons = (actions: readonly NodeFaultAction[]) =>
+      html`<div class="verbs">
+        ${actions.map(action => html`<button type="button" @click=${() => this.#inject(action, 'node')}>${action.label}</button>`)}
       </div>`
+    const adversaries = adversaryActions(session, node, this.formatter)
+    return html`${this.#renderNodeChoice(session)} ${buttons(nodeFaultActions(session, node, texts))}
+      ${adversaries.length === 0 ? nothing : html`<details><summary>${texts.chooseAdversary}</summary>${buttons(adversaries)}</details>`}`
   }
 
   #renderNodeChoice(session: LabSession): TemplateResult {

@@ -55,6 +55,7 @@ export const en: InspectorTexts = {
   slowDown: 'Slow it down',
   stopSending: 'Keep it from sending',
   makeTraitor: 'Make it a traitor',
+  chooseAdversary: 'Choose a kind of traitor',
   surround: 'Surround it with false nodes',
   makeHonest: 'Make it honest again',
   lookInside: 'Look inside',

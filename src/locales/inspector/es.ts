@@ -56,6 +56,7 @@ export const es: InspectorTexts = {
   slowDown: 'Ralentizarlo',
   stopSending: 'Impedirle enviar',
   makeTraitor: 'Volverlo traidor',
+  chooseAdversary: 'Elegir un tipo de traidor',
   surround: 'Rodearlo de nodos falsos',
   makeHonest: 'Volverlo honesto',
   lookInside: 'Mirar dentro',

@@ -56,6 +56,7 @@ export const pt: InspectorTexts = {
   slowDown: 'Deixar lento',
   stopSending: 'Impedir de enviar',
   makeTraitor: 'Tornar traidor',
+  chooseAdversary: 'Escolher um tipo de traidor',
   surround: 'Cercá-lo de nós falsos',
   makeHonest: 'Tornar honesto de novo',
   lookInside: 'Olhar por dentro',

@@ -53,6 +53,7 @@ export interface InspectorTexts {
   readonly slowDown: string
   readonly stopSending: string
   readonly makeTraitor: string
+  readonly chooseAdversary: string
   readonly surround: string
   readonly makeHonest: string
   readonly lookInside: string

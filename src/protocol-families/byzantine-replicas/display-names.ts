@@ -67,6 +67,33 @@ export const replicaDisplayNames: DisplayNames = {
   signatureScheme: ['signatures', 'firmas', 'assinaturas'],
   'signatureScheme.modelled': ['simulated', 'simuladas', 'simuladas'],
   'signatureScheme.ed25519': ['real', 'reales', 'reais'],
+  // Kinds of traitors
+  'adversary.equivocation': ['Tells two stories', 'Cuenta dos historias', 'Conta duas histórias'],
+  'adversary.silence': ['Says nothing', 'No dice nada', 'Não diz nada'],
+  'adversary.selectiveSilence': ['Says nothing to some', 'No dice nada a algunos', 'Não diz nada a alguns'],
+  'adversary.slowLeader': [
+    'As leader, is only just fast enough',
+    'Como líder, tarda todo lo que puede',
+    'Como líder, demora o máximo que pode',
+  ],
+  'adversary.wrongDigests': [
+    'Votes with wrong fingerprints',
+    'Vota con huellas equivocadas',
+    'Vota com impressões digitais erradas',
+  ],
+  'adversary.replays': ['Sends old messages again', 'Reenvía mensajes viejos', 'Reenvia mensagens antigas'],
+  'adversary.forgedCertificates': ['Forges proofs', 'Falsifica pruebas', 'Falsifica provas'],
+  'adversary.falseCertificates': [
+    'Shows proofs with too few signatures',
+    'Muestra pruebas con firmas insuficientes',
+    'Mostra provas com assinaturas insuficientes',
+  ],
+  'adversary.lyingReplies': ['Lies to clients', 'Miente a los clientes', 'Mente para os clientes'],
+  'adversary.collusion': [
+    'Lies together with a second traitor',
+    'Miente junto con un segundo traidor',
+    'Mente junto com um segundo traidor',
+  ],
   // Why a request has no answer
   'reason.too many requests are pending': [
     'too many requests are pending',

@@ -66,6 +66,13 @@ export const silence = (message: string | null = null, to: PeerId | null = null)
   to,
 })
 
+export const delay = (message: string | null, byMs: number): ByzantineAction => ({
+  type: 'delay',
+  message,
+  to: null,
+  byMs,
+})
+
 /**
  * Sends earlier messages of these types again. Never name requests: the client on the node of a traitor is honest, and would get the
  * answer to a request that a crash has undone, and whose number it has given to another one.

@@ -6,6 +6,7 @@ import { requestForms } from '../../protocol-families/byzantine-replicas/request
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
 import { rules } from './rules.ts'
+import { adversaries } from './scenarios/adversaries.ts'
 import { equivocation } from './scenarios/byzantine-actions.ts'
 import { randomLies } from './scenarios/random-lies.ts'
 
@@ -14,6 +15,7 @@ export default defineLab({
   rules,
   mutants,
   requestForms,
+  adversaries,
   alternatives: { protocols: ['pbft'], scenario: 'one-seat' },
   // Crashes are no Byzantine faults, because replicas save before they send. A quorum usually runs, and one replica lies.
   faultSchedule: {

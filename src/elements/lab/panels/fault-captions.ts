@@ -86,7 +86,7 @@ function ofFault(fault: Fault, texts: ReaderActionTexts): string {
 
 function ofByzantineActions(actions: readonly ByzantineAction[], texts: ReaderActionTexts): string {
   if (actions.length === 0) return texts.makeHonest
-  return actions.every(({ type }) => type === 'silent') ? texts.stopSending : texts.fault.byzantine
+  return actions.every(({ type, to }) => type === 'silent' && to === null) ? texts.stopSending : texts.fault.byzantine
 }
 
 const overruledFaultSentence = (fault: Fault, { overruled }: ReaderActionTexts): { title: string; text: string } => ({

@@ -163,6 +163,7 @@ export class ContextMenu {
     }
     return renderNodeMenu(session, peer, {
       ...this.#texts(),
+      formatter: this.#formatter.formatter,
       inject: action => this.#inject(action),
       lookInside: this.#lookInside === null ? null : lookInside,
       switchToLink: to => this.#switchToLink(peer, to),

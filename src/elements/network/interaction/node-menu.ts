@@ -3,13 +3,15 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../core/ids.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
+import type { LocalizedFormatter } from '../../../lab/localized-formatter.ts'
 import type { DiagramTexts } from '../../../locales/diagrams/texts.ts'
 import type { InspectorTexts } from '../../../locales/inspector/texts.ts'
-import { type NodeFaultAction, nodeFaultActions } from '../../faults/node-fault-actions.ts'
+import { adversaryActions, type NodeFaultAction, nodeFaultActions } from '../../faults/node-fault-actions.ts'
 
 interface NodeMenuOptions {
   readonly inspector: InspectorTexts
   readonly diagram: DiagramTexts
+  readonly formatter: LocalizedFormatter
   inject(action: NodeFaultAction): void
   /** Null where there is no place for the state of a node. */
   readonly lookInside: (() => void) | null
@@ -20,15 +22,21 @@ interface NodeMenuOptions {
 export function renderNodeMenu(
   session: LabSession,
   peer: PeerId,
-  { inspector, diagram, inject, lookInside, switchToLink }: NodeMenuOptions,
+  { inspector, diagram, formatter, inject, lookInside, switchToLink }: NodeMenuOptions,
 ): TemplateResult {
   const actions = nodeFaultActions(session, peer, inspector)
+  const adversaries = adversaryActions(session, peer, formatter)
   const buttons = (shown: readonly NodeFaultAction[]) =>
     shown.map(action => html`<button type="button" @click=${() => inject(action)}>${action.label}</button>`)
   return html`<div class="verbs list">
       ${buttons(actions.filter(({ isCommon }) => isCommon))}
       ${lookInside === null ? nothing : html`<button type="button" @click=${lookInside}>${inspector.lookInside}</button>`}
     </div>
+    ${
+      adversaries.length === 0
+        ? nothing
+        : html`<details><summary>${inspector.chooseAdversary}</summary><div class="verbs list">${buttons(adversaries)}</div></details>`
+    }
     <details>
       <summary>${inspector.moreActions}</summary>
       <div class="verbs list">${buttons(actions.filter(({ isCommon }) => !isCommon))}</div>

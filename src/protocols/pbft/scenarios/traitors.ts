@@ -4,6 +4,7 @@ import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import { networkLatency } from '../../../faults/network-conditions.ts'
 import {
   buy,
+  delay,
   firstRequest,
   forgedRequest,
   lieToClients,
@@ -179,7 +180,7 @@ export const traitorScenarios: readonly Scenario<Pbft, PbftOptions>[] = [
     network: networkLatency(80, 100),
     options: { viewChangeTimeoutMs: 800, retransmissionMs: 500, statusIntervalMs: 2_000 },
     script: [
-      { atMs: 0, fault: { type: 'delay', lowMs: 550, highMs: 550, from: n1, to: null } },
+      makeByzantine(0, n1, delay(null, 470)),
       buy(10, n3, 'A', 'Ana'),
       buy(1_600, n3, 'B', 'Ben'),
       buy(3_200, n3, 'C', 'Cleo'),

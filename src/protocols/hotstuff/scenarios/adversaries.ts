@@ -1,0 +1,24 @@
+// The kinds of traitors among which a reader of the HotStuff lab can choose.
+
+import type { Adversaries, AdversarySetting } from '../../../lab/define-lab.ts'
+import { replicaAdversaries } from '../../../protocol-families/byzantine-replicas/adversaries.ts'
+import { accomplicesRequest, replay, select } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
+import type { HotStuffOptions } from '../node-state.ts'
+import { claim, proposeInstead } from './byzantine-actions.ts'
+
+export const adversaries = (setting: AdversarySetting<HotStuffOptions>): Adversaries =>
+  replicaAdversaries(setting, {
+    otherRequest: [proposeInstead(accomplicesRequest)],
+    // A request may wait for the current block, and then takes three. Each is a round trip.
+    slowLeader: { message: 'proposal', delayMs: setting.options.viewChangeTimeoutMs / 4 - 2 * setting.latencyMs },
+    wrongDigests: [claim('vote', 'block.hash', 'wrong'), claim('proposal', 'block.executed.digest', 'wrong')],
+    replays: replay('proposal', 'vote', 'newView'),
+    forgedCertificates: [
+      claim('proposal', 'block.justify.block.hash', 'forged'),
+      claim('newView', 'highest.block.hash', 'forged'),
+    ],
+    falseCertificates: [
+      select('proposal', 'block.justify.endorsements', 0),
+      select('newView', 'highest.endorsements', 0),
+    ],
+  })

@@ -1,0 +1,25 @@
+// The kinds of traitors among which a reader of the PBFT lab can choose.
+
+import type { Adversaries, AdversarySetting } from '../../../lab/define-lab.ts'
+import { replicaAdversaries } from '../../../protocol-families/byzantine-replicas/adversaries.ts'
+import { accomplicesRequest, replay, select } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
+import type { PbftOptions } from '../server/options.ts'
+import { claim, forgeCertificate, proposeInstead } from './byzantine-actions.ts'
+
+export const adversaries = (setting: AdversarySetting<PbftOptions>): Adversaries =>
+  replicaAdversaries(setting, {
+    otherRequest: proposeInstead(accomplicesRequest),
+    // A request takes three trips from the pre-prepare to its execution. The fourth is a margin.
+    slowLeader: { message: 'prePrepare', delayMs: setting.options.viewChangeTimeoutMs - 4 * setting.latencyMs },
+    wrongDigests: [
+      claim('prepare', 'proposal.digest', 'wrong'),
+      claim('commit', 'proposal.digest', 'wrong'),
+      claim('checkpoint', 'checkpoint.digest', 'wrong'),
+    ],
+    replays: replay('prePrepare', 'prepare', 'commit', 'viewChange', 'newView'),
+    forgedCertificates: forgeCertificate(accomplicesRequest),
+    falseCertificates: [
+      select('viewChange', 'signed.content.prepared.0.endorsements', 0),
+      select('newView', 'viewChanges', 0),
+    ],
+  })
