@@ -33,6 +33,10 @@ export const byzantineActions = {
   repeat: { ...target, times: uint },
   /** Sends the latest message of the same type from an earlier step instead. */
   replay: target,
+  /** Also sends the unchanged message, after what the actions before this one have made of it. */
+  addOriginal: target,
+  /** Also sends a message of another type, which the protocol would not send. */
+  insert: { ...target, name: text, fields: wireValue },
   /** Sends the message so much later. Of several delays the longest counts. */
   delay: { ...target, byMs: intBetween(0, byzantineDelayMsMax) },
 } as const

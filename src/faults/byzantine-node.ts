@@ -4,6 +4,7 @@ import { unreachable } from '../core/assert.ts'
 import { isWellFormed } from '../core/codec.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Effect, Message, Protocol, Vocabulary } from '../core/protocol.ts'
+import { isRecord } from '../core/schema.ts'
 import type { ByzantineAction } from './byzantine-action.ts'
 
 /** Messages that are sent instead of one. */
@@ -62,13 +63,14 @@ function tamperWithSend<V extends Vocabulary>(
   let sends: readonly SendEffect<V>[] = [honest]
   for (const action of actions) {
     if (!isTargetOf(action, honest)) continue
-    sends = sends.flatMap(send => applyByzantineAction(send, action, sentMessages)).slice(0, repeatTimesMax)
+    sends = sends.flatMap(send => applyByzantineAction(send, honest, action, sentMessages)).slice(0, repeatTimesMax)
   }
   return sends
 }
 
 function applyByzantineAction<V extends Vocabulary>(
   send: SendEffect<V>,
+  honest: SendEffect<V>,
   action: ByzantineAction,
   sentMessages: ReadonlyMap<string, Message<V>>,
 ): readonly SendEffect<V>[] {
@@ -90,6 +92,13 @@ function applyByzantineAction<V extends Vocabulary>(
       return Array.from({ length: Math.min(action.times, repeatTimesMax) }, () => send)
     case 'replay':
       return [{ ...send, message: sentMessages.get(send.message.type) ?? send.message }]
+    case 'addOriginal':
+      return [send, honest]
+    case 'insert':
+      return [
+        send,
+        { ...send, message: { ...(isRecord(action.fields) && action.fields), type: action.name } as Message<V> },
+      ]
     case 'delay': // see `byzantineDelayMs`
       return [send]
     default:

@@ -87,6 +87,19 @@ describe('a Byzantine node', () => {
     expect(told(often, often, often, often, often).length).toBe(repeatTimesMax + 2)
   })
 
+  test('can tell one peer both a lie and the truth', () => {
+    const actions = [
+      { type: 'claim', message: null, to: n2, field: 'amount', value: 7 },
+      { type: 'addOriginal', message: null, to: n2 },
+    ] as const
+    expect(told(...actions)).toEqual([save, { ...toTwo, message: { type: 'add', amount: 7 } }, toTwo, toThree])
+  })
+
+  test('can send a message of another type as well', () => {
+    const insert = { type: 'insert', message: 'add', to: n3, name: 'added', fields: { total: 7 } } as const
+    expect(told(insert)).toEqual([save, toTwo, toThree, { ...toThree, message: { type: 'added', total: 7 } }])
+  })
+
   test('can delay the messages to one peer, by the longest of its delays, and does not change them', () => {
     const actions = [20, 70, 30].map(byMs => ({ type: 'delay', message: 'add', to: n2, byMs }) as const)
     expect([toTwo, toThree].map(send => byzantineDelayMs(actions, send))).toEqual([70, 0])

@@ -10,6 +10,9 @@ export const replicaDecisions = {
   /** Any two quorums have f + 1 replicas in common, so at least one honest one: 2f + 1 of 3f + 1. */
   quorum: (replicas: number): number => Math.ceil((replicas + faultyMax(replicas) + 1) / 2),
 
+  /** Anybody can make keys and sign votes. Quorums overlap only if they consist of replicas. */
+  isSenderHeard: (isReplica: boolean): boolean => isReplica,
+
   /** Only what its client has signed is a request. */
   isRequestAccepted: (isSigned: boolean): boolean => isSigned,
 

@@ -12,7 +12,7 @@ interface SavingContext<Saved> {
 /** Handlers only record what they learn. What follows from it is done by `advance`, and saved if it must survive a crash. */
 export function inputHandlers<Node extends ReplicaNode, Ctx extends SavingContext<Node['durable']>>(
   advance: (node: Node, ctx: Ctx) => void,
-  { mustSave }: ReplicaDecisions,
+  { isSenderHeard, mustSave }: ReplicaDecisions,
 ) {
   const onInput =
     <Args extends unknown[]>(handle: (node: Node, ...args: [...Args, Ctx]) => void) =>
@@ -26,7 +26,8 @@ export function inputHandlers<Node extends ReplicaNode, Ctx extends SavingContex
 
   const amongReplicas = <Message>(handle: (node: Node, message: Message, from: PeerId, ctx: Ctx) => void) =>
     onInput<[Message, PeerId]>((node, message, from, ctx) => {
-      if (node.replicas.includes(ctx.self) && node.replicas.includes(from)) handle(node, message, from, ctx)
+      if (node.replicas.includes(ctx.self) && isSenderHeard(node.replicas.includes(from)))
+        handle(node, message, from, ctx)
     })
 
   return { onInput, amongReplicas }

@@ -5,6 +5,7 @@ import { signatureSchemes } from '../../core/crypto/signature-scheme.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import type { ByzantineAction } from '../../faults/byzantine-action.ts'
+import { networkLatency } from '../../faults/network-conditions.ts'
 import type { KeyMoment, ScriptLine } from '../../trace/scenario.ts'
 import { buySeat } from '../replicated-logs/theatre-seats.ts'
 import {
@@ -15,7 +16,7 @@ import {
   signRequest,
 } from './signed-requests.ts'
 
-export const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
+export const [n1, n2, n3, n4, n5] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4'), peerId('n5')]
 
 export const buy = (atMs: number, node: PeerId, seat: string, buyer: string): ScriptLine<ClientVocabulary> => ({
   atMs,
@@ -73,6 +74,18 @@ export const delay = (message: string | null, byMs: number): ByzantineAction => 
   byMs,
 })
 
+/** After a lie, so that one receiver hears both. */
+export const addOriginal = (message: string): ByzantineAction => ({ type: 'addOriginal', message, to: null })
+
+/** As a client, sends this message with each request, and signs it if it has a signature. */
+export const sendWithRequests = (name: string, fields: WireValue): ByzantineAction => ({
+  type: 'insert',
+  message: 'request',
+  to: null,
+  name,
+  fields,
+})
+
 /**
  * Sends earlier messages of these types again. Never name requests: the client on the node of a traitor is honest, and would get the
  * answer to a request that a crash has undone, and whose number it has given to another one.
@@ -120,6 +133,18 @@ export const momentsOfInventedRequest = (proposal: string): readonly KeyMoment[]
     when: { node: n3, emits: 'executed' },
   },
 ]
+
+/** `lies`: with which the client {n5} votes, and others help it. */
+export const clientVotes = (...lies: readonly ScriptLine<ClientVocabulary>[]) =>
+  ({
+    name: 'client-votes',
+    description: 'A client votes as if it were a replica. Its vote does not count.',
+    nodeCount: 5,
+    durationMs: 500,
+    network: networkLatency(20, 20),
+    options: { replicas: [n1, n2, n3, n4], retransmissionMs: 30 },
+    script: [...lies, buy(10, n5, 'C', 'Cleo')],
+  }) as const
 
 /** By a client outside of the cluster, which signs whatever the traitors need. */
 export const accomplicesRequest = firstRequest(peerId('accomplice'), 'C', 'Finn')

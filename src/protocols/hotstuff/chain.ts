@@ -29,7 +29,7 @@ export function isCertified(
   { block, endorsements }: Certificate,
   { signer, decisions }: HotStuffVariant,
 ): boolean {
-  if (block.hash === '') return block.view === 0 && block.height === 0
+  if (block.hash === '') return decisions.isGenesisAccepted(block)
   const needed = decisions.quorum(replicas.length)
   return decisions.isCertificateAccepted(isEndorsed(signer, 'vote', block, endorsements, replicas, needed))
 }

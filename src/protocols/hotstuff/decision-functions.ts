@@ -18,6 +18,12 @@ export const hotStuffDecisions = {
   /** What is committed elsewhere is locked here, and a leader must build on it (`safeNode`, §4.2). */
   isSafe: (parent: Position, locked: Position): boolean => !isLater(locked, parent),
 
+  /** With two votes at one place in the chain, two blocks could be certified there (`vheight`, §6). */
+  mayVote: (block: BlockId, voted: BlockId): boolean => isLater(block, voted),
+
+  /** Only the beginning of the chain needs no votes. With a later view or height it would pass any lock. */
+  isGenesisAccepted: ({ view, height }: Position): boolean => view === 0 && height === 0,
+
   /** The parent of a certified block is locked, and a lock never moves back (§5). */
   lockAfter: (locked: BlockId, parent: BlockId): BlockId => (isLater(parent, locked) ? parent : locked),
 

@@ -2,7 +2,7 @@
 
 import type { Mutant } from '../../lab/define-lab.ts'
 import { faultyMax } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
-import type { HotStuffDecisions } from './decision-functions.ts'
+import { type HotStuffDecisions, isLater } from './decision-functions.ts'
 import type { HotStuffOptions } from './node-state.ts'
 
 export const mutants: readonly Mutant<HotStuffOptions, HotStuffDecisions>[] = [
@@ -132,5 +132,26 @@ export const mutants: readonly Mutant<HotStuffOptions, HotStuffDecisions>[] = [
     breaks: 'R18',
     scenario: 'silent-leader',
     decisions: { mustSave: () => false },
+  },
+  {
+    name: 'countsClients',
+    description: 'Counts the vote of a client as that of a replica.',
+    breaks: 'R13',
+    scenario: 'client-votes',
+    decisions: { isSenderHeard: () => true },
+  },
+  {
+    name: 'votesTwice',
+    description: 'Votes for each block that a leader proposes for the same place in the chain.',
+    breaks: 'R12',
+    demonstration: { scenario: 'busy', seed: 37, hasRandomFaults: true },
+    decisions: { mayVote: (block, voted) => block.hash !== voted.hash && !isLater(voted, block) },
+  },
+  {
+    name: 'believesBeginnings',
+    description: 'Asks for no proof when a leader says that a later block is the beginning of the chain.',
+    breaks: 'R12',
+    demonstration: { scenario: 'busy', seed: 40, hasRandomFaults: true },
+    decisions: { isGenesisAccepted: () => true },
   },
 ]

@@ -35,9 +35,9 @@ export function vote(node: HotStuffNode, variant: HotStuffVariant, ctx: HotStuff
   const { view, voted, highest } = node.durable
   const leader = primaryOf(node, view)
   const block = node.proposals.get(leader)
-  if (block?.view !== view || !isLater(block, voted) || !isLater(block, highest.block)) return
-  if (!isAcceptable(node, block, variant)) return
+  if (block?.view !== view || !isLater(block, highest.block)) return
   const id = idOf(block)
+  if (!variant.decisions.mayVote(id, voted) || !isAcceptable(node, block, variant)) return
   const blocks = [...chainTo(node, highest), block]
   node.durable = { ...node.durable, voted: id, blocks }
   if (block.request !== null) awaitExecution(node, block.request, variant)

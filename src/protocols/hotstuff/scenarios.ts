@@ -4,6 +4,8 @@ import { networkLatency } from '../../faults/network-conditions.ts'
 import {
   accomplicesRequest,
   buy,
+  clientVotes,
+  firstRequest,
   forgedRequest,
   lieToClients,
   makeByzantine,
@@ -12,12 +14,19 @@ import {
   n2,
   n3,
   n4,
+  n5,
   silence,
 } from '../../protocol-families/byzantine-replicas/scenarios.ts'
 import { keyValueWorkload } from '../../protocol-families/byzantine-replicas/workload.ts'
 import type { Scenario, TriggeredFault } from '../../trace/scenario.ts'
 import type { HotStuffOptions } from './node-state.ts'
-import { beginAgainWith, hideProofs, lieAboutState, proposeInstead } from './scenarios/byzantine-actions.ts'
+import {
+  beginAgainWith,
+  hideProofs,
+  lieAboutState,
+  proposeInstead,
+  voteAsClient,
+} from './scenarios/byzantine-actions.ts'
 import type { HotStuff } from './schemas.ts'
 
 /** A message takes a tenth of a second, so that a reader sees it travel. */
@@ -232,6 +241,7 @@ export const scenarios: readonly Scenario<HotStuff, HotStuffOptions>[] = [
     workload: keyValueWorkload(2, true),
     script: [makeByzantine(0, n2, lieToClients)],
   },
+  clientVotes(makeByzantine(0, n5, voteAsClient(firstRequest(n5, 'C', 'Cleo')))),
   {
     name: 'five-replicas',
     description: 'Five replicas bear one traitor, as four do. But now it takes four votes, and not three.',

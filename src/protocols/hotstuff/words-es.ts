@@ -33,10 +33,11 @@ export const words: LabTexts = {
     'invented-request': 'Petición inventada',
     'silent-leader': 'El líder calla',
     'slow-network': 'Una red lenta',
-    busy: 'Mucho trabajo',
     'lying-answers': 'Respuestas falsas',
+    'client-votes': 'Un cliente vota',
     'five-replicas': 'Cinco réplicas',
     'two-of-seven': 'Dos de siete',
+    busy: 'Mucho trabajo',
   },
   scenarios: {
     'one-seat': 'Siete réplicas venden un asiento. Hablan con su líder, y no entre ellas.',
@@ -48,11 +49,12 @@ export const words: LabTexts = {
     'silent-leader': 'El líder no dice nada. Los demás esperan, y siguen al siguiente.',
     'slow-network':
       'Los mensajes tardan más que la paciencia de las réplicas. A cada líder nuevo le dan el doble de tiempo.',
-    busy: 'Cuatro réplicas atienden a tres clientes, y ninguna miente.',
     'lying-answers': 'Una de cuatro réplicas dice a los clientes lo que quiere. Ellos solo creen lo que dicen dos.',
+    'client-votes': 'Un cliente vota como si fuera una réplica. Su voto no cuenta.',
     'five-replicas':
       'Cinco réplicas soportan un traidor, igual que cuatro. Pero ahora hacen falta cuatro votos, y no tres.',
     'two-of-seven': 'Dos de siete réplicas son traidoras, y se ayudan. Las otras cinco siguen de acuerdo.',
+    busy: 'Cuatro réplicas atienden a tres clientes, y ninguna miente.',
   },
   mutants: {
     smallQuorums: 'Cree a dos de cuatro réplicas, en vez de a tres.',
@@ -73,6 +75,9 @@ export const words: LabTexts = {
     ignoresAnswers: 'Un cliente cree una respuesta en cuanto han contestado dos réplicas, digan lo que digan.',
     restartsTimer: 'Da más tiempo a su líder cada vez que llega un mensaje.',
     savesNothing: 'Guarda sus votos solo en memoria, así que una caída los borra.',
+    countsClients: 'Cuenta el voto de un cliente como el de una réplica.',
+    votesTwice: 'Vota por cada bloque que un líder propone para el mismo lugar de la cadena.',
+    believesBeginnings: 'No pide pruebas cuando un líder dice que un bloque posterior es el comienzo de la cadena.',
   },
   events: {
     certified: '{node} ha reunido suficientes votos para el bloque {height}.',

@@ -33,10 +33,11 @@ export const words: LabTexts = {
     'invented-request': 'Pedido inventado',
     'silent-leader': 'O líder se cala',
     'slow-network': 'Uma rede lenta',
-    busy: 'Muito trabalho',
     'lying-answers': 'Respostas falsas',
+    'client-votes': 'Um cliente vota',
     'five-replicas': 'Cinco réplicas',
     'two-of-seven': 'Dois de sete',
+    busy: 'Muito trabalho',
   },
   scenarios: {
     'one-seat': 'Sete réplicas vendem um assento. Elas falam com seu líder, e não entre si.',
@@ -49,11 +50,12 @@ export const words: LabTexts = {
     'silent-leader': 'O líder não diz nada. Os outros esperam, e seguem o próximo.',
     'slow-network':
       'As mensagens demoram mais que a paciência das réplicas. A cada novo líder elas dão o dobro do tempo.',
-    busy: 'Quatro réplicas atendem três clientes, e nenhuma mente.',
     'lying-answers': 'Uma de quatro réplicas diz aos clientes o que quer. Eles só acreditam no que duas dizem.',
+    'client-votes': 'Um cliente vota como se fosse uma réplica. Seu voto não conta.',
     'five-replicas':
       'Cinco réplicas suportam um traidor, assim como quatro. Mas agora são precisos quatro votos, e não três.',
     'two-of-seven': 'Duas de sete réplicas são traidoras, e se ajudam. As outras cinco continuam de acordo.',
+    busy: 'Quatro réplicas atendem três clientes, e nenhuma mente.',
   },
   mutants: {
     smallQuorums: 'Acredita em duas de quatro réplicas, em vez de três.',
@@ -74,6 +76,9 @@ export const words: LabTexts = {
     ignoresAnswers: 'Um cliente acredita em uma resposta assim que duas réplicas respondem, digam o que disserem.',
     restartsTimer: 'Dá mais tempo a seu líder sempre que chega uma mensagem.',
     savesNothing: 'Guarda seus votos só na memória, e assim uma queda os apaga.',
+    countsClients: 'Conta o voto de um cliente como o de uma réplica.',
+    votesTwice: 'Vota em cada bloco que um líder propõe para o mesmo lugar da cadeia.',
+    believesBeginnings: 'Não pede provas quando um líder diz que um bloco posterior é o começo da cadeia.',
   },
   events: {
     certified: '{node} reuniu votos suficientes para o bloco {height}.',

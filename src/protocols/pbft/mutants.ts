@@ -83,7 +83,7 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     name: 'believesCheckpoints',
     description: 'Believes without checking the signatures that a quorum has the same data.',
     breaks: 'R4',
-    demonstration: { scenario: 'busy', seed: 4, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 8, hasRandomFaults: true },
     decisions: { isCheckpointAccepted: () => true },
   },
   {
@@ -140,7 +140,7 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     description: 'A replica that is behind lets a new leader give a used number to another request.',
     breaks: 'R16',
     options: { viewChangeTimeoutMs: 50, checkpointInterval: 2 },
-    demonstration: { scenario: 'busy', seed: 132, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 556, hasRandomFaults: true },
     decisions: { fitsViewStart: () => true },
   },
   {
@@ -177,5 +177,12 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     breaks: 'R20',
     scenario: 'silent-leader',
     decisions: { mustSave: () => false },
+  },
+  {
+    name: 'countsClients',
+    description: 'Counts the vote of a client as that of a replica.',
+    breaks: 'R1',
+    scenario: 'client-votes',
+    decisions: { isSenderHeard: () => true },
   },
 ]

@@ -2,15 +2,17 @@
 
 import {
   accomplicesRequest,
+  clientVotes,
   makeByzantine,
   n1,
   n2,
   n3,
   n4,
+  n5,
 } from '../../protocol-families/byzantine-replicas/scenarios.ts'
 import { keyValueWorkload } from '../../protocol-families/byzantine-replicas/workload.ts'
 import type { Scenario } from '../../trace/scenario.ts'
-import { proposeInstead } from './scenarios/byzantine-actions.ts'
+import { proposeInstead, voteAsClient } from './scenarios/byzantine-actions.ts'
 import { falseClaimScenarios } from './scenarios/forged-view-changes.ts'
 import { networkScenarios } from './scenarios/network-faults.ts'
 import { traitorScenarios } from './scenarios/traitors.ts'
@@ -21,6 +23,10 @@ export const scenarios: readonly Scenario<Pbft, PbftOptions>[] = [
   ...traitorScenarios,
   ...falseClaimScenarios,
   ...networkScenarios,
+  clientVotes(
+    makeByzantine(0, n1, ...proposeInstead(accomplicesRequest, n2)),
+    makeByzantine(0, n5, ...voteAsClient(accomplicesRequest)),
+  ),
   {
     name: 'five-replicas',
     description: 'Five replicas bear one traitor, as four do. But now it takes four votes, and not three.',

@@ -31,25 +31,28 @@ export const words: LabTexts = {
     'leader-lies': 'El líder miente',
     'two-traitors': 'Dos traidores',
     'silent-leader': 'El líder calla',
+    'slow-leader': 'El líder es lento',
     'wasted-numbers': 'Números desperdiciados',
     'invented-request': 'Petición inventada',
     'lying-answers': 'Respuestas falsas',
     'forged-proof': 'Una prueba falsa',
     'next-leader-lies': 'El siguiente líder miente',
+    'denied-proof': 'Una prueba negada',
     'one-seat': 'Un asiento',
     'left-behind': 'Atrasada',
-    'slow-network': 'Una red lenta',
-    'slow-leader': 'El líder es lento',
-    'denied-proof': 'Una prueba negada',
     'two-proofs': 'Dos pruebas',
-    busy: 'Mucho trabajo',
+    'slow-network': 'Una red lenta',
+    'client-votes': 'Un cliente vota',
     'five-replicas': 'Cinco réplicas',
     'two-of-seven': 'Dos de siete',
+    busy: 'Mucho trabajo',
   },
   scenarios: {
     'leader-lies': 'El líder vende un asiento a dos personas, y luego calla. El siguiente debe cumplir lo prometido.',
     'two-traitors': 'Dos de cuatro son traidores, uno más de lo que cuatro soportan: el asiento se vende dos veces.',
     'silent-leader': 'El líder no dice nada. La compradora pregunta a todos, y ellos eligen a otro líder.',
+    'slow-leader':
+      'El líder responde justo antes de que los demás pierdan la paciencia. Lo conservan: su red podría ser lenta.',
     'wasted-numbers':
       'El líder da a la primera petición el número 100. Nadie podría llevar una lista tan larga, y nadie vota.',
     'invented-request':
@@ -58,27 +61,32 @@ export const words: LabTexts = {
     'forged-proof': 'Un traidor dice que otro comprador tenía tres voces. El siguiente líder revisa las firmas.',
     'next-leader-lies':
       'El siguiente líder empieza con otro comprador que el que tiene el asiento. Los demás calculan, y se niegan.',
+    'denied-proof':
+      'El siguiente líder dice que nadie tenía tres voces para un comprador. Pero necesita las firmas de los demás.',
     'one-seat': 'Siete réplicas venden un asiento. Todos se lo dicen a todos, dos veces.',
     'left-behind':
       'Una réplica está aislada mientras las demás venden seis asientos. Luego toma lo que ellas acordaron.',
+    'two-proofs': 'Dos compradores tienen una prueba para el mismo asiento, de dos líderes. Vale la más reciente.',
     'slow-network':
       'Los mensajes tardan más que la paciencia de las réplicas. A cada líder nuevo le dan el doble de tiempo.',
-    'slow-leader':
-      'El líder responde justo antes de que los demás pierdan la paciencia. Lo conservan: su red podría ser lenta.',
-    'denied-proof':
-      'El siguiente líder dice que nadie tenía tres voces para un comprador. Pero necesita las firmas de los demás.',
-    'two-proofs': 'Dos compradores tienen una prueba para el mismo asiento, de dos líderes. Vale la más reciente.',
-    busy: 'Cuatro réplicas atienden a tres clientes, y ninguna miente.',
+    'client-votes': 'Un cliente vota como si fuera una réplica. Su voto no cuenta.',
     'five-replicas':
       'Cinco réplicas soportan un traidor, igual que cuatro. Pero ahora hacen falta cuatro votos, y no tres.',
     'two-of-seven': 'Dos de siete réplicas son traidoras, y se ayudan. Las otras cinco siguen de acuerdo.',
+    busy: 'Cuatro réplicas atienden a tres clientes, y ninguna miente.',
   },
   mutants: {
     smallQuorums: 'Cree a dos de cuatro réplicas, en vez de a tres.',
     ignoresDigests: 'Cuenta un voto por una petición como un voto por otra.',
+    ignoresViews: 'Cuenta un voto del tiempo de un líder anterior.',
+    votesTwice: 'Vota por cada petición que un líder propone con el mismo número.',
+    executesEarly: 'Ejecuta una petición aunque le falta una voz.',
     hidesCertificates: 'No le dice al siguiente líder lo que ha preparado.',
     believesCertificates: 'Cree que una petición se preparó sin revisar las firmas.',
+    keepsFirstProof: 'De dos peticiones preparadas con el mismo número, un líder nuevo conserva la más antigua.',
+    believesViewChanges: 'Deja que un líder nuevo cambie lo que los demás le han dicho.',
     believesNewViews: 'Acepta cualquier cosa con la que empiece un líder nuevo.',
+    believesCheckpoints: 'Cree sin revisar las firmas que una mayoría suficiente tiene los mismos datos.',
     believesStates: 'Toma los datos de otra réplica sin ninguna prueba.',
     believesRequests: 'Ejecuta peticiones que sus clientes no han firmado.',
     believesOneReply: 'Un cliente cree la primera respuesta, venga de quien venga.',
@@ -86,17 +94,12 @@ export const words: LabTexts = {
     ignoresWatermarks: 'Acepta cualquier número, por alto que sea.',
     joinsOne: 'Deja a su líder en cuanto otra réplica lo hace, que puede ser mentirosa.',
     keepsTimeout: 'Da a cada líder nuevo tan poco tiempo como al anterior.',
-    ignoresViews: 'Cuenta un voto del tiempo de un líder anterior.',
-    votesTwice: 'Vota por cada petición que un líder propone con el mismo número.',
-    executesEarly: 'Ejecuta una petición aunque le falta una voz.',
-    keepsFirstProof: 'De dos peticiones preparadas con el mismo número, un líder nuevo conserva la más antigua.',
-    believesViewChanges: 'Deja que un líder nuevo cambie lo que los demás le han dicho.',
-    believesCheckpoints: 'Cree sin revisar las firmas que una mayoría suficiente tiene los mismos datos.',
     reusesNumbers: 'Una réplica atrasada deja que un líder nuevo dé un número ya usado a otra petición.',
     forgetsProofs: 'Olvida su prueba de una petición cuando el siguiente líder la vuelve a proponer.',
     ignoresAnswers: 'Un cliente cree una respuesta en cuanto han contestado dos réplicas, digan lo que digan.',
     restartsTimer: 'Da más tiempo a su líder cada vez que llega un mensaje.',
     savesNothing: 'Guarda sus votos solo en memoria, así que una caída los borra.',
+    countsClients: 'Cuenta el voto de un cliente como el de una réplica.',
   },
   events: {
     prepared: '{node} ha oído suficientes voces para la petición {sequenceNumber}.',
@@ -107,46 +110,6 @@ export const words: LabTexts = {
     restored: '{node} ha tomado el estado tras la petición {sequenceNumber}.',
   },
   keyMoments: {
-    'sold-to-cleo': {
-      title: 'Vendido a Cleo',
-      caption:
-        '{n4} vende el asiento C a Cleo. {n1} no ha oído lo suficiente para eso, pero tiene una prueba: tres han firmado por ella.',
-    },
-    'proof-is-shown': {
-      title: 'Una prueba',
-      caption: '{n4} está aislado, y le toca liderar a {n2}. {n1} muestra su prueba a todos, y lo firma.',
-    },
-    'proof-is-denied': {
-      title: 'Una prueba negada',
-      caption:
-        '{n2} dice que nadie tiene una prueba, y propone a Emil. Pero para eso necesita la firma de {n1}, y {n3} la comprueba.',
-    },
-    'cleo-keeps-her-seat': {
-      title: 'Sigue siendo suyo',
-      caption: 'Siguen a {n3} en su lugar. {n1} muestra su prueba, {n4} ha vuelto, y Cleo conserva su asiento.',
-    },
-    'proof-for-cleo': {
-      title: 'Una prueba para Cleo',
-      caption: '{n1} lidera. {n3} tiene tres firmas a favor de Cleo: eso es una prueba. Pero ya nadie oye a {n3}.',
-    },
-    'sold-to-emil': {
-      title: 'Vendido a Emil',
-      caption: 'Los demás no saben de ella. Siguen a {n2}, firman por Emil, y le venden el mismo asiento.',
-    },
-    'later-proof-counts': {
-      title: 'La prueba posterior',
-      caption:
-        '{n3} ha vuelto, y lidera, con su prueba antigua a favor de Cleo. La de Emil es de un líder posterior, así que el asiento sigue siendo suyo.',
-    },
-    'takes-its-time': {
-      title: 'Sin prisa',
-      caption: 'Ana quiere el asiento A. {n1} lidera, y envía cada mensaje con medio segundo de retraso.',
-    },
-    'just-in-time': {
-      title: 'Justo a tiempo',
-      caption:
-        'Ana tiene su asiento justo antes de que los demás pierdan la paciencia. No pueden distinguir a {n1} de una red lenta, y lo conservan.',
-    },
     'two-stories': {
       title: 'Dos historias',
       caption: '{n1} lidera, y miente. A {n2} le dice: el asiento C es de {Emil}. A {n3} y {n4}: es de {Cleo}.',
@@ -204,6 +167,15 @@ export const words: LabTexts = {
       title: 'Ana tiene asiento',
       caption: '{n2} escribe lo que Ana quiere. Un líder que calla cuesta tiempo, y nada más.',
     },
+    'takes-its-time': {
+      title: 'Sin prisa',
+      caption: 'Ana quiere el asiento A. {n1} lidera, y envía cada mensaje con medio segundo de retraso.',
+    },
+    'just-in-time': {
+      title: 'Justo a tiempo',
+      caption:
+        'Ana tiene su asiento justo antes de que los demás pierdan la paciencia. No pueden distinguir a {n1} de una red lenta, y lo conservan.',
+    },
     'number-one-hundred': {
       title: 'Número 100',
       caption: 'Ana quiere el asiento A. Es el primero que se vende, pero {n1} lo escribe en la línea 100.',
@@ -250,6 +222,24 @@ export const words: LabTexts = {
       caption:
         'Tiene que mostrar lo que otros tres le dijeron. {n3} calcula: de ahí sale {Cleo}. Se niega, lidera él mismo, y escribe {Cleo}.',
     },
+    'sold-to-cleo': {
+      title: 'Vendido a Cleo',
+      caption:
+        '{n4} vende el asiento C a Cleo. {n1} no ha oído lo suficiente para eso, pero tiene una prueba: tres han firmado por ella.',
+    },
+    'proof-is-shown': {
+      title: 'Una prueba',
+      caption: '{n4} está aislado, y le toca liderar a {n2}. {n1} muestra su prueba a todos, y lo firma.',
+    },
+    'proof-is-denied': {
+      title: 'Una prueba negada',
+      caption:
+        '{n2} dice que nadie tiene una prueba, y propone a Emil. Pero para eso necesita la firma de {n1}, y {n3} la comprueba.',
+    },
+    'cleo-keeps-her-seat': {
+      title: 'Sigue siendo suyo',
+      caption: 'Siguen a {n3} en su lugar. {n1} muestra su prueba, {n4} ha vuelto, y Cleo conserva su asiento.',
+    },
     'leader-tells-all': {
       title: 'Uno a todos',
       caption: 'Ana quiere el asiento A. {n1} lidera, y se lo dice a los otros seis.',
@@ -280,6 +270,19 @@ export const words: LabTexts = {
       title: 'De vuelta',
       caption:
         '{n4} ha vuelto, y las notas que necesita ya no están. Recibe en su lugar la lista de los asientos, firmada por tres. {n3} envía una falsa, en vano.',
+    },
+    'proof-for-cleo': {
+      title: 'Una prueba para Cleo',
+      caption: '{n1} lidera. {n3} tiene tres firmas a favor de Cleo: eso es una prueba. Pero ya nadie oye a {n3}.',
+    },
+    'sold-to-emil': {
+      title: 'Vendido a Emil',
+      caption: 'Los demás no saben de ella. Siguen a {n2}, firman por Emil, y le venden el mismo asiento.',
+    },
+    'later-proof-counts': {
+      title: 'La prueba posterior',
+      caption:
+        '{n3} ha vuelto, y lidera, con su prueba antigua a favor de Cleo. La de Emil es de un líder posterior, así que el asiento sigue siendo suyo.',
     },
   },
   evidence: {

@@ -31,25 +31,28 @@ export const words: LabTexts = {
     'leader-lies': 'O líder mente',
     'two-traitors': 'Dois traidores',
     'silent-leader': 'O líder se cala',
+    'slow-leader': 'O líder é lento',
     'wasted-numbers': 'Números desperdiçados',
     'invented-request': 'Pedido inventado',
     'lying-answers': 'Respostas falsas',
     'forged-proof': 'Uma prova falsa',
     'next-leader-lies': 'O próximo líder mente',
+    'denied-proof': 'Uma prova negada',
     'one-seat': 'Um assento',
     'left-behind': 'Atrasada',
-    'slow-network': 'Uma rede lenta',
-    'slow-leader': 'O líder é lento',
-    'denied-proof': 'Uma prova negada',
     'two-proofs': 'Duas provas',
-    busy: 'Muito trabalho',
+    'slow-network': 'Uma rede lenta',
+    'client-votes': 'Um cliente vota',
     'five-replicas': 'Cinco réplicas',
     'two-of-seven': 'Dois de sete',
+    busy: 'Muito trabalho',
   },
   scenarios: {
     'leader-lies': 'O líder vende um assento a duas pessoas, e depois se cala. O próximo tem de cumprir a promessa.',
     'two-traitors': 'Dois de quatro são traidores, um a mais do que quatro suportam: o assento é vendido duas vezes.',
     'silent-leader': 'O líder não diz nada. A compradora pergunta a todos, e eles escolhem outro líder.',
+    'slow-leader':
+      'O líder responde pouco antes de os outros perderem a paciência. Eles o mantêm: a rede dele pode ser lenta.',
     'wasted-numbers':
       'O líder dá ao primeiro pedido o número 100. Ninguém poderia manter uma lista tão longa, e ninguém vota.',
     'invented-request': 'O líder inventa um pedido que nenhum cliente fez. Ninguém o assinou, então ninguém vota nele.',
@@ -57,26 +60,31 @@ export const words: LabTexts = {
     'forged-proof': 'Um traidor diz que outro comprador tinha três vozes. O próximo líder confere as assinaturas.',
     'next-leader-lies':
       'O próximo líder começa com outro comprador, não com quem tem o assento. Os outros calculam, e recusam.',
+    'denied-proof':
+      'O próximo líder diz que ninguém tinha três vozes para um comprador. Mas ele precisa das assinaturas dos outros.',
     'one-seat': 'Sete réplicas vendem um assento. Todos dizem a todos, duas vezes.',
     'left-behind':
       'Uma réplica está isolada enquanto as outras vendem seis assentos. Depois recebe o que elas decidiram.',
-    'slow-network': 'As mensagens demoram mais que a paciência das réplicas. Cada novo líder recebe o dobro do tempo.',
-    'slow-leader':
-      'O líder responde pouco antes de os outros perderem a paciência. Eles o mantêm: a rede dele pode ser lenta.',
-    'denied-proof':
-      'O próximo líder diz que ninguém tinha três vozes para um comprador. Mas ele precisa das assinaturas dos outros.',
     'two-proofs': 'Dois compradores têm uma prova para o mesmo assento, de dois líderes. Vale a mais recente.',
-    busy: 'Quatro réplicas atendem três clientes, e nenhuma mente.',
+    'slow-network': 'As mensagens demoram mais que a paciência das réplicas. Cada novo líder recebe o dobro do tempo.',
+    'client-votes': 'Um cliente vota como se fosse uma réplica. Seu voto não conta.',
     'five-replicas':
       'Cinco réplicas suportam um traidor, assim como quatro. Mas agora são precisos quatro votos, e não três.',
     'two-of-seven': 'Duas de sete réplicas são traidoras, e se ajudam. As outras cinco continuam de acordo.',
+    busy: 'Quatro réplicas atendem três clientes, e nenhuma mente.',
   },
   mutants: {
     smallQuorums: 'Acredita em duas de quatro réplicas, em vez de três.',
     ignoresDigests: 'Conta um voto por um pedido como um voto por outro.',
+    ignoresViews: 'Conta um voto do tempo de um líder anterior.',
+    votesTwice: 'Vota em cada pedido que um líder propõe com o mesmo número.',
+    executesEarly: 'Executa um pedido embora falte uma voz.',
     hidesCertificates: 'Não diz ao próximo líder o que preparou.',
     believesCertificates: 'Acredita que um pedido foi preparado sem conferir as assinaturas.',
+    keepsFirstProof: 'De dois pedidos preparados com o mesmo número, um novo líder mantém o mais antigo.',
+    believesViewChanges: 'Deixa um novo líder mudar o que os outros lhe disseram.',
     believesNewViews: 'Aceita qualquer coisa com que um novo líder comece.',
+    believesCheckpoints: 'Acredita sem conferir as assinaturas que uma maioria suficiente tem os mesmos dados.',
     believesStates: 'Recebe os dados de outra réplica sem nenhuma prova.',
     believesRequests: 'Executa pedidos que seus clientes não assinaram.',
     believesOneReply: 'Um cliente acredita na primeira resposta, venha de quem vier.',
@@ -84,17 +92,12 @@ export const words: LabTexts = {
     ignoresWatermarks: 'Aceita qualquer número, por mais alto que seja.',
     joinsOne: 'Abandona seu líder assim que outra réplica o faz, que pode ser mentirosa.',
     keepsTimeout: 'Dá a cada novo líder tão pouco tempo quanto ao anterior.',
-    ignoresViews: 'Conta um voto do tempo de um líder anterior.',
-    votesTwice: 'Vota em cada pedido que um líder propõe com o mesmo número.',
-    executesEarly: 'Executa um pedido embora falte uma voz.',
-    keepsFirstProof: 'De dois pedidos preparados com o mesmo número, um novo líder mantém o mais antigo.',
-    believesViewChanges: 'Deixa um novo líder mudar o que os outros lhe disseram.',
-    believesCheckpoints: 'Acredita sem conferir as assinaturas que uma maioria suficiente tem os mesmos dados.',
     reusesNumbers: 'Uma réplica atrasada deixa um novo líder dar um número já usado a outro pedido.',
     forgetsProofs: 'Esquece sua prova de um pedido quando o próximo líder o propõe de novo.',
     ignoresAnswers: 'Um cliente acredita em uma resposta assim que duas réplicas respondem, digam o que disserem.',
     restartsTimer: 'Dá mais tempo a seu líder sempre que chega uma mensagem.',
     savesNothing: 'Guarda seus votos só na memória, e assim uma queda os apaga.',
+    countsClients: 'Conta o voto de um cliente como o de uma réplica.',
   },
   events: {
     prepared: '{node} ouviu vozes suficientes para o pedido {sequenceNumber}.',
@@ -105,46 +108,6 @@ export const words: LabTexts = {
     restored: '{node} recebeu o estado depois do pedido {sequenceNumber}.',
   },
   keyMoments: {
-    'sold-to-cleo': {
-      title: 'Vendido a Cleo',
-      caption:
-        '{n4} vende o assento C a Cleo. {n1} não ouviu o suficiente para isso, mas tem uma prova: três assinaram por ela.',
-    },
-    'proof-is-shown': {
-      title: 'Uma prova',
-      caption: '{n4} está isolado, e é a vez de {n2} liderar. {n1} mostra sua prova a todos, e assina isso.',
-    },
-    'proof-is-denied': {
-      title: 'Uma prova negada',
-      caption:
-        '{n2} diz que ninguém tem uma prova, e propõe Emil. Mas para isso precisa da assinatura de {n1}, e {n3} a confere.',
-    },
-    'cleo-keeps-her-seat': {
-      title: 'Continua dela',
-      caption: 'Eles seguem {n3} em vez dele. {n1} mostra sua prova, {n4} voltou, e Cleo fica com seu assento.',
-    },
-    'proof-for-cleo': {
-      title: 'Uma prova para Cleo',
-      caption: '{n1} lidera. {n3} tem três assinaturas a favor de Cleo: isso é uma prova. Mas ninguém mais ouve {n3}.',
-    },
-    'sold-to-emil': {
-      title: 'Vendido a Emil',
-      caption: 'Os outros não sabem dela. Seguem {n2}, assinam por Emil, e vendem o mesmo assento a ele.',
-    },
-    'later-proof-counts': {
-      title: 'A prova posterior',
-      caption:
-        '{n3} voltou, e lidera, com sua prova antiga a favor de Cleo. A de Emil é de um líder posterior, então o assento continua sendo dele.',
-    },
-    'takes-its-time': {
-      title: 'Sem pressa',
-      caption: 'Ana quer o assento A. {n1} lidera, e envia cada mensagem com meio segundo de atraso.',
-    },
-    'just-in-time': {
-      title: 'Bem na hora',
-      caption:
-        'Ana tem seu assento pouco antes de os outros perderem a paciência. Eles não conseguem distinguir {n1} de uma rede lenta, e o mantêm.',
-    },
     'two-stories': {
       title: 'Duas histórias',
       caption: '{n1} lidera, e mente. Para {n2} diz: o assento C é de {Emil}. Para {n3} e {n4}: é de {Cleo}.',
@@ -202,6 +165,15 @@ export const words: LabTexts = {
       title: 'Ana tem assento',
       caption: '{n2} escreve o que Ana quer. Um líder calado custa tempo, e nada mais.',
     },
+    'takes-its-time': {
+      title: 'Sem pressa',
+      caption: 'Ana quer o assento A. {n1} lidera, e envia cada mensagem com meio segundo de atraso.',
+    },
+    'just-in-time': {
+      title: 'Bem na hora',
+      caption:
+        'Ana tem seu assento pouco antes de os outros perderem a paciência. Eles não conseguem distinguir {n1} de uma rede lenta, e o mantêm.',
+    },
     'number-one-hundred': {
       title: 'Número 100',
       caption: 'Ana quer o assento A. É o primeiro vendido, mas {n1} o escreve na linha 100.',
@@ -248,6 +220,24 @@ export const words: LabTexts = {
       caption:
         'Ele tem de mostrar o que outros três lhe disseram. {n3} calcula: isso dá {Cleo}. Recusa, passa a liderar, e escreve {Cleo}.',
     },
+    'sold-to-cleo': {
+      title: 'Vendido a Cleo',
+      caption:
+        '{n4} vende o assento C a Cleo. {n1} não ouviu o suficiente para isso, mas tem uma prova: três assinaram por ela.',
+    },
+    'proof-is-shown': {
+      title: 'Uma prova',
+      caption: '{n4} está isolado, e é a vez de {n2} liderar. {n1} mostra sua prova a todos, e assina isso.',
+    },
+    'proof-is-denied': {
+      title: 'Uma prova negada',
+      caption:
+        '{n2} diz que ninguém tem uma prova, e propõe Emil. Mas para isso precisa da assinatura de {n1}, e {n3} a confere.',
+    },
+    'cleo-keeps-her-seat': {
+      title: 'Continua dela',
+      caption: 'Eles seguem {n3} em vez dele. {n1} mostra sua prova, {n4} voltou, e Cleo fica com seu assento.',
+    },
     'leader-tells-all': {
       title: 'Um a todos',
       caption: 'Ana quer o assento A. {n1} lidera, e diz isso aos outros seis.',
@@ -278,6 +268,19 @@ export const words: LabTexts = {
       title: 'De volta',
       caption:
         '{n4} voltou, e as notas de que precisa não existem mais. Recebe no lugar a lista dos assentos, assinada por três. {n3} envia uma falsa, em vão.',
+    },
+    'proof-for-cleo': {
+      title: 'Uma prova para Cleo',
+      caption: '{n1} lidera. {n3} tem três assinaturas a favor de Cleo: isso é uma prova. Mas ninguém mais ouve {n3}.',
+    },
+    'sold-to-emil': {
+      title: 'Vendido a Emil',
+      caption: 'Os outros não sabem dela. Seguem {n2}, assinam por Emil, e vendem o mesmo assento a ele.',
+    },
+    'later-proof-counts': {
+      title: 'A prova posterior',
+      caption:
+        '{n3} voltou, e lidera, com sua prova antiga a favor de Cleo. A de Emil é de um líder posterior, então o assento continua sendo dele.',
     },
   },
   evidence: {

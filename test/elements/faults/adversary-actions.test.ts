@@ -25,7 +25,7 @@ function sellSeat(lab: Lab, adversary: string | null, isLeaderReplaced = false) 
   if (adversary !== null)
     injectFaults(session, offered.find(({ label }) => label === formatter.name(prefix + adversary))!)
   if (isLeaderReplaced) {
-    session.play(350)
+    session.play(230)
     injectFaults(session, {
       faults: [
         { type: 'cut', from: null, to: peerId('n3') },

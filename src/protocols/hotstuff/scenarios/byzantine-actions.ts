@@ -3,9 +3,15 @@
 import type { PeerId } from '../../../core/ids.ts'
 import { keyValue } from '../../../core/replicated-state-machines/key-value-store.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
-import { accomplicesRequest, claimsAbout, silence } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
+import {
+  accomplicesRequest,
+  claimsAbout,
+  sendWithRequests,
+  silence,
+} from '../../../protocol-families/byzantine-replicas/scenarios.ts'
 import type { SignedRequest } from '../../../protocol-families/byzantine-replicas/signed-requests.ts'
 import { genesis } from '../chain.ts'
+import { idOf } from '../node-state.ts'
 import type { HotStuff } from '../schemas.ts'
 
 export const claim = claimsAbout<keyof HotStuff['messages']>()
@@ -21,6 +27,19 @@ export const beginAgainWith = (request: SignedRequest): readonly ByzantineAction
   claim('proposal', 'block.justify', genesis),
   claim('proposal', 'block.executed', { height: 0, digest: '' }),
 ]
+
+/** The beginning of the chain needs no votes. It says that the parent of its block is that, but as late as the real parent. */
+export const forgeGenesis: readonly ByzantineAction[] = [
+  claim('proposal', 'block.justify.block.hash', ''),
+  claim('proposal', 'block.executed', { height: 0, digest: '' }),
+]
+
+/** As a client, votes for the first block, with this request. */
+export const voteAsClient = (request: SignedRequest): ByzantineAction =>
+  sendWithRequests('vote', {
+    block: idOf({ view: 0, height: 1, justify: genesis, request, executed: { height: 0, digest: '' } }),
+    signature: new Uint8Array(),
+  })
 
 /** Says that it has seen no votes. */
 export const hideProofs: readonly ByzantineAction[] = [claim('newView', 'highest', genesis), silence('chain')]

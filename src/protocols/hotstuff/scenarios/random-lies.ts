@@ -6,7 +6,9 @@ import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import {
   accomplicesAppend,
   accomplicesRequest,
+  addOriginal,
   combineLies,
+  delay,
   forgedRequest,
   liesAboutEndorsements,
   lieToClients,
@@ -21,7 +23,7 @@ import { signerFor } from '../../../protocol-families/byzantine-replicas/signed-
 import { digestOfState, genesis } from '../chain.ts'
 import { idOf, signedContents } from '../node-state.ts'
 import type { Block } from '../schemas.ts'
-import { beginAgainWith, claim, hideProofs, lieAboutState, proposeInstead } from './byzantine-actions.ts'
+import { beginAgainWith, claim, forgeGenesis, hideProofs, lieAboutState, proposeInstead } from './byzantine-actions.ts'
 
 type Lies = readonly (readonly ByzantineAction[])[]
 
@@ -41,7 +43,9 @@ const aboutProposals: Lies = [
   [proposeInstead(accomplicesAppend)],
   [proposeInstead(forgedRequest)],
   [proposeInstead(null)],
+  [proposeInstead(accomplicesRequest), addOriginal('proposal')],
   beginAgainWith(accomplicesRequest),
+  forgeGenesis,
   [silence('proposal')],
   [shift('proposal', 'block.height', 1)],
   [shift('proposal', 'block.view', -4)],
@@ -83,6 +87,8 @@ export const randomLies: Lies = [
   // It leads, as long as it proposes what is true.
   ...combineLies(aboutVotesAndViews, aboutChains.toReversed()),
   [silence()],
+  // Just in time for replicas with a patience of 300 and 100 ms.
+  ...[65, 15].map(byMs => [delay('proposal', byMs)]),
   replay('proposal', 'vote', 'newView', 'chain'),
   [{ type: 'repeat', message: null, to: null, times: 2 }],
 ]

@@ -4,7 +4,11 @@ import { encode } from '../../../core/codec.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import { keyValue } from '../../../core/replicated-state-machines/key-value-store.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
-import { accomplicesRequest, claimsAbout } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
+import {
+  accomplicesRequest,
+  claimsAbout,
+  sendWithRequests,
+} from '../../../protocol-families/byzantine-replicas/scenarios.ts'
 import {
   digestOf,
   type ProposedRequest,
@@ -21,6 +25,15 @@ export const proposeInstead = (request: ProposedRequest, to: PeerId | null = nul
   claim('prepare', 'proposal.digest', digestOf(request), to),
   claim('commit', 'proposal.digest', digestOf(request), to),
 ]
+
+/** As a client, votes for this request as the first one. */
+export function voteAsClient(request: SignedRequest): readonly ByzantineAction[] {
+  const proposal = { view: 0, sequenceNumber: 1, digest: digestOf(request) }
+  return [
+    sendWithRequests('commit', { proposal }),
+    sendWithRequests('prepare', { proposal, signature: new Uint8Array() }),
+  ]
+}
 
 /** Says that it has prepared another request, with signatures that belong to the real one. */
 export const forgeCertificate = (request: SignedRequest): readonly ByzantineAction[] => [

@@ -6,7 +6,9 @@ import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import {
   accomplicesAppend,
   accomplicesRequest,
+  addOriginal,
   combineLies,
+  delay,
   forgedRequest,
   liesAboutEndorsements,
   liesAboutQuorum,
@@ -51,6 +53,7 @@ const aboutAgreement: Lies = [
   proposeInstead(accomplicesAppend),
   proposeInstead(forgedRequest),
   proposeInstead(null),
+  [...proposeInstead(accomplicesRequest), ...['prePrepare', 'prepare', 'commit'].map(addOriginal)],
   [silence('prePrepare')],
   [silence('prepare')],
   [silence('commit')],
@@ -109,6 +112,8 @@ export const randomLies: Lies = [
   ...combineLies(aboutAgreement, aboutViewChanges, aboutStates),
   ...combineLies(aboutNewViews, aboutViewChanges, aboutStates),
   [silence()],
+  // Just in time for replicas with a patience of 300, 100 and 50 ms.
+  ...[280, 80, 30].map(byMs => [delay('prePrepare', byMs)]),
   replay('prePrepare', 'prepare', 'commit', 'checkpoint', 'viewChange', 'newView', 'state'),
   [{ type: 'repeat', message: null, to: null, times: 2 }],
 ]

@@ -250,7 +250,7 @@ export const traitorScenarios: readonly Scenario<Pbft, PbftOptions>[] = [
     name: 'lying-answers',
     description: 'One of four replicas tells the clients whatever it likes. They believe only what two say.',
     nodeCount: 5,
-    durationMs: 1_000,
+    durationMs: 3_000,
     options: { replicas: [n1, n2, n3, n4] },
     workload: keyValueWorkload(2, true),
     script: [makeByzantine(0, n2, lieToClients)],
