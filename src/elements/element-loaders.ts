@@ -16,6 +16,7 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
   'swarm-consistency': async () => (await import('./consistency/swarm-consistency.ts')).SwarmConsistency,
   'swarm-transactions': async () => (await import('./consistency/swarm-transactions.ts')).SwarmTransactions,
   'swarm-availability': async () => (await import('./availability/swarm-availability.ts')).SwarmAvailability,
+  'swarm-shard-keys': async () => (await import('./shard-keys/swarm-shard-keys.ts')).SwarmShardKeys,
   'swarm-event-log': async () => (await import('./event-log/swarm-event-log.ts')).SwarmEventLog,
   'swarm-live-cluster': async () => (await import('./live-cluster/swarm-live-cluster.ts')).SwarmLiveCluster,
   'swarm-wallet': async () => (await import('./wallet/swarm-wallet.ts')).SwarmWallet,

@@ -64,6 +64,17 @@ test('a second machine for the weakest part opens the shop for days', async ({ p
   await expectAccessible(page, { part: 'swarm-availability' })
 })
 
+test('orders that are sharded by product are spread evenly only without a bestseller', async ({ page }) => {
+  await page.goto(`${pages.origin}demo/course/en/sharding.html`)
+  const element = page.locator('swarm-shard-keys')
+  await element.scrollIntoViewIfNeeded()
+  const writes = element.locator('.writes')
+  await expect(writes).toHaveText([/evenly/, /one gets 100/, /one gets 6\d/])
+  await element.getByRole('slider').press('Home')
+  await expect(writes).toHaveText([/evenly/, /one gets 100/, /evenly/])
+  await expectAccessible(page, { part: 'swarm-shard-keys' })
+})
+
 test('at busy tills, a guest who looks at two queues is done much sooner', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/sharding.html`)
   const element = page.locator('swarm-queues')
