@@ -17,7 +17,7 @@ const daysPerShard = 7
 const today = shards.length * daysPerShard - 1
 const bestseller = 'teapot'
 const otherProductCount = 200
-const ordersPerDay = 400
+const ordersPerDay = 1_000
 
 /** One query for each field: it finds all orders with this value. */
 export const queriedValues: ShopOrder = { customer: 'Ana', date: today - 1, product: bestseller }

@@ -38,7 +38,7 @@ export class SwarmShardKeys extends LitElement {
       </table>
       <label>${texts.bestsellerShare}
         <input type="range" min="0" max="100" step="10" .value=${`${this.bestsellerPercent}`}
-          @input=${({ target }: Event) => void (this.bestsellerPercent = (target as HTMLInputElement).valueAsNumber)} />
+          @input=${({ target }: Event) => void ((this.bestsellerPercent = (target as HTMLInputElement).valueAsNumber))} />
       </label>
       <p role="status">${texts.result(this.bestsellerPercent, percentOf(busiestByProduct))}</p>
     </section>`

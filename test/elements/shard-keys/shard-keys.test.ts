@@ -1,7 +1,14 @@
 // Goal: what <swarm-shard-keys> shows follows from where the orders are. Method: the orders of one day, under each key.
 
 import { expect, test } from 'vitest'
-import { askedShards, ordersOfToday, queriedValues, shardKeys, shardOf, writeShares } from '../../../src/elements/shard-keys/shard-keys.ts'
+import {
+  askedShards,
+  ordersOfToday,
+  queriedValues,
+  shardKeys,
+  shardOf,
+  writeShares,
+} from '../../../src/elements/shard-keys/shard-keys.ts'
 
 test('writes are balanced by customer, never by date, and by product only without a bestseller', () => {
   const busiestShares = (percent: number) => shardKeys.map(key => Math.max(...writeShares(ordersOfToday(percent), key)))
