@@ -23,13 +23,17 @@ export const pointsOf = <Member extends string>(member: Member, count: number): 
 
 /** Different members, clockwise from the position. */
 export function membersAfter<Member>(points: readonly RingPoint<Member>[], position: number): readonly Member[] {
-  const inOrder = points.toSorted((left, right) => left.position - right.position)
-  const isAfter = (point: RingPoint<Member>) => point.position >= position
-  const clockwise = [...inOrder.filter(isAfter), ...inOrder.filter(point => !isAfter(point))]
-  return [...new Set(clockwise.map(({ member }) => member))]
+  const distances = new Map<Member, number>()
+  for (const point of points) {
+    const distance = (point.position - position + ringSize) % ringSize
+    if (distance < (distances.get(point.member) ?? ringSize)) distances.set(point.member, distance)
+  }
+  return [...distances.keys()].sort((left, right) => distances.get(left)! - distances.get(right)!)
 }
 
 function md5Words(name: string): readonly number[] {
   const hash = md5(utf8Encode(name))
-  return [0, 4, 8, 12].map(at => new DataView(hash.buffer, hash.byteOffset).getUint32(at, true))
+  return [0, 4, 8, 12].map(
+    at => (hash[at]! | (hash[at + 1]! << 8) | (hash[at + 2]! << 16) | (hash[at + 3]! << 24)) >>> 0,
+  )
 }

@@ -209,11 +209,9 @@ function crashedAfterSomeStep(lab: Lab, seed: number): Experiment {
   const { durationMs } = baseScenarioOf(lab)
   const calm: Experiment = { lab, seed, saveMs: [0, 8] }
   const steps: { readonly atMs: number; readonly node: PeerId }[] = []
-  runExperiment({
-    ...calm,
-    durationMs: durationMs / 2,
-    onTraceEvent: event => void (event.type === 'step' && steps.push(event)),
-  })
+  const { simulator } = prepareExperiment(calm)
+  simulator.watch(event => void (event.type === 'step' && steps.push(event)))
+  simulator.runTo(durationMs / 2)
   const { atMs, node } = random.pick(steps)
   const disk = random.pick(['synced', 'unsynced'] as const)
   const downMs = random.between(1, 1_000)

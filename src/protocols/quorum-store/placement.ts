@@ -28,5 +28,8 @@ export function sharedLeaves(
   return leaves
 }
 
+/** Most leaves are empty. */
+const emptyLeafHash = leafHash(encode(entries, []))
+
 export const hashOfLeaves = (leaves: readonly Entries[]): Uint8Array =>
-  treeHash(leaves.map(leaf => leafHash(encode(entries, leaf))))
+  treeHash(leaves.map(leaf => (leaf.length === 0 ? emptyLeafHash : leafHash(encode(entries, leaf)))))

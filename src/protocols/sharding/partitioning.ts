@@ -16,10 +16,13 @@ export interface PartitioningOptions {
 /** Returns the laptops that keep a photo, the first one first. */
 export type Partitioner = (photo: string, members: readonly PeerId[]) => readonly PeerId[]
 
-export function partitionerOf({ partitioning, virtualNodes, copies }: PartitioningOptions): Partitioner {
+/** The same one for the same options, so that rules do not build its ring or table again for each photo. */
+export const partitionerOf = memoized(createPartitioner)
+
+function createPartitioner({ partitioning, virtualNodes, copies }: PartitioningOptions): Partitioner {
   const from = (first: number, members: readonly PeerId[]) => [...members.slice(first), ...members.slice(0, first)]
-  const ringOf = memoized(members => members.flatMap(member => pointsOf(member, virtualNodes)))
-  const tableOf = memoized(members => maglevTable(members.map(maglevBackendOf), maglevTableSize))
+  const ringOf = memoized((members: readonly PeerId[]) => members.flatMap(member => pointsOf(member, virtualNodes)))
+  const tableOf = memoized((members: readonly PeerId[]) => maglevTable(members.map(maglevBackendOf), maglevTableSize))
   const orders: Readonly<Record<Partitioning, Partitioner>> = {
     remainder: (photo, members) => from(positionOf(photo) % members.length, members),
     ring: (photo, members) => membersAfter(ringOf(members), positionOf(photo)),
@@ -77,11 +80,11 @@ const maglevBackendOf = (member: PeerId): MaglevBackend<PeerId> => ({
   skip: 1 + (positionOf(`${member} skip`) % (maglevTableSize - 1)),
 })
 
-function memoized<Result>(compute: (members: readonly PeerId[]) => Result): (members: readonly PeerId[]) => Result {
-  const results = new WeakMap<readonly PeerId[], Result>()
-  return members => {
-    if (!results.has(members)) results.set(members, compute(members))
-    return results.get(members)!
+function memoized<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
+  const results = new WeakMap<Key, Result>()
+  return key => {
+    if (!results.has(key)) results.set(key, compute(key))
+    return results.get(key)!
   }
 }
 
