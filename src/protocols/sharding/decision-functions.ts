@@ -16,6 +16,9 @@ export const shardingDecisions = {
   /** Silence is not a “no”. */
   isKnownToBeAbsent: (wasSomebodySilent: boolean): boolean => !wasSomebodySilent,
 
+  /** The cache answers without asking, so it must not get a photo that was only looked for. */
+  isCached: (isFound: boolean): boolean => isFound,
+
   isSentAgain: (isConfirmed: boolean): boolean => !isConfirmed,
 
   isUploaded: (missingCount: number): boolean => missingCount === 0,

@@ -55,4 +55,12 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     scenario: 'by-the-ring',
     decisions: { isUploaded: () => true },
   },
+  {
+    name: 'cachesMisses',
+    description: 'A laptop also caches what it has not found, and tells the next visitor that it has it.',
+    breaks: 'R6',
+    options: { cachedMax: 4 },
+    demonstration: { scenario: 'album', seed: 9, hasRandomFaults: true },
+    decisions: { isCached: () => true },
+  },
 ]

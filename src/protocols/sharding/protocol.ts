@@ -140,10 +140,10 @@ export function sharding(
       },
 
       show(node, isFound, { peer, ask, operation }, ctx) {
-        if (!isFound) return askNext(node, ask, { ...operation, isSilent: operation.isSilent || isFound === null }, ctx)
         const { photo } = ask
+        if (decisions.isCached(isFound === true)) cache(node, photo)
+        if (!isFound) return askNext(node, ask, { ...operation, isSilent: operation.isSilent || isFound === null }, ctx)
         if (!ownersOf(photo, node.members).includes(peer)) ctx.emit({ type: 'foundElsewhere', photo, laptop: peer })
-        cache(node, photo)
         ctx.answer(operation.ticket, { laptop: peer })
       },
 

@@ -1,16 +1,20 @@
 // Rules of sharding: nothing gets lost on the way to another laptop, and no more moves than has to.
 
+import { takeSettled } from '../../checkers/rules/client-requests.ts'
 import { type CompletedStep, completedStep, emitted } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { isFullyConnected, withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import { compareMembers } from '../../core/member-order.ts'
+import type { Request } from '../../core/protocol.ts'
 import type { ShardingOptions } from './options.ts'
 import { partitionerOf } from './partitioning.ts'
 import type { ShardingNode } from './protocol.ts'
 import type { Sharding } from './schemas.ts'
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Sharding, ShardingNode, ShardingOptions>()
+
+type ReadAnswer = { readonly laptop?: PeerId | null; readonly photos?: readonly string[] }
 
 interface Uploads {
   readonly open: Map<Ticket, string>
@@ -42,7 +46,7 @@ export const rules = [
         const photos = expected.get(effect.ticket)
         expected.delete(effect.ticket)
         if (effect.type !== 'answer' || photos === undefined) continue
-        const answer = effect.answer as { readonly laptop?: PeerId | null; readonly photos?: readonly string[] }
+        const answer = effect.answer as ReadAnswer
         if (answer.laptop === null) return `${photos[0]} was saved, and is nowhere to be found`
         const missing = photos.find(photo => answer.photos?.includes(photo) === false)
         if (missing !== undefined) return `${missing} was saved, and is missing from the list of ${peer}`
@@ -112,6 +116,28 @@ export const rules = [
       for (const photo of observeUploads(memory, step)) {
         const missing = partitionerOf(options)(photo, node.members).find(owner => !received.get(owner)?.has(photo))
         if (missing !== undefined) return `${missing} should have ${photo}, and does not`
+      }
+      return true
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R6',
+    says: 'Whatever is shown was uploaded, and is what was asked for.',
+    memory: () => ({ uploaded: new Set<string>(), open: new Map<Ticket, Request<Sharding>>() }),
+    check({ uploaded, open }, { peer, node, input, effects }) {
+      // An upload may reach the disk although its laptop crashes before the step is complete.
+      if (input.type === 'start') for (const photo of node.saved.photos) uploaded.add(photo)
+      if (input.type === 'request' && input.request.type === 'upload') uploaded.add(input.request.photo)
+      else if (input.type === 'request') open.set(input.ticket, input.request)
+      for (const [request, outcome] of takeSettled(open, effects)) {
+        if (outcome.type !== 'answer') continue
+        const { laptop = null, photos = [] } = outcome.answer as ReadAnswer
+        const shown = request.type === 'look' && laptop !== null ? [request.photo] : photos
+        const invented = shown.find(photo => !uploaded.has(photo))
+        if (invented !== undefined) return `${peer} shows ${invented}, which nobody has uploaded`
+        const unwanted = photos.find(photo => request.type === 'browse' && !isBetween(photo, request))
+        if (unwanted !== undefined) return `${peer} lists ${unwanted}, which was not asked for`
       }
       return true
     },

@@ -11,6 +11,7 @@ export const words: LabTexts = {
     R3: 'Si llega un portátil, las fotos solo se mudan a él.',
     R4: 'Una foto se encuentra donde estaba antes, porque aún no ha llegado.',
     R5: 'Una foto solo cuenta como guardada cuando ha llegado a todos los portátiles que la guardan.',
+    R6: 'Todo lo que se muestra se subió antes, y es lo que se pidió.',
   },
   scenarioTitles: {
     'by-the-remainder': 'Por el resto',
@@ -52,6 +53,8 @@ export const words: LabTexts = {
     deletesNothing: 'Un portátil conserva lo que ha entregado.',
     ignoresNewcomers: 'Un portátil también responde a otro que aún no sabe del último portátil.',
     confirmsTooEarly: 'Un portátil dice que una foto está guardada antes de que llegue a quienes la guardan.',
+    cachesMisses:
+      'Un portátil también pone en la caché lo que no encontró, y le dice al siguiente visitante que lo tiene.',
   },
   events: {
     moves: '{node} da {count} fotos a {to}.',
@@ -128,5 +131,7 @@ export const words: LabTexts = {
     '{peer} gives {other} photos to {to}, which was there before': '{peer} da {other} fotos a {to}, que ya estaba',
     '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
     '{photo} was saved, and is missing from the list of {node}': '{photo} se guardó, y falta en la lista de {node}',
+    '{node} shows {photo}, which nobody has uploaded': '{node} muestra {photo}, que nadie ha subido',
+    '{node} lists {photo}, which was not asked for': '{node} incluye {photo}, que no se pidió',
   },
 }

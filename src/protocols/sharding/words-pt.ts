@@ -11,6 +11,7 @@ export const words: LabTexts = {
     R3: 'Se chega um laptop, as fotos só se mudam para ele.',
     R4: 'Uma foto é achada onde estava antes, porque ainda não chegou.',
     R5: 'Uma foto só conta como salva quando chegou a todos os laptops que a guardam.',
+    R6: 'Tudo o que é mostrado foi enviado antes, e é o que foi pedido.',
   },
   scenarioTitles: {
     'by-the-remainder': 'Pelo resto',
@@ -52,6 +53,7 @@ export const words: LabTexts = {
     deletesNothing: 'Um laptop conserva o que entregou.',
     ignoresNewcomers: 'Um laptop também responde a outro que ainda não sabe do último laptop.',
     confirmsTooEarly: 'Um laptop diz que uma foto está salva antes de ela chegar a quem a guarda.',
+    cachesMisses: 'Um laptop também põe no cache o que não achou, e diz ao próximo visitante que o tem.',
   },
   events: {
     moves: '{node} dá {count} fotos a {to}.',
@@ -128,5 +130,7 @@ export const words: LabTexts = {
     '{peer} gives {other} photos to {to}, which was there before': '{peer} dá {other} fotos a {to}, que já estava lá',
     '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
     '{photo} was saved, and is missing from the list of {node}': '{photo} foi salva, e falta na lista de {node}',
+    '{node} shows {photo}, which nobody has uploaded': '{node} mostra {photo}, que ninguém enviou',
+    '{node} lists {photo}, which was not asked for': '{node} inclui {photo}, que não foi pedida',
   },
 }
