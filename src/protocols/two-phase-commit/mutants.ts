@@ -52,4 +52,11 @@ export const mutants: readonly Mutant<TwoPhaseCommitOptions, TwoPhaseCommitDecis
     breaks: 'R5',
     decisions: { unconfirmedAfter: (_peer, unconfirmed) => unconfirmed },
   },
+  {
+    name: 'changesItsVote',
+    description: 'A participant tells another one that it has aborted, and votes yes when the request arrives late.',
+    breaks: 'R8',
+    demonstration: { scenario: 'many-travellers', seed: 1, hasRandomFaults: true },
+    decisions: { latestVoteAfterAbort: (_transaction, latestVote) => latestVote },
+  },
 ]

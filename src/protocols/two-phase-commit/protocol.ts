@@ -62,6 +62,9 @@ export const twoPhaseCommitDecisions = {
   /** Silence says nothing: a participant that has voted yes waits, for as long as it takes. */
   outcomeFrom: (answer: Outcome | null): Outcome => answer ?? 'undecided',
 
+  /** To tell another participant “aborted” is to vote no: the request to prepare may still be on its way. */
+  latestVoteAfterAbort: (transaction: number, _latestVote: number): number => transaction,
+
   /** A promise outlives a crash. */
   preparedAfterRestart: <Prepared>(prepared: Prepared | null): Prepared | null => prepared,
 
@@ -171,7 +174,7 @@ export function twoPhaseCommit(
           /** Another participant is in doubt. Who has not voted can abort, and must never vote yes from then on. */
           getOutcome(node, { transaction }, caller, ctx) {
             if (transaction > node.saved.latestVote) {
-              save(node, { latestVote: transaction }, ctx)
+              save(node, { latestVote: decisions.latestVoteAfterAbort(transaction, node.saved.latestVote) }, ctx)
               ctx.emit({ type: 'aborted', transaction })
             }
             const { prepared, latestCommit } = node.saved

@@ -1,6 +1,6 @@
 // Rules of two-phase commit: one outcome for all, and nobody waits longer than for the coordinator.
 
-import { completedStep, emitted, received } from '../../checkers/rules/completed-step.ts'
+import { completedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
@@ -128,6 +128,19 @@ export const rules = [
       return (
         answer !== undefined && roles.of(answer.from) === 'participant' && effects.some(({ type }) => type === 'emit')
       )
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R8',
+    says: 'A participant that has aborted a transaction never votes yes on it.',
+    memory: () => new Set<string>(),
+    check(aborted, { peer, input, effects }) {
+      for (const { transaction } of emitted(effects, 'aborted')) aborted.add(`${peer} ${transaction}`)
+      const asked = received(input, 'prepare')?.message
+      if (asked === undefined || !aborted.has(`${peer} ${asked.transaction}`)) return true
+      const isYes = sent(effects, 'prepareReply').some(({ message }) => message.answer)
+      return !isYes || `${peer} says yes to ${asked.traveller}, after it has said no`
     },
   }),
 ]

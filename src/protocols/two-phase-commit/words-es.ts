@@ -13,6 +13,7 @@ export const words: LabTexts = {
     R5: 'Con el coordinador, toda transacción termina: nadie espera, nada queda bloqueado, y no se guarda ningún registro.',
     R6: 'Alguien espera una parte que está bloqueada para otro.',
     R7: 'Un participante conoce el resultado por otro, sin el coordinador.',
+    R8: 'Un participante que ha cancelado una transacción nunca vota sí en ella.',
   },
   scenarioTitles: {
     'agent-crashes': 'El agente se cae',
@@ -36,6 +37,7 @@ export const words: LabTexts = {
     ignoresLocks: 'Da a otro una parte que está bloqueada para alguien.',
     losesLocks: 'Un participante que reinicia ha olvidado lo que prometió.',
     keepsRecords: 'No borra nunca el registro de una confirmación.',
+    changesItsVote: 'Un participante le dice a otro que ha cancelado, y vota sí cuando la petición llega tarde.',
   },
   events: {
     prepared: '{node} dice que sí, y guarda su parte para {traveller}.',
@@ -103,5 +105,6 @@ export const words: LabTexts = {
     'the coordinator keeps a record for {node}': 'el coordinador guarda un registro para {node}',
     '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
     '{node} forgets that {traveller} has its part': '{node} olvida que {traveller} tiene su parte',
+    '{node} says yes to {traveller}, after it has said no': '{node} dice sí a {traveller}, después de haber dicho no',
   },
 }

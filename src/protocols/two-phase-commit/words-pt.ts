@@ -13,6 +13,7 @@ export const words: LabTexts = {
     R5: 'Com o coordenador, toda transação termina: ninguém espera, nada fica bloqueado, e nenhum registro é mantido.',
     R6: 'Alguém espera por uma parte que está bloqueada para outro.',
     R7: 'Um participante fica sabendo do resultado por outro, sem o coordenador.',
+    R8: 'Um participante que cancelou uma transação nunca vota sim nela.',
   },
   scenarioTitles: {
     'agent-crashes': 'O agente cai',
@@ -35,6 +36,7 @@ export const words: LabTexts = {
     ignoresLocks: 'Dá a outro uma parte que está bloqueada para alguém.',
     losesLocks: 'Um participante que reinicia esqueceu o que prometeu.',
     keepsRecords: 'Nunca apaga o registro de uma confirmação.',
+    changesItsVote: 'Um participante diz a outro que cancelou, e vota sim quando o pedido chega atrasado.',
   },
   events: {
     prepared: '{node} diz sim, e guarda a sua parte para {traveller}.',
@@ -101,5 +103,6 @@ export const words: LabTexts = {
     'the coordinator keeps a record for {node}': 'o coordenador mantém um registro para {node}',
     '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
     '{node} forgets that {traveller} has its part': '{node} esquece que {traveller} tem a sua parte',
+    '{node} says yes to {traveller}, after it has said no': '{node} diz sim a {traveller}, depois de ter dito não',
   },
 }
