@@ -39,4 +39,11 @@ export const mutants: readonly Mutant<CapOptions, CapDecisions>[] = [
     demonstration: { scenario: 'many-riders', seed: 1, hasRandomFaults: true },
     decisions: { isSame: () => true },
   },
+  {
+    name: 'takesSilenceForNo',
+    description: 'A node frees a bike when the node that has reserved it does not answer.',
+    breaks: 'R6',
+    demonstration: { scenario: 'many-riders', seed: 8, hasRandomFaults: true },
+    decisions: { isKeptAfterSilence: () => false },
+  },
 ]

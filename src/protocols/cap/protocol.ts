@@ -42,6 +42,9 @@ export const capDecisions = {
   /** The owner may have crashed, or turned its rider away. */
   isAskedAgain: (_rental: Rental): boolean => true,
 
+  /** An owner that is silent may have rented the bike out, and counts on this reservation. */
+  isKeptAfterSilence: (_rental: Rental): boolean => true,
+
   /** Others may count on a reservation from before a crash. */
   isKeptOverRestart: (_rental: Rental): boolean => true,
 }
@@ -109,7 +112,8 @@ export function cap(given: Partial<CapOptions> = {}, decisions = capDecisions): 
           waiting.unansweredCount--
           if (isAgreed) waiting.agreedCount++
           decide(node, bike, rental, ctx)
-        } else if (isAgreed || answer === null) askOwnerLater(bike, rental, ctx)
+        } else if (isAgreed || (answer === null && decisions.isKeptAfterSilence(rental)))
+          askOwnerLater(bike, rental, ctx)
         else forget(node, bike, ctx)
       },
     },

@@ -84,4 +84,25 @@ export const rules = [
       return early === undefined || `${peer} rents bike ${early.bike} to ${early.rider} without a majority`
     },
   }),
+
+  alwaysAfterStep({
+    id: 'R6',
+    says: 'A node keeps a bike reserved for as long as the node that asked for it counts on that.',
+    source: 'quorum',
+    /** By node, also from before a crash. */
+    memory: () => new Map<PeerId, CapNode['saved']['rentals']>(),
+    check(lists, { peer, node }, cluster) {
+      const { rentals } = node.saved
+      const before = lists.get(peer) ?? rentals
+      lists.set(peer, rentals)
+      if (before === rentals) return true
+      for (const [bike, { rider, owner, version, isConfirmed }] of before) {
+        if (isConfirmed || rentals.get(bike)?.isConfirmed) continue
+        const isHeld = (rental?: Rental) => rental?.owner === owner && rental.version === version
+        if (!isHeld(rentals.get(bike)) && isHeld(cluster.node(owner)?.saved.rentals.get(bike)))
+          return `${peer} frees bike ${bike}, which ${owner} still keeps for ${rider}`
+      }
+      return true
+    },
+  }),
 ]

@@ -11,6 +11,7 @@ export const words: LabTexts = {
     R3: 'A alguien se le dice que vuelva más tarde.',
     R4: 'Una bici prometida a dos ciclistas queda para uno de ellos.',
     R5: 'Un nodo que pregunta primero solo dice que sí cuando una mayoría ha reservado la bici para esta petición.',
+    R6: 'Un nodo mantiene reservada una bicicleta mientras el nodo que la pidió cuente con ello.',
   },
   scenarioTitles: {
     'rather-no-answer': 'Mejor ninguna respuesta',
@@ -33,6 +34,7 @@ export const words: LabTexts = {
     forgetsReservations: 'Un nodo que se reinicia ya no sabe qué ha reservado.',
     keepsForever: 'Un nodo nunca pregunta si alguien quiere aún la bici.',
     countsEveryAnswer: 'Un nodo toma por suya la reserva de otro.',
+    takesSilenceForNo: 'Un nodo libera una bicicleta cuando el nodo que la reservó no responde.',
   },
   events: {
     rented: '{node} alquila la bici {bike} a {rider}.',
@@ -85,5 +87,7 @@ export const words: LabTexts = {
     '{peer} gave bike {bike} to {rider}, and {other} did not': '{peer} dio la bici {bike} a {rider}, y {other} no',
     '{node} leaves a client waiting for ever': '{node} deja a un cliente esperando para siempre',
     '{node} rents bike {bike} to {rider} without a majority': '{node} alquila la bici {bike} a {rider} sin mayoría',
+    '{node} frees bike {bike}, which {owner} still keeps for {rider}':
+      '{node} libera la bicicleta {bike}, que {owner} aún guarda para {rider}',
   },
 }

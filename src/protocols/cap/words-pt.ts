@@ -11,6 +11,7 @@ export const words: LabTexts = {
     R3: 'Alguém ouve que deve voltar mais tarde.',
     R4: 'Uma bicicleta prometida a dois ciclistas fica com um deles.',
     R5: 'Um nó que pergunta antes só diz sim quando uma maioria reservou a bicicleta para este pedido.',
+    R6: 'Um nó mantém uma bicicleta reservada enquanto o nó que a pediu contar com isso.',
   },
   scenarioTitles: {
     'rather-no-answer': 'Melhor nenhuma resposta',
@@ -33,6 +34,7 @@ export const words: LabTexts = {
     forgetsReservations: 'Um nó que reinicia não sabe mais o que reservou.',
     keepsForever: 'Um nó nunca pergunta se alguém ainda quer a bicicleta.',
     countsEveryAnswer: 'Um nó toma como sua a reserva de outro.',
+    takesSilenceForNo: 'Um nó libera uma bicicleta quando o nó que a reservou não responde.',
   },
   events: {
     rented: '{node} aluga a bicicleta {bike} a {rider}.',
@@ -84,5 +86,7 @@ export const words: LabTexts = {
     '{peer} gave bike {bike} to {rider}, and {other} did not': '{peer} deu a bicicleta {bike} a {rider}, e {other} não',
     '{node} leaves a client waiting for ever': '{node} deixa um cliente esperando para sempre',
     '{node} rents bike {bike} to {rider} without a majority': '{node} aluga a bicicleta {bike} a {rider} sem maioria',
+    '{node} frees bike {bike}, which {owner} still keeps for {rider}':
+      '{node} libera a bicicleta {bike}, que {owner} ainda guarda para {rider}',
   },
 }
