@@ -145,8 +145,8 @@ describe('a call', () => {
   })
   const context = new StepContext<typeof vocabulary>(n1!, new MemberList([n1!, n2!]))
   /** A node that has called n2, and the id of that call. */
-  function calling() {
-    const random = new SeededRandom(1).state
+  function calling(seed = 1) {
+    const random = new SeededRandom(seed).state
     const node = strictStep(protocol, undefined, { type: 'start', durable: undefined, random }, context)
     strictStep(protocol, node, { type: 'request', ticket: 1 as Ticket, request: { type: 'fetch' } }, context)
     return { node, callId: [...openCallsOf(node).keys()][0]! }
@@ -166,6 +166,12 @@ describe('a call', () => {
     const { node, callId } = calling()
     replyFrom(n3, callId, node)
     replyFrom(n2, callId + 1, node)
+    expect([openCallsOf(node).size, context.effects]).toEqual([1, []])
+  })
+
+  test('ignores an answer to a call from before a restart', () => {
+    const [beforeCrash, { node }] = [calling(1), calling(2)]
+    replyFrom(n2, beforeCrash.callId, node)
     expect([openCallsOf(node).size, context.effects]).toEqual([1, []])
   })
 
