@@ -71,7 +71,7 @@ export class RuleMonitor<V extends Vocabulary, Node> {
   }
 
   /** The first violated rule in the list, as far as the run shows it by now. */
-  get firstViolation(): RuleReport | null {
+  get firstBrokenRule(): RuleReport | null {
     const found = this.#rules.find(({ verdict }) => verdict?.type === 'broken')
     return found === undefined ? null : reportOf(found.rule, found.verdict!)
   }

@@ -39,7 +39,7 @@ const broken = (explanation: string): Verdict<unknown> => ({ type: 'broken', evi
 function monitored(rule: Rule) {
   const monitor = new RuleMonitor([rule], cluster, {})
   for (let index = 0; index < 5; index++) monitor.observe(traceEvent(index))
-  return { firstViolation: monitor.firstViolation, verdict: monitor.finalReports()[0]!.verdict }
+  return { firstBrokenRule: monitor.firstBrokenRule, verdict: monitor.finalReports()[0]!.verdict }
 }
 
 describe('an `always` rule', () => {
@@ -47,13 +47,13 @@ describe('an `always` rule', () => {
     always({ ...base, check: (_memory, event) => event.index < index || `event ${event.index}` })
 
   test('holds if no event violates it', () => {
-    expect(monitored(violatedAt(9))).toEqual({ firstViolation: null, verdict: { type: 'holds' } })
+    expect(monitored(violatedAt(9))).toEqual({ firstBrokenRule: null, verdict: { type: 'holds' } })
   })
 
   test('is broken by the first event that violates it', () => {
-    const { firstViolation, verdict } = monitored(violatedAt(2))
+    const { firstBrokenRule, verdict } = monitored(violatedAt(2))
     expect(verdict).toEqual({ type: 'broken', explanation: 'event 2', at: 2 })
-    expect(firstViolation).toEqual({ id: 'R1', says: 'It is so.', type: 'always', verdict })
+    expect(firstBrokenRule).toEqual({ id: 'R1', says: 'It is so.', type: 'always', verdict })
   })
 
   test.each<[Verdict<unknown>, object]>([
@@ -67,7 +67,7 @@ describe('an `always` rule', () => {
   test('is not asked about a save that never began, which a trace file or a peer can claim', () => {
     const monitor = new RuleMonitor([alwaysAfterStep({ ...base, check: () => 'checked' })], cluster, {})
     monitor.observe({ type: 'synced', index: 0, atMs: 0, cause: null, node: peerId('n1') })
-    expect(monitor.firstViolation).toBeNull()
+    expect(monitor.firstBrokenRule).toBeNull()
   })
 
   test('stays broken whatever the check at the end returns', () => {
@@ -85,9 +85,9 @@ describe('an `eventually` rule', () => {
     })
 
   test('observes every event and is checked at the end', () => {
-    expect(monitored(counts(5))).toEqual({ firstViolation: null, verdict: { type: 'holds' } })
+    expect(monitored(counts(5))).toEqual({ firstBrokenRule: null, verdict: { type: 'holds' } })
     const verdict = { type: 'broken', explanation: 'counted 5', at: null }
-    expect(monitored(counts(4))).toEqual({ firstViolation: null, verdict })
+    expect(monitored(counts(4))).toEqual({ firstBrokenRule: null, verdict })
   })
 
   test('has a memory of its own in each monitor', () => {

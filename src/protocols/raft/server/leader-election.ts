@@ -38,12 +38,12 @@ export function onMinElectionTimeout(node: RaftNode, variant: RaftVariant, ctx: 
   }
   if (!mayCampaign(node, variant, ctx)) return
   const [low, high] = variant.options.electionTimeoutMs
-  node.isElectionTimerRunning = true
+  node.isRandomTimeoutRunning = true
   ctx.setTimer(electionTimeout, ctx.random.between(0, high - low))
 }
 
 export function onElectionTimeout(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>): void {
-  node.isElectionTimerRunning = false
+  node.isRandomTimeoutRunning = false
   if (node.role.type === 'leader' || !mayCampaign(node, variant, ctx)) return
   if (variant.options.preVote) startPreVote(node, variant, ctx)
   else startElection(node, false, variant, ctx)
@@ -192,7 +192,7 @@ function becomeLeader(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>):
     leadershipTransfer: null,
   }
   changeRole(node, role, ctx)
-  node.isElectionTimerRunning = false
+  node.isRandomTimeoutRunning = false
   ctx.cancelTimer(minElectionTimeout)
   ctx.cancelTimer(electionTimeout)
   ctx.setTimer(heartbeatTimer, variant.options.heartbeatIntervalMs)

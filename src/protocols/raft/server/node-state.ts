@@ -23,7 +23,7 @@ export interface RaftNode {
 
   role: RaftRole
   /** Whether the minimum election timeout has passed and the random remainder is running. */
-  isElectionTimerRunning: boolean
+  isRandomTimeoutRunning: boolean
 }
 
 export type RaftRole = Follower | PreCandidate | Candidate | Leader

@@ -36,8 +36,8 @@ export function newFollower(leader: PeerId | null, hasRecentLeaderContact: boole
  */
 export function resetElectionTimer(node: RaftNode, { options }: RaftVariant, ctx: Context<Raft>): void {
   ctx.setTimer(minElectionTimeout, options.electionTimeoutMs[0])
-  if (!node.isElectionTimerRunning) return
-  node.isElectionTimerRunning = false
+  if (!node.isRandomTimeoutRunning) return
+  node.isRandomTimeoutRunning = false
   ctx.cancelTimer(electionTimeout)
 }
 
