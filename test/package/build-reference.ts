@@ -21,6 +21,7 @@ const titles: Readonly<Record<string, string>> = {
   'cli/README': 'Command line',
   changelog: 'Changelog',
   index: 'tabswarm',
+  'elements/autoloader': 'tabswarm/elements',
   protocol: 'tabswarm/protocol',
   'relay/server': 'tabswarm/relay',
 }
