@@ -12,6 +12,7 @@ export {
   type SometimesRule,
 } from './checkers/rules/rule.ts'
 export type { RuleReport } from './checkers/rules/rule-monitor.ts'
+export { withNoClientWaiting } from './checkers/rules/waiting-clients.ts'
 // The state machine
 export { type CallContext, type Caller, type CallHandlers, type ProtocolWithCalls, withCalls } from './core/calls.ts'
 export { type PeerId, peerId, type Ticket } from './core/ids.ts'
@@ -86,5 +87,6 @@ export type {
   ReplicaPart,
   SpaceTimePart,
 } from './pictures/model/parts.ts'
+export type { ClusterView } from './trace/cluster-interface.ts'
 export type { ClientOperation, TraceEvent } from './trace/event.ts'
 export type { KeyMoment, Scenario, ScriptLine, TriggeredFault, Workload, WorkloadRun } from './trace/scenario.ts'

@@ -57,7 +57,10 @@ export interface AlwaysRule<
   atEnd?(memory: Memory, cluster: ClusterView<Node>): Sliced<Verdict<unknown>>
 }
 
-/** A liveness property: checked at the end of the run, when all faults are healed. */
+/**
+ * A liveness property: checked at the end of the run. Random faults end with the repair of a majority, so it may demand
+ * progress only of `cluster.livenessCore`.
+ */
 export interface EventuallyRule<V extends Vocabulary, Node, Memory = any, Options = any>
   extends RuleBase<Memory, Options> {
   readonly type: 'eventually'
