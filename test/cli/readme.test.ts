@@ -27,7 +27,7 @@ describe('src/cli/README.md', { timeout: 60_000 }, () => {
     const [program, ...typed] = words.map(word => word.replaceAll("'", ''))
     expect(program).toBe('tabswarm')
     const { code, err } = await runCommand(...typed.map(word => (word.endsWith('.jsonl') ? files.path(word) : word)))
-    expect({ code, err }).toEqual({ code: 0, err: '' })
+    expect({ code, err }).toEqual({ code: line.includes('# exit code 1') ? 1 : 0, err: '' })
   })
 })
 
