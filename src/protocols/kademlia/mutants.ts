@@ -70,7 +70,7 @@ export const mutants: readonly Mutant<KademliaOptions, KademliaDecisions>[] = [
     name: 'renewsCopies',
     description: 'Gives each copy of a value a whole new lifetime.',
     breaks: 'R11',
-    demonstration: { scenario: 'busy-phone-book', seed: 2, hasRandomFaults: true },
+    demonstration: { scenario: 'busy-phone-book', seed: 3, hasRandomFaults: true },
     decisions: { lifetimeOfCopy: (_leftMs, lifetimeMs) => lifetimeMs },
   },
   {

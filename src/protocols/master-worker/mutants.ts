@@ -36,7 +36,7 @@ export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions
     name: 'deliversOnce',
     description: 'Delivers a row once, whether the master hears it or not.',
     breaks: 'R4',
-    demonstration: { scenario: 'many-pictures', seed: 27, hasRandomFaults: true },
+    demonstration: { scenario: 'many-pictures', seed: 2, hasRandomFaults: true },
     decisions: { mustDeliverAgain: () => false },
   },
   {
