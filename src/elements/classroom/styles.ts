@@ -41,7 +41,7 @@ export const classroomStyles = css`
   .lobby { grid-template-columns: minmax(0, 1fr); align-items: center; gap: var(--space-4); padding: var(--space-4); border-radius: var(--radius-surface); background: var(--raised); }
   .lobby svg { display: block; inline-size: min(100%, 80svh - 8rem, 34rem); min-inline-size: min(100%, 12rem); border-radius: var(--radius-cell); }
   .lobby p { overflow-wrap: anywhere; }
-  .address { font-size: clamp(1.25rem, 2.4cqi, 3rem); font-weight: 700; line-height: 1.3; margin-block-end: var(--space-3); }
+  .address { font-size: clamp(var(--large), 2.4cqi, var(--display)); font-weight: 700; line-height: 1.3; margin-block-end: var(--space-3); }
   .class-code { font: 700 clamp(2rem, 9cqi, 6rem) / 1.2 var(--mono); letter-spacing: 0.02em; white-space: nowrap; }
 
   .lesson, .shown, .class { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--space-3); }
