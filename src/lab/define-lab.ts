@@ -6,6 +6,7 @@ import type { Wallet } from '../core/blockchain/wallet.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { AnyProtocol, Protocol, Vocabulary } from '../core/protocol.ts'
 import type { Schema } from '../core/schema.ts'
+import type { Adversaries, AdversarySetting } from '../faults/adversary.ts'
 import type { Fault } from '../faults/fault.ts'
 import type { FaultSchedule } from '../faults/fault-schedule.ts'
 import type { ExplorationBounds } from '../simulator/exploration/breadth-first-search.ts'
@@ -50,18 +51,6 @@ export interface Attacks {
   /** False nodes join next to what the node has. */
   readonly surround: readonly Fault[]
 }
-
-/** The run in which a reader makes a node a traitor. */
-export interface AdversarySetting<Options = any> {
-  readonly node: PeerId
-  readonly members: readonly PeerId[]
-  readonly options: Options
-  /** The longest that a message takes without faults. */
-  readonly latencyMs: number
-}
-
-/** The faults of each kind of traitor. The formatter has a display name for `adversary.NAME`. */
-export type Adversaries = { readonly [name: string]: readonly Fault[] }
 
 /** What a page loads to show a run, before the rules. */
 export interface LabWithoutRules<V extends Vocabulary = any, Node = any, Options = any, Decisions = any> {

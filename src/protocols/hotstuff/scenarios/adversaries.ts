@@ -1,8 +1,12 @@
 // The kinds of traitors among which a reader of the HotStuff lab can choose.
 
-import type { Adversaries, AdversarySetting } from '../../../lab/define-lab.ts'
-import { replicaAdversaries } from '../../../protocol-families/byzantine-replicas/adversaries.ts'
-import { accomplicesRequest, replay, select } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
+import type { Adversaries, AdversarySetting } from '../../../faults/adversary.ts'
+import {
+  accomplicesRequest,
+  replay,
+  replicaAdversaries,
+  select,
+} from '../../../protocol-families/byzantine-replicas/scenarios.ts'
 import type { HotStuffOptions } from '../node-state.ts'
 import { claim, proposeInstead } from './byzantine-actions.ts'
 

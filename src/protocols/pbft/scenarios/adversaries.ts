@@ -1,8 +1,12 @@
 // The kinds of traitors among which a reader of the PBFT lab can choose.
 
-import type { Adversaries, AdversarySetting } from '../../../lab/define-lab.ts'
-import { replicaAdversaries } from '../../../protocol-families/byzantine-replicas/adversaries.ts'
-import { accomplicesRequest, replay, select } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
+import type { Adversaries, AdversarySetting } from '../../../faults/adversary.ts'
+import {
+  accomplicesRequest,
+  replay,
+  replicaAdversaries,
+  select,
+} from '../../../protocol-families/byzantine-replicas/scenarios.ts'
 import type { PbftOptions } from '../server/options.ts'
 import { claim, forgeCertificate, proposeInstead } from './byzantine-actions.ts'
 
