@@ -33,7 +33,13 @@ const findMutant = ({ mutants }: Lab, mutantName: string): Mutant => mutants.fin
 /** Throws if the mutant also breaks a rule that it must not break. */
 function breaksItsRule(mutant: Mutant, experiment: Experiment): boolean {
   const options = { ...experiment.options, ...mutant.options }
-  const { rules } = runExperiment({ ...experiment, options, mutant: mutant.name })
+  const { lab } = experiment
+  // If it may break any other rule, only its own has to be checked, and only until it is broken.
+  const shortcut = mutant.mayBreak === undefined && {
+    lab: { ...lab, rules: lab.rules.filter(({ id }) => id === mutant.breaks) },
+    stopsAtFirstViolation: true,
+  }
+  const { rules } = runExperiment({ ...experiment, ...shortcut, options, mutant: mutant.name })
   const broken = rules.flatMap(({ id, verdict }) => (verdict.type === 'broken' ? [id] : []))
   const { name, breaks, mayBreak = broken } = mutant
   if (!broken.includes(breaks)) return false
