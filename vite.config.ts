@@ -27,7 +27,7 @@ const input = {
 const entryFileNames = ({ name }: { readonly name: string }) =>
   name in publicModules ? '[name].js' : 'assets/[name]-[hash].js'
 /** Short, as the first load names about two hundred files. */
-const chunkFileNames = 'assets/[name]-[hash:7].js'
+const chunkFileNames = 'assets/[name]-[hash:6].js'
 
 /** What all pages begin with is one file, and what all labs begin with another: smaller so, and sooner asked for. */
 const codeSplitting = {
@@ -43,8 +43,9 @@ const codeSplitting = {
     },
     {
       name: 'logs', // small files, each shared with other chunks
-      test: /src\/(core\/replicated-state-machines\/|protocol-families\/replicated-logs\/(exactly-once|picture|theatre-seats)|protocols\/raft\/server\/membership-configuration)/,
+      test: /src\/(core\/replicated-state-machine|protocol-families\/replicated-logs\/(exactly-once|picture|theatre-seats)|protocols\/raft\/server\/membership-configuration)/,
     },
+    { name: 'raft', test: /src\/protocols\/raft\/lab-without-rules\.ts$/ }, // the largest first load; with the server, which lease-lock shares
     { name: 'page', test: /demo\/(page-language|lab-url-parameters)\.ts$/ },
   ],
 }
