@@ -64,7 +64,7 @@ async function fillCard(card: HTMLElement): Promise<void> {
   keepFitted(picture, frame)
 }
 
-/** The size of a picture changes when the code of its rare parts arrives, and that of a frame with the window. */
+/** The size of a picture changes when the code of its lazy parts arrives, and that of a frame with the window. */
 function keepFitted(picture: HTMLElement, frame: HTMLElement): void {
   const observer = new ResizeObserver(() => {
     const { offsetWidth, offsetHeight } = picture

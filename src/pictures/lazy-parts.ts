@@ -5,7 +5,7 @@ import { blockchainStyles, renderBlockchain } from './blockchain.ts'
 import { chartStyles, renderChart } from './chart.ts'
 import { iconStyles } from './icons.ts'
 import { matrixStyles, renderMatrix } from './matrix.ts'
-import type { RarePart } from './model/parts.ts'
+import type { LazyPart } from './model/parts.ts'
 import { prefixTreeStyles, renderPrefixTree } from './prefix-tree.ts'
 import { quorumStyles, renderQuorum } from './quorum.ts'
 import { quorumOverlapStyles, renderQuorumOverlap } from './quorum-overlap.ts'
@@ -18,7 +18,7 @@ import { renderWeightedVotes, weightedVotesStyles } from './weighted-votes.ts'
 
 export { renderIcon, renderPlacedIcon } from './icons.ts'
 
-export function renderRarePart(part: RarePart, context: RenderContext): TemplateResult {
+export function renderLazyPart(part: LazyPart, context: RenderContext): TemplateResult {
   switch (part.type) {
     case 'blockchain':
       return renderBlockchain(part, context)
@@ -45,7 +45,7 @@ export function renderRarePart(part: RarePart, context: RenderContext): Template
   }
 }
 
-/** Only rare parts have several numbers above or below them, with the colours of what they count, or lines with names. */
+/** Only lazy parts have several numbers above or below them, with the colours of what they count, or lines with names. */
 const rowStyles = css`
   .metric i { display: inline-block; inline-size: 0.75em; block-size: 0.75em; margin-inline-end: 0.4em; background: var(--hue); }
   @container part (inline-size < 32.5em) {
@@ -55,7 +55,7 @@ const rowStyles = css`
   }
 `
 
-export const rarePartStyles = [
+export const lazyPartStyles = [
   blockchainStyles,
   chartStyles,
   iconStyles,

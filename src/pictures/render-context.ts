@@ -18,7 +18,7 @@ export interface RenderContext extends Required<RenderOptions> {
   readonly renderPlacedIcon: (icon: PlacedIcon) => TemplateResult | typeof nothing
 }
 
-/** Loaded with the rare parts. */
+/** Loaded with the lazy parts. */
 type IconRenderers = Pick<RenderContext, 'renderIcon' | 'renderPlacedIcon'>
 
 const renderNothing = (): typeof nothing => nothing

@@ -8,7 +8,7 @@ import { lanesStyles, renderLanes } from './lanes.ts'
 import { limitText } from './limit-text.ts'
 import { messageLayer, messageStyles } from './message-layer.ts'
 import type { PictureMessage } from './model/marks.ts'
-import { type Picture, rarePartTypes } from './model/parts.ts'
+import { lazyPartTypes, type Picture } from './model/parts.ts'
 import { networkStyles, renderNetwork } from './network.ts'
 import { nodeStyles, renderHeader } from './node.ts'
 import { partitionStyles } from './partition.ts'
@@ -21,7 +21,7 @@ const isCrowd = (part: Picture): boolean => part.type === 'network' && part.node
 
 /** A template for any Lit element with the `pictureStyles`. */
 export function renderPicture(picture: Picture, options: RenderOptions = {}): TemplateResult {
-  const part = renderPart(limitText(picture), contextOf(options, rareParts ?? undefined))
+  const part = renderPart(limitText(picture), contextOf(options, lazyParts ?? undefined))
   return options.isStatic ? html`<div aria-hidden="true">${part}</div>` : part
 }
 
@@ -64,22 +64,22 @@ function renderContent(part: Picture, context: RenderContext): TemplateResult | 
     case 'lanes':
       return renderLanes(part, context)
     default:
-      return rareParts?.renderRarePart(part, context) ?? nothing
+      return lazyParts?.renderLazyPart(part, context) ?? nothing
   }
 }
 
-let rareParts: typeof import('./lazy-parts.ts') | null = null
+let lazyParts: typeof import('./lazy-parts.ts') | null = null
 
 /** A part or an icon, anywhere in the data of a picture. */
-export const hasRarePart = (data: unknown): boolean =>
+export const hasLazyPart = (data: unknown): boolean =>
   typeof data === 'object' && data !== null
-    ? 'icon' in data || isCrowd(data as Picture) || Object.values(data).some(hasRarePart)
-    : data === 'slashed' || rarePartTypes.some(type => type === data)
+    ? 'icon' in data || isCrowd(data as Picture) || Object.values(data).some(hasLazyPart)
+    : data === 'slashed' || lazyPartTypes.some(type => type === data)
 
-/** To be called before a picture with a rare part is rendered. Returns the styles of all these parts. */
-export async function loadRareParts(): Promise<readonly CSSResult[]> {
-  rareParts = await import('./lazy-parts.ts')
-  return rareParts.rarePartStyles
+/** To be called before a picture with a lazy part is rendered. Returns the styles of all these parts. */
+export async function loadLazyParts(): Promise<readonly CSSResult[]> {
+  lazyParts = await import('./lazy-parts.ts')
+  return lazyParts.lazyPartStyles
 }
 
 function renderMessageList(messages: readonly PictureMessage[], { words, isStatic }: RenderContext) {

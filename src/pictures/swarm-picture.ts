@@ -3,7 +3,7 @@
 import { css, html, LitElement, type PropertyValues } from 'lit'
 import { isMotionReduced } from './message-layer.ts'
 import type { Picture } from './model/parts.ts'
-import { hasRarePart, loadRareParts, pictureStyles, renderPicture } from './render-picture.ts'
+import { hasLazyPart, loadLazyParts, pictureStyles, renderPicture } from './render-picture.ts'
 import { englishPictureWords, type PictureWords } from './texts.ts'
 import { tokens } from './tokens.ts'
 
@@ -43,7 +43,7 @@ export class SwarmPicture extends LitElement {
   #width = 0
   /** The node that had the focus before the picture changed; one that was selected since takes it over. */
   #focused: string | null = null
-  #hasRareParts = false
+  #hasLazyParts = false
   /** What is on a canvas does not follow the colour scheme by itself. */
   readonly #darkness = matchMedia('(prefers-color-scheme: dark)')
   readonly #redraw = (): void => this.requestUpdate()
@@ -98,21 +98,21 @@ export class SwarmPicture extends LitElement {
 
   /** A picture appears when all its parts are there. */
   protected override async scheduleUpdate(): Promise<void> {
-    if (this.#lacksRareParts) await this.loadRareParts()
+    if (this.#lacksLazyParts) await this.loadLazyParts()
     await super.scheduleUpdate()
     // Lit takes over a picture that was set before the element was defined only now.
-    if (this.#lacksRareParts) this.requestUpdate('picture', null)
+    if (this.#lacksLazyParts) this.requestUpdate('picture', null)
   }
 
-  get #lacksRareParts(): boolean {
-    return !this.#hasRareParts && hasRarePart(this.picture)
+  get #lacksLazyParts(): boolean {
+    return !this.#hasLazyParts && hasLazyPart(this.picture)
   }
 
   /** So that the next picture does not have to wait for them. */
-  async loadRareParts(): Promise<void> {
-    const styles = await loadRareParts()
-    if (this.#hasRareParts) return
-    this.#hasRareParts = true
+  async loadLazyParts(): Promise<void> {
+    const styles = await loadLazyParts()
+    if (this.#hasLazyParts) return
+    this.#hasLazyParts = true
     this.shadowRoot!.adoptedStyleSheets.push(...styles.map(({ styleSheet }) => styleSheet!))
   }
 

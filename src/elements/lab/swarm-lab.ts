@@ -220,7 +220,7 @@ export class SwarmLab extends LitElement {
     const picture = this.renderRoot.querySelector<SwarmPicture>('swarm-picture')
     await picture?.updateComplete
     await nextPaint()
-    await Promise.all([this.#panels.load(), picture?.loadRareParts()])
+    await Promise.all([this.#panels.load(), picture?.loadLazyParts()])
     this.requestUpdate()
     await (await import('./full-lab-loaders.ts')).loadMissingRules(session)
   }

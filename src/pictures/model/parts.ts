@@ -269,7 +269,7 @@ export type GraphPart = NetworkPart | SwarmPart | RingPart | PrefixTreePart | Tr
 export type Picture = LayoutPart | ReplicaPart | GraphPart | LanesPart | SpaceTimePart | ChartPart
 
 /** Not every protocol uses these: their code is loaded when a picture has one. */
-export const rarePartTypes = [
+export const lazyPartTypes = [
   'blockchain',
   'chart',
   'matrix',
@@ -282,4 +282,4 @@ export const rarePartTypes = [
   'tree',
   'weighted-votes',
 ] as const
-export type RarePart = Extract<Picture, { readonly type: (typeof rarePartTypes)[number] }>
+export type LazyPart = Extract<Picture, { readonly type: (typeof lazyPartTypes)[number] }>

@@ -85,7 +85,7 @@ test('on every card of the front page the whole picture can be seen, as large as
   for (const card of await page.locator('.card').all()) {
     await card.scrollIntoViewIfNeeded()
     await expect(card.locator('swarm-picture .part').first()).toBeVisible()
-    await expect(card.locator('swarm-picture .part:not(:has(*))')).toHaveCount(0) // the code of rare parts arrives later
+    await expect(card.locator('swarm-picture .part:not(:has(*))')).toHaveCount(0) // the code of lazy parts arrives later
     await expect(async () => {
       const [frame, picture] = await card.evaluate(element => {
         const miniature = element.querySelector('.miniature')!
