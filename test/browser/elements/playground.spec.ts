@@ -34,7 +34,7 @@ test('a protocol is written, broken and shared by its link', async ({ page, brow
 
   await page.getByRole('button', { name: 'Try to break it' }).click()
   await expect(statusOf(page)).toContainText('Only an answer to the latest question proves that a node is there.')
-  await expect(labOf(page).getByText('1 rule is broken')).toBeVisible()
+  await expect(labOf(page).getByRole('button', { name: '1 rule is broken' })).toBeVisible()
 
   const reader = await browser.newPage()
   await reader.goto(page.url())
