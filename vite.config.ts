@@ -27,7 +27,7 @@ const input = {
 const entryFileNames = ({ name }: { readonly name: string }) =>
   name in publicModules ? '[name].js' : 'assets/[name]-[hash].js'
 /** Short, as the first load names about two hundred files. */
-const chunkFileNames = 'assets/[name]-[hash:6].js'
+const chunkFileNames = 'assets/[name]-[hash:7].js'
 
 /** What all pages begin with is one file, and what all labs begin with another: smaller so, and sooner asked for. */
 const codeSplitting = {
