@@ -43,6 +43,14 @@ export const mutants: readonly Mutant<ClocksOptions, ClocksDecisions>[] = [
     decisions: { waitMs: () => 0 },
   },
   {
+    name: 'waitsOnlyOnce',
+    description: 'Shows a note after the planned wait, without looking at its clock again.',
+    breaks: 'R3',
+    scenario: 'doubt-grows',
+    options: { assumedDriftPerMillion: 150_000 },
+    decisions: { mustRecheckWait: () => false },
+  },
+  {
     name: 'followsEveryClock',
     description: 'Follows a clock that is far ahead.',
     breaks: 'R4',

@@ -68,6 +68,9 @@ export const clocksDecisions = {
   /** Until the time has passed on every clock ("commit wait"). */
   waitMs: (time: number, nowMs: number, uncertaintyMs: number): number => Math.max(0, time + uncertaintyMs + 1 - nowMs),
 
+  /** During the wait the clock may have been set back, and its uncertainty may have grown. */
+  mustRecheckWait: (): boolean => true,
+
   /** Of two notes with the same time, that of the lower name comes first: all agree on the order. */
   compareAuthors: compareMembers as (left: PeerId, right: PeerId) => number,
 }

@@ -84,7 +84,7 @@ export function clocks(given: Partial<ClocksOptions> = {}, decisions = clocksDec
         const waiting = node.unpublished.get(number)
         if (waiting === undefined) return
         const { note, ticket } = waiting
-        if (waitFor(node, note, ctx)) return // the clock was set back, or its uncertainty has grown
+        if (decisions.mustRecheckWait() && waitFor(node, note, ctx)) return
         node.unpublished.delete(number)
         tick(node, null, ctx)
         ctx.emit({ type: 'published', text: note.text, ...readingOf(node) })

@@ -83,6 +83,7 @@ export const rules = [
       for (const { message } of sent(event.effects, 'notes'))
         for (const note of message.notes)
           if (memory.latest === null || isLater(note.timestamp, memory.latest.timestamp)) memory.latest = note
+      if (endsWaitEarly(event, cluster, uncertaintyMs)) return `${event.node} shows a note before its time has passed`
       if (!memory.areClocksRight && !memory.isDriftAsAssumed) return true
       if (wrote && latest !== null && !isLater(wrote.timestamp, latest.timestamp))
         return `${event.node} writes a note that seems older than one that could be seen`
@@ -166,6 +167,15 @@ type Step = Extract<ObservedEvent<Clocks>, { readonly type: 'step' }>
 
 const readingsOf = (event: Step): readonly Reading[] =>
   event.effects.flatMap(effect => (effect.type === 'emit' && 'vector' in effect.event ? [effect.event] : []))
+
+/** However wrong its clock is, a node shows its note only when that clock has passed the time by the least uncertainty. */
+function endsWaitEarly(step: Step, cluster: ClusterView<ClocksNode>, uncertaintyMs: number): boolean {
+  if (emitted(step.effects, 'published').length === 0) return false
+  const earliestMs = step.atMs + clockOffsetMs(step, cluster) - uncertaintyMs
+  return sent(step.effects, 'notes').some(({ message }) =>
+    message.notes.some(note => note.timestamp.time >= earliestMs),
+  )
+}
 
 /** TrueTime assumes a right time server, clocks that do not jump, and a limited drift, which a node measures by its own clock. */
 function isAssumed(fault: Fault, { setBy, assumedDriftPerMillion }: ClocksOptions): boolean {

@@ -62,6 +62,7 @@ export const words: LabTexts = {
     counterStandsStill: 'Un contador lleno se queda como está.',
     forgetsWhatOthersKnew: 'Cuenta para cada persona, y no toma lo que otros han contado.',
     doesNotWait: 'Muestra una nota antes de que su hora haya pasado en todos los relojes.',
+    waitsOnlyOnce: 'Muestra una nota tras la espera prevista, sin volver a mirar su reloj.',
     followsEveryClock: 'Sigue a un reloj que va muy adelantado.',
     ignoresTheWay: 'Pone su reloj a la hora de la respuesta, y olvida cuánto estuvo en camino.',
     ignoresNames: 'De dos notas con el mismo número, va primero la que llega primero.',

@@ -63,6 +63,7 @@ export const words: LabTexts = {
     counterStandsStill: 'Um contador cheio fica como está.',
     forgetsWhatOthersKnew: 'Conta para cada pessoa, e não adota o que outros contaram.',
     doesNotWait: 'Mostra uma nota antes de sua hora ter passado em todos os relógios.',
+    waitsOnlyOnce: 'Mostra uma nota após a espera prevista, sem olhar de novo para seu relógio.',
     followsEveryClock: 'Segue um relógio muito adiantado.',
     ignoresTheWay: 'Acerta seu relógio pela hora da resposta, e esquece quanto tempo ela ficou a caminho.',
     ignoresNames: 'De duas notas com o mesmo número, vem primeiro a que chega primeiro.',
