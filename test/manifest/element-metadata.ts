@@ -33,8 +33,8 @@ interface Named {
 
 /** In the order of the element loaders. */
 export function readElementMetadata(): readonly ElementMetadata[] {
-  const loaders = read(`${elements}/element-loaders.ts`)
-  const entry = /'(swarm-[\w-]+)': async \(\) => \(await import\('(.+?)'\)\)\.(\w+)/g
+  const [loaders = ''] = read(`${elements}/element-loaders.ts`).split('const innerElementLoaders')
+  const entry = /'(swarm-[\w-]+)': \(\) =>\s+import\('(.+?)'\)\.then\(module => module\.(\w+)\)/g
   const facts = [...loaders.matchAll(entry)].map(([, tag, path, className]) => {
     const file = homeOf(join(elements, path!), className!)
     const text = textAround(file, className!)
