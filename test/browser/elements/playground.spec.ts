@@ -15,6 +15,8 @@ test.afterAll(() => pages.close())
 
 const statusOf = (page: Page) => page.getByRole('status')
 const labOf = (page: Page) => page.frameLocator('iframe').locator('swarm-lab')
+/** The editor renders only the lines in view. */
+const scrollToHandlers = (page: Page) => page.locator('.cm-scroller').evaluate(editor => editor.scrollBy(0, 800))
 
 test('a protocol is written, broken and shared by its link', async ({ page, browser }) => {
   await page.goto(`${pages.origin}demo/playground.html`)
@@ -24,7 +26,7 @@ test('a protocol is written, broken and shared by its link', async ({ page, brow
   expect(await findAccessibilityViolations(page)).toEqual([])
 
   // A wrong type is marked, and the protocol runs nevertheless.
-  await page.locator('.cm-scroller').evaluate(editor => editor.scrollBy(0, 800)) // it renders only the lines in view
+  await scrollToHandlers(page)
   await page.getByText('if (round !== node.round) return').click()
   await page.keyboard.press('Home')
   await page.keyboard.press('Shift+End')
@@ -39,6 +41,7 @@ test('a protocol is written, broken and shared by its link', async ({ page, brow
   const reader = await browser.newPage()
   await reader.goto(page.url())
   await expect(statusOf(reader)).toContainText('This protocol came with the link')
+  await scrollToHandlers(reader)
   await expect(reader.getByText("const wrong: number = 'text'")).toBeVisible()
   await expect(labOf(reader)).toHaveCount(0)
   await reader.getByRole('button', { name: 'Run', exact: true }).click()
