@@ -12,7 +12,8 @@ const sandboxPolicy =
   "default-src 'none'; script-src 'unsafe-inline' 'unsafe-eval' blob:; worker-src blob:; style-src 'unsafe-inline'; img-src data: blob:"
 
 /** Elements that need other peers, which the sandbox cannot reach, and a megabyte of code. */
-const networkElements = /src\/elements\/(board|classroom|editor|files|live-cluster|mesh|mining|room|vote|wallet)\/swarm-.*\.ts$/
+const networkElements =
+  /src\/elements\/(board|classroom|editor|files|live-cluster|mesh|mining|room|vote|wallet)\/swarm-.*\.ts$/
 
 export const playgroundPlugin: Plugin = {
   name: 'playground',

@@ -112,9 +112,7 @@ export function describeContract(folder: string): void {
 
     if (faultSchedule.weights.duplicate !== undefined) {
       test('[6] breaks no `always` rule when messages are duplicated and delayed', () => {
-        expect(
-          brokenAlways(seedsFor(lab).map(seed => ({ lab, seed, faults: echoes }))),
-        ).toEqual([])
+        expect(brokenAlways(seedsFor(lab).map(seed => ({ lab, seed, faults: echoes })))).toEqual([])
       })
     }
 
@@ -132,8 +130,7 @@ export function describeContract(folder: string): void {
     if (faultSchedule.weights.crash !== undefined) {
       test('[7] continues after a crash at any step and a restart', () => {
         const broken: string[] = []
-        for (const seed of seedsFor(lab))
-          runAndCollectFailures(crashedAfterSomeStep(lab, seed), broken)
+        for (const seed of seedsFor(lab)) runAndCollectFailures(crashedAfterSomeStep(lab, seed), broken)
         expect(broken).toEqual([])
       })
     }

@@ -14,7 +14,7 @@ import { type Caption, type CaptionTexts, captionOf, mentionedIn, textsOfMoment,
 import { clusterMomentOf } from './picture/cluster-moment.ts'
 import { drawMoment } from './picture/draw-moment.ts'
 import type { PlaybackController } from './playback/controller.ts'
-import { renderPlayer, secondsText } from './playback/player.ts'
+import { renderPlayer, secondsText } from './playback/play-button-and-track.ts'
 import type { LabAttributes } from './session/experiment-from-attributes.ts'
 import { optionsWith } from './session/options-attribute.ts'
 

@@ -7,7 +7,7 @@ import { type DiagramNode, type Hue, hues, type PictureCell } from '../../pictur
 import type { CellRow } from '../../pictures/model/parts.ts'
 import { coordinator, type MapReduceNode, roles } from './protocol.ts'
 import type { MapReduce } from './schemas.ts'
-import { isDone, type Task } from './tasks.ts'
+import { isDone, type Task } from './task-scheduler.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {

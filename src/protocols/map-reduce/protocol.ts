@@ -10,7 +10,16 @@ import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { bool, intBetween } from '../../core/schema.ts'
 import { countWords, sumOf } from './count-words.ts'
 import { type MapReduce, vocabulary } from './schemas.ts'
-import { doneTask, isDone, type Job, newJob, nextTask, releaseTasks, type WaitingText, waitingTask } from './tasks.ts'
+import {
+  doneTask,
+  isDone,
+  type Job,
+  newJob,
+  nextTask,
+  releaseTasks,
+  type WaitingText,
+  waitingTask,
+} from './task-scheduler.ts'
 
 export interface Coordinator {
   readonly role: 'coordinator'
