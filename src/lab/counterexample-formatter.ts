@@ -31,7 +31,9 @@ function runAndFormatViolations(experiment: Experiment): readonly string[] {
   } catch (error) {
     return [`the protocol stopped: ${(error as Error).message}`]
   }
-  return report.rules.flatMap(({ id, verdict }) =>
-    verdict.type === 'broken' ? [`[${id}] ${verdict.explanation}`] : [],
+  // A run that a violation has cut short says nothing about what happens eventually.
+  const isCutShort = report.rules.some(({ type, verdict }) => type === 'always' && verdict.type === 'broken')
+  return report.rules.flatMap(({ id, type, verdict }) =>
+    verdict.type === 'broken' && (type === 'always' || !isCutShort) ? [`[${id}] ${verdict.explanation}`] : [],
   )
 }

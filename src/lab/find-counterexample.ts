@@ -41,7 +41,8 @@ export function findCounterexample(lab: Lab, search: CounterexampleSearch = {}):
   const found = findBrokenRun(lab, search)
   if (found === null) return null
   const { rule, explanation, experiment } = found
-  return { rule, explanation, events: formatCounterexample(experiment) }
+  const withOneRule = { ...lab, rules: lab.rules.filter(({ id }) => id === rule) } // others may break earlier
+  return { rule, explanation, events: formatCounterexample({ ...experiment, lab: withOneRule }) }
 }
 
 export interface BrokenRun {
