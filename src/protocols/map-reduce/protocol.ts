@@ -9,7 +9,6 @@ import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { bool, intBetween } from '../../core/schema.ts'
 import { countWords, sumOf } from './count-words.ts'
-import { type MapReduce, vocabulary } from './schemas.ts'
 import {
   doneTask,
   isDone,
@@ -19,7 +18,8 @@ import {
   releaseTasks,
   type WaitingText,
   waitingTask,
-} from './task-scheduler.ts'
+} from './scheduler.ts'
+import { type MapReduce, vocabulary } from './schemas.ts'
 
 export interface Coordinator {
   readonly role: 'coordinator'
