@@ -64,7 +64,8 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
     description: 'Three people have ten coins each, and pay each other. All count at the very same moment.',
     ...market(2_500),
     options: { method: 'call' },
-    script: [...payments, countAt(3_500, n1), countAt(3_500, n2), countAt(3_500, n3)],
+    // n2 pays early, so that at the count the label of its payment is clear of its purse.
+    script: [payAt(1_000, n3, n2, 3), payAt(1_500, n2, n1, 4), ...[n1, n2, n3].map(node => countAt(3_500, node))],
     breaks: ['R1'],
     keyMoments: [
       {
