@@ -17,7 +17,11 @@ export const names: DisplayNames = {
   lies: ['lies', 'miente', 'mente'],
   hears: ['hears “{reason}”', 'oye «{reason}»', 'ouve “{reason}”'],
   sleeps: ['sleeps', 'duerme', 'dorme'],
-  haveHeard: ['of {count} have heard it', 'de {count} la han oído', 'de {count} ouviram'],
+  haveHeard: [
+    'of {count} have heard the latest alarm',
+    'de {count} han oído la última alarma',
+    'de {count} ouviram o último alarme',
+  ],
   echo: ['{reason}?', '¿{reason}?', '{reason}?'],
 }
 
