@@ -64,7 +64,7 @@ export const scenarios: readonly Scenario<LeaseLock, LeaseLockOptions>[] = [
         name: 'sleeper-saves',
         title: 'The sleeper saves',
         caption:
-          '{n3} wakes up, and does what it was about to do: it saves. It cannot feel that it slept. Ten slides are gone.',
+          'The lock of {n3} expired while it slept. It wakes up, does not know that, and saves. The ten slides of {n4} are gone.',
         when: { node: n2, emits: 'saved' },
         isOpening: true,
       },

@@ -65,7 +65,7 @@ export const words: LabTexts = {
     'sleeper-saves': {
       title: 'El durmiente guarda',
       caption:
-        '{n3} se despierta, y hace lo que iba a hacer: guarda. No puede notar que durmió. Diez diapositivas han desaparecido.',
+        'El cerrojo de {n3} caducó mientras dormía. Se despierta sin saberlo, y guarda. Las diez diapositivas de {n4} han desaparecido.',
     },
     'same-sleep': {
       title: 'A punto de guardar',

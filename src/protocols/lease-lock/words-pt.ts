@@ -61,7 +61,8 @@ export const words: LabTexts = {
     },
     'sleeper-saves': {
       title: 'Quem dormia salva',
-      caption: '{n3} acorda, e faz o que ia fazer: salva. Não tem como sentir que dormiu. Dez slides sumiram.',
+      caption:
+        'A trava de {n3} expirou enquanto dormia. Acorda sem saber disso, e salva. Os dez slides de {n4} sumiram.',
     },
     'same-sleep': {
       title: 'Prestes a salvar',

@@ -94,7 +94,7 @@ export const words: LabTexts = {
     'curry-follows': {
       title: 'El curry va detrás',
       caption:
-        'Así que {n3} envía el curry justo detrás de la lista, sin esperar a que {n2} la lea. Si no, {n2} nunca sabría del curry.',
+        '{n2} ha vuelto, y recibe la lista de pedidos. El curry se pidió entretanto, así que {n3} lo envía justo detrás. Si no, a {n2} le faltaría.',
     },
     'nothing-is-missing': {
       title: 'Sin huecos',

@@ -91,7 +91,7 @@ export const words: LabTexts = {
     'curry-follows': {
       title: 'O curry vai atrás',
       caption:
-        'Por isso {n3} envia o curry logo atrás da lista, sem esperar que {n2} a leia. Senão {n2} nunca saberia do curry.',
+        '{n2} voltou, e recebe a lista de pedidos. O curry foi pedido nesse meio-tempo, então {n3} o envia logo atrás. Senão {n2} ficaria sem ele.',
     },
     'nothing-is-missing': {
       title: 'Sem lacuna',

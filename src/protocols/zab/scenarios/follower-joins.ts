@@ -30,7 +30,7 @@ export const joinsInTheMiddle: Scenario<Zab, ZabOptions> = {
       name: 'curry-follows',
       title: 'The curry follows',
       caption:
-        'So {n3} sends the curry right after the list, and does not wait until {n2} has read it. Otherwise {n2} would never hear of the curry.',
+        '{n2} is back, and gets the list of orders. The curry was ordered meanwhile, so {n3} sends it right behind. Otherwise {n2} would miss it.',
       when: { node: n2, receives: 'propose' },
       isOpening: true,
     },
