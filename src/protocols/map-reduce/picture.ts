@@ -5,9 +5,10 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
 import type { CellRow } from '../../pictures/model/parts.ts'
-import { coordinator, type MapReduceNode, roles } from './protocol.ts'
-import { isDone, type Task } from './scheduler.ts'
+import type { MapReduceNode } from './node-state.ts'
+import { coordinator, roles } from './protocol.ts'
 import type { MapReduce } from './schemas.ts'
+import { isDone, type Task } from './task-scheduler.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {

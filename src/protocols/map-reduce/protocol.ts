@@ -1,7 +1,7 @@
 // MapReduce (Dean and Ghemawat, 2004): a coordinator divides a text among workers. Each counts words in some lines and keeps
 // the result; when all lines are counted, each adds up some words. The coordinator repeats what was lost with a worker.
 
-import { type CallContext, type Caller, withCalls } from '../../core/calls.ts'
+import { type CallContext, withCalls } from '../../core/calls.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { compareMembers } from '../../core/member-order.ts'
 import type { Protocol } from '../../core/protocol.ts'
@@ -9,48 +9,10 @@ import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { bool, intBetween } from '../../core/schema.ts'
 import { countWords, sumOf } from './count-words.ts'
-import {
-  doneTask,
-  isDone,
-  type Job,
-  newJob,
-  nextTask,
-  releaseTasks,
-  type WaitingText,
-  waitingTask,
-} from './scheduler.ts'
+import type { Coordinator, MapReduceNode, Worker } from './node-state.ts'
 import { type MapReduce, vocabulary } from './schemas.ts'
+import { doneTask, isDone, type Job, newJob, nextTask, releaseTasks, waitingTask } from './task-scheduler.ts'
 
-export interface Coordinator {
-  readonly role: 'coordinator'
-  /** The latest one. */
-  job: Job | null
-  /** Texts that are counted after it. */
-  queue: readonly WaitingText[]
-  /** Workers without a task. */
-  readonly waiting: Map<PeerId, Caller<'poll'>>
-  readonly workers: Map<PeerId, { readonly life: number; readonly latestPollMs: number }>
-}
-
-type CurrentTask =
-  | { readonly type: 'map'; readonly job: number; readonly index: number; readonly counts: readonly number[] }
-  | {
-      readonly type: 'reduce'
-      readonly job: number
-      readonly index: number
-      readonly counts: readonly (number | null)[]
-    }
-
-export interface Worker {
-  readonly role: 'worker'
-  readonly life: number
-  current: CurrentTask | null
-  job: number
-  /** By line: how often each word is in it. They are lost in a crash. */
-  readonly results: Map<number, readonly number[]>
-}
-
-export type MapReduceNode = Coordinator | Worker
 /** The line whose count is asked for. */
 interface Operations {
   readonly getCount: { readonly line: number }

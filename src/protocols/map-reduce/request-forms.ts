@@ -2,7 +2,7 @@
 
 import { textOf } from '../../core/schema.ts'
 import type { RequestForm, RequestForms } from '../../lab/request-forms.ts'
-import type { MapReduceNode } from './protocol.ts'
+import type { MapReduceNode } from './node-state.ts'
 import type { MapReduce } from './schemas.ts'
 
 const [lineCount, wordCount] = [5, 5]

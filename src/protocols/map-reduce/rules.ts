@@ -12,7 +12,8 @@ import { emitted } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { Request } from '../../core/protocol.ts'
 import { countWords } from './count-words.ts'
-import type { MapReduceNode, MapReduceOptions } from './protocol.ts'
+import type { MapReduceNode } from './node-state.ts'
+import type { MapReduceOptions } from './protocol.ts'
 import type { MapReduce } from './schemas.ts'
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<MapReduce, MapReduceNode, MapReduceOptions>()

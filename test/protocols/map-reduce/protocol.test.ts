@@ -3,7 +3,8 @@
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
-import { coordinator, type MapReduceNode, mapReduce } from '../../../src/protocols/map-reduce/protocol.ts'
+import type { MapReduceNode } from '../../../src/protocols/map-reduce/node-state.ts'
+import { coordinator, mapReduce } from '../../../src/protocols/map-reduce/protocol.ts'
 import type { MapReduce } from '../../../src/protocols/map-reduce/schemas.ts'
 import { SteppedNode } from '../stepped-node.ts'
 
