@@ -6,7 +6,8 @@ import type { ScriptLine } from '../../../trace/scenario.ts'
 import type { LeaderFollower } from '../schemas.ts'
 
 export const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
-export const school = { nodeCount: 3, network: networkLatency(20, 20), saveMs: [5, 5] } as const
+/** Saves take no time: otherwise a key moment shows “saved” before the answer has left, and a crash there takes it back. */
+export const school = { nodeCount: 3, network: networkLatency(20, 20) } as const
 
 export const handInAt = (atMs: number, author: string, node = n1): ScriptLine<LeaderFollower> => ({
   atMs,
