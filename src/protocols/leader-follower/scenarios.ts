@@ -172,7 +172,7 @@ export const scenarios: readonly Scenario<LeaderFollower, LeaderFollowerOptions>
         name: 'one-list-again',
         title: 'One list again',
         caption:
-          'One leader and one list, and one essay fewer. With a majority, as in Raft, {n1} could not have said “saved”.',
+          'Of two leaders one is left, and the essay of {Mia} is gone. With a majority, as in Raft, {n1} could not have said “saved”.',
         when: { node: n2, receives: 'copied' },
         isOpening: true,
       },

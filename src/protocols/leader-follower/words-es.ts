@@ -113,7 +113,7 @@ export const words: LabTexts = {
     'one-list-again': {
       title: 'Una sola lista',
       caption:
-        'Un líder, una lista, y un trabajo menos. Con una mayoría, como en Raft, {n1} no habría podido decir «guardado».',
+        'De dos líderes queda uno, y el trabajo de {Mia} ya no está. Con una mayoría, como en Raft, {n1} no habría podido decir «guardado».',
     },
     'saved-as-3': {
       title: 'Guardado, número 3',
@@ -122,7 +122,7 @@ export const words: LabTexts = {
     'essay-not-shown': {
       title: '¿Dónde está?',
       caption:
-        'Ella mira otra vez, y le toca preguntar a {n2}. ¡Su trabajo no está en la lista! Así que lo entrega de nuevo.',
+        '{Mia} oyó «guardado», mira otra vez, y le toca preguntar a {n2}. ¡Su trabajo no está en la lista! Así que lo entrega de nuevo.',
     },
     'asks-for-3': {
       title: 'Hasta el número 3',

@@ -110,7 +110,7 @@ export const words: LabTexts = {
     'one-list-again': {
       title: 'Uma só lista',
       caption:
-        'Um líder, uma lista, e um trabalho a menos. Com uma maioria, como no Raft, {n1} não poderia ter dito “salvo”.',
+        'De dois líderes resta um, e o trabalho de {Mia} sumiu. Com uma maioria, como no Raft, {n1} não poderia ter dito “salvo”.',
     },
     'saved-as-3': {
       title: 'Salvo, número 3',
@@ -119,7 +119,7 @@ export const words: LabTexts = {
     'essay-not-shown': {
       title: 'Onde está?',
       caption:
-        'Ela olha de novo, e por acaso pergunta a {n2}. O trabalho dela não está na lista! Então ela o entrega outra vez.',
+        '{Mia} ouviu “salvo”, olha de novo, e por acaso pergunta a {n2}. O trabalho dela não está na lista! Então ela o entrega outra vez.',
     },
     'asks-for-3': {
       title: 'Até o número 3',

@@ -18,7 +18,7 @@ export const labWithoutRules = defineLabWithoutRules({
   scenarios,
   baseScenario: 'album',
   eventTexts: {
-    moves: '{node} gives {count} photos to {to}.',
+    moves: '{node} gives photos to {to}: {count} in all.',
     foundElsewhere: '{node} finds {photo} at {laptop}, as it has not arrived yet.',
   },
   picture,

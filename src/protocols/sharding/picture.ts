@@ -14,6 +14,7 @@ import type { Sharding } from './schemas.ts'
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
   photos: ['photos', 'fotos', 'fotos'],
+  onePhoto: ['1 photo', '1 foto', '1 foto'],
   photoCount: ['{count} photos', '{count} fotos', '{count} fotos'],
   ofMove: ['of {count} move', 'de {count} se mudan', 'de {count} se mudam'],
   lost: ['lost', 'sin copia', 'sem cópia'],
@@ -77,7 +78,10 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
     const isWorkShown = total.length > 0 && memory.moved.size === 0
 
     return {
-      node: moment => ({ hue: hueOf(moment.id), caption: text('photoCount', { count: photoCountOf(moment) }) }),
+      node(moment) {
+        const count = photoCountOf(moment)
+        return { hue: hueOf(moment.id), caption: text(count === 1 ? 'onePhoto' : 'photoCount', { count }) }
+      },
 
       cluster: signs => ({
         type: 'column',

@@ -104,9 +104,9 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
     keyMoments: [
       {
         name: 'equal-shares',
-        title: 'Equal shares',
+        title: 'Equally many places',
         caption:
-          'Each laptop gets a quarter of the table. The price: now and then a place also changes hands between the old ones.',
+          'A table gives each laptop equally many places; so few photos still fall unevenly. The price: when {n4} joins, some places also change hands between the old ones.',
         when: { node: n4, receives: 'store' },
         count: 3,
         isOpening: true,
@@ -188,7 +188,7 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         name: 'salted',
         title: 'Four names',
         caption:
-          'Four names have four places on the ring, so several laptops share the work. All other photos need no copies.',
+          'Four names have four places on the ring, so laptops share the work. Chance decides how evenly: here three of the names fall to {n3}.',
         when: { receives: 'look' },
         count: 400,
         isOpening: true,

@@ -57,7 +57,7 @@ export const words: LabTexts = {
       'Un portátil también pone en la caché lo que no encontró, y le dice al siguiente visitante que lo tiene.',
   },
   events: {
-    moves: '{node} da {count} fotos a {to}.',
+    moves: '{node} da fotos a {to}: {count} en total.',
     foundElsewhere: '{node} encuentra {photo} en {laptop}, porque aún no ha llegado.',
   },
   keyMoments: {
@@ -109,14 +109,14 @@ export const words: LabTexts = {
         'Lo que no se puede repartir se puede copiar. Los cuatro tienen la foto de {Mia}, y cada uno hace un cuarto del trabajo.',
     },
     'equal-shares': {
-      title: 'Partes iguales',
+      title: 'Sitios por igual',
       caption:
-        'Cada portátil recibe un cuarto de la tabla. El precio: de vez en cuando un sitio también cambia de manos entre los antiguos.',
+        'Una tabla reparte los sitios por igual; tan pocas fotos caen aun así de forma desigual. El precio: al llegar {n4}, también los antiguos intercambian algunos sitios.',
     },
     salted: {
       title: 'Cuatro nombres',
       caption:
-        'Cuatro nombres tienen cuatro sitios en el anillo, así que varios portátiles se reparten el trabajo. Las demás fotos no necesitan copias.',
+        'Cuatro nombres tienen cuatro sitios en el anillo, así que el trabajo se reparte. El azar decide cómo: aquí tres de los nombres caen en {n3}.',
     },
     'from-the-cache': {
       title: 'De la caché',

@@ -56,7 +56,7 @@ export const words: LabTexts = {
     cachesMisses: 'Um laptop também põe no cache o que não achou, e diz ao próximo visitante que o tem.',
   },
   events: {
-    moves: '{node} dá {count} fotos a {to}.',
+    moves: '{node} dá fotos a {to}: {count} no total.',
     foundElsewhere: '{node} acha {photo} em {laptop}, porque ainda não chegou.',
   },
   keyMoments: {
@@ -108,14 +108,14 @@ export const words: LabTexts = {
         'O que não se pode dividir se pode copiar. Os quatro têm a foto de {Mia}, e cada um faz um quarto do trabalho.',
     },
     'equal-shares': {
-      title: 'Partes iguais',
+      title: 'Lugares por igual',
       caption:
-        'Cada laptop recebe um quarto da tabela. O preço: de vez em quando um lugar também troca de mãos entre os antigos.',
+        'Uma tabela divide os lugares por igual; tão poucas fotos ainda caem de forma desigual. O preço: quando {n4} chega, os antigos também trocam alguns lugares.',
     },
     salted: {
       title: 'Quatro nomes',
       caption:
-        'Quatro nomes têm quatro lugares no anel, então vários laptops dividem o trabalho. As outras fotos não precisam de cópias.',
+        'Quatro nomes têm quatro lugares no anel, então o trabalho se divide. O acaso decide como: aqui três dos nomes caem em {n3}.',
     },
     'from-the-cache': {
       title: 'Do cache',

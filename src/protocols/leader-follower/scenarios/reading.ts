@@ -25,7 +25,7 @@ export const readingScenarios: readonly Scenario<LeaderFollower, LeaderFollowerO
         name: 'essay-not-shown',
         title: 'Where is it?',
         caption:
-          'She looks once more, and happens to ask {n2}. Her essay is not in the list! So she hands it in again.',
+          '{Mia} heard “saved”, looks once more, and happens to ask {n2}. Her essay is not in the list! So she hands it in again.',
         when: { node: n2, receives: 'read' },
         isOpening: true,
       },
