@@ -82,8 +82,8 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   }
   const server = tls
     ? createTlsServer({
-        cert: Buffer.from(tls.cert),
-        key: Buffer.from(tls.key),
+        cert: pemOf(tls.cert),
+        key: pemOf(tls.key),
         ...requestTimeouts,
         handshakeTimeout: limits.joinTimeoutMs,
       })
@@ -253,3 +253,5 @@ function listen(server: Server, port: number, host: string): Promise<void> {
     })
   })
 }
+
+const pemOf = (content: string | Uint8Array): string => Buffer.from(content).toString()

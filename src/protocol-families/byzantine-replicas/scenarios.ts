@@ -136,8 +136,8 @@ export const momentsOfInventedRequest = (proposal: string): readonly KeyMoment[]
   },
 ]
 
-/** `lies`: with which the client {n5} votes, and others help it. */
-export const clientVotes = (...lies: readonly ScriptLine<ClientVocabulary>[]) =>
+/** `vote`: the type of the message. `lies`: with which the client n5 votes, and others help it. */
+export const clientVotes = <const Vote extends string>(vote: Vote, ...lies: readonly ScriptLine<ClientVocabulary>[]) =>
   ({
     name: 'client-votes',
     description: 'A client votes as if it were a replica. Its vote does not count.',
@@ -146,6 +146,22 @@ export const clientVotes = (...lies: readonly ScriptLine<ClientVocabulary>[]) =>
     network: networkLatency(20, 20),
     options: { replicas: [n1, n2, n3, n4], retransmissionMs: 30 },
     script: [...lies, buy(10, n5, 'C', 'Cleo')],
+    keyMoments: [
+      {
+        name: 'a-client-votes',
+        title: 'A client votes',
+        caption:
+          '{n5} is only a client, but sends a vote to the leader {n1}. Anybody can be a client, so it does not count.',
+        when: { node: n1, receives: vote },
+        isOpening: true,
+      },
+      {
+        name: 'replicas-decide',
+        title: 'Replicas decide',
+        caption: '{n3} sells the seat to {Cleo} only after three of the four replicas have agreed.',
+        when: { node: n3, emits: 'executed' },
+      },
+    ],
   }) as const
 
 /** By a client outside of the cluster, which signs whatever the traitors need. */

@@ -241,7 +241,7 @@ export const scenarios: readonly Scenario<HotStuff, HotStuffOptions>[] = [
     workload: keyValueWorkload(2, true),
     script: [makeByzantine(0, n2, lieToClients)],
   },
-  clientVotes(makeByzantine(0, n5, voteAsClient(firstRequest(n5, 'C', 'Cleo')))),
+  clientVotes('vote', makeByzantine(0, n5, voteAsClient(firstRequest(n5, 'C', 'Cleo')))),
   {
     name: 'five-replicas',
     description: 'Five replicas bear one traitor, as four do. But now it takes four votes, and not three.',

@@ -87,6 +87,15 @@ export const words: LabTexts = {
     restored: '{node} ha tomado el estado tras el bloque {height}.',
   },
   keyMoments: {
+    'a-client-votes': {
+      title: 'Un cliente vota',
+      caption:
+        '{n5} es solo un cliente, pero envía un voto al líder {n1}. Cualquiera puede ser cliente, así que no cuenta.',
+    },
+    'replicas-decide': {
+      title: 'Deciden las réplicas',
+      caption: '{n3} vende el asiento a {Cleo} solo cuando tres de las cuatro réplicas están de acuerdo.',
+    },
     'one-tells-all': {
       title: 'Uno a todos',
       caption: 'Ana quiere el asiento A. {n1} lidera, y se lo dice a los otros seis.',

@@ -88,6 +88,15 @@ export const words: LabTexts = {
     restored: '{node} recebeu o estado após o bloco {height}.',
   },
   keyMoments: {
+    'a-client-votes': {
+      title: 'Um cliente vota',
+      caption:
+        '{n5} é só um cliente, mas envia um voto ao líder {n1}. Qualquer um pode ser cliente, então ele não conta.',
+    },
+    'replicas-decide': {
+      title: 'As réplicas decidem',
+      caption: '{n3} só vende o assento a {Cleo} depois que três das quatro réplicas concordam.',
+    },
     'one-tells-all': {
       title: 'Um a todos',
       caption: 'Ana quer o assento A. {n1} lidera, e diz isso aos outros seis.',

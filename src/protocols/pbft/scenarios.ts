@@ -24,6 +24,7 @@ export const scenarios: readonly Scenario<Pbft, PbftOptions>[] = [
   ...falseClaimScenarios,
   ...networkScenarios,
   clientVotes(
+    'prepare',
     makeByzantine(0, n1, ...proposeInstead(accomplicesRequest, n2)),
     makeByzantine(0, n5, ...voteAsClient(accomplicesRequest)),
   ),

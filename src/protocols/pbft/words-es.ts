@@ -110,6 +110,15 @@ export const words: LabTexts = {
     restored: '{node} ha tomado el estado tras la petición {sequenceNumber}.',
   },
   keyMoments: {
+    'a-client-votes': {
+      title: 'Un cliente vota',
+      caption:
+        '{n5} es solo un cliente, pero envía un voto al líder {n1}. Cualquiera puede ser cliente, así que no cuenta.',
+    },
+    'replicas-decide': {
+      title: 'Deciden las réplicas',
+      caption: '{n3} vende el asiento a {Cleo} solo cuando tres de las cuatro réplicas están de acuerdo.',
+    },
     'two-stories': {
       title: 'Dos historias',
       caption: '{n1} lidera, y miente. A {n2} le dice: el asiento C es de {Emil}. A {n3} y {n4}: es de {Cleo}.',

@@ -108,6 +108,15 @@ export const words: LabTexts = {
     restored: '{node} recebeu o estado depois do pedido {sequenceNumber}.',
   },
   keyMoments: {
+    'a-client-votes': {
+      title: 'Um cliente vota',
+      caption:
+        '{n5} é só um cliente, mas envia um voto ao líder {n1}. Qualquer um pode ser cliente, então ele não conta.',
+    },
+    'replicas-decide': {
+      title: 'As réplicas decidem',
+      caption: '{n3} só vende o assento a {Cleo} depois que três das quatro réplicas concordam.',
+    },
     'two-stories': {
       title: 'Duas histórias',
       caption: '{n1} lidera, e mente. Para {n2} diz: o assento C é de {Emil}. Para {n3} e {n4}: é de {Cleo}.',
