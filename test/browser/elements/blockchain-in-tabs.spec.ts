@@ -21,6 +21,8 @@ const names = ['Ann', 'Bob', 'Cleo'] as const
 
 async function joinAs(name: string, context: BrowserContext): Promise<Page> {
   const page = await openWindow(context)
+  // On a battery, miners leave most of the processor to the pages.
+  await page.addInitScript(() => Object.assign(navigator, { getBattery: async () => ({ charging: false }) }))
   const parameters = new URLSearchParams({ protocol: 'proof-of-work', room: 'miners', options })
   await page.goto(`${site.origin}demo/lab.html?${parameters}`)
   await page.locator('swarm-room input[name=name]').fill(name)
@@ -65,7 +67,7 @@ const clickAll = (pages: readonly Page[], button: string) =>
 const highestOf = async (pages: readonly Page[]): Promise<number> =>
   Math.max(...(await Promise.all(pages.map(heightOf))))
 
-/** Often, because the miners keep all processors busy until they are stopped. */
+/** Often, because the miners work until they are stopped. */
 const soon = { timeout: 60_000, intervals: [100] }
 
 /** Until all of them have so many more blocks and agree. One mines longer, as nothing else decides between equal branches. */

@@ -1,11 +1,11 @@
-// Many tabs of one browser that join a room at once, far more than there are cores: sixteen by default,
-// `TABSWARM_CROWD=30` for thirty.
+// Many tabs of one browser that join a room at once, far more than there are cores: fourteen by default, the fewest that
+// use gossip; `TABSWARM_CROWD=30` for thirty.
 
 import { expect, type Page, test } from '@playwright/test'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 /** Thirty tabs take less than twenty seconds on two idle cores, and a minute on busy ones. */
-const crowd = Number(process.env.TABSWARM_CROWD ?? 16)
+const crowd = Number(process.env.TABSWARM_CROWD ?? 14)
 const patienceMs = 150_000
 
 let pages: TestPageServer

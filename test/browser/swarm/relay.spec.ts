@@ -3,6 +3,7 @@
 import { type Browser, type BrowserContext, chromium, expect, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
+import { repetitions } from './repetitions.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 
 let browsers: Browser[]
@@ -118,11 +119,11 @@ test('direct connections survive a restart of the relay, and new members are fou
   await closeAll([left, right, newcomer])
 })
 
-test('after each of twenty-five reloads the room is complete again', async () => {
+test('after each of many reloads the room is complete again', async () => {
   test.setTimeout(120_000)
   const [left, right] = await openLaptops('reloads')
   await expectPeers(left, [right], 'direct')
-  for (let number = 0; number < 25; number++) {
+  for (let number = 0; number < repetitions(25); number++) {
     await right.page.reload()
     await right.page.waitForFunction(() => window.join !== undefined)
     expect(await right.page.evaluate(() => window.join({ room: 'reloads' }))).toBe(right.id)

@@ -1,6 +1,7 @@
 // Repeated reloads of one tab in a room of real tabs.
 
 import { expect, test } from '@playwright/test'
+import { repetitions } from './repetitions.ts'
 import { connectionsOf, eventsSeenBy, joinRoomIn } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -10,16 +11,14 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('a tab that reloads twenty-five times in a row is present after each, once and with the same id', async ({
-  context,
-}) => {
+test('a tab that reloads again and again is present after each, once and with the same id', async ({ context }) => {
   test.setTimeout(90_000)
   const url = `${pages.origin}/room.html`
   const [left, right] = [
     await joinRoomIn(await context.newPage(), url, { room: 'reloads' }),
     await joinRoomIn(await context.newPage(), url, { room: 'reloads' }),
   ]
-  for (let number = 0; number < 25; number++) {
+  for (let number = 0; number < repetitions(25); number++) {
     const again = await joinRoomIn(right.page, url, { room: 'reloads' })
     expect(again.id).toBe(right.id)
     await expect.poll(() => connectionsOf(again), { timeout: 5000 }).toEqual({ [left.id]: 'direct' })

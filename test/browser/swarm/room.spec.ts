@@ -1,6 +1,7 @@
 // Rooms between real tabs of one browser, without any server but the one that served the page.
 
 import { expect, test } from '@playwright/test'
+import { repetitions } from './repetitions.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, joinRoomIn, openRoomTab } from './room-tabs.ts'
 import { insecureHost, serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -164,7 +165,7 @@ test('on plain http, without secure-context APIs, tabs connect, keep their ids a
   await expectPeers(left, [again], 'direct')
 })
 
-test('two hundred joins and leaves do not leak connections, listeners or memory', async ({ context }) => {
+test('many joins and leaves do not leak connections, listeners or memory', async ({ context }) => {
   const left = await openRoomTab(context, url, { room: 'leak' })
   const page = await context.newPage()
   const devtools = await context.newCDPSession(page)
@@ -187,11 +188,11 @@ test('two hundred joins and leaves do not leak connections, listeners or memory'
     }, count)
   await cycle(20)
   const before = await usage()
-  await cycle(200)
+  await cycle(repetitions(200))
   // The last objects are collected a moment later; leaked ones never are.
   await expect.poll(async () => (await usage()).connections).toBe(before.connections)
   await expect.poll(async () => (await usage()).listeners).toBeLessThanOrEqual(before.listeners)
   const after = await usage()
-  expect(after.heapBytes - before.heapBytes).toBeLessThan(200 * 10_000) // one leaked node has a megabyte
+  expect(after.heapBytes - before.heapBytes).toBeLessThan(2_000_000) // one leaked node has a megabyte
   await expectPeers(left, [], 'direct')
 })

@@ -26,7 +26,7 @@ export async function serveTestPages(folder = builtTestPagesFolder()): Promise<T
 /** Makes 127.0.0.1 an ICE candidate where there is no other interface; needs the permissions below as well. */
 export const loopbackFlags = [
   '--allow-loopback-in-peer-connection',
-  '--disable-features=WebRtcHideLocalIpsWithMdns',
+  '--disable-features=WebRtcHideLocalIpsWithMdns,SpareRendererForSitePerProcess', // the latter starts a process that no test uses
 ] as const
 export const loopbackPermissions = ['camera', 'microphone'] as const
 
