@@ -3,6 +3,7 @@
 import { completedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import { isFullyConnected } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { clientsSeeOneCopy } from '../../protocol-families/replicated-logs/rules.ts'
 import { type LeaseLockNode, type LeaseLockOptions, storage } from './node-state.ts'
@@ -65,7 +66,7 @@ export const rules = [
     says: 'If all are awake, whoever wants to save gets the lock, and saves.',
     source: 'no deadlock: a lease ends by itself',
     check(_options, cluster) {
-      if (cluster.livenessCore.length < cluster.members.length) return true
+      if (!isFullyConnected(cluster)) return true
       const waiting = cluster.members.find(peer => {
         const node = cluster.node(peer)
         return node?.role === 'client' && node.queue.length > 0

@@ -2,6 +2,7 @@
 
 import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import { isFullyConnected } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import {
@@ -56,7 +57,7 @@ export const rules = [
     says: 'If all are awake, everybody who asks gets in.',
     source: 'no deadlock, no starvation',
     check(_options, cluster) {
-      if (cluster.livenessCore.length < cluster.members.length) return true
+      if (!isFullyConnected(cluster)) return true
       const [forgotten] = waitingRequests(cluster)
       return forgotten === undefined || `${forgotten.peer} still waits`
     },

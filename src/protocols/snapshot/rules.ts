@@ -2,6 +2,7 @@
 
 import { emitted, received } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import { isFullyConnected } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import { channelOf, type SnapshotNode, type SnapshotOptions, snapshotDecisions } from './protocol.ts'
@@ -84,7 +85,7 @@ export const rules = [
     says: 'If all are awake, whoever asks gets an answer.',
     source: 'termination',
     check(_options, cluster) {
-      if (cluster.livenessCore.length < cluster.members.length) return true
+      if (!isFullyConnected(cluster)) return true
       const waiting = cluster.members.find(peer => {
         const { asking, search } = cluster.node(peer)!
         return asking.length > 0 || search !== null

@@ -2,6 +2,7 @@
 
 import { completedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
+import { isFullyConnected } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import { first, type TerminationNode, type TerminationOptions } from './protocol.ts'
@@ -57,7 +58,7 @@ export const rules = [
       if (event.type === 'step') for (const { message } of sent(event.effects, 'call')) calls.add(message.id)
     },
     check({ calls }, cluster) {
-      if (cluster.livenessCore.length < cluster.members.length || whoWorks(cluster) !== undefined) return true
+      if (!isFullyConnected(cluster) || whoWorks(cluster) !== undefined) return true
       const arrived = new Set(statesOf(cluster).flatMap(([, { saved }]) => [...saved.receivedCalls]))
       if ([...calls].some(id => !arrived.has(id))) return true
       return cluster.node(first)?.saved.hasEnded === true || 'all are done, and nobody has noticed'

@@ -3,6 +3,7 @@
 import { emitted } from '../../../checkers/rules/completed-step.ts'
 import { monotonicVersionVector } from '../../../checkers/rules/monotonic-version-vector.ts'
 import { rulesFor } from '../../../checkers/rules/rule.ts'
+import { isFullyConnected } from '../../../checkers/rules/waiting-clients.ts'
 import { compareDots, dotKey } from '../../../core/crdt/dot.ts'
 import {
   addDot,
@@ -90,7 +91,7 @@ export const deliveryRules = [
     observe: countRound,
     check(rounds, cluster) {
       if (!hadEnoughRounds(rounds, cluster)) return true
-      if (cluster.livenessCore.length < cluster.members.length) return true // an absent one may need them
+      if (!isFullyConnected(cluster)) return true // an absent one may need them
       const keeper = cluster.livenessCore.find(peer => countTombstones(cluster.node(peer)!.replica.objects) > 0)
       return keeper === undefined || `${keeper} keeps tombstones that no replica needs`
     },
