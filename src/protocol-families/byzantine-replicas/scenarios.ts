@@ -173,28 +173,26 @@ export const accomplicesAppend = signFirstRequest(peerId('appender'), { type: 'a
 /** As many as a quorum of seven, with genuine keys. None of them is a replica. */
 export const strangers = [1, 2, 3, 4, 5].map(number => peerId(`stranger${number}`))
 
+type Actions = readonly ByzantineAction[]
+
 /** For a list of up to five votes: one is missing, is there twice, or is all that is left. */
-export const liesAboutQuorum = (message: string, field: string): readonly (readonly ByzantineAction[])[] => [
+export const liesAboutQuorum = (message: string, field: string): readonly Actions[] => [
   [select(message, field, 1, 2, 3, 4)],
   [select(message, field, 1, 1, 2, 3, 4)],
   [select(message, field, 0)],
 ]
 
 /** Also one false signature among genuine ones. */
-export const liesAboutEndorsements = (message: string, field: string): readonly (readonly ByzantineAction[])[] => [
+export const liesAboutEndorsements = (message: string, field: string): readonly Actions[] => [
   ...liesAboutQuorum(message, field),
   [claimsAbout()(message, `${field}.2`, { by: n4, signature: new Uint8Array(64) })],
 ]
 
 /** Each lie of the longest list, with one of each other list. Most lies are about rare messages, and would seldom be told alone. */
-export const combineLies = (
-  ...lists: readonly (readonly (readonly ByzantineAction[])[])[]
-): readonly (readonly ByzantineAction[])[] =>
+export const combineLies = (...lists: readonly (readonly Actions[])[]): readonly Actions[] =>
   Array.from({ length: Math.max(...lists.map(({ length }) => length)) }, (_, index) =>
     lists.flatMap(lies => lies[index % lies.length]!),
   )
-
-type Actions = readonly ByzantineAction[]
 
 export interface ProtocolLies {
   /** Proposes another request, and votes for it. */
