@@ -1,5 +1,7 @@
 // Members of the class that `classroom.ts` measures: tabs of the real page, and peers in Node that do the same without a screen.
 
+import { fork } from 'node:child_process'
+import { once } from 'node:events'
 import type { Page } from '@playwright/test'
 import { WebSocket } from 'ws'
 import { ClassSession } from '../../src/elements/classroom/class-session.ts'
@@ -14,6 +16,8 @@ import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 
 export const patienceMs = 60_000
 const pollMs = 10
+/** A step that is not recorded after this time is missing. */
+const lateMsMax = 5_000
 
 export interface ClassMember {
   /** Resolves once it takes part in the run that the lecturer has started. */
@@ -21,8 +25,8 @@ export interface ClassMember {
   /** Resolves once it has the question in this phase, with the time by the clock of the computer. */
   see(phase: Question['phase']): Promise<number>
   predict(): Promise<void>
-  /** How many events before that time of the run it has recorded. Waits for a later one, so a full recording fails. */
-  countEventsBefore(atMs: number): Promise<number>
+  /** How many steps it has recorded that nodes took before that time. Waits for a later event, so a full recording fails. */
+  countStepsBefore(atMs: number): Promise<number>
 }
 
 export interface ClassAddress {
@@ -43,18 +47,61 @@ export function memberInTab(page: Page): ClassMember {
     joinRun: () => until(() => lab.evaluate(({ session }: SwarmLab) => session?.isLive === true)),
     see: phase => waitFor(selectors[phase]),
     predict: () => page.locator('.choices button').first().press('Enter'),
-    async countEventsBefore(untilMs) {
-      await until(async () => (await latestEventMsIn(page)) > untilMs)
-      return await lab.evaluate(
-        ({ session }: SwarmLab, untilMs) => session!.history.events.filter(({ atMs }) => atMs < untilMs).length,
-        untilMs,
+    async countStepsBefore(untilMs) {
+      await until(async () => (await latestEventMsIn(page)) > untilMs + lateMsMax)
+      const events = await lab.evaluate(({ session }: SwarmLab) =>
+        session!.history.events.map(event => ({ ...event, input: null, effects: [] })),
       )
+      return countSteps(events, untilMs)
     },
   }
 }
 
 export const latestEventMsIn = (page: Page): Promise<number> =>
   page.locator('swarm-lab').evaluate(({ session }: SwarmLab) => session!.history.events.at(-1)?.atMs ?? 0)
+
+export interface MemberCall {
+  readonly id: number
+  readonly member: number
+  readonly method: keyof ClassMember | 'join' | 'usage'
+  readonly argument: any
+}
+
+/** Members in a process of their own. */
+export interface MembersProcess {
+  join(address: ClassAddress): Promise<ClassMember>
+  /** Of the whole process. */
+  usage(): Promise<{ readonly megabytes: number; readonly processorMs: number }>
+}
+
+export async function startMembersProcess(): Promise<MembersProcess> {
+  // Detached: Linux shares the processor equally among sessions, and the relay needs its own share.
+  const child = fork(new URL('class-members-process.ts', import.meta.url), { detached: true })
+  await once(child, 'message')
+  child.on('exit', code => process.exit(code ?? 1)) // it has printed why
+  const pending = new Map<number, (result: any) => void>()
+  child.on('message', ({ id, result }: { id: number; result: unknown }) => pending.get(id)!(result))
+  const call = (member: number, method: MemberCall['method'], argument?: unknown) =>
+    new Promise<any>(resolve => {
+      const id = pending.size
+      pending.set(id, resolve)
+      child.send({ id, member, method, argument } satisfies MemberCall)
+    })
+  let memberCount = 0
+  return {
+    async join(address) {
+      const member = memberCount++
+      await call(member, 'join', address)
+      return {
+        joinRun: () => call(member, 'joinRun'),
+        see: phase => call(member, 'see', phase),
+        predict: () => call(member, 'predict'),
+        countStepsBefore: untilMs => call(member, 'countStepsBefore', untilMs),
+      }
+    },
+    usage: () => call(0, 'usage'),
+  }
+}
 
 /** Resolves once it has the lesson. */
 export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): Promise<ClassMember> {
@@ -74,27 +121,33 @@ export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): P
       const { shown } = session.lesson
       if (shown?.type !== 'live') throw new Error('the run has ended')
       const { text, nodes, protocol } = new LabClusterConfigReader(ping).write(shown.attributes)
-      cluster = await openCluster({
-        ...{ room, nodes, name: `run ${shown.epoch.id}`, config: text, discoveryMs: patienceMs },
-        protocol: () => protocol,
-        permissions: {
-          ...{ epoch: shown.epoch, isFounder: false },
-          trustedParticipant: () => session.lecturer,
-          injectorsOf: () => session.lesson.lecturers,
-        },
-      })
+      const open = () =>
+        openCluster({
+          ...{ room, nodes, name: `run ${shown.epoch.id}`, config: text, discoveryMs: patienceMs },
+          protocol: () => protocol,
+          permissions: {
+            ...{ epoch: shown.epoch, isFounder: false },
+            trustedParticipant: () => session.lecturer,
+            injectorsOf: () => session.lesson.lecturers,
+          },
+        })
+      cluster = await open().catch(open).catch(open) // as the page does, when the lecturer answers too late
     },
     async see(phase) {
       await until(() => (currentQuestionOf(session.lesson)?.phase ?? 'closed') === phase)
       return Date.now()
     },
     predict: async () => session.predict(0),
-    async countEventsBefore(untilMs) {
-      await until(() => (cluster.events.at(-1)?.atMs ?? 0) > untilMs)
-      return cluster.events.filter(({ atMs }) => atMs < untilMs).length
+    async countStepsBefore(untilMs) {
+      await until(() => (cluster.events.at(-1)?.atMs ?? 0) > untilMs + lateMsMax)
+      return countSteps(cluster.events, untilMs)
     },
   }
 }
+
+/** By the clock of the node: a step that is merged late has a later `atMs`. */
+const countSteps = (events: readonly { type: string; atMs: number; clockMs?: number }[], untilMs: number): number =>
+  events.filter(({ type, atMs, clockMs = Math.floor(atMs) }) => type === 'step' && clockMs < untilMs).length
 
 async function until(isTrue: () => boolean | Promise<boolean>): Promise<void> {
   const endMs = performance.now() + patienceMs

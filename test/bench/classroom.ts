@@ -1,4 +1,4 @@
-// A class of thirty members at the relay's command, on one computer: the lecturer and four students are tabs of the real page, the
+// A class of thirty members at the relay's command, on one computer: the lecturer and two students are tabs of the real page, the
 // others peers in Node. Measures how soon students are in, how soon they see what the lecturer does, whether everybody has the whole
 // recording of a run at the end, and the memory of each tab. `npm run bench classroom 10` takes ten minutes instead of one, and
 // `npm run bench classroom 10 8` has eight students in tabs.
@@ -12,18 +12,28 @@ import type { Page } from '@playwright/test'
 import { siteMetaName } from '../../src/swarm/room/site.ts'
 import { launchOnLoopback, openPage } from '../browser/lesson/class-network.ts'
 import { runRelayCommand } from '../browser/lesson/relay-command.ts'
-import { UnconnectedBroadcastChannel } from '../swarm/unconnected-broadcast-channel.ts'
 import { atMost } from './at-most.ts'
-import { type ClassMember, joinInNode, latestEventMsIn, memberInTab, patienceMs } from './class-members.ts'
+import {
+  type ClassMember,
+  latestEventMsIn,
+  type MembersProcess,
+  memberInTab,
+  patienceMs,
+  startMembersProcess,
+} from './class-members.ts'
 
 const studentCount = 29
 const minutes = Number(process.argv[3] ?? 1)
-const studentTabCount = Number(process.argv[4] ?? 4)
+const studentTabCount = Number(process.argv[4] ?? 2)
+const nodeStudentCount = studentCount - studentTabCount
 const commandIntervalMs = 2_000
+/** Members send more heartbeats for a while after others have joined, which alone keeps two cores busy. Meanwhile, a lecturer talks. */
+const settlingMs = 30_000
 /** What is promised to a class. */
-const wanted = { joinSeconds: 5, commandSeconds: 1, missingEvents: 0, megabytes: 60 } as const
-/** Every page repeats the steps of all nodes, and here one computer does it for thirty. */
-const nodeCount = 5
+const wanted = { joinSeconds: 5, commandSeconds: 1, missingSteps: 0, megabytes: 60 } as const
+/** A small run: every page receives and repeats the steps of all nodes, and here one computer does that for thirty. */
+const nodeCount = 3
+const pingOptions = { intervalMs: 2000, timeoutMs: 1000 }
 /** The buttons of the lecturer, and the phase of the question after each. */
 const commands = [
   ['Ask the class', 'open'],
@@ -32,18 +42,18 @@ const commands = [
 ] as const
 
 export async function classroomBench(): Promise<boolean> {
-  Reflect.set(globalThis, 'BroadcastChannel', UnconnectedBroadcastChannel) // the members are on different computers
   const pages = mkdtempSync(join(tmpdir(), 'tabswarm-class-'))
   process.once('exit', () => rmSync(pages, { recursive: true }))
-  // In another process, so that the heap of this one is that of its members.
   execFileSync('npx', ['vite', 'build', '--outDir', pages, '--logLevel', 'error'], { stdio: 'inherit' })
   const relay = await runRelayCommand(['--host', '127.0.0.1', '--pages', pages])
-  // A browser for each tab, as in a class.
-  const browsers = await Promise.all(Array.from({ length: 1 + studentTabCount }, launchOnLoopback))
+  const browser = await launchOnLoopback() // each page has a context of its own, and meets the others through the relay
   try {
-    return await measureLesson(await Promise.all(browsers.map(browser => openPage(browser))), relay.url)
+    return await measureLesson(
+      await Promise.all(Array.from({ length: 1 + studentTabCount }, () => openPage(browser))),
+      relay.url,
+    )
   } finally {
-    await Promise.all(browsers.map(browser => browser.close()))
+    await browser.close()
     relay.stop()
   }
 }
@@ -51,11 +61,16 @@ export async function classroomBench(): Promise<boolean> {
 async function measureLesson(tabs: readonly Page[], url: string): Promise<boolean> {
   for (const tab of tabs) tab.setDefaultTimeout(patienceMs)
   const [lecturer, ...studentTabs] = tabs as [Page, ...Page[]]
-  await lecturer.goto(`${url}demo/classroom.html?protocol=ping`)
+  await lecturer.goto(`${url}demo/classroom.html?protocol=ping&options=${JSON.stringify(pingOptions)}`)
   await press(lecturer, 'Start a class')
   await lecturer.locator('swarm-lab').scrollIntoViewIfNeeded()
   await lecturer.locator('swarm-lab .player').waitFor()
-  const { students, joinTimes } = await joinAtOnce(lecturer, studentTabs)
+  const inNode = await startMembersProcess()
+  const idle = await inNode.usage()
+  const { students, joinTimes } = await joinAtOnce(lecturer, studentTabs, inNode)
+  const joinProcessorMs = ((await inNode.usage()).processorMs - idle.processorMs) / nodeStudentCount
+  console.log(`joining took ${Math.round(joinProcessorMs)} ms of processor time for each member in Node`)
+  await delay(settlingMs)
   await press(lecturer, 'Hide the class code')
   await lecturer.getByRole('spinbutton', { name: 'Nodes' }).fill(`${nodeCount}`)
   await press(lecturer, 'Run on the devices of the class')
@@ -67,14 +82,14 @@ async function measureLesson(tabs: readonly Page[], url: string): Promise<boolea
   while (performance.now() < endMs) commandTimes.push(...(await askForPredictions(lecturer, students)))
 
   const untilMs = await latestEventMsIn(lecturer)
-  const counts = await Promise.all(members.map(member => member.countEventsBefore(untilMs)))
+  const counts = await Promise.all(members.map(member => member.countStepsBefore(untilMs)))
   const megabytes = await Promise.all(tabs.map(megabytesOf))
-  const nodeMegabytes = process.memoryUsage().heapUsed / 1e6 / (studentCount - studentTabCount)
-  console.log(`${commandTimes.length / studentCount} commands, ${Math.max(...counts)} recorded events`)
+  const nodeMegabytes = (await inNode.usage()).megabytes / nodeStudentCount
+  console.log(`${commandTimes.length / studentCount} commands, ${Math.max(...counts)} recorded steps`)
   return [
     atMost('students are in, s (95 %)', percentile95(joinTimes) / 1000, wanted.joinSeconds),
     atMost('students see a command, s (95 %)', percentile95(commandTimes) / 1000, wanted.commandSeconds),
-    atMost('events that a recording lacks', Math.max(...counts) - Math.min(...counts), wanted.missingEvents),
+    atMost('steps that a recording lacks', Math.max(...counts) - Math.min(...counts), wanted.missingSteps),
     ...megabytes.map((used, index) =>
       atMost(`heap of the tab of ${index === 0 ? 'the lecturer' : `student ${index}`}, MB`, used, wanted.megabytes),
     ),
@@ -82,22 +97,24 @@ async function measureLesson(tabs: readonly Page[], url: string): Promise<boolea
   ].every(Boolean)
 }
 
-/** Until each student has the lesson. A tab first loads the page. */
-async function joinAtOnce(lecturer: Page, tabs: readonly Page[]) {
+/** Until each student has the lesson. The tabs have loaded the page before, which in a class does not compete for one processor. */
+async function joinAtOnce(lecturer: Page, tabs: readonly Page[], inNode: MembersProcess) {
   const link = new URL((await lecturer.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
   const site = (await lecturer.locator(`meta[name="${siteMetaName}"]`).getAttribute('content'))!
   const address = { site, relayUrl: `ws://${link.host}/relay`, classCode: link.searchParams.get('class')! }
   const joinInTab = async (tab: Page) => {
-    await tab.goto(link.href)
+    await tab.getByLabel('Class code').fill(address.classCode)
+    await press(tab, 'Join a class')
     await tab.locator('swarm-lab').waitFor({ state: 'attached' })
     return memberInTab(tab)
   }
+  await Promise.all(tabs.map(tab => tab.goto(link.origin + link.pathname)))
   const begunMs = performance.now()
   const joinTimes: number[] = []
   const students = await Promise.all(
     Array.from({ length: studentCount }, async (_, index) => {
       const tab = tabs[index]
-      const student = await (tab === undefined ? joinInNode(address) : joinInTab(tab))
+      const student = await (tab === undefined ? inNode.join(address) : joinInTab(tab))
       joinTimes.push(performance.now() - begunMs)
       return student
     }),

@@ -44,7 +44,15 @@ async function faultsAndChangesOfPeers() {
 async function writeIntoLog(faults: readonly Fault[]): Promise<void> {
   const [epoch, writer] = [ann.cluster.epoch, 'eve 1']
   const entries = faults.map(fault => JSON.stringify({ atMs: 0, cause: null, type: 'fault', fault }))
-  await eve.broadcast({ type: 'status', epoch, writer, hostedNodes: [], isObserver: true, expectsReply: false })
+  await eve.broadcast({
+    type: 'status',
+    epoch,
+    writer,
+    entryCount: 0,
+    hostedNodes: [],
+    isObserver: true,
+    expectsReply: false,
+  })
   await eve.broadcast({ type: 'logEntries', epoch, writer, first: 0, entries, watermarkUs: 0 })
 }
 

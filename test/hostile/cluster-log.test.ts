@@ -52,7 +52,14 @@ function joinEve(name = 'a-eve') {
   })
   return { room, channel }
 }
-const status = { type: 'status', writer: 'a-eve 1', hostedNodes: [], isObserver: true, expectsReply: false } as const
+const status = {
+  type: 'status',
+  writer: 'a-eve 1',
+  entryCount: 0,
+  hostedNodes: [],
+  isObserver: true,
+  expectsReply: false,
+} as const
 const fault = (about: Fault): string => JSON.stringify({ atMs: 0, cause: null, type: 'fault', fault: about })
 
 function startEntry(node: PeerId, durable: unknown, peers: readonly PeerId[]): string {

@@ -39,7 +39,14 @@ function joinEve(name = 'a-eve') {
   return { room, channel }
 }
 
-const status = { type: 'status', writer: 'a-eve 1', hostedNodes: [], isObserver: false, expectsReply: false } as const
+const status = {
+  type: 'status',
+  writer: 'a-eve 1',
+  entryCount: 0,
+  hostedNodes: [],
+  isObserver: false,
+  expectsReply: false,
+} as const
 
 describe('a member that claims', () => {
   it('a later epoch that it does not serve keeps no newcomer from the cluster', async () => {

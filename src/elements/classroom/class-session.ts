@@ -2,12 +2,14 @@
 // not depend on the page.
 
 import { unreachable } from '../../core/assert.ts'
+import { compareBytes } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { type Infer, nullable, textOf, uint, variantOf } from '../../core/schema.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { randomInteger } from '../../swarm/identity/random-id.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { AskError } from '../../swarm/messaging/request-response.ts'
+import type { RoomPeer } from '../../swarm/messaging/room-peer.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import {
@@ -30,6 +32,8 @@ const answer = variantOf({ lesson: { signed: nullable(signedLesson) }, predicted
 
 /** A member that missed a broadcast has the lesson after this time, and the lecturer a prediction. */
 export const repeatIntervalMs = 3_000
+/** Shorter than a large room keeps an unused connection. */
+const keepAliveIntervalMs = 10_000
 /** Of one member. A lesson takes some milliseconds to verify. */
 const messageRate = { perSecond: 10, capacity: 50 } as const
 /** For one question. Ids cost nothing: one person could answer as many members. */
@@ -74,6 +78,7 @@ export class ClassSession {
       room.on('peer', ({ id, route }) => void (route !== 'others' && this.#fetchLesson(id))),
       ...(['peer', 'left', 'changed'] as const).map(event => room.on(event, changed)),
       startInterval(repeatIntervalMs, () => this.#repeat()),
+      startInterval(keepAliveIntervalMs, () => this.#keepLecturerConnected()),
     ]
     if (this.isLecturer) this.#publish(emptyLesson)
   }
@@ -132,8 +137,11 @@ export class ClassSession {
 
   /** From the lecturer, or from any member that passes it on. */
   #receive(signed: SignedLesson): void {
+    if (this.#signed !== null && compareBytes(signed.signature, this.#signed.signature) === 0) return
     const lesson = this.#verifier.read(signed)
     if (lesson === null || lesson.revision <= this.#lesson.revision) return
+    // When a class joins at once, the neighbours have asked before there was an answer.
+    if (this.#signed === null) for (const { id } of this.#neighbours) void this.#channel.send(id, signed)
     this.#lesson = lesson
     this.#signed = signed
     // The lecturer continues on this page.
@@ -178,8 +186,18 @@ export class ClassSession {
     if ((await asked.catch(() => null)) !== null) own.receiver = lecturer
   }
 
+  /** Otherwise the whole class would dial the lecturer at once, when a run begins or a question is asked. */
+  #keepLecturerConnected(): void {
+    const { lecturer } = this
+    if (lecturer !== null && !this.isLecturer) void this.#fetchLesson(lecturer)
+  }
+
+  get #neighbours(): readonly RoomPeer[] {
+    return [...this.#options.room.peers.values()].filter(({ route }) => route !== 'others')
+  }
+
   #repeat(): void {
-    const neighbours = [...this.#options.room.peers.values()].filter(({ route }) => route !== 'others')
+    const neighbours = this.#neighbours
     const neighbour = neighbours[randomInteger(16) % neighbours.length]
     if (neighbour !== undefined) void this.#fetchLesson(neighbour.id)
     void this.#sendPrediction()

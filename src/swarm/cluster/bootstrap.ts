@@ -73,7 +73,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
       const { store, name, discoveryMs: timeoutMs = discoveryMs } = this.#options.clusterOptions
       this.#storedCluster = this.#readable(await store.load(name))
       this.#storedEpochId = this.#storedCluster?.epoch.id ?? null
-      this.#options.router.broadcastStatus(true)
+      this.#options.router.status.broadcast(true)
       if (this.#winningEpoch() === null) await this.#waitForCluster(timeoutMs)
       if (!(await this.#joinWinningEpoch())) await this.#startAlone()
       this.#isOpen = true
@@ -96,7 +96,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     const order = compareEpochs(status.epoch, replica.options.epoch)
     if (order === 0) this.#options.router.updateStatus(replica, from, status)
     else if (order > 0)
-      this.#options.router.sendStatus(from, false) // it will join this cluster
+      this.#options.router.status.send(from, false) // it will join this cluster
     else if (this.#isOpen && !this.#isSwitchPending) {
       this.#isSwitchPending = true
       void this.#runInOrder(async () => {
@@ -194,12 +194,11 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     const replica = this.#createReplica({ epoch, config, members }, clock)
     const disks = this.#storedCluster?.epoch.id === epoch.id ? this.#storedCluster.disks : noDisks
     if (this.#storedEpochId !== epoch.id) await this.#resetStore({ epoch, config, members: members.initial, disks })
-    this.#switchReplica(replica)
-    replica.mergedLog.copyFrom(entries)
+    this.#switchReplica(replica, entries)
     for (const [node, disk] of disks)
       if (replica.members.indexOf(node) < 0) replica.inject({ type: 'join', node }, disk)
       else if (this.#options.router.participantHosting(node) === undefined) replica.restartNode(node, disk, null)
-    this.#options.router.broadcastStatus(true)
+    this.#options.router.status.broadcast(true)
   }
 
   /**
@@ -228,7 +227,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     for (const [node, disk] of stored.disks)
       if (hasNodePerParticipant) replica.inject({ type: 'join', node }, disk)
       else replica.startNode(node, disk, null)
-    this.#options.router.broadcastStatus(true)
+    this.#options.router.status.broadcast(true)
   }
 
   async #startEpoch(
@@ -242,7 +241,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     await this.#resetStore({ epoch, config, members, disks: noDisks })
     this.#switchReplica(replica)
     for (const node of members) replica.startNode(node, null, null)
-    this.#options.router.broadcastStatus(true)
+    this.#options.router.status.broadcast(true)
   }
 
   async #resetStore(cluster: StoredCluster): Promise<void> {
@@ -268,7 +267,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
         forwardMessage: (from, to, bytes, cause) => router.forwardMessage(from, to, bytes, cause),
         eventMerged,
         reportProblem,
-        sendLogNow: () => router.broadcastLog(replica),
+        sendLogNow: () => router.sendLog(replica),
         otherWriters: () => router.otherWriters(),
         isHostedBy: router.isHostedBy,
         isAlone: () => router.otherParticipants.length === 0,
@@ -277,9 +276,10 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     return replica
   }
 
-  #switchReplica(replica: LocalReplica<V, Node>): void {
+  #switchReplica(replica: LocalReplica<V, Node>, entries: RemoteClusterState['entries'] = []): void {
     this.#options.router.resetPlacement()
     this.#options.replicaChanged(replica)
+    replica.mergedLog.copyFrom(entries)
     for (const [peer, status] of this.#statuses) {
       const isHere = status.epoch !== null && compareEpochs(status.epoch, replica.options.epoch) === 0
       if (isHere) this.#options.router.updateStatus(replica, peer, status)

@@ -30,7 +30,7 @@ import type { RoomClusterOptions } from './options.ts'
 import { type ClusterPermissions, mayInject } from './permissions.ts'
 
 /** Interval at which new log entries are sent to the other participants. */
-export const logBroadcastIntervalMs = 40
+export const logIntervalMs = 40
 
 export interface RoomClusterEvents {
   /** A cluster was started or joined, or replaced by another: the event log starts again. */
@@ -68,6 +68,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
       replica: () => this.#replica,
       store: options.store,
       name,
+      isConnected: peer => room.peers.get(peer)?.route !== 'others',
       placementChanged: () => void this.#emitter.emit('homes', undefined),
       reportProblem: (subject, reason) => this.#reportProblem(subject, reason),
       statusReceived: (from, status) => this.#bootstrap.handleStatus(from, status),
@@ -87,9 +88,10 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
         if (!isForbidden) this.#router.handleMessage(from, message)
       }),
       channel.answer((request, { from }) => this.#router.handleAsk(from, request)),
-      room.on('peer', ({ id }) => this.#router.sendStatus(id, true)),
+      room.on('peer', ({ id }) => this.#router.status.send(id, true)),
+      () => this.#router.status.cancel(),
       room.on('left', ({ id }) => this.#removeParticipant(id)),
-      startInterval(logBroadcastIntervalMs, () => this.#router.tick()),
+      startInterval(logIntervalMs, () => this.#router.tick()),
     ]
     room.onLeave(() => this.#stop())
   }

@@ -76,6 +76,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   /** Every entry that this page wrote, for participants that missed some. */
   readonly #ownLog: string[] = []
   #sentEntryCount = 0
+  #isWatermarkDue = false
   readonly #causeNumbers: CauseNumbers
   readonly #pausedNodes = new Set<PeerId>()
   readonly #latestStartIndexes = new Map<PeerId, number>()
@@ -212,6 +213,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   }
 
   receiveLogBatch(writer: string, first: number, { entries, watermarkUs }: ClusterLogBatch): void {
+    this.#isWatermarkDue ||= entries.length > 0
     this.mergedLog.receiveBatch(writer, first, entries, watermarkUs / 1000)
   }
 
@@ -221,6 +223,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
    */
   *takeUnsentBatches(): Generator<ClusterLogBatch & { readonly first: number }> {
     const end = this.#ownLog.length
+    this.#isWatermarkDue = false
     do {
       const first = this.#sentEntryCount
       const { entries, watermarkUs } = this.ownLogFrom(first)
@@ -237,9 +240,13 @@ export class LocalReplica<V extends Vocabulary, Node> {
     return { entries, watermarkUs: isAll ? this.options.clock.nowUs : 0 }
   }
 
-  /** There are entries that were not sent, or that wait to be merged. */
-  get hasUnsentOrUnmergedEntries(): boolean {
-    return this.#sentEntryCount < this.#ownLog.length || this.mergedLog.hasUnmergedEntries
+  get sentEntryCount(): number {
+    return this.#sentEntryCount
+  }
+
+  /** There are new entries, or those of others wait for a watermark. Nobody waits for that of an empty log. */
+  get hasBatchToSend(): boolean {
+    return this.#sentEntryCount < this.#ownLog.length || (this.#isWatermarkDue && this.#ownLog.length > 0)
   }
 
   close(): void {

@@ -14,8 +14,14 @@ export class LogFetcher {
     this.#channel = channel
   }
 
-  async fetchMissingEntries(replica: LocalReplica<any, any>, from: PeerId, writer: string): Promise<void> {
-    if (this.#fetchingFrom.has(from)) return
+  /** Unless all `count` entries that the writer has sent are here. */
+  async fetchMissingEntries(
+    replica: LocalReplica<any, any>,
+    from: PeerId,
+    writer: string,
+    count: number,
+  ): Promise<void> {
+    if (this.#fetchingFrom.has(from) || !replica.mergedLog.isMissingEntries(writer, count)) return
     this.#fetchingFrom.add(from)
     try {
       for (;;) {

@@ -2,12 +2,15 @@
 // an earlier one, which the watermark of each log tells.
 
 import { MalformedError } from '../../core/byte-reader-writer.ts'
+import type { Fault } from '../../faults/fault.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { type ClusterLogEntry, decodeLogEntry } from './log-entry.ts'
 import { type ClusterLogPosition, logEntryBytesMax, writersMax } from './messages.ts'
 
 /** How long an entry waits for its cause and for earlier entries of others, whose page may be busy or gone. */
 export const mergeTimeoutMs = 3000
+/** How long the restart of a node that has migrated waits for its end on the other page: before that, it would be skipped. */
+export const restartTimeoutMs = 30_000
 /** Limit of one writer's entries that wait to be merged. Later ones are asked for again. */
 const unmergedEntriesMax = 20_000
 /** Characters of all entries that wait. Above it, the writer with the most is rejected. */
@@ -67,10 +70,6 @@ export class LogMerger {
     this.#options = options
   }
 
-  get hasUnmergedEntries(): boolean {
-    return [...this.#logs.values()].some(({ unmergedEntries }) => unmergedEntries.size > 0)
-  }
-
   /** Adds an entry; duplicates are ignored. */
   add(writer: string, index: number, text: string, own: TraceEvent<any> | null): void {
     const log = this.#logOf(writer, own !== null)
@@ -115,7 +114,7 @@ export class LogMerger {
 
   /** Whether some of the writer's entries before this index have not been received. */
   isMissingEntries(writer: string, beforeIndex: number): boolean {
-    return this.#logs.get(writer)?.isRejected === false && this.nextIndexOf(writer) < beforeIndex
+    return this.#logs.get(writer)?.isRejected !== true && this.nextIndexOf(writer) < beforeIndex
   }
 
   nextIndexOf(writer: string): number {
@@ -227,7 +226,9 @@ export class LogMerger {
   /** The cause is merged, or will never arrive. */
   #isCauseMerged({ entry, receivedMs }: UnmergedEntry): boolean {
     const { cause } = entry
-    if (cause === null || this.#options.nowMs() - receivedMs > mergeTimeoutMs) return true
+    const isRestart = entry.event.type === 'fault' && (entry.event.fault as Partial<Fault> | null)?.type === 'restart'
+    const timeoutMs = isRestart ? restartTimeoutMs : mergeTimeoutMs
+    if (cause === null || this.#options.nowMs() - receivedMs > timeoutMs) return true
     const log = this.#logs.get(cause.writer)
     if (log !== undefined && cause.writtenUpTo < log.nextIndex) return true
     return log?.unmergedEntries.has(cause.writtenUpTo) !== true && !this.#options.otherWriters().includes(cause.writer)
@@ -235,7 +236,8 @@ export class LogMerger {
 
   /** Not only the earliest: a participant could send earlier ones without end. */
   #isAnyHeadOverdue(): boolean {
-    return this.#heads().some(({ unmerged }) => this.#options.nowMs() - unmerged.receivedMs > mergeTimeoutMs)
+    const isOverdue = ({ receivedMs }: UnmergedEntry) => this.#options.nowMs() - receivedMs > mergeTimeoutMs
+    return this.#heads().some(({ unmerged }) => isOverdue(unmerged) && this.#isCauseMerged(unmerged))
   }
 
   /** Another writer may still send an earlier entry. */
@@ -244,11 +246,12 @@ export class LogMerger {
     return others.filter(other => other !== log && this.#isWatermarkAwaited(other, unmerged)).length > 0
   }
 
-  /** A writer that exceeded the timeout is not waited for until it sends something. */
+  /** A writer that exceeded the timeout is not waited for until it sends something; nor is one that has never sent anything. */
   #isWatermarkAwaited(log: WriterLog, { entry, receivedMs }: UnmergedEntry): boolean {
     const nowMs = this.#options.nowMs()
     const isCovered = log.watermarkMs >= Math.min(entry.atMs, receivedMs) // the writer's clock may be ahead
-    if (isCovered || log.isRejected || nowMs - receivedMs > mergeTimeoutMs) return false
+    const isSilent = log.watermarkMs === 0 && log.nextIndex === 0 && log.unmergedEntries.size === 0
+    if (isCovered || isSilent || log.isRejected || nowMs - receivedMs > mergeTimeoutMs) return false
     log.awaitedSinceMs ??= nowMs
     return nowMs - log.awaitedSinceMs <= mergeTimeoutMs
   }

@@ -89,10 +89,6 @@ export class MergedLog<V extends Vocabulary, Node> {
     return fault.type !== 'join' || this.members.length < clusterNodesMax
   }
 
-  get hasUnmergedEntries(): boolean {
-    return this.#merger.hasUnmergedEntries
-  }
-
   /** State of a node on another page, as of the last merged entry. */
   replayerOf(peer: PeerId): NodeReplayer<V, Node> | undefined {
     return this.#writersOfRunningNodes.has(peer) ? this.#replayers.get(peer) : undefined

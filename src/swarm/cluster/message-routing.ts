@@ -25,6 +25,7 @@ import {
 import { NodeMigrator } from './node-migration.ts'
 import { NodePlacement } from './node-placement.ts'
 import { askRemoteNode } from './remote-request.ts'
+import { StatusSender } from './status-sender.ts'
 
 /** Limit of unsent bytes to one page; further messages are lost, as on a congested network. */
 export const inFlightBytesMax = 4_194_304
@@ -37,6 +38,8 @@ const requestCost = 5
 const faultCost = 50
 /** At each tick. One page can write thousands of steps at once, which all others repeat. */
 const mergeDurationMsMax = 200
+/** Each batch is work for all participants: the more they are, the longer entries are collected. */
+const logDelayPerParticipantMs = 10
 /** After this time without their page, nodes count as paused. */
 export const absentPageTimeoutMs = 3000
 
@@ -48,6 +51,7 @@ export interface MessageRouterOptions<V extends Vocabulary, Node> {
   readonly hasNodePerParticipant: boolean
   readonly store: ClusterStore
   readonly replica: () => LocalReplica<V, Node> | null
+  readonly isConnected: (peer: PeerId) => boolean
   readonly statusReceived: (from: PeerId, status: ParticipantStatus) => void
   /** Nodes moved, or participants joined or left. */
   readonly placementChanged: () => void
@@ -55,8 +59,10 @@ export interface MessageRouterOptions<V extends Vocabulary, Node> {
 }
 
 export class MessageRouter<V extends Vocabulary, Node> {
+  readonly status: StatusSender
   readonly #options: MessageRouterOptions<V, Node>
   #placement: NodePlacement
+  #logSentMs = 0
   readonly #inFlight = new Map<PeerId, number>()
   readonly #logPageRate = new RateLimiter<PeerId>(logPageRate)
   readonly #nodeMessageRate = new RateLimiter<PeerId>(nodeMessageRate)
@@ -65,13 +71,14 @@ export class MessageRouter<V extends Vocabulary, Node> {
 
   constructor(options: MessageRouterOptions<V, Node>) {
     this.#options = options
+    this.status = new StatusSender({ ...options, status: () => this.#ownStatus() })
     this.#logFetcher = new LogFetcher(options.channel)
     this.#placement = this.#createPlacement()
     this.#migrator = new NodeMigrator({
       ...options,
       placement: () => this.#placement,
-      broadcastLog: replica => this.broadcastLog(replica),
-      broadcastStatus: () => this.broadcastStatus(false),
+      sendLog: replica => this.sendLog(replica),
+      broadcastStatus: () => this.status.broadcast(false),
     })
   }
 
@@ -113,17 +120,9 @@ export class MessageRouter<V extends Vocabulary, Node> {
     return new NodePlacement(self, node => replica()?.mergedLog.writerOf(node))
   }
 
-  sendStatus(peer: PeerId, expectsReply: boolean): void {
-    void this.#options.channel.send(peer, this.#ownStatus(expectsReply))
-  }
-
-  broadcastStatus(expectsReply: boolean): void {
-    void this.#options.channel.broadcast(this.#ownStatus(expectsReply))
-  }
-
   handleMessage(from: PeerId, message: ClusterMessage): void {
     if (message.type === 'status') {
-      if (message.expectsReply) void this.#options.channel.send(from, this.#ownStatus(false))
+      if (message.expectsReply) this.status.answer(from, message)
       return this.#options.statusReceived(from, message)
     }
     const replica = this.#options.replica()
@@ -142,8 +141,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
       if ('node' in fault && replica.environment.hosts.has(fault.node)) this.injectFault(replica, fault) // else it has just migrated
     } else if (this.#placement.statusOf(from)?.writer === message.writer) {
       replica.receiveLogBatch(message.writer, message.first, message)
-      if (replica.mergedLog.isMissingEntries(message.writer, message.first + message.entries.length))
-        void this.#logFetcher.fetchMissingEntries(replica, from, message.writer)
+      void this.#logFetcher.fetchMissingEntries(replica, from, message.writer, message.first + message.entries.length)
     }
   }
 
@@ -157,7 +155,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
       const isBack = previous?.hostedNodes.includes(node) !== true && replica.isPaused(node)
       if (isBack && this.#placement.isCoordinator) replica.inject({ type: 'resume', node })
     }
-    if (previous?.writer !== status.writer) void this.#logFetcher.fetchMissingEntries(replica, from, status.writer)
+    void this.#logFetcher.fetchMissingEntries(replica, from, status.writer, status.entryCount)
     this.#options.placementChanged()
   }
 
@@ -180,7 +178,8 @@ export class MessageRouter<V extends Vocabulary, Node> {
   tick(): void {
     const replica = this.#options.replica()
     if (replica === null) return
-    this.broadcastLog(replica)
+    if (performance.now() - this.#logSentMs >= logDelayPerParticipantMs * this.otherParticipants.length)
+      this.sendLog(replica)
     const endMs = performance.now() + mergeDurationMsMax
     replica.mergedLog.mergeReady(this.#placement.otherParticipants.length === 0, () => performance.now() > endMs)
     for (const node of replica.hostedNodes)
@@ -191,14 +190,15 @@ export class MessageRouter<V extends Vocabulary, Node> {
 
   /**
    * Also called before a message or request leaves this page: if the page is lost then, the others can still see what led
-   * to its effects.
+   * to its effects. Not as a broadcast of the room, which a large room signs and forwards, at ten times the cost.
    */
-  broadcastLog(replica: LocalReplica<V, Node>): void {
-    if (!replica.hasUnsentOrUnmergedEntries) return
+  sendLog(replica: LocalReplica<V, Node>): void {
+    if (!replica.hasBatchToSend) return
+    this.#logSentMs = performance.now()
     const { epoch } = replica.options
-    for (const page of replica.takeUnsentBatches())
-      if (this.#placement.otherParticipants.length > 0)
-        void this.#options.channel.broadcast({ type: 'logEntries', epoch, writer: replica.writer, ...page })
+    for (const batch of replica.takeUnsentBatches())
+      for (const participant of this.otherParticipants)
+        void this.#options.channel.send(participant, { type: 'logEntries', epoch, writer: replica.writer, ...batch })
   }
 
   /** False when no page is known to host the node, or the limit of unsent bytes is reached. */
@@ -245,7 +245,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     const participant = this.#placement.participantHosting(node)
     if (participant === undefined) startTimeout(0, () => tickets.settle(ticket, refused(`no known page hosts ${node}`)))
     else {
-      this.broadcastLog(replica)
+      this.sendLog(replica)
       const { vocabulary } = replica.options.protocol
       const remoteRequest = { channel: this.#options.channel, vocabulary, participant, node, request }
       void askRemoteNode(remoteRequest).then(outcome => tickets.settle(ticket, outcome))
@@ -286,13 +286,12 @@ export class MessageRouter<V extends Vocabulary, Node> {
     return this.#migrator.migrateAll()
   }
 
-  #ownStatus(expectsReply: boolean): ClusterMessage {
+  #ownStatus(): ParticipantStatus {
     const replica = this.#options.replica()
     return {
-      type: 'status',
-      expectsReply,
       epoch: replica?.options.epoch ?? null,
       writer: replica?.writer ?? '',
+      entryCount: replica?.sentEntryCount ?? 0,
       hostedNodes: replica?.hostedNodes.filter(node => !this.#migrator.isMoving(node)) ?? [],
       isObserver: this.#options.isObserver,
     }

@@ -86,6 +86,8 @@ const participantStatus = {
   epoch: nullable(clusterEpoch),
   /** Name of this page's log, different on every page load. */
   writer: textOf(writerNameBytesMax),
+  /** Entries of its log that it has sent. */
+  entryCount: uint,
   /** The nodes hosted on this page. */
   hostedNodes: list(peer, clusterNodesMax),
   /** An observer hosts no nodes. */
@@ -126,6 +128,7 @@ export type ClusterMessage =
 export interface ParticipantStatus {
   readonly epoch: ClusterEpoch | null
   readonly writer: string
+  readonly entryCount: number
   readonly hostedNodes: readonly Infer<typeof peer>[]
   readonly isObserver: boolean
 }

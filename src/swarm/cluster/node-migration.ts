@@ -42,7 +42,7 @@ export interface NodeMigratorOptions<V extends Vocabulary, Node> {
   readonly replica: () => LocalReplica<V, Node> | null
   readonly placement: () => NodePlacement
   readonly placementChanged: () => void
-  readonly broadcastLog: (replica: LocalReplica<V, Node>) => void
+  readonly sendLog: (replica: LocalReplica<V, Node>) => void
   readonly broadcastStatus: () => void
   readonly reportProblem: (subject: string, reason: string) => void
 }
@@ -108,7 +108,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     if (replica === null) return
     let move = this.#nextMove(replica, true)
     while (move !== null && (await this.#migrateNode(replica, move))) move = this.#nextMove(replica, true)
-    this.#options.broadcastLog(replica)
+    this.#options.sendLog(replica)
   }
 
   /** Its question is repeated, once the other page is back. */
@@ -136,7 +136,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     this.#isMigrating = true
     this.#moves.set(node, move)
     this.#options.broadcastStatus() // before the log, whose readers must know that the node may start elsewhere
-    this.#options.broadcastLog(replica) // the log must contain its end here before its start there
+    this.#options.sendLog(replica) // the log must contain its end here before its start there
     const { epoch } = replica.options
     try {
       const answer = await this.#options.channel.ask(to, { type: 'acceptNode', epoch, node, ...stopped })

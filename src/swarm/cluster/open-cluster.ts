@@ -43,6 +43,9 @@ export async function openCluster<V extends Vocabulary, Node>(
   const { id, self } = options.room
   const store = id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`)
   const cluster = new RoomCluster<V, Node>({ ...options, store })
-  await cluster.open()
+  await cluster.open().catch(async error => {
+    await cluster.close() // frees its channel for another attempt
+    throw error
+  })
   return cluster
 }

@@ -37,7 +37,11 @@ export async function fetchClusterState(
   const { signal, clear } = deadline(stateTimeoutMs, cancelled)
   try {
     for (;;) {
-      const page = await channel.ask(peer, { type: 'mergedLog', from: entries.length }, { signal })
+      const page = await channel.ask(
+        peer,
+        { type: 'mergedLog', from: entries.length },
+        { signal, timeoutMs: stateTimeoutMs },
+      )
       if (page.type !== 'mergedLog') throw new AskError('unknown', 'unexpected answer')
       entries.push(...page.entries)
       length += page.entries.reduce((sum, { text }) => sum + text.length, 0)
@@ -47,7 +51,7 @@ export async function fetchClusterState(
       const { epoch, config, initialMembers } = page
       const members = new MemberList(page.members, initialMembers)
       const askTime = async () => {
-        const answer = await channel.ask(peer, { type: 'time' }, { signal })
+        const answer = await channel.ask(peer, { type: 'time' }, { signal, timeoutMs: stateTimeoutMs })
         if (answer.type !== 'time') throw new AskError('unknown', 'unexpected answer')
         return answer.nowUs
       }

@@ -3,8 +3,8 @@
 
 import type { PeerId } from '../../core/ids.ts'
 
-/** Eight of them may be neighbours in the topology. */
-export const onDemandConnectionsMax = 24
+/** Enough for a lecturer to whom a large class writes. Eight of them may be neighbours in the topology. */
+export const onDemandConnectionsMax = 64
 /** A connection without traffic is closed after this time. */
 export const onDemandIdleTimeoutMs = 60_000
 /** One that was idle for this long can be replaced. */

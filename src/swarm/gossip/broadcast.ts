@@ -168,11 +168,12 @@ export class Broadcaster {
     this.#failureDetector.remove(peer)
   }
 
-  /** Sets the discovered peers that this one has no connection with. */
-  setUnconnectedPeers(peers: readonly PeerId[]): void {
+  /** Sets the discovered peers that this one has no connection with. One that is in neither list has left. */
+  setUnconnectedPeers(peers: readonly PeerId[], connected: readonly PeerId[]): void {
     const [before, nowMs] = [this.#unconnectedPeers, this.#options.now()]
     this.#unconnectedPeers = new Set(peers)
-    for (const peer of before) if (!this.#unconnectedPeers.has(peer)) this.#suspectDisconnected(peer, nowMs)
+    for (const peer of before)
+      if (!peers.includes(peer) && !connected.includes(peer)) this.#suspectDisconnected(peer, nowMs)
     if (peers.some(peer => !before.has(peer) && !this.#connectedPeers.has(peer))) this.#heartbeat.peerJoined(nowMs)
     if (peers.length === 0) return
     this.#startGossip()

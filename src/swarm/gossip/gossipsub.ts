@@ -23,6 +23,7 @@ import { noopLogger } from '../libp2p/noop-logger.ts'
 import { StreamAdapter } from '../libp2p/stream-adapter.ts'
 import { streamChunkBytesMax } from '../messaging/messages.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
+import { WriteCoalescer } from './write-coalescer.ts'
 
 /** Part of the byte stream that one member's gossipsub writes to another's. The first chunk opens the stream. */
 export interface GossipChunk {
@@ -172,6 +173,7 @@ class GossipsubNetwork implements GossipNetwork {
     const gossipConnection = this.#connections.get(peer)
     if (gossipConnection === undefined) return
     this.#connections.delete(peer)
+    gossipConnection.writes.clear() // they would corrupt the next stream
     this.#registrar.topology?.onDisconnect?.(gossipConnection.remotePeer)
   }
 
@@ -226,6 +228,7 @@ class GossipsubRegistrar {
 class GossipConnection {
   readonly remotePeer
   readonly connection: Connection
+  readonly writes = new WriteCoalescer(bytes => this.#sendAndTrackDrain({ isFirst: false, bytes }))
   readonly #sendChunk: (chunk: GossipChunk) => Promise<void> | undefined
   #inboundStream: StreamAdapter | null = null
   /** Pending backpressure of the member. */
@@ -242,8 +245,9 @@ class GossipConnection {
       newStream: async (protocols: string | string[]) => {
         const [protocol] = [protocols].flat()
         assert(protocol !== undefined, 'gossipsub names its protocol')
+        this.writes.clear()
         this.#sendAndTrackDrain({ isFirst: true, bytes: noBytes })
-        return gossipStream(protocol, bytes => this.#sendAndTrackDrain({ isFirst: false, bytes }))
+        return gossipStream(protocol, bytes => this.writes.write(bytes))
       },
     } as unknown as Connection // the part of a connection that gossipsub uses
   }

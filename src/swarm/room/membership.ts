@@ -145,7 +145,7 @@ export class RoomMembership {
   }
 
   #connectionsChanged(connected: readonly PeerId[]): void {
-    this.#broadcaster.setUnconnectedPeers(this.#adapter.unconnectedPeers?.() ?? [])
+    this.#broadcaster.setUnconnectedPeers(this.#adapter.unconnectedPeers?.() ?? [], connected)
     for (const [id, member] of [...this.#members])
       if (member.isConnected && !connected.includes(id)) this.#memberDisconnected(id, member)
     for (const id of connected) {

@@ -175,7 +175,14 @@ describe('a page that uses the log writer of another page', () => {
     })
     const statuses: Extract<ClusterMessage, { type: 'status' }>[] = []
     channel.onMessage((_, said) => void (said.type === 'status' && statuses.push(said)))
-    const statusMessage = { type: 'status', epoch, hostedNodes: [], isObserver: true, expectsReply: true } as const
+    const statusMessage = {
+      type: 'status',
+      epoch,
+      entryCount: 0,
+      hostedNodes: [],
+      isObserver: true,
+      expectsReply: true,
+    } as const
     await eventually(() =>
       channel.broadcast({ ...statusMessage, writer: 'eve 1' }).then(() => statuses.length),
     ).toBeGreaterThan(1)

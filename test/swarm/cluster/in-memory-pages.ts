@@ -80,10 +80,10 @@ export const lateLog =
   room => ({
     channel: (name, schemas) => {
       const channel = room.channel(name, schemas)
-      const { broadcast } = channel
-      channel.broadcast = async message => {
+      const { send } = channel
+      channel.send = async (to, message) => {
         if ((message as ClusterMessage).type === 'logEntries') await new Promise(resolve => setTimeout(resolve, lateMs))
-        return broadcast.call(channel, message)
+        return send.call(channel, to, message)
       }
       return channel
     },

@@ -58,6 +58,24 @@ const crash = (atMs: number): string =>
 const times = (): number[] => mergedLog.events.map(({ atMs }: TraceEvent) => atMs)
 
 describe('the order of the merged log', () => {
+  beforeEach(() => mergedLog.receiveBatch('blue', 0, [], 0.5)) // so it is waited for
+  it('does not wait for a participant that has never written', () => {
+    present.add('green')
+    mergedLog.receiveBatch('blue', 0, [skew(900)], 990)
+    mergedLog.mergeReady(false)
+    expect(times()).toEqual([900])
+  })
+  it('keeps a node that has migrated, when the log of its former page arrives seconds later', () => {
+    mergedLog.receiveBatch('blue', 0, [start(ann, 800)])
+    const restart = { type: 'fault', fault: { type: 'restart', node: ann }, index: 0, atMs: 950, cause: 0 } as const
+    const entry = encodeLogEntry(restart, () => ({ writer: 'blue', index: 1, writtenUpTo: 1 }))
+    mergedLog.receiveBatch('red', 0, [entry, start(ann, 950)])
+    nowMs += 2 * mergeTimeoutMs
+    mergedLog.mergeReady(false)
+    mergedLog.receiveBatch('blue', 1, [crash(900)])
+    mergedLog.mergeReady(true)
+    expect([times(), mergedLog.writerOf(ann)]).toEqual([[800, 900, 950, 950], 'red'])
+  })
   it('follows time: an entry waits until no writer can send an earlier one', () => {
     mergedLog.receiveBatch('red', 0, [skew(900), skew(980)], 990)
     mergedLog.mergeReady(false)
@@ -142,7 +160,7 @@ describe('the order of the merged log', () => {
     mergedLog.receiveBatch('blue', 0, [], 1001)
     mergedLog.mergeReady(false)
     await done
-    expect([times(), mergedLog.hasUnmergedEntries]).toEqual([[900], true])
+    expect([times(), mergedLog.nextIndexOf('red')]).toEqual([[900], 2])
   })
   it('puts an entry after its cause, and shifts its time where clocks differ', () => {
     mergedLog.receiveBatch('red', 0, [skew(800, { writer: 'blue', index: 0, writtenUpTo: 0 })])
@@ -257,11 +275,8 @@ describe('entries that are not merged', () => {
   })
   it('entries of a writer far ahead of the merged ones, and of too many writers', () => {
     mergedLog.receiveBatch('red', 30_000, [skew(900)])
-    expect([refusals, mergedLog.hasUnmergedEntries, mergedLog.isMissingEntries('red', 30_001)]).toEqual([
-      [],
-      false,
-      true,
-    ])
+    mergedLog.receiveBatch('red', 30_001, ['would be rejected, if it were read'])
+    expect([refusals, mergedLog.isMissingEntries('red', 30_001)]).toEqual([[], true])
     for (let number = 0; number < 2000; number++) mergedLog.receiveBatch(`pen ${number}`, 0, [skew(900)])
     mergedLog.mergeReady(true)
     expect(times().length).toBeLessThan(1100)

@@ -11,6 +11,7 @@ import {
   clusterMessage,
   newWriter,
 } from '../../../src/swarm/cluster/messages.ts'
+import { openCluster } from '../../../src/swarm/cluster/open-cluster.ts'
 import { eventually } from '../eventually.ts'
 import { type ClusterPage, InMemoryPages } from './in-memory-pages.ts'
 
@@ -53,7 +54,14 @@ it('a participant that writes faults into its log, or claims a later run, is ign
   const channel = eve.channel('cluster test', { ask: clusterAsk, answer: clusterAnswer, message: clusterMessage })
   await eventually(() => eve.peers.size).toBe(1)
   const writer = newWriter(eve.self)
-  const status = { type: 'status', writer, hostedNodes: [], isObserver: true, expectsReply: false } as const
+  const status = {
+    type: 'status',
+    writer,
+    entryCount: 0,
+    hostedNodes: [],
+    isObserver: true,
+    expectsReply: false,
+  } as const
   await channel.broadcast({ ...status, epoch: { ...epoch, generation: 1 } })
   await channel.broadcast({ ...status, epoch })
   const entries = [cut, { type: 'leave', node: n1 }].map(fault =>
@@ -79,7 +87,15 @@ it('a newcomer asks only the leader for the log, although another participant an
   let isHeard = false
   channel.onMessage(async (from, { type }) => {
     if (from !== 'bob' || type !== 'status') return
-    await channel.send(from, { type: 'status', epoch, writer, hostedNodes: [], isObserver: true, expectsReply: false })
+    await channel.send(from, {
+      type: 'status',
+      epoch,
+      writer,
+      entryCount: 0,
+      hostedNodes: [],
+      isObserver: true,
+      expectsReply: false,
+    })
     isHeard = true
   })
   const joining = open('bob', 20_000)
@@ -91,4 +107,19 @@ it('a newcomer asks only the leader for the log, although another participant an
 
 it('nobody else can found it', async () => {
   await expect(open('bob')).rejects.toThrow('nobody is in this run')
+})
+
+it('a page that has not found the run can look for it again', async () => {
+  const permissions = { epoch, isFounder: false, trustedParticipant: () => ann, injectorsOf: () => [ann] }
+  const options = {
+    room: pages.join('bob'),
+    name: 'test',
+    config: '',
+    nodes: 3,
+    protocol: () => raftLab.protocol({}),
+    permissions,
+  }
+  await expect(openCluster({ ...options, discoveryMs: 0 })).rejects.toThrow('nobody is in this run')
+  await open('ann')
+  expect((await openCluster(options)).epoch).toEqual(epoch)
 })

@@ -42,13 +42,13 @@ it('checks for silent members while some are not connected, and stops when all a
     await vi.advanceTimersByTimeAsync(10 * failureCheckIntervalMs)
     return now.mock.calls.length
   }
-  broadcaster.setUnconnectedPeers([ann])
+  broadcaster.setUnconnectedPeers([ann], [])
   expect(await checksInTenIntervals()).toBeGreaterThanOrEqual(9)
-  broadcaster.setUnconnectedPeers([])
+  broadcaster.setUnconnectedPeers([], [])
   broadcaster.peerConnected(ann, { session: 1, number: 0 })
   await checksInTenIntervals()
   expect(await checksInTenIntervals()).toBe(0)
-  broadcaster.setUnconnectedPeers([ann])
+  broadcaster.setUnconnectedPeers([ann], [])
   expect(await checksInTenIntervals()).toBeGreaterThanOrEqual(9)
   await broadcaster.close()
 })
@@ -73,7 +73,10 @@ async function joinBehindEve(self: PeerId) {
       return { ...gossip, subscribers: () => new Set([eve]), publish } as unknown as GossipNetwork
     },
   })
-  broadcaster.setUnconnectedPeers([ann, bob].filter(peer => peer !== self))
+  broadcaster.setUnconnectedPeers(
+    [ann, bob].filter(peer => peer !== self),
+    [],
+  )
   await vi.advanceTimersByTimeAsync(failureCheckIntervalMs)
   const say = (number: number) => void broadcaster.send({ type: 'broadcast', bytes: Uint8Array.of(number) })
   const hear = (author: PeerId, bytes: Uint8Array) =>
@@ -83,7 +86,7 @@ async function joinBehindEve(self: PeerId) {
     profile.name = name
     broadcaster.sendProfile()
   }
-  const setPresent = (peers: readonly PeerId[]) => broadcaster.setUnconnectedPeers(peers)
+  const setPresent = (peers: readonly PeerId[]) => broadcaster.setUnconnectedPeers(peers, [])
   return { say, hear, forwards, rename, setPresent, signed, received, namesHeard, close: () => broadcaster.close() }
 }
 
