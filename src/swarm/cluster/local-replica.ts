@@ -15,6 +15,7 @@ import { CauseNumbers } from './cause-numbers.ts'
 import type { ClusterStore } from './durable-store.ts'
 import { LiveHostEnvironment } from './host-environment.ts'
 import { type ClusterLogEntry, encodeLogEntry, sendableEntry } from './log-entry.ts'
+import { sendsWatermarks } from './log-merger.ts'
 import { exceedsLogPage, ownLogPage } from './log-pagination.ts'
 import { isChangedLinkTooMany, MergedLog, type MergedLogEntry } from './merged-log.ts'
 import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
@@ -244,9 +245,10 @@ export class LocalReplica<V extends Vocabulary, Node> {
     return this.#sentEntryCount
   }
 
-  /** There are new entries, or those of others wait for a watermark. Nobody waits for that of an empty log. */
+  /** There are new entries, or those of others wait for a watermark. */
   get hasBatchToSend(): boolean {
-    return this.#sentEntryCount < this.#ownLog.length || (this.#isWatermarkDue && this.#ownLog.length > 0)
+    if (this.#sentEntryCount < this.#ownLog.length) return true
+    return this.#isWatermarkDue && sendsWatermarks(this.#ownLog.length, this.options.callbacks.otherWriters().length)
   }
 
   close(): void {

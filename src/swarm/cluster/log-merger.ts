@@ -4,6 +4,7 @@
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import { fullMeshNeighboursMax } from '../connections/topology.ts'
 import { type ClusterLogEntry, decodeLogEntry } from './log-entry.ts'
 import { type ClusterLogPosition, logEntryBytesMax, writersMax } from './messages.ts'
 
@@ -15,6 +16,10 @@ export const restartTimeoutMs = 30_000
 const unmergedEntriesMax = 20_000
 /** Characters of all entries that wait. Above it, the writer with the most is rejected. */
 export const unmergedLengthMax = 16 * logEntryBytesMax
+
+/** In a large cluster, most participants only watch: those are not waited for until they write their first entry. */
+export const sendsWatermarks = (entryCount: number, otherParticipantCount: number): boolean =>
+  entryCount > 0 || otherParticipantCount <= fullMeshNeighboursMax
 
 export interface LogMergerOptions {
   /** Time of the run, by this page's clock. */
@@ -140,7 +145,8 @@ export class LogMerger {
    * others.
    */
   *takeReady(isImmediate: boolean): Generator<ReadyLogEntry> {
-    const others = isImmediate ? [] : this.#options.otherWriters().flatMap(writer => this.#logOf(writer) ?? [])
+    const logs = isImmediate ? [] : this.#options.otherWriters().flatMap(writer => this.#logOf(writer) ?? [])
+    const others = logs.filter(log => sendsWatermarks(log.nextIndex + log.unmergedEntries.size, logs.length))
     for (let head = this.#earliestHead(); head !== null; head = this.#earliestHead()) {
       if (this.#mayBePreceded(head, others) && !this.#isAnyHeadOverdue()) break
       yield this.#take(head)
@@ -246,12 +252,11 @@ export class LogMerger {
     return others.filter(other => other !== log && this.#isWatermarkAwaited(other, unmerged)).length > 0
   }
 
-  /** A writer that exceeded the timeout is not waited for until it sends something; nor is one that has never sent anything. */
+  /** A writer that exceeded the timeout is not waited for until it sends something. */
   #isWatermarkAwaited(log: WriterLog, { entry, receivedMs }: UnmergedEntry): boolean {
     const nowMs = this.#options.nowMs()
     const isCovered = log.watermarkMs >= Math.min(entry.atMs, receivedMs) // the writer's clock may be ahead
-    const isSilent = log.watermarkMs === 0 && log.nextIndex === 0 && log.unmergedEntries.size === 0
-    if (isCovered || isSilent || log.isRejected || nowMs - receivedMs > mergeTimeoutMs) return false
+    if (isCovered || log.isRejected || nowMs - receivedMs > mergeTimeoutMs) return false
     log.awaitedSinceMs ??= nowMs
     return nowMs - log.awaitedSinceMs <= mergeTimeoutMs
   }

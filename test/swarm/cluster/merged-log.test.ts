@@ -58,9 +58,8 @@ const crash = (atMs: number): string =>
 const times = (): number[] => mergedLog.events.map(({ atMs }: TraceEvent) => atMs)
 
 describe('the order of the merged log', () => {
-  beforeEach(() => mergedLog.receiveBatch('blue', 0, [], 0.5)) // so it is waited for
-  it('does not wait for a participant that has never written', () => {
-    present.add('green')
+  it('in a large cluster, does not wait for participants that have never written', () => {
+    for (let number = 0; number < 20; number++) present.add(`watching ${number}`)
     mergedLog.receiveBatch('blue', 0, [skew(900)], 990)
     mergedLog.mergeReady(false)
     expect(times()).toEqual([900])

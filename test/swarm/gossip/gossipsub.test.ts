@@ -87,20 +87,18 @@ describe('gossipsub', () => {
     await eventually(() => right.heard).toEqual([`${left.self} 1`])
   })
   it('rejects a message that a member on the way altered', async () => {
-    let isTampering = false
+    const altered = new Uint8Array(30).fill(77)
     const line = await talkersOf(3, {
       tamper: chunk => {
-        const at = chunk.bytes.indexOf(77)
-        return isTampering && at >= 0 ? { ...chunk, bytes: chunk.bytes.with(at, 78) } : chunk
+        const at = Buffer.from(chunk.bytes).indexOf(altered)
+        return at >= 0 ? { ...chunk, bytes: chunk.bytes.with(at, 78) } : chunk
       },
     })
     adapter(line[0]!, line[1]!)
     adapter(line[1]!, line[2]!)
     await eventually(() => hearersOf(line)).toEqual([1, 2, 1])
-    isTampering = true
-    await line[0]!.gossip.publish(new Uint8Array(30).fill(77))
-    isTampering = false
-    await line[0]!.gossip.publish(new Uint8Array(31).fill(77))
+    await line[0]!.gossip.publish(altered)
+    await line[0]!.gossip.publish(new Uint8Array(31))
     await eventually(() => line[2]!.heard).toEqual([`${line[0]!.self} 31`])
     expect(line[1]!.heard).toEqual([`${line[0]!.self} 31`])
   })
