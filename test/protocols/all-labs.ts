@@ -1,6 +1,7 @@
 // All labs, found by their folders, so that a new protocol is tested from the start.
 
 import type { Lab } from '../../src/lab/define-lab.ts'
+import { isInSample } from '../soak.ts'
 
 const found = import.meta.glob<Lab>('../../src/protocols/*/lab.ts', { eager: true, import: 'default' })
 
@@ -17,19 +18,4 @@ export const labFolders: readonly LabFolder[] = Object.entries(found).map(([path
   lab,
 }))
 
-/** Between them, they have disks, jobs, calls, roles, churn, clocks and Byzantine nodes. */
-const sampleFolders = [
-  'byzantine-generals',
-  'crdt',
-  'kademlia',
-  'lease-lock',
-  'ping',
-  'proof-of-work',
-  'raft',
-  'two-phase-commit',
-]
-
-/** For slow tests of what all labs share. With `TABSWARM_SEEDS`, they take all labs. */
-export const sampleLabFolders: readonly LabFolder[] = labFolders.filter(
-  ({ folder }) => process.env.TABSWARM_SEEDS !== undefined || sampleFolders.includes(folder),
-)
+export const sampleLabFolders: readonly LabFolder[] = labFolders.filter(({ folder }) => isInSample(folder))

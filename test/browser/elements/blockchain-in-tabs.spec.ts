@@ -3,6 +3,7 @@
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import type { SwarmWallet } from '../../../src/elements/wallet/swarm-wallet.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -91,6 +92,7 @@ const injectFault = (page: Page, fault: object) =>
 test('three miners agree, write two histories while they are partitioned, and agree again; nothing is lost when all tabs close', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(600_000)
   const pages = await joinAll(context)
   await mineTogether(pages, 1)

@@ -4,6 +4,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { isInSample } from '../../soak.ts'
 import { sectionButton } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -476,7 +477,7 @@ test('every lab has a script', () => {
   expect(Object.keys(scripts).sort()).toEqual(labs.sort())
 })
 
-for (const [protocol, { insight, query, follow }] of Object.entries(scripts))
+for (const [protocol, { insight, query, follow }] of Object.entries(scripts).filter(([lab]) => isInSample(lab)))
   test(`${protocol}, by keyboard alone: ${insight}`, async ({ page }) => {
     await page.goto(`${pages.origin}demo/lab.html?protocol=${protocol}&${query}`)
     const lab = page.locator('swarm-lab')

@@ -2,6 +2,7 @@
 // use gossip; `TABSWARM_CROWD=30` for thirty.
 
 import { expect, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 /** Thirty tabs take less than twenty seconds on two idle cores, and a minute on busy ones. */
@@ -15,6 +16,7 @@ test.beforeAll(async () => {
 test.afterAll(() => pages.close())
 
 test('tabs that join at once discover each other, and receive a broadcast once', async ({ context }) => {
+  test.skip(!isSoak && process.env.TABSWARM_CROWD === undefined, soakOnly)
   test.setTimeout(3 * patienceMs)
   const tabs = await Promise.all(
     Array.from({ length: crowd }, async () => {

@@ -2,8 +2,8 @@
 
 import { type Browser, type BrowserContext, chromium, expect, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
+import { repetitions } from '../../soak.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
-import { repetitions } from './repetitions.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 
 let browsers: Browser[]

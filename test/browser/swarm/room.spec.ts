@@ -1,7 +1,7 @@
 // Rooms between real tabs of one browser, without any server but the one that served the page.
 
 import { expect, test } from '@playwright/test'
-import { repetitions } from './repetitions.ts'
+import { repetitions } from '../../soak.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, joinRoomIn, openRoomTab } from './room-tabs.ts'
 import { insecureHost, serveTestPages, type TestPageServer } from './test-page-server.ts'
 

@@ -1,10 +1,10 @@
-// Every protocol on three pages with real links and clocks: it keeps the rules that it keeps in the simulator, with
+// The protocols on three pages with real links and clocks: each keeps the rules that it keeps in the simulator, with
 // clients and lost messages where its model allows that, and every node can be replayed.
 
 import { afterEach, describe, expect, it } from 'vitest'
 import { prepareExperiment } from '../../../src/lab/experiment.ts'
 import { worstFaultScheduleOf } from '../../../src/lab/full-lab.ts'
-import { labFolders } from '../../protocols/all-labs.ts'
+import { sampleLabFolders } from '../../protocols/all-labs.ts'
 import { eventually } from '../eventually.ts'
 import { type ClusterPage, InMemoryPages } from './in-memory-pages.ts'
 import { recordedRunOf } from './recorded-run.ts'
@@ -16,7 +16,7 @@ afterEach(() => pages.close())
 const eventsWanted = 400
 const runMs = 1500
 
-describe.each(labFolders)('$folder on real peers', ({ lab }) => {
+describe.each(sampleLabFolders)('$folder on real peers', ({ lab }) => {
   it('keeps its rules, and the log of each page can be replayed', async () => {
     const { scenario, simulator } = prepareExperiment({ lab, seed: 1, isWithoutClients: true })
     const nodes = Math.min(simulator.members.length, 7)
