@@ -185,5 +185,9 @@ export class LabSynchronizer {
   }
 }
 
-const showRun = (lab: SwarmLab, { session, attributes: { protocol: _, ...attributes } }: ClassCluster): Promise<void> =>
-  lab.openSession(Promise.resolve({ session, attributes: { ...attributes, seed: null, hasRandomFaults: false } }))
+function showRun(lab: SwarmLab, { session, attributes: { protocol: _, ...attributes } }: ClassCluster): Promise<void> {
+  lab.beside = null // only simulated runs can be compared
+  return lab.openSession(
+    Promise.resolve({ session, attributes: { ...attributes, seed: null, hasRandomFaults: false } }),
+  )
+}

@@ -1,5 +1,6 @@
 // The run that the lecturer's lab shows, as a value, and labs of students that follow it.
 
+import { utf8Encode } from '../../core/bytes.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { serializeShareLink } from '../../lab/interactive/share-link.ts'
 import { keyMomentsOf } from '../../lab/key-moments.ts'
@@ -8,11 +9,11 @@ import { SimulatedRun } from '../../lab/simulated-run.ts'
 import { openFromShareLink } from '../lab/session/open-from-share-link-or-trace.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import type { ClassCluster } from './class-cluster.ts'
-import { linkBytesMax, type ShownRun } from './signed-lesson.ts'
+import { besideBytesMax, linkBytesMax, type ShownRun } from './signed-lesson.ts'
 
 /** Null while the lab loads, and for a run that the others cannot have: a recording, or one with too many manual actions. */
 export function shownRunOf(
-  { session, playback: { isPlaying } }: SwarmLab,
+  { session, beside, playback: { isPlaying } }: SwarmLab,
   classRun: ClassCluster | null,
 ): ShownRun | null {
   if (session === null) return null
@@ -22,7 +23,8 @@ export function shownRunOf(
   }
   if (!(session.run instanceof SimulatedRun)) return null
   const link = serializeShareLink(session.run, session.position)
-  return link.length > linkBytesMax ? null : { type: 'simulated', link, isPlaying }
+  const isTooLong = link.length > linkBytesMax || utf8Encode(beside ?? '').length > besideBytesMax
+  return isTooLong ? null : { type: 'simulated', link, beside, isPlaying }
 }
 
 /**
@@ -32,7 +34,7 @@ export function shownRunOf(
 export function isNews(shown: ShownRun, previous: ShownRun | null, session: LabSession): boolean {
   if (JSON.stringify(shown) === JSON.stringify(previous)) return false
   if (shown.type === 'live' || previous?.type !== 'simulated' || !shown.isPlaying || !previous.isPlaying) return true
-  const isSameRun = runIn(shown.link) === runIn(previous.link)
+  const isSameRun = runIn(shown.link) === runIn(previous.link) && shown.beside === previous.beside
   return !isSameRun || momentsOf(session.run).some(({ position }) => position === session.position)
 }
 
@@ -42,15 +44,16 @@ export function goToFirstKeyMoment(session: LabSession): void {
   if (first === undefined || !session.goToKeyMoment(first.name)) session.goTo(0)
 }
 
-/** Shows a simulated run at the position of the link. */
+/** Shows a simulated run at the position of the link, with those that the lecturer compares it with. */
 export async function followSimulatedRun(
   lab: SwarmLab,
-  { link, isPlaying }: Extract<ShownRun, { type: 'simulated' }>,
+  { link, beside, isPlaying }: Extract<ShownRun, { type: 'simulated' }>,
 ): Promise<void> {
   const { session } = lab
   const isOpen = session?.run instanceof SimulatedRun && runIn(serializeShareLink(session.run, 0)) === runIn(link)
   if (isOpen) advanceTo(session, positionIn(link))
   else await lab.openSession(openFromShareLink(link))
+  lab.beside = beside
   play(lab, isPlaying)
 }
 

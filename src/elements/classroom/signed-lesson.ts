@@ -23,6 +23,7 @@ import { classCodeOf } from './class-keys.ts'
 
 /** With the manual actions of the lecturer, a link can be long. */
 export const linkBytesMax = 100_000
+export const besideBytesMax = 10_000
 const lessonBytesMax = 200_000
 /** Of the same lecturer, who has reloaded the page or continued on another laptop. */
 export const lecturerPagesMax = 16
@@ -45,8 +46,8 @@ export type RunAttributes = Infer<typeof runAttributes>
 
 /** What the lecturer's lab shows, for all others to follow. */
 const shownRun = variantOf({
-  /** A share link, from which each page simulates the same run. */
-  simulated: { link: textOf(linkBytesMax), isPlaying: bool },
+  /** A share link, from which each page simulates the same run, and the lab's attribute that names runs to compare it with. */
+  simulated: { link: textOf(linkBytesMax), beside: nullable(textOf(besideBytesMax)), isPlaying: bool },
   /** A cluster on the devices of the class, at a time of its recording, or now. */
   live: { epoch: clusterEpoch, attributes: runAttributes, atMs: nullable(uint) },
 })

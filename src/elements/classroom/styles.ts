@@ -84,4 +84,8 @@ export const classroomStyles = css`
   @container (min-width: 64rem) {
     .lesson { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr); }
   }
+  /* Compared runs stand side by side only in a lab of 60rem. */
+  @container (64rem <= width < 100rem) {
+    .lesson:has(swarm-lab[beside]) { grid-template-columns: minmax(0, 1fr); }
+  }
 `

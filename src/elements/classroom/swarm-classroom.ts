@@ -180,7 +180,7 @@ export class SwarmClassroom extends LitElement {
   #chooseLab(protocol: string): void {
     this.isLobbyOpen = false
     this.#firstLab ??= { protocol }
-    if (this.#lab !== null) Object.assign(this.#lab, defaultRun, { scenario: null, protocol })
+    if (this.#lab !== null) Object.assign(this.#lab, defaultRun, { scenario: null, beside: null, protocol })
     this.requestUpdate()
   }
 

@@ -84,7 +84,9 @@ export class Comparison {
         this.#others = others
         this.#host.requestUpdate()
       },
-      error => this.#showError((error as Error).message),
+      error => {
+        if (this.#shown === shown && this.#host.beside === beside) this.#showError((error as Error).message)
+      },
     )
   }
 
