@@ -3,11 +3,12 @@
 
 import '../src/elements/autoloader.ts'
 import { usesServers } from '../src/elements/room/room-from-attributes.ts'
+import { runAttributes } from './lab-url-parameters.ts'
 import { applyPageLanguage, language } from './page-language.ts'
 
 applyPageLanguage()
 const url = new URL(location.href)
-for (const name of ['protocol', 'scenario', 'options', 'meet']) {
+for (const name of [...runAttributes, 'meet']) {
   const value = url.searchParams.get(name)
   if (value !== null) document.querySelector('swarm-classroom')!.setAttribute(name, value)
 }

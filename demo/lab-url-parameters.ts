@@ -1,6 +1,8 @@
 // Copies URL parameters to the attributes of a lab, which validates them. `moment` is the key moment at which it opens.
 
-const labAttributes = ['scenario', 'seed', 'nodes', 'mutant', 'options', 'beside', 'room', 'relays'] as const
+/** Those that a class takes over from a lab. */
+export const runAttributes = ['protocol', 'scenario', 'seed', 'nodes', 'mutant', 'options', 'beside'] as const
+const labAttributes = [...runAttributes, 'room', 'relays'] as const
 
 /** `lab` is an alias of `protocol`. */
 export function setLabFromUrl(lab: HTMLElement): void {

@@ -33,6 +33,7 @@ export interface PageTexts {
   readonly clearSample: string
   readonly roomsLead: string
   readonly roomsHint: string
+  readonly roomsClass: string
   readonly roomLabel: string
   readonly openRoom: string
   readonly roomHint: string
@@ -92,6 +93,7 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
       'Una pestaña del navegador se convierte en un nodo de la red: encuentra otras pestañas sin servidor, y otros dispositivos a través de un relay.',
     roomsHint:
       'Escribe el nombre de una sala y entra. Después abre esta página en otra pestaña o en otro dispositivo, y entra en la misma sala.',
+    roomsClass: 'Para una lección, inicia una clase en vivo: todas las pantallas siguen la tuya',
     roomLabel: 'Sala',
     openRoom: 'Abrir',
     roomHint: 'Quienes abren la misma sala ven los mismos documentos. Sin sala, se quedan en este navegador.',
@@ -144,6 +146,7 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
       'Uma aba do navegador vira um nó da rede: encontra outras abas sem servidor, e outros dispositivos por meio de um relay.',
     roomsHint:
       'Digite o nome de uma sala e entre. Depois abra esta página em outra aba ou em outro dispositivo, e entre na mesma sala.',
+    roomsClass: 'Para uma lição, inicie uma aula ao vivo: todas as telas seguem a sua',
     roomLabel: 'Sala',
     openRoom: 'Abrir',
     roomHint: 'Quem abre a mesma sala vê os mesmos documentos. Sem sala, eles ficam neste navegador.',

@@ -28,6 +28,12 @@ export class LabChoice {
       </select></label>`
   }
 
+  /** Null until the labs are loaded, and if there is none of this name. */
+  titleOf(name: string, language: string): string | null {
+    void this.#load(language)
+    return this.#labs.find(lab => lab.name === name)?.title ?? null
+  }
+
   async #load(language: string): Promise<void> {
     if (language === this.#language) return
     this.#language = language

@@ -8,6 +8,8 @@ export interface EntranceOptions {
   readonly texts: ClassroomTexts
   readonly isJoining: boolean
   readonly trouble: string | null
+  /** Of the lab with which a new class begins. */
+  readonly labTitle: string | null
   readonly start: () => void
   readonly join: (classCode: string) => void
   readonly recover: (recoveryCode: string) => void
@@ -15,7 +17,7 @@ export interface EntranceOptions {
 }
 
 export function renderEntrance(options: EntranceOptions): TemplateResult {
-  const { texts, isJoining, trouble, start, join, recover } = options
+  const { texts, isJoining, trouble, labTitle, start, join, recover } = options
   if (isJoining) return html`<p role="status">${texts.joining}</p>`
   const submit = (length: number, act: (code: string) => void, problem: string) => (event: SubmitEvent) => {
     event.preventDefault()
@@ -29,9 +31,12 @@ export function renderEntrance(options: EntranceOptions): TemplateResult {
     <div class="ways">
       <form @submit=${submit(classCodeLength, join, texts.badClassCode)}>
         <label>${texts.classCode}<input name="code" class="code" required autocomplete="off" autocapitalize="characters" spellcheck="false" /></label>
-        <button class="primary" part="button">${texts.join}</button>
+        <button class=${labTitle === null ? 'primary' : nothing} part="button">${texts.join}</button>
       </form>
-      <div><button type="button" part="button" @click=${start}>${texts.start}</button></div>
+      <div class="start">
+        ${labTitle === null ? nothing : html`<p>${texts.beginsWith(labTitle)}</p>`}
+        <button type="button" class=${labTitle === null ? nothing : 'primary'} part="button" @click=${start}>${texts.start}</button>
+      </div>
     </div>
     <details>
       <summary>${texts.recover}</summary>

@@ -29,7 +29,7 @@ export const classroomStyles = css`
   }
   .check input { flex: none; inline-size: 1.125rem; block-size: 1.125rem; accent-color: var(--accent); }
   button { min-block-size: 2.75rem; }
-  form { display: grid; justify-items: start; gap: var(--space-2); }
+  form, .start { display: grid; justify-items: start; gap: var(--space-2); }
   form.row { display: flex; }
   form > label:not(.nodes) { inline-size: 100%; max-inline-size: 26rem; }
   .nodes input { inline-size: 6rem; }

@@ -44,11 +44,8 @@ interface JoinedClass {
   readonly seats: Attendance
 }
 
-interface FirstLab {
-  readonly protocol: string
-  readonly scenario?: string
-  readonly options?: string
-}
+type FirstLab = Pick<SwarmClassroom, 'protocol'> &
+  Partial<Pick<SwarmClassroom, 'scenario' | 'seed' | 'nodes' | 'mutant' | 'options' | 'beside'>>
 
 export class SwarmClassroom extends LitElement {
   static override readonly styles = [baseStyles, classroomStyles]
@@ -56,7 +53,11 @@ export class SwarmClassroom extends LitElement {
     code: textAttribute,
     protocol: textAttribute,
     scenario: textAttribute,
+    seed: textAttribute,
+    nodes: textAttribute,
+    mutant: textAttribute,
     options: textAttribute,
+    beside: textAttribute,
     name: textAttribute,
     relays: textAttribute,
     meet: textAttribute,
@@ -72,8 +73,16 @@ export class SwarmClassroom extends LitElement {
   declare protocol: string
   /** Scenario of that lab. */
   declare scenario: string
+  /** Seed of its run. */
+  declare seed: string
+  /** Its number of nodes. */
+  declare nodes: string
+  /** Name of a mutant of its protocol. */
+  declare mutant: string
   /** Options of its protocol, as a JSON object. */
   declare options: string
+  /** Runs to compare it with. */
+  declare beside: string
   declare name: string
   declare relays: string
   declare meet: string
@@ -90,7 +99,8 @@ export class SwarmClassroom extends LitElement {
 
   constructor() {
     super()
-    this.code = this.protocol = this.scenario = this.options = this.name = this.relays = this.meet = ''
+    this.protocol = this.scenario = this.seed = this.nodes = this.mutant = this.options = this.beside = ''
+    this.code = this.name = this.relays = this.meet = ''
     this.joined = this.trouble = null
     this.isJoining = this.isLobbyOpen = false
   }
@@ -206,12 +216,12 @@ export class SwarmClassroom extends LitElement {
 
   #renderEntrance(): TemplateResult {
     const { texts } = this.#language
-    const { isJoining, trouble } = this
+    const { isJoining, trouble, protocol, scenario, seed, nodes, mutant, options, beside } = this
     return renderEntrance({
       ...{ texts, isJoining, trouble },
+      labTitle: protocol === '' ? null : this.#labChoice.titleOf(protocol, this.#language.code),
       start: () => {
-        const { protocol, scenario, options } = this
-        if (protocol !== '') this.#firstLab = { protocol, scenario, options }
+        if (protocol !== '') this.#firstLab = { protocol, scenario, seed, nodes, mutant, options, beside }
         this.isLobbyOpen = true
         void this.#lead(newRecoveryCode())
       },
@@ -251,8 +261,9 @@ export class SwarmClassroom extends LitElement {
   /** A lab that only follows has no panels, and does not react to a touch. It can be read with a screen reader. */
   #renderLab(isFree: boolean): TemplateResult | typeof nothing {
     if (this.#firstLab === null) return nothing
-    const { protocol, scenario, options } = this.#firstLab
-    return html`<swarm-lab protocol=${protocol} scenario=${scenario || nothing} options=${options || nothing}
+    const { protocol, scenario, seed, nodes, mutant, options, beside } = this.#firstLab
+    return html`<swarm-lab protocol=${protocol} scenario=${scenario || nothing} seed=${seed || nothing}
+      nodes=${nodes || nothing} mutant=${mutant || nothing} options=${options || nothing} beside=${beside || nothing}
       ?compact=${!isFree} keys=${isFree ? nothing : 'off'}></swarm-lab>`
   }
 }

@@ -7,6 +7,7 @@ export const en: ClassroomTexts = {
   introduction:
     'The lecturer chooses what all screens show. The laptops of the class can also run a protocol together. Nobody needs an account.',
   start: 'Start a class',
+  beginsWith: labTitle => `A new class begins with “${labTitle}”.`,
   join: 'Join a class',
   classCode: 'Class code',
   badClassCode: 'A class code has eight letters and digits.',

@@ -7,6 +7,7 @@ export const es: ClassroomTexts = {
   introduction:
     'El docente elige lo que muestran todas las pantallas. Los portátiles de la clase también pueden ejecutar juntos un protocolo. Nadie necesita una cuenta.',
   start: 'Iniciar una clase',
+  beginsWith: labTitle => `Una clase nueva empieza con «${labTitle}».`,
   join: 'Entrar en una clase',
   classCode: 'Código de la clase',
   badClassCode: 'El código de una clase tiene ocho letras y cifras.',

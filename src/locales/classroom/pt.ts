@@ -7,6 +7,7 @@ export const pt: ClassroomTexts = {
   introduction:
     'O professor escolhe o que todas as telas mostram. Os notebooks da turma também podem executar um protocolo juntos. Ninguém precisa de conta.',
   start: 'Iniciar uma aula',
+  beginsWith: labTitle => `Uma nova aula começa com “${labTitle}”.`,
   join: 'Entrar em uma aula',
   classCode: 'Código da aula',
   badClassCode: 'O código de uma aula tem oito letras e números.',

@@ -6,6 +6,7 @@ export interface ClassroomTexts {
   readonly title: string
   readonly introduction: string
   readonly start: string
+  readonly beginsWith: (labTitle: string) => string
   readonly join: string
   readonly classCode: string
   readonly badClassCode: string
