@@ -56,6 +56,10 @@ export class ClassCluster {
       isObserver: isLecturer,
       discoveryMs: isFounder ? 0 : discoveryMs,
     })
+    // The page tells of closed lids and of a full recording, also while its lab is paused.
+    live.cluster.watch(({ type }) => {
+      if (type === 'fault' || live.cluster.isLogFull) changed()
+    })
     return new ClassCluster(options, live)
   }
 

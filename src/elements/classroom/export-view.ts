@@ -18,19 +18,13 @@ export interface SavingOptions {
 }
 
 export function renderSaving({ classCode, session, seats, recording, texts }: SavingOptions): TemplateResult {
-  const save = (extension: string, text: string) =>
-    downloadFile(`${texts.fileName}-${classCode}.${extension}`, new Blob([text]))
   const saveReport = (extension: string, serialize: (report: ClassReport) => string) => (event: Event) => {
     const hasNames = (event.target as HTMLElement).closest('details')!.querySelector('input')!.checked
     const questions = session.lesson.questions.map(question => ({
       question,
       predictions: session.predictionsFor(question.id),
     }))
-    save(extension, serialize({ classCode, questions, seats: hasNames ? seats : null }))
-  }
-  const saveRecording = () => {
-    const shown = recording()
-    if (shown !== null) save('jsonl', serializeTrace({ header: shown.run.header, events: shown.history.events }))
+    save({ classCode, texts }, extension, serialize({ classCode, questions, seats: hasNames ? seats : null }))
   }
   return html`<details><summary>${texts.save}</summary>
     <label class="check"><input type="checkbox" /> ${texts.withNames}</label>
@@ -38,7 +32,17 @@ export function renderSaving({ classCode, session, seats, recording, texts }: Sa
     <p class="row">
       <button type="button" @click=${saveReport('csv', serializePredictions)}>${texts.saveResults}</button>
       <button type="button" @click=${saveReport('json', serializeReport)}>${texts.saveReport}</button>
-      <button type="button" @click=${saveRecording}>${texts.saveRecording}</button>
+      <button type="button" @click=${() => saveRecording({ classCode, texts }, recording())}>${texts.saveRecording}</button>
     </p>
   </details>`
 }
+
+type FileNameParts = Pick<SavingOptions, 'classCode' | 'texts'>
+
+export function saveRecording(name: FileNameParts, recording: LabSession | null): void {
+  if (recording === null) return
+  save(name, 'jsonl', serializeTrace({ header: recording.run.header, events: recording.history.events }))
+}
+
+const save = ({ classCode, texts }: FileNameParts, extension: string, text: string): void =>
+  downloadFile(`${texts.fileName}-${classCode}.${extension}`, new Blob([text]))

@@ -8,13 +8,13 @@ import type { SwarmLab } from '../lab/swarm-lab.ts'
 import type { Attendance } from './attendance.ts'
 import { formatCode } from './class-keys.ts'
 import type { ClassSession } from './class-session.ts'
-import { renderSaving } from './export-view.ts'
+import { renderSaving, saveRecording } from './export-view.ts'
 import type { LabChoice } from './lab-choice.ts'
 import type { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLobby, renderRecoveryCode } from './lobby-view.ts'
 import { renderPredictions } from './prediction-poll-view.ts'
 import type { SeatMap } from './seat-map.ts'
-import type { StudentRole } from './signed-lesson.ts'
+import { isRecordingPaused, type StudentRole } from './signed-lesson.ts'
 import { renderRunWallet } from './wallet-view.ts'
 
 /** One for each device, unless that is more than a run on real devices can bear. */
@@ -72,7 +72,7 @@ function renderLab(options: LecturerViewOptions): TemplateResult {
     </div>
     ${trouble === null ? nothing : html`<p class="trouble" role="alert">${trouble}</p>`}
     ${lab === nothing ? nothing : html`<p class="quiet small" role="status">${statusOf(options)}</p>`}
-    ${labSynchronizer.run?.cluster.isLogFull === true ? html`<p class="trouble" role="alert">${texts.recordingIsFull}</p>` : nothing}
+    ${labSynchronizer.run?.cluster.isLogFull === true ? renderFullRecording(options) : nothing}
     ${lab} ${renderRunWallet(labSynchronizer.run, options.room)}
     ${
       lab === nothing
@@ -82,9 +82,18 @@ function renderLab(options: LecturerViewOptions): TemplateResult {
     }`
 }
 
-function statusOf({ labSynchronizer: { run, isBusy }, attendance, texts }: LecturerViewOptions): string {
+function renderFullRecording({ classCode, labSynchronizer, texts }: LecturerViewOptions): TemplateResult {
+  return html`<div class="trouble row">
+    <p role="alert">${texts.recordingIsFull}</p>
+    <button type="button" @click=${() => saveRecording({ classCode, texts }, labSynchronizer.recording)}>${texts.saveFullRecording}</button>
+    <button class="primary" form="run" ?disabled=${labSynchronizer.isBusy}>${texts.restartRun}</button>
+  </div>`
+}
+
+function statusOf({ labSynchronizer: { run, isBusy }, session, attendance, texts }: LecturerViewOptions): string {
   if (isBusy) return texts.starting
   if (run === null) return texts.followHint
+  if (isRecordingPaused(session.lesson)) return texts.allArePaused
   const keepsOwnNode = run.session.lab.onRealPeers?.hasNodePerParticipant === true
   const isMigrating = !keepsOwnNode && attendance.present.length > 0 && run.nodesOf(run.cluster.self).length > 0
   return isMigrating ? texts.migrating : texts.onDevices
@@ -101,7 +110,7 @@ function renderRunForm({ labSynchronizer, attendance, texts, labElement }: Lectu
   }
   const students = run !== null ? 0 : Math.min(attendance.present.length, proposedNodesMax)
   const nodes = Math.max(students, shown?.members.length ?? 0)
-  return html`<form class="row" @submit=${start}>
+  return html`<form id="run" class="row" @submit=${start}>
     ${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}<input name="nodes" type="number" min="1" max="128" .value=${`${nodes || ''}`} /></label>`}
     <button ?disabled=${isBusy}>${run === null ? texts.runOnDevices : texts.restartRun}</button>
     ${run === null ? nothing : html`<button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.endRun()}>${texts.endRun}</button>`}

@@ -8,11 +8,10 @@ import { stepOfPeerConnection } from '../room/connectivity-steps.ts'
 import type { Seat } from './attendance.ts'
 import type { ClassCluster } from './class-cluster.ts'
 import { type Line, middleLine, type PlacedSeat, type Point, sidesOf } from './partition-line.ts'
-import { type Lesson, roleOf, type StudentRole, studentRoles } from './signed-lesson.ts'
+import { type Lesson, roleOf, type StudentRole, sideOf, studentRoles } from './signed-lesson.ts'
 
 /** A shorter line is a click on a seat. */
 const lineLengthMin = 16
-const sideNames = ['A', 'B'] as const
 
 export interface SeatMapOptions {
   readonly seats: readonly Seat[]
@@ -55,7 +54,7 @@ export class SeatMap {
     const nodes = options.run?.nodesOf(student) ?? []
     const isSelected = student === this.#selected
     const state = seat.leftMs !== null ? 'left' : options.run?.isAsleep(student) === true ? 'asleep' : 'here'
-    return html`<button type="button" class="seat ${state}" data-student=${student} data-side=${side < 0 ? nothing : side} aria-pressed=${isSelected}
+    return html`<button type="button" class="seat ${state}" data-student=${student} data-side=${side ?? nothing} aria-pressed=${isSelected}
       @click=${() => this.#select(isSelected ? null : student)}>
       <span class="name">${name}</span>
       ${nodes.length === 0 ? nothing : html`<span class="nodes">${nodes.join(', ')}</span>`}
@@ -122,7 +121,7 @@ export class SeatMap {
 
 function wordsOf(
   { student, leftMs, peer }: Seat,
-  side: number,
+  side: string | null,
   { lesson, run, predictions, texts, roomTexts }: SeatMapOptions,
 ): readonly string[] {
   if (leftMs !== null) return [texts.hasLeft]
@@ -130,16 +129,13 @@ function wordsOf(
   const { roundTripMs, route } = peer
   return [
     ...(run?.isAsleep(student) === true ? [texts.isAsleep] : []),
-    ...(side < 0 ? [] : [texts.side(sideNames[side]!)]),
+    ...(side === null ? [] : [texts.side(side)]),
     ...(role === null ? [] : [texts.roles[role]]),
     ...(predictions.has(student) ? [texts.hasPredicted] : []),
     roomTexts.route[stepOfPeerConnection(route)],
     ...(roundTripMs === null ? [] : [roomTexts.roundTrip(roundTripMs.toFixed(0))]),
   ]
 }
-
-/** Negative while the network is not cut. */
-const sideOf = ({ sides }: Lesson, student: PeerId): number => sides.findIndex(students => students.includes(student))
 
 function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions): TemplateResult {
   const { lesson, run, texts, setRole } = options

@@ -3,6 +3,7 @@
 
 import { compareBytes, concatBytes, utf8Encode } from '../../core/bytes.ts'
 import { publicKeyBytes, publicKeyOf, sign, signatureBytes, verifySignature } from '../../core/crypto/ed25519.ts'
+import type { PeerId } from '../../core/ids.ts'
 import {
   bool,
   bytesOf,
@@ -32,7 +33,7 @@ export const questionBytesMax = 300
 export const optionBytesMax = 100
 export const optionsMax = 8
 const studentsMax = 128
-const sidesMax = 2
+const sideNames = ['A', 'B'] as const
 
 /** Attributes of a run on the devices of the class. */
 const runAttributes = record({
@@ -81,7 +82,7 @@ const lesson = record({
   questions: list(question, questionsMax),
   roles: list(record({ student: peer, role: enumOf(...studentRoles) }), studentsMax),
   /** The groups of devices between which the network of a run is cut. */
-  sides: list(list(peer, studentsMax), sidesMax),
+  sides: list(list(peer, studentsMax), sideNames.length),
   /** Students may use the lab on their own. */
   mayExplore: bool,
 })
@@ -137,6 +138,13 @@ export function currentQuestionOf({ questions }: Lesson): Question | null {
   const latest = questions.at(-1)
   return latest === undefined || latest.phase === 'closed' ? null : latest
 }
+
+/** The lecturer has paused or rewound the recording of a run that goes on. */
+export const isRecordingPaused = ({ shown }: Lesson): boolean => shown?.type === 'live' && shown.atMs !== null
+
+/** `A` or `B`; null while the network is not cut. */
+export const sideOf = ({ sides }: Lesson, student: PeerId): string | null =>
+  sideNames[sides.findIndex(students => students.includes(student))] ?? null
 
 export const roleOf = ({ roles }: Lesson, student: string): StudentRole | null =>
   roles.find(assigned => assigned.student === student)?.role ?? null

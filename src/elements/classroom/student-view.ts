@@ -9,7 +9,7 @@ import { stepOfPeerConnection } from '../room/connectivity-steps.ts'
 import type { ClassCluster } from './class-cluster.ts'
 import type { ClassSession } from './class-session.ts'
 import { renderBallot } from './prediction-poll-view.ts'
-import { mayUseLab, roleOf } from './signed-lesson.ts'
+import { isRecordingPaused, mayUseLab, roleOf, sideOf } from './signed-lesson.ts'
 import { renderRunWallet } from './wallet-view.ts'
 
 /** A character has up to four bytes. */
@@ -40,12 +40,23 @@ export function renderStudentView(options: StudentViewOptions): TemplateResult {
     <p role="status">${connectionText(options)}</p>
     ${role === null ? nothing : html`<p class="news">${texts.roleHints[role]}</p>`}
     ${nodes.length === 0 ? nothing : html`<p class="quiet">${texts.hostingHint(nodes.join(', '))}</p>`}
+    <p class="news" role="status">${runStateText(options)}</p>
     ${trouble === null ? nothing : html`<p class="trouble" role="alert">${trouble}</p>`}
     ${renderBallot(session, texts)}
     ${session.lesson.shown === null ? html`<p class="lead">${texts.waiting}</p>` : nothing}
     ${lab}
     ${lab === nothing || mayUseLab(session.lesson, room.self) ? nothing : html`<p class="quiet small">${texts.following}</p>`}
     ${renderRunWallet(run, room)}`
+}
+
+/** What the lecturer has done to the run on the devices, as far as it concerns this student. */
+function runStateText({ room, session: { lesson }, run, texts }: StudentViewOptions): string | typeof nothing {
+  if (run === null) return nothing
+  if (run.cluster.isLogFull) return texts.waitingForRestart
+  if (isRecordingPaused(lesson)) return texts.lecturerHasPaused
+  if (run.isAsleep(room.self)) return texts.lidIsClosed
+  const side = sideOf(lesson, room.self)
+  return side === null ? nothing : texts.yourSide(side)
 }
 
 function connectionText({ room, session, texts, roomTexts }: StudentViewOptions): string {

@@ -11,7 +11,7 @@ export const classroomStyles = css`
   .trouble { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-3); overflow-wrap: anywhere; }
   .news { border-inline-start: 4px solid var(--ink); padding-inline-start: var(--space-3); font-weight: 600; }
   .bar, .row { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); }
-  .bar { align-items: center; }
+  .bar, .trouble.row { align-items: center; }
   .bar label { flex: 1 1 9rem; max-inline-size: 16rem; }
   .bar > :last-child { margin-inline-start: auto; }
   label { display: grid; gap: var(--space-1); font-size: var(--small); font-weight: 600; min-inline-size: 0; }
@@ -57,8 +57,8 @@ export const classroomStyles = css`
   .seat[aria-pressed='true'] { border-color: var(--ink); }
   .seat.left { border-style: dashed; color: var(--quiet); }
   .seat.asleep { background: var(--hatching); }
-  .seat[data-side='0'] { border-inline-start: 6px solid var(--blue); }
-  .seat[data-side='1'] { border-inline-end: 6px solid var(--vermillion); }
+  .seat[data-side='A'] { border-inline-start: 6px solid var(--blue); }
+  .seat[data-side='B'] { border-inline-end: 6px solid var(--vermillion); }
   .line { position: absolute; inset: 0; inline-size: 100%; block-size: 100%; pointer-events: none; }
   .line line { stroke: var(--ink); stroke-width: 3; stroke-dasharray: 8 6; }
   .details { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); padding: var(--space-3); border-radius: var(--radius-surface); background: var(--raised); }

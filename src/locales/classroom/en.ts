@@ -66,7 +66,10 @@ export const en: ClassroomTexts = {
   starting: 'Starting…',
   migrating: 'The nodes are moving to the devices of the class. Each move appears as a crash and a restart.',
   onDevices: 'Runs on the devices of the class. Pause to rewind the recording on all screens; the run itself goes on.',
-  recordingIsFull: 'The recording is full. Save it, and restart the run.',
+  allArePaused: 'All screens show the recording at this time, while the run goes on. Play returns to the present.',
+  recordingIsFull:
+    'The recording is full: the screens show no further events. A restart begins a new recording, and discards this one.',
+  saveFullRecording: 'Save the recording',
   mayExplore: 'Students may use the lab themselves',
   seats: 'Seats',
   noSeats: 'Nobody has joined yet.',
@@ -121,5 +124,9 @@ export const en: ClassroomTexts = {
     miner: 'You are a miner: in a blockchain with proof of work, only the devices of the miners search for blocks.',
   },
   hostingHint: nodes => `This device runs ${nodes}. Keep the page open.`,
+  lidIsClosed: 'The nodes of this device sleep, as if its lid were closed.',
+  yourSide: name => `The network of the class is cut in two. You are on side ${name}.`,
+  lecturerHasPaused: 'The lecturer has paused the recording. The run goes on.',
+  waitingForRestart: 'The recording is full. The lecturer can restart the run.',
   onlyLecturer: 'Only the lecturer can do this.',
 }

@@ -68,7 +68,11 @@ export const es: ClassroomTexts = {
     'Los nodos se trasladan a los dispositivos de la clase. Cada traslado aparece como una caída y un reinicio.',
   onDevices:
     'Se ejecuta en los dispositivos de la clase. Pausa para rebobinar la grabación en todas las pantallas; la ejecución continúa.',
-  recordingIsFull: 'La grabación está llena. Guárdala y reinicia la ejecución.',
+  allArePaused:
+    'Todas las pantallas muestran la grabación en este instante, mientras la ejecución continúa. Reproduce para volver al presente.',
+  recordingIsFull:
+    'La grabación está llena: las pantallas no muestran más eventos. Al reiniciar empieza una grabación nueva, y esta se descarta.',
+  saveFullRecording: 'Guardar la grabación',
   mayExplore: 'Los estudiantes pueden usar el laboratorio',
   seats: 'Asientos',
   noSeats: 'Todavía no ha entrado nadie.',
@@ -125,5 +129,9 @@ export const es: ClassroomTexts = {
       'Eres un minero: en una cadena de bloques con prueba de trabajo, solo los dispositivos de los mineros buscan bloques.',
   },
   hostingHint: nodes => `Este dispositivo ejecuta ${nodes}. Mantén la página abierta.`,
+  lidIsClosed: 'Los nodos de este dispositivo duermen, como si su tapa estuviera cerrada.',
+  yourSide: name => `La red de la clase está cortada en dos. Estás en el lado ${name}.`,
+  lecturerHasPaused: 'El docente ha pausado la grabación. La ejecución continúa.',
+  waitingForRestart: 'La grabación está llena. El docente puede reiniciar la ejecución.',
   onlyLecturer: 'Solo el docente puede hacer esto.',
 }

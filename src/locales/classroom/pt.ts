@@ -67,7 +67,11 @@ export const pt: ClassroomTexts = {
   migrating: 'Os nós estão passando para os dispositivos da turma. Cada mudança aparece como uma queda e um reinício.',
   onDevices:
     'Executa nos dispositivos da turma. Pause para voltar a gravação em todas as telas; a execução em si continua.',
-  recordingIsFull: 'A gravação está cheia. Salve-a e reinicie a execução.',
+  allArePaused:
+    'Todas as telas mostram a gravação neste instante, enquanto a execução continua. Reproduza para voltar ao presente.',
+  recordingIsFull:
+    'A gravação está cheia: as telas não mostram mais eventos. Ao reiniciar, começa uma nova gravação, e esta é descartada.',
+  saveFullRecording: 'Salvar a gravação',
   mayExplore: 'Os estudantes podem usar o laboratório',
   seats: 'Lugares',
   noSeats: 'Ninguém entrou ainda.',
@@ -124,5 +128,9 @@ export const pt: ClassroomTexts = {
       'Você é um minerador: em uma blockchain com prova de trabalho, só os dispositivos dos mineradores procuram blocos.',
   },
   hostingHint: nodes => `Este dispositivo executa ${nodes}. Mantenha a página aberta.`,
+  lidIsClosed: 'Os nós deste dispositivo dormem, como se a tampa dele estivesse fechada.',
+  yourSide: name => `A rede da turma está cortada em duas. Você está no lado ${name}.`,
+  lecturerHasPaused: 'O professor pausou a gravação. A execução continua.',
+  waitingForRestart: 'A gravação está cheia. O professor pode reiniciar a execução.',
   onlyLecturer: 'Só o professor pode fazer isto.',
 }

@@ -41,7 +41,9 @@ export interface ClassroomTexts {
   readonly starting: string
   readonly migrating: string
   readonly onDevices: string
+  readonly allArePaused: string
   readonly recordingIsFull: string
+  readonly saveFullRecording: string
   readonly mayExplore: string
   readonly seats: string
   readonly noSeats: string
@@ -92,5 +94,9 @@ export interface ClassroomTexts {
   readonly happened: string
   readonly roleHints: Readonly<Record<StudentRole, string>>
   readonly hostingHint: (nodes: string) => string
+  readonly lidIsClosed: string
+  readonly yourSide: (name: string) => string
+  readonly lecturerHasPaused: string
+  readonly waitingForRestart: string
   readonly onlyLecturer: string
 }
