@@ -12,12 +12,17 @@ export interface Seat {
   readonly joinedMs: number
   /** Null while the student is here. */
   readonly leftMs: number | null
-  /** The latest that is known of its connection. */
-  readonly peer: RoomPeer
+  /** The latest that is known of its connection; null if it has not been here since this page was loaded. */
+  readonly peer: RoomPeer | null
 }
 
 export class Attendance {
   readonly #seats = new Map<PeerId, Seat>()
+
+  /** Seats from before a reload keep their order and times. Their names return with the students. */
+  constructor(earlier: readonly Pick<Seat, 'student' | 'joinedMs' | 'leftMs'>[] = []) {
+    for (const seat of earlier) this.#seats.set(seat.student, { ...seat, name: shortIdOf(seat.student), peer: null })
+  }
 
   get all(): readonly Seat[] {
     return [...this.#seats.values()]
@@ -42,4 +47,6 @@ export class Attendance {
   }
 }
 
-const nameOf = ({ id, name }: RoomPeer): string => name.trim() || id.slice(-4)
+const nameOf = ({ id, name }: RoomPeer): string => name.trim() || shortIdOf(id)
+
+const shortIdOf = (student: PeerId): string => student.slice(-4)

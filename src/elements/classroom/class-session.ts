@@ -46,6 +46,8 @@ export interface ClassSessionOptions {
   readonly classCode: string
   /** Null for students. */
   readonly secretKey: Uint8Array | null
+  /** Where the lecturer collects predictions; it may have those from before a reload. */
+  readonly predictions?: Map<string, Map<PeerId, number>>
   /** The lesson, the predictions or the members have changed. */
   readonly changed: () => void
 }
@@ -53,7 +55,7 @@ export interface ClassSessionOptions {
 export class ClassSession {
   readonly isLecturer: boolean
   /** Received by the lecturer, by question: the option of each student. */
-  readonly #predictions = new Map<string, Map<PeerId, number>>()
+  readonly #predictions: Map<string, Map<PeerId, number>>
   readonly #options: ClassSessionOptions
   readonly #channel: Channel<Infer<typeof ask>, Infer<typeof answer>, SignedLesson>
   readonly #verifier: LessonVerifier
@@ -66,6 +68,7 @@ export class ClassSession {
   constructor(options: ClassSessionOptions) {
     const { room, classCode, secretKey, changed } = options
     this.#options = options
+    this.#predictions = options.predictions ?? new Map()
     this.isLecturer = secretKey !== null
     this.#verifier = new LessonVerifier(classCode)
     this.#channel = room.channel('class', { ask, answer, message: signedLesson })

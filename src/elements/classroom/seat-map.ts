@@ -124,7 +124,7 @@ function wordsOf(
   side: string | null,
   { lesson, run, predictions, texts, roomTexts }: SeatMapOptions,
 ): readonly string[] {
-  if (leftMs !== null) return [texts.hasLeft]
+  if (leftMs !== null || peer === null) return [texts.hasLeft]
   const role = roleOf(lesson, student)
   const { roundTripMs, route } = peer
   return [

@@ -19,7 +19,7 @@ import { LocalizeController } from '../localize-controller.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
-import { Attendance } from './attendance.ts'
+import { type ClassRecords, storeRecords, takeRecords } from './anonymous-records.ts'
 import { classCodeLength, keysFromRecoveryCode, newRecoveryCode, parseCode } from './class-keys.ts'
 import { ClassSession } from './class-session.ts'
 import { ClassJoinedEvent } from './events.ts'
@@ -41,7 +41,7 @@ interface JoinedClass {
   readonly room: Room
   readonly session: ClassSession
   readonly lab: LabSynchronizer
-  readonly seats: Attendance
+  readonly records: ClassRecords
 }
 
 type FirstLab = Pick<SwarmClassroom, 'protocol'> &
@@ -107,6 +107,7 @@ export class SwarmClassroom extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback()
+    addEventListener('pagehide', this.#storeRecords)
     const recoveryCode = remembered('recovery code')
     const classCode = parseCode(this.code || classCodeInUrl() || (remembered('class code') ?? ''), classCodeLength)
     const isLecturer = recoveryCode !== null && [null, keysFromRecoveryCode(recoveryCode).classCode].includes(classCode)
@@ -116,7 +117,12 @@ export class SwarmClassroom extends LitElement {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
+    removeEventListener('pagehide', this.#storeRecords)
     void this.#leave()
+  }
+
+  readonly #storeRecords = (): void => {
+    if (this.joined?.session.isLecturer) storeRecords(this.joined.classCode, this.joined.records)
   }
 
   #lead(recoveryCode: string): Promise<void> {
@@ -144,12 +150,12 @@ export class SwarmClassroom extends LitElement {
   }
 
   #openClass(room: Room, classCode: string, recoveryCode: string | null): JoinedClass {
-    const seats = new Attendance()
+    const records = takeRecords(classCode)
     const secretKey = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).secretKey
     const changed = () => this.requestUpdate()
-    const session = new ClassSession({ room, classCode, secretKey, changed })
+    const session = new ClassSession({ room, classCode, secretKey, predictions: records.predictions, changed })
     const lab = new LabSynchronizer({ host: this, room, session, trouble: why => this.#showTrouble(why) })
-    return { classCode, recoveryCode, room, session, lab, seats }
+    return { classCode, recoveryCode, room, session, lab, records }
   }
 
   #generatedName(): string {
@@ -196,9 +202,9 @@ export class SwarmClassroom extends LitElement {
 
   protected override willUpdate(): void {
     if (this.joined === null) return
-    const { seats, session, room, lab } = this.joined
+    const { records, session, room, lab } = this.joined
     const { lecturers, shown } = session.lesson
-    if (session.isLecturer) seats.update(room.peers, lecturers, Date.now())
+    if (session.isLecturer) records.attendance.update(room.peers, lecturers, Date.now())
     if (shown !== null) this.#firstLab ??= { protocol: protocolOf(shown) }
     lab.run?.allowMining(mayMine(session.lesson, room))
   }
@@ -245,9 +251,15 @@ export class SwarmClassroom extends LitElement {
   }
 
   #renderLecturer(joined: JoinedClass, recoveryCode: string): TemplateResult {
-    const { classCode, room, session, lab, seats } = joined
+    const {
+      classCode,
+      room,
+      session,
+      lab,
+      records: { attendance },
+    } = joined
     return renderLecturerView({
-      ...{ classCode, recoveryCode, room, session, labSynchronizer: lab, attendance: seats, trouble: this.trouble },
+      ...{ classCode, recoveryCode, room, session, labSynchronizer: lab, attendance, trouble: this.trouble },
       ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen },
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts, language: this.#language.code },
       lab: this.#renderLab(true),

@@ -1,7 +1,8 @@
 // Seats of a class, the line that cuts it in two, and the files that the lecturer saves.
 
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
+import { storeRecords, takeRecords } from '../../../src/elements/classroom/anonymous-records.ts'
 import { Attendance, seatsMax } from '../../../src/elements/classroom/attendance.ts'
 import {
   type ClassReport,
@@ -46,6 +47,30 @@ test('a seat stays when its student leaves, and is the same when the student ret
     ['ann', 1, null],
     ['bob', 1, null],
   ])
+})
+
+test('order of seats, times and predictions outlast a reload, and no name is stored', () => {
+  const stored = new Map<string, string>()
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    setItem: (key: string, value: string) => stored.set(key, value),
+    removeItem: (key: string) => stored.delete(key),
+  })
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const [ann, bob] = [peerOf('p1', 'Ann'), peerOf('p2', 'Bob')]
+  const before = takeRecords('ABCDEFGH')
+  before.attendance.update(new Map([ann, bob].map(peer => [peer.id, peer])), [], 1)
+  before.predictions.set('q', new Map([[bob.id, 1]]))
+  storeRecords('ABCDEFGH', before)
+  expect([...stored.values()].join()).not.toMatch(/Ann|Bob/)
+
+  const { attendance, predictions } = takeRecords('ABCDEFGH')
+  attendance.update(new Map([bob, ann].map(peer => [peer.id, peer])), [], 2)
+  expect(attendance.all).toEqual(before.attendance.all)
+  expect(predictions).toEqual(before.predictions)
+  expect(stored.size).toBe(0)
+  storeRecords('ABCDEFGH', before)
+  expect(takeRecords('ANOTHER1').attendance.all).toEqual([])
 })
 
 test('students who come and go do not fill the class', () => {

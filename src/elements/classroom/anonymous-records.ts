@@ -1,0 +1,56 @@
+// What the lecturer's tab keeps over a reload, for the seat map and the report: seats and predictions by peer id. It has no names, as
+// a browser may write the storage of a tab to its disk.
+
+import type { PeerId } from '../../core/ids.ts'
+import { type Infer, list, nullable, peer, record, text, uint } from '../../core/schema.ts'
+import { Attendance, seatsMax } from './attendance.ts'
+import { remember, remembered } from './tab-storage.ts'
+
+export interface ClassRecords {
+  readonly attendance: Attendance
+  /** By question: the option of each student. */
+  readonly predictions: Map<string, Map<PeerId, number>>
+}
+
+const storedRecords = record({
+  classCode: text,
+  seats: list(record({ student: peer, joinedMs: uint, leftMs: nullable(uint) }), seatsMax),
+  questions: list(record({ id: text, predictions: list(record({ student: peer, option: uint })) })),
+})
+type StoredRecords = Infer<typeof storedRecords>
+
+export function storeRecords(classCode: string, { attendance, predictions }: ClassRecords): void {
+  const stored: StoredRecords = {
+    classCode,
+    seats: attendance.all.map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),
+    questions: [...predictions].map(([id, options]) => ({
+      id,
+      predictions: [...options].map(([student, option]) => ({ student, option })),
+    })),
+  }
+  remember('records', JSON.stringify(stored))
+}
+
+/** Removes them from the storage. Empty unless the page before this one has led the same class. */
+export function takeRecords(classCode: string): ClassRecords {
+  const stored = parseRecords(remembered('records'))
+  remember('records', null)
+  const { seats = [], questions = [] } = stored?.classCode === classCode ? stored : {}
+  return {
+    attendance: new Attendance(seats),
+    predictions: new Map(
+      questions.map(({ id, predictions }) => [
+        id,
+        new Map(predictions.map(({ student, option }) => [student, option])),
+      ]),
+    ),
+  }
+}
+
+function parseRecords(json: string | null): StoredRecords | null {
+  try {
+    return json === null ? null : storedRecords.check(JSON.parse(json), 'records')
+  } catch {
+    return null // of another version
+  }
+}
