@@ -65,22 +65,20 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
 }
 
 function renderLab(options: LecturerViewOptions): TemplateResult {
-  const { session, labSynchronizer, labChoice, texts, language, trouble, lab, labElement, chooseLab } = options
+  const { labSynchronizer, labChoice, texts, language, trouble, lab, labElement, chooseLab } = options
   return html`<div class="row">
       ${labChoice.render(labElement()?.protocol ?? '', language, texts, chooseLab)}
-      ${lab === nothing ? nothing : renderRunForm(options)}
+      ${lab === nothing ? nothing : [renderRunForm(options), renderPermission(options)]}
     </div>
     ${trouble === null ? nothing : html`<p class="trouble" role="alert">${trouble}</p>`}
     ${lab === nothing ? nothing : html`<p class="quiet small" role="status">${statusOf(options)}</p>`}
     ${labSynchronizer.run?.cluster.isLogFull === true ? renderFullRecording(options) : nothing}
-    ${lab} ${renderRunWallet(labSynchronizer.run, options.room)}
-    ${
-      lab === nothing
-        ? nothing
-        : html`<label class="check"><input type="checkbox" .checked=${session.lesson.mayExplore}
-            @change=${(event: Event) => session.change({ mayExplore: (event.target as HTMLInputElement).checked })} /> ${texts.mayExplore}</label>`
-    }`
+    ${lab} ${renderRunWallet(labSynchronizer.run, options.room)}`
 }
+
+const renderPermission = ({ session, texts }: LecturerViewOptions): TemplateResult =>
+  html`<label class="check"><input type="checkbox" .checked=${session.lesson.mayExplore}
+    @change=${(event: Event) => session.change({ mayExplore: (event.target as HTMLInputElement).checked })} /> ${texts.mayExplore}</label>`
 
 function renderFullRecording({ classCode, labSynchronizer, texts }: LecturerViewOptions): TemplateResult {
   return html`<div class="trouble row">

@@ -42,9 +42,11 @@ export function renderStudentView(options: StudentViewOptions): TemplateResult {
     ${nodes.length === 0 ? nothing : html`<p class="quiet">${texts.hostingHint(nodes.join(', '))}</p>`}
     <p class="news" role="status">${runStateText(options)}</p>
     ${trouble === null ? nothing : html`<p class="trouble" role="alert">${trouble}</p>`}
-    ${renderBallot(session, texts)}
-    ${session.lesson.shown === null ? html`<p class="lead">${texts.waiting}</p>` : nothing}
-    ${lab}
+    <div class="followed">
+      ${renderBallot(session, texts)}
+      ${session.lesson.shown === null ? html`<p class="lead">${texts.waiting}</p>` : nothing}
+      ${lab}
+    </div>
     ${lab === nothing || mayUseLab(session.lesson, room.self) ? nothing : html`<p class="quiet small">${texts.following}</p>`}
     ${renderRunWallet(run, room)}`
 }

@@ -27,6 +27,7 @@ export const classroomStyles = css`
     font-size: var(--text);
     font-weight: 400;
   }
+  .row > .check { padding-block: var(--space-2); }
   .check input { flex: none; inline-size: 1.125rem; block-size: 1.125rem; accent-color: var(--accent); }
   button { min-block-size: 2.75rem; }
   form, .start { display: grid; justify-items: start; gap: var(--space-2); }
@@ -44,7 +45,7 @@ export const classroomStyles = css`
   .address { font-size: clamp(var(--large), 2.4cqi, var(--display)); font-weight: 700; line-height: 1.3; margin-block-end: var(--space-3); }
   .class-code { font: 700 clamp(2rem, 9cqi, 6rem) / 1.2 var(--mono); letter-spacing: 0.02em; white-space: nowrap; }
 
-  .lesson, .shown, .class { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--space-3); }
+  .lesson, .shown, .class, .followed { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--space-3); }
   .lesson { gap: var(--space-5); }
   .class { gap: var(--space-4); }
   swarm-lab[compact] { pointer-events: none; }
@@ -66,7 +67,7 @@ export const classroomStyles = css`
   .ballot { padding: var(--space-3); border: 2px solid var(--ink); border-radius: var(--radius-surface); }
   .ballot h3, .question { font-size: var(--large); font-weight: 600; line-height: 1.3; overflow-wrap: anywhere; }
   .options { font-size: var(--large); list-style: disc inside; overflow-wrap: anywhere; }
-  .choices { display: grid; gap: var(--space-2); }
+  .choices { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 9rem), 1fr)); gap: var(--space-2); }
   .choices button { min-block-size: 3rem; text-align: start; overflow-wrap: anywhere; }
   .choices [aria-pressed='true'] { border-color: var(--accent); box-shadow: inset 0 0 0 1px var(--accent); font-weight: 600; }
   .counts { display: grid; grid-template-columns: fit-content(45%) minmax(0, 1fr) auto; gap: var(--space-2) var(--space-3); align-items: center; }
@@ -83,6 +84,7 @@ export const classroomStyles = css`
   }
   @container (min-width: 64rem) {
     .lesson { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr); }
+    .followed:has(.ballot + swarm-lab:not([beside])) { grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); align-items: start; gap: var(--space-5); }
   }
   /* Compared runs stand side by side only in a lab of 60rem. */
   @container (64rem <= width < 100rem) {
