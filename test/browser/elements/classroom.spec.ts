@@ -33,7 +33,10 @@ const shownBy = (page: Page) =>
 test('students follow the lecturer, predict and host a run, which outlives the page of the lecturer', async ({
   context,
 }) => {
-  const lecturer = await open(context, '?protocol=raft')
+  const lecturer = await openWindow(context)
+  await lecturer.goto(`${pages.origin}demo/lab.html?protocol=raft&beside=split-vote`)
+  await lecturer.getByRole('link', { name: 'Classes' }).press('Enter')
+  await expect(lecturer.getByText('A new class begins with “Raft')).toBeVisible()
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
   const code = (await lecturer.locator('.class-code').textContent())!
   await lecturer.getByText('Recovery code').click()
@@ -51,6 +54,7 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   await lecturer.locator('swarm-lab').evaluate((lab: SwarmLab) => void lab.session!.goTo(20))
   const shown = await shownBy(lecturer)
   for (const page of [ann, ben]) await expect.poll(() => shownBy(page)).toEqual(shown)
+  await expect(ann.locator('.compared h3')).toHaveText('Split vote')
 
   await lecturer.getByLabel('Question').fill('Yes, or no?')
   await lecturer.getByLabel('Question').press('Enter')
@@ -70,6 +74,7 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   await lecturer.getByRole('button', { name: 'Cut left from right' }).press('Enter')
   await expect(lecturer.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
   await expect(lecturer.locator('.seat', { hasText: 'side B' })).toHaveCount(1)
+  await expect(ann.getByText('You are on side')).toBeVisible()
   await lecturer.close()
   await expect(ann.getByRole('status').first()).toContainText('The lecturer is away')
   const { position = 0 } = await shownBy(ann)
