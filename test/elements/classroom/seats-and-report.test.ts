@@ -2,8 +2,8 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
-import { storeRecords, takeRecords } from '../../../src/elements/classroom/anonymous-records.ts'
 import { Attendance, seatsMax } from '../../../src/elements/classroom/attendance.ts'
+import { storeRecords, takeRecords } from '../../../src/elements/classroom/class-records.ts'
 import {
   type ClassReport,
   serializePredictions,
