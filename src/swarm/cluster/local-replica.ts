@@ -15,11 +15,10 @@ import { CauseNumbers } from './cause-numbers.ts'
 import type { ClusterStore } from './durable-store.ts'
 import { LiveHostEnvironment } from './host-environment.ts'
 import { type ClusterLogEntry, encodeLogEntry, sendableEntry } from './log-entry.ts'
-import { sendsWatermarks } from './log-merger.ts'
-import { exceedsLogPage, ownLogPage } from './log-pagination.ts'
 import { isChangedLinkTooMany, MergedLog, type MergedLogEntry } from './merged-log.ts'
 import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
 import { clusterNodesMax, newWriter } from './messages.ts'
+import { OwnLog } from './own-log.ts'
 import type { SynchronizedClock } from './synchronized-clock.ts'
 
 /** Each change of the members is a step of all nodes. Those of this time are one. */
@@ -69,15 +68,12 @@ export class LocalReplica<V extends Vocabulary, Node> {
   readonly options: LocalReplicaOptions<V, Node>
   readonly writer: string
   readonly environment: LiveHostEnvironment<V, Node>
+  readonly ownLog: OwnLog
   readonly mergedLog: MergedLog<V, Node>
   #members: MemberList
   readonly #membersChanges = new Throttle<'members', number>(membersIntervalMs, cause =>
     this.environment.sendPeersToNodes(cause),
   )
-  /** Every entry that this page wrote, for participants that missed some. */
-  readonly #ownLog: string[] = []
-  #sentEntryCount = 0
-  #isWatermarkDue = false
   readonly #causeNumbers: CauseNumbers
   readonly #pausedNodes = new Set<PeerId>()
   readonly #latestStartIndexes = new Map<PeerId, number>()
@@ -88,6 +84,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.writer = newWriter(options.self)
     this.#causeNumbers = new CauseNumbers(this.writer)
     this.#members = members
+    this.ownLog = new OwnLog(clock)
     this.mergedLog = new MergedLog<V, Node>({
       protocol,
       members,
@@ -214,41 +211,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
   }
 
   receiveLogBatch(writer: string, first: number, { entries, watermarkUs }: ClusterLogBatch): void {
-    this.#isWatermarkDue ||= entries.length > 0
+    this.ownLog.isWatermarkDue ||= entries.length > 0
     this.mergedLog.receiveBatch(writer, first, entries, watermarkUs / 1000)
-  }
-
-  /**
-   * Unsent log entries, in batches, which count as sent from then on. Yields at least one batch, if only for its
-   * watermark. An entry that exceeds one message is left out: the other pages miss it, and ask for it.
-   */
-  *takeUnsentBatches(): Generator<ClusterLogBatch & { readonly first: number }> {
-    const end = this.#ownLog.length
-    this.#isWatermarkDue = false
-    do {
-      const first = this.#sentEntryCount
-      const { entries, watermarkUs } = this.ownLogFrom(first)
-      this.#sentEntryCount += entries.length
-      if (exceedsLogPage(entries)) yield { first: this.#sentEntryCount, entries: [], watermarkUs }
-      else yield { first, entries, watermarkUs }
-    } while (this.#sentEntryCount < end)
-  }
-
-  /** As many entries of this page's log as fit into one batch, but at least one. */
-  ownLogFrom(first: number): ClusterLogBatch {
-    const entries = ownLogPage(this.#ownLog, first)
-    const isAll = first + entries.length >= this.#ownLog.length
-    return { entries, watermarkUs: isAll ? this.options.clock.nowUs : 0 }
-  }
-
-  get sentEntryCount(): number {
-    return this.#sentEntryCount
-  }
-
-  /** There are new entries, or those of others wait for a watermark. */
-  get hasBatchToSend(): boolean {
-    if (this.#sentEntryCount < this.#ownLog.length) return true
-    return this.#isWatermarkDue && sendsWatermarks(this.#ownLog.length, this.options.callbacks.otherWriters().length)
   }
 
   close(): void {
@@ -258,14 +222,14 @@ export class LocalReplica<V extends Vocabulary, Node> {
   #appendToLog(event: TraceEvent<V>): void {
     if (this.mergedLog.isFull) return
     const text = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber))
-    this.#ownLog.push(sendableEntry(text, event.atMs))
+    this.ownLog.append(sendableEntry(text, event.atMs))
     this.mergedLog.appendOwn(this.writer, event.index, text, event)
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)
   }
 
   #forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): boolean {
     const bytes = encode(schemasOf(this.options.protocol.vocabulary).message, message)
-    if (this.#sentEntryCount < this.#ownLog.length) this.options.callbacks.sendLogNow()
+    if (this.ownLog.hasUnsentEntries) this.options.callbacks.sendLogNow()
     const logCause = { index: cause, writtenUpTo: this.environment.latestLogIndex }
     return this.options.callbacks.forwardMessage(from, to, bytes, logCause)
   }

@@ -193,12 +193,13 @@ export class MessageRouter<V extends Vocabulary, Node> {
    * to its effects. Not as a broadcast of the room, which a large room signs and forwards, at ten times the cost.
    */
   sendLog(replica: LocalReplica<V, Node>): void {
-    if (!replica.hasBatchToSend) return
-    this.#logSentMs = performance.now()
     const { epoch } = replica.options
-    for (const batch of replica.takeUnsentBatches())
-      for (const participant of this.otherParticipants)
+    const { otherParticipants } = this
+    for (const batch of replica.ownLog.takeUnsentBatches(otherParticipants.length)) {
+      this.#logSentMs = performance.now()
+      for (const participant of otherParticipants)
         void this.#options.channel.send(participant, { type: 'logEntries', epoch, writer: replica.writer, ...batch })
+    }
   }
 
   /** False when no page is known to host the node, or the limit of unsent bytes is reached. */
@@ -266,7 +267,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
         return mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
       case 'logEntries':
         if (request.writer !== replica.writer) return { type: 'logEntries', entries: [], watermarkUs: 0 }
-        return { type: 'logEntries', ...replica.ownLogFrom(request.first) }
+        return { type: 'logEntries', ...replica.ownLog.batchFrom(request.first) }
       case 'time':
         return { type: 'time', nowUs: replica.options.clock.nowUs }
       case 'request': {
@@ -291,7 +292,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     return {
       epoch: replica?.options.epoch ?? null,
       writer: replica?.writer ?? '',
-      entryCount: replica?.sentEntryCount ?? 0,
+      entryCount: replica?.ownLog.sentCount ?? 0,
       hostedNodes: replica?.hostedNodes.filter(node => !this.#migrator.isMoving(node)) ?? [],
       isObserver: this.#options.isObserver,
     }
