@@ -1,7 +1,7 @@
 // Changes the messages of a node that runs the correct protocol.
 
 import { unreachable } from '../core/assert.ts'
-import { isWellFormed } from '../core/codec.ts'
+import { isWellFormed, messageBytesMax } from '../core/codec.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Effect, Message, Protocol, Vocabulary } from '../core/protocol.ts'
 import { isRecord } from '../core/schema.ts'
@@ -65,7 +65,21 @@ function tamperWithSend<V extends Vocabulary>(
     if (!isTargetOf(action, honest)) continue
     sends = sends.flatMap(send => applyByzantineAction(send, honest, action, sentMessages)).slice(0, repeatTimesMax)
   }
-  return sends
+  return sends.filter(send => send === honest || !isOversized(send.message))
+}
+
+/**
+ * Whether it has more values and characters than a message has bytes. Each `select` can make a message 64 times as large, so
+ * counting stops at the limit.
+ */
+function isOversized(message: unknown): boolean {
+  let size = 0
+  const exceeds = (value: unknown): boolean => {
+    const isFlat = typeof value === 'string' || value instanceof Uint8Array
+    size += isFlat ? 1 + value.length : 1
+    return size > messageBytesMax || (!isFlat && Object.values(value ?? {}).some(exceeds))
+  }
+  return exceeds(message)
 }
 
 function applyByzantineAction<V extends Vocabulary>(

@@ -158,7 +158,7 @@ export class LogMerger {
     return this.#take({ log, unmerged })
   }
 
-  /** Resolves when everything received so far is merged. */
+  /** Resolves when everything received so far is merged, except restarts whose cause is overdue: it may be invented. */
   caughtUp(): Promise<void> {
     return new Promise(resolve => {
       if (this.#heads().length === 0) resolve()
@@ -167,7 +167,8 @@ export class LogMerger {
   }
 
   #resolveCatchUpWaiters(): void {
-    const oldestUnmergedMs = Math.min(...this.#heads().map(({ unmerged }) => unmerged.receivedMs))
+    const awaited = this.#heads().filter(({ unmerged }) => !this.#isOverdue(unmerged) || this.#isCauseMerged(unmerged))
+    const oldestUnmergedMs = Math.min(...awaited.map(({ unmerged }) => unmerged.receivedMs))
     for (const [resolve, sinceMs] of this.#catchUpWaiters) {
       if (sinceMs >= oldestUnmergedMs) continue
       this.#catchUpWaiters.delete(resolve)
@@ -236,8 +237,11 @@ export class LogMerger {
 
   /** Not only the earliest: a participant could send earlier ones without end. */
   #isAnyHeadOverdue(): boolean {
-    const isOverdue = ({ receivedMs }: UnmergedEntry) => this.#options.nowMs() - receivedMs > mergeTimeoutMs
-    return this.#heads().some(({ unmerged }) => isOverdue(unmerged) && this.#isCauseMerged(unmerged))
+    return this.#heads().some(({ unmerged }) => this.#isOverdue(unmerged) && this.#isCauseMerged(unmerged))
+  }
+
+  #isOverdue({ receivedMs }: UnmergedEntry): boolean {
+    return this.#options.nowMs() - receivedMs > mergeTimeoutMs
   }
 
   /** Another writer may still send an earlier entry. */

@@ -194,7 +194,8 @@ export class MergedLog<V extends Vocabulary, Node> {
     const clock = clockMs === undefined || clockMs === Math.floor(atMs) ? {} : { clockMs }
     try {
       const { clockMs: _, ...fields } = loggedEvent
-      const effects = isStep ? { effects: own?.type === 'step' ? own.effects : [] } : {}
+      // Also for own steps: answers are validated by their ticket, which another writer can use for another request.
+      const effects = isStep ? { effects: [] } : {}
       const event = this.#validateEvent({
         ...fields,
         ...effects,
@@ -206,7 +207,7 @@ export class MergedLog<V extends Vocabulary, Node> {
       if (event.type === 'fault' && !this.#applyFault(event, writer)) return null
       const isOfGivenUpNode = event.type === 'synced' && this.#writersOfRunningNodes.get(event.node) !== writer
       if (isOfGivenUpNode) return null
-      return event.type === 'step' ? this.#replayAndVerify(event, entry, writer, own !== null) : event
+      return event.type === 'step' ? this.#replayAndVerify(event, entry, writer, own) : event
     } catch (error) {
       this.#merger.rejectWriter(writer, (error as Error).message)
       for (const [node, other] of this.#writersOfRunningNodes)
@@ -219,17 +220,21 @@ export class MergedLog<V extends Vocabulary, Node> {
     step: StepTraceEvent<V>,
     { effects: loggedDigest }: ClusterLogEntry,
     writer: string,
-    isOwn: boolean,
+    own: TraceEvent<V> | null,
   ): StepTraceEvent<V> | null {
     const { node, input } = step
     if (input.type === 'start' && !this.#writersOfRunningNodes.has(node)) {
       if (this.#members.indexOf(node) < 0 || this.#isTakenFromHost(node, writer)) return null
+      // Its new page does not know of Byzantine actions that another writer has set.
+      if (this.#latestStarters.get(node) !== writer) this.#replayers.delete(node)
       this.#writersOfRunningNodes.set(node, writer)
       this.#latestStarters.set(node, writer)
     }
     // This writer may be honest: the host can have given it the node without ending it.
     if (this.#writersOfRunningNodes.get(node) !== writer) return null
-    if (isOwn) return step
+    if (own?.type === 'step') return { ...step, effects: own.effects }
+    if ('peers' in input && (input.peers?.length ?? 0) > clusterNodesMax)
+      throw new MalformedError(`input.peers: expected at most ${clusterNodesMax}`)
     const effects = this.#replayerFor(node).computeEffects(step)
     if (digest(effects) !== loggedDigest) throw new MalformedError(`effects: ${node} acts differently when replayed`)
     return { ...step, effects }
@@ -251,6 +256,8 @@ export class MergedLog<V extends Vocabulary, Node> {
       case 'byzantine':
         if ((this.#writersOfRunningNodes.get(fault.node) ?? writer) !== writer) return false
         if (this.#isTakenFromHost(fault.node, writer)) return false
+        // A node that was offered to another page can start again on the same one.
+        if (fault.actions.length > 0 && (this.#latestStarters.get(fault.node) ?? writer) !== writer) return false
         this.#replayerFor(fault.node).setByzantineActions(fault.actions)
         break
       case 'join':
