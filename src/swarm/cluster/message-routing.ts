@@ -153,7 +153,8 @@ export class MessageRouter<V extends Vocabulary, Node> {
     for (const node of status.hostedNodes) {
       if (this.#migrator.isMoving(node)) this.#migrator.removeNode(replica, node)
       const isBack = previous?.hostedNodes.includes(node) !== true && replica.isPaused(node)
-      if (isBack && this.#placement.isCoordinator) replica.inject({ type: 'resume', node })
+      const isHost = !replica.environment.hosts.has(node) && this.#placement.participantHosting(node) === from
+      if (isBack && isHost && this.#placement.isCoordinator) replica.inject({ type: 'resume', node })
     }
     void this.#logFetcher.fetchMissingEntries(replica, from, status.writer, status.entryCount)
     this.#options.placementChanged()

@@ -1,0 +1,41 @@
+// Goal: a student cannot undo the faults that the lecturer injects into the run of a class. Method: a participant without
+// permissions, and simulated time.
+
+import { afterEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
+import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
+import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
+
+const pages = new InMemoryPages()
+afterEach(async () => {
+  await pages.close()
+  vi.useRealTimers()
+})
+
+const [lecturer, n1] = [peerId('lecturer'), peerId('n1')]
+const epoch = { generation: 0, startedMs: 5, id: 'run' }
+
+async function open(name: string) {
+  const isFounder = name === lecturer
+  const permissions = { epoch, isFounder, trustedParticipant: () => lecturer, injectorsOf: () => [lecturer] }
+  const page = pages.open(name, { nodes: 1, protocol: () => effectsProtocol, isObserver: isFounder, permissions })
+  await vi.advanceTimersByTimeAsync(1000)
+  return await page
+}
+
+it('a student who claims the paused node of another one does not resume it', async () => {
+  vi.useFakeTimers()
+  const everybody = [await open(lecturer), await open('ann'), await open('bob')]
+  const { cluster } = everybody[0]!
+  expect(nodePlacementOf(everybody[0]!)).toBe('n1@ann')
+  cluster.injectFault({ type: 'pause', node: n1 })
+  const eve = pages.join('eve')
+  await vi.advanceTimersByTimeAsync(1000)
+  const claim = { epoch, writer: newWriter(eve.self), entryCount: 0, hostedNodes: [n1], isObserver: true }
+  await eve
+    .channel('cluster test', { message: clusterMessage })
+    .broadcast({ type: 'status', expectsReply: false, ...claim })
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(everybody.map(page => page.cluster.livenessCore)).toEqual([[], [], []])
+})
