@@ -128,7 +128,7 @@ export class Broadcaster {
     }
     if (message.type === 'suspect') {
       if (message.peer === this.#options.self) this.#heartbeat.suspected(nowMs)
-      else this.#failureDetector.suspect(message.peer, nowMs)
+      else this.#failureDetector.suspicionReceived(author, message.peer, nowMs)
     }
     this.#options.received(author, message, copies)
   }
@@ -227,7 +227,7 @@ export class Broadcaster {
       send: (to, { isFirst, bytes }) =>
         this.#options.send(to, encodeWithSchema(roomMessage, { type: 'gossip', isFirst, bytes })),
       hasMet,
-      shouldForward: (author, bytes) => this.#options.accepts(author, bytes.length) && this.#isNew(author, bytes),
+      shouldForward: (author, bytes) => this.#isNew(author, bytes) && this.#options.accepts(author, bytes.length),
       received: (author, bytes, copies) => {
         const message = decodeBroadcast(bytes)
         if (message !== null) this.receiveBroadcast(author, message, copies)
@@ -240,7 +240,7 @@ export class Broadcaster {
       })
   }
 
-  /** Gossipsub forgets after two minutes what it has forwarded, and would forward it again. */
+  /** Gossipsub forgets after two minutes what it has forwarded, and would forward it again, at the cost of its author. */
   #isNew(author: PeerId, bytes: Uint8Array): boolean {
     const message = decodeBroadcast(bytes)
     return message !== null && !this.#dedupWindow.has(author, message)

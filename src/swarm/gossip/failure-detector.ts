@@ -2,6 +2,7 @@
 // an input.
 
 import type { PeerId } from '../../core/ids.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 
 /**
  * Every heartbeat reaches every member: a room of thirty receives ninety times as many per second as a room of ten
@@ -20,20 +21,28 @@ export const refutationIntervalMs = 1000
 export const failureTimeoutMs = 20_000
 /** Time for a refutation to arrive from the far side of the room, on a busy machine. */
 export const suspicionTimeoutMs = 1800
+/**
+ * Suspicions of one member: all of its eight neighbours can fail at once. It can hide a false one from the suspected member, which
+ * then does not refute it.
+ */
+export const suspicionRate = { perSecond: 1 / 60, capacity: 8 } as const
 
 /** Tracks when each member without a connection was last heard. */
 export class FailureDetector {
   readonly #deadlinesMs = new Map<PeerId, number>()
+  readonly #suspicionRate = new RateLimiter<PeerId>(suspicionRate)
 
   /** A heartbeat arrived, or the direct connection to the peer was closed. */
   heartbeatReceived(peer: PeerId, nowMs: number): void {
     this.#deadlinesMs.set(peer, nowMs + failureTimeoutMs)
   }
 
-  /**
-   * Another member reports the peer as failed, or it left a signaling adapter: without a heartbeat within the timeout
-   * it has failed.
-   */
+  /** Another member reports the peer as failed. */
+  suspicionReceived(from: PeerId, peer: PeerId, nowMs: number): void {
+    if (this.has(peer) && this.#suspicionRate.take(from, 1, nowMs)) this.suspect(peer, nowMs)
+  }
+
+  /** The peer was reported, or it left a signaling adapter: without a heartbeat within the timeout it has failed. */
   suspect(peer: PeerId, nowMs: number): void {
     const untilMs = this.#deadlinesMs.get(peer)
     if (untilMs !== undefined) this.#deadlinesMs.set(peer, Math.min(untilMs, nowMs + suspicionTimeoutMs))

@@ -1,0 +1,60 @@
+// Goal: a member of a large room cannot make others lose a third one. Method: a room whose gossip the test delivers, and simulated
+// time.
+
+import { afterEach, expect, it, vi } from 'vitest'
+import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
+import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
+import { type BroadcastContent, failureCheckIntervalMs } from '../../src/swarm/gossip/broadcast.ts'
+import { suspicionRate, suspicionTimeoutMs } from '../../src/swarm/gossip/failure-detector.ts'
+import type { GossipListener, GossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
+import { roomMessage } from '../../src/swarm/messaging/messages.ts'
+import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import type { RoomLimits } from '../../src/swarm/room/limits.ts'
+import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
+
+afterEach(leaveRooms)
+
+const [ann, bob, eve] = [peerId('ann'), peerId('bob'), peerId('eve')]
+const heartbeat = { type: 'heartbeat', presence: '' } as const
+
+/** Ann is connected with none of the others. */
+async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimits> = {}) {
+  vi.useFakeTimers()
+  let listener!: GossipListener
+  const network = new InMemoryNetwork()
+  const room = join(network, ann, {
+    adapter: { ...network.adapter(ann), unconnectedPeers: () => others },
+    limits,
+    async openGossip(opened) {
+      listener = opened
+      return { subscribers: () => new Set(), close: async () => {} } as unknown as GossipNetwork
+    },
+  })
+  await vi.advanceTimersByTimeAsync(0)
+  const hear = (author: PeerId, number: number, content: BroadcastContent) => {
+    const bytes = encodeWithSchema(roomMessage, { ...content, session: 1, number, name: '', heard: [] })
+    if (listener.shouldForward(author, bytes))
+      listener.received(author, bytes, { firstFrom: author, duplicatesFrom: new Set() })
+  }
+  return { room, hear }
+}
+
+it('broadcasts that somebody repeats do not count against the rate of their author', async () => {
+  const { room, hear } = await joinLargeRoom([bob], { messageBurstMax: 100 })
+  const numbers = Array.from({ length: 101 }, (_, number) => number)
+  for (const number of numbers) {
+    hear(bob, number, heartbeat)
+    await vi.advanceTimersByTimeAsync(1)
+  }
+  for (const number of numbers) hear(bob, number, heartbeat)
+  expect([...room.peers.keys()]).toEqual([bob])
+})
+
+it('a member that reports all others as failed, without telling them, removes only a few', async () => {
+  const others = memberIds(30)
+  const { room, hear } = await joinLargeRoom([eve, ...others])
+  for (const peer of others) hear(peer, 0, heartbeat)
+  for (const [number, peer] of others.entries()) hear(eve, number, { type: 'suspect', peer })
+  await vi.advanceTimersByTimeAsync(suspicionTimeoutMs + failureCheckIntervalMs)
+  expect(others.filter(peer => !room.peers.has(peer))).toHaveLength(suspicionRate.capacity)
+})
