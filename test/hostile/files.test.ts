@@ -1,7 +1,7 @@
 // Goal: no member can give others a forged file, keep them waiting, or fill their lists. Method: a member that takes part in
 // file sharing by messages of its own.
 
-import { afterEach, expect, it } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { fileOf } from '../../src/protocols/files/hash-tree.ts'
 import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/file-sharing.ts'
@@ -74,6 +74,33 @@ it('a forged piece is rejected, its sender is named and asked for no more, and t
   await join(network, bob).files.share(file)
   expect(await bytesIn(await download)).toEqual(await bytesIn(file))
   expect(requestCount).toBe(requestCountBefore)
+})
+
+it('a member that has sent a forged piece is not asked again after it withdraws the file and offers it anew', async () => {
+  const { root } = await keyOfFile
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const [room, eve] = [join(network, ann), joinAsAttacker(network)]
+  const list = watchFiles(room)
+  const answer = vi.fn(() => ({ proof: [], bytes: new Uint8Array(1) }))
+  eve.answer(answer)
+  await vi.waitFor(async () => {
+    await eve.broadcast(offer(root))
+    expect(list()).toHaveLength(1)
+  })
+  room.files.download(list()[0]!.id).catch(() => {})
+  const offerAnew = async () => {
+    await eve.broadcast({ type: 'withdraw', root, size: file.size })
+    await eve.broadcast(offer(root))
+    await eve.broadcast({ type: 'have', root, size: file.size, bitfield: bitfieldOf(allPieces) })
+    await vi.advanceTimersByTimeAsync(1000)
+  }
+  await vi.advanceTimersByTimeAsync(1000)
+  await offerAnew()
+  expect(list()[0]!.forgers).toEqual(['eve'])
+  answer.mockClear()
+  await offerAnew()
+  expect(answer).not.toHaveBeenCalled()
 })
 
 it('a member that claims to have all pieces, and sends none, does not delay the others', async () => {

@@ -186,6 +186,7 @@ export class SharedFile {
   #requestPieces(): void {
     const { root, size } = this.file
     for (const peer of this.#context.peers) {
+      if (this.forgers.has(peer)) continue // the node forgets those that leave
       while (!this.#closed.signal.aborted && this.#requestCount(peer) < this.#requestsMax(size)) {
         const request = sentIn(this.#receive(peer, { type: 'unchoke', root }), 'request')
         if (request === undefined) break
