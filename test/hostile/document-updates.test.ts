@@ -102,3 +102,11 @@ it('a participant that reads nothing delays the edits of others by little more t
   await Promise.all(measured)
   expect(Math.max(...lagsMs)).toBeLessThan(5000)
 })
+
+it('a peer that denies a writer its permission does not make the page report that its edits are not shared', async () => {
+  const { member, send } = await joinMaliciousPeer()
+  await send({ type: 'auth', kind: 'permissionDenied', reason: '' })
+  await send({ type: 'closed' })
+  await eventually(() => member.document.status.peerCount).toBe(0)
+  expect(member.troubles).toEqual([])
+})

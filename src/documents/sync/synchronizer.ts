@@ -146,13 +146,13 @@ export class DocumentSynchronizer {
     this.#options.onStatusChange()
   }
 
+  /** Ignores `auth`, which any peer can send: this one has verified its own permit. */
   handleMessage(from: PeerId, message: DocumentMessage): void {
     if (message.type === 'heartbeat') return this.#handleHeartbeat(from, message)
     const peerState = this.peerStates.get(from)
     if (peerState === undefined) return // without a heartbeat it is unknown whether it has the document open
     if (message.type === 'sync') this.#handleSync(peerState, message.step, message.bytes)
     else if (message.type === 'chunk') this.#handleChunk(peerState, message)
-    else if (message.type === 'auth') this.#options.onTrouble({ is: 'unshared' })
     else if (message.type === 'closed') this.handlePeerLeft(from)
   }
 
