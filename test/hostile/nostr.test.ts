@@ -47,7 +47,8 @@ async function joinOverRelay() {
   close = adapter.open({ receive: () => {}, peersChanged: () => {} })
   await vi.waitFor(() => expect(listeners.has('open')).toBe(true))
   listeners.get('open')!({ data: null })
-  const receive = (event: NostrEvent) => listeners.get('message')!({ data: JSON.stringify(['EVENT', 'room', event]) })
+  const receiveText = (data: string) => listeners.get('message')!({ data })
+  const receive = (event: NostrEvent) => receiveText(JSON.stringify(['EVENT', 'room', event]))
 
   const [author, key] = [new EventAuthor(), await generateKeyPair()]
   const signature = await signPage({ rendezvousId, publicKey: author.publicKey }, key)
@@ -58,7 +59,7 @@ async function joinOverRelay() {
     const repeated = { ...announcement, created_at: number }
     receive({ ...repeated, id: eventIdOf(repeated) })
   }
-  return { adapter, published, codec, author, from, receive, announcement, announce }
+  return { adapter, published, codec, author, from, receive, receiveText, announcement, announce }
 }
 
 it('a peer can still write to a newcomer after somebody has asked for answers for two minutes', async () => {
@@ -106,4 +107,20 @@ it('a relay cannot claim the Nostr key of a page for an id of its own', async ()
   receive({ ...forged, id: eventIdOf(forged) })
   receive(announcement)
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
+})
+
+it.each([
+  ['a subscription', '["CLOSED","room",{"toString":0}]'],
+  ['an event', '["OK","id",false,{"toString":0}]'],
+])('a relay that refuses %s for a reason that is no text causes no error', async (_, text) => {
+  const { receiveText } = await joinOverRelay()
+  expect(() => receiveText(text)).not.toThrow()
+})
+
+it('an event with tags that are nested deeper than the call stack causes no error', async () => {
+  const { receiveText } = await joinOverRelay()
+  const tags = '['.repeat(8000) + ']'.repeat(8000)
+  expect(() =>
+    receiveText(`["EVENT","room",{"id":"","pubkey":"","content":"","created_at":0,"kind":0,"tags":${tags}}]`),
+  ).not.toThrow()
 })

@@ -56,6 +56,12 @@ export function isNostrEvent(value: unknown): value is NostrEvent {
     typeof event.pubkey === 'string' &&
     typeof event.content === 'string' &&
     event.content.length <= contentLengthMax &&
+    typeof event.created_at === 'number' &&
+    typeof event.kind === 'number' &&
+    isListOf(event.tags, tag => isListOf(tag, part => typeof part === 'string')) &&
     event.id === eventIdOf(event as NostrEvent)
   )
 }
+
+const isListOf = (value: unknown, isItem: (item: unknown) => boolean): boolean =>
+  Array.isArray(value) && value.every(isItem)

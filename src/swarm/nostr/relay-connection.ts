@@ -66,11 +66,13 @@ export class RelayConnection {
     if (message === null || this.#isEnded) return
     const [type, , content, reason] = message
     if (type === 'EVENT' && isNostrEvent(content)) this.#listener.received(content)
-    else if (type === 'CLOSED') this.#end(`refused the subscription: ${content}`)
-    else if (type === 'OK' && content === false && !`${reason}`.startsWith('duplicate:'))
-      this.#end(`refused an event: ${reason}`)
+    else if (type === 'CLOSED') this.#end(`refused the subscription: ${reasonIn(content)}`)
+    else if (type === 'OK' && content === false && !reasonIn(reason).startsWith('duplicate:'))
+      this.#end(`refused an event: ${reasonIn(reason)}`)
   }
 }
+
+const reasonIn = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 function parseMessage(data: unknown): unknown[] | null {
   if (typeof data !== 'string' || data.length > messageLengthMax) return null
