@@ -65,8 +65,11 @@ const nameIn = (seats: readonly Seat[], student: PeerId): string =>
 
 const timeOf = (ms: number): string => new Date(ms).toISOString()
 
-/** By RFC 4180. Students choose their names, and a spreadsheet would run a cell that begins like a formula. */
+/**
+ * By RFC 4180. Students choose their names, and a spreadsheet would run a cell that begins like a formula. In languages with a
+ * decimal comma, it begins a cell after each semicolon.
+ */
 function csvCell(value: string | number): string {
-  const text = typeof value === 'number' ? `${value}` : value.replace(/^[=+\-@\t\r]/, "'$&")
+  const text = typeof value === 'number' ? `${value}` : value.replace(/(^|[;\r\n])(?=[ "]*[=+\-@\t\r])/g, "$1'")
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
