@@ -28,7 +28,7 @@ interface Route {
 export interface NeighbourLink {
   send(bytes: Uint8Array): Promise<void> | undefined
   /** Sends a message of another peer, which gets no backpressure. */
-  forward(bytes: Uint8Array): void
+  forward(bytes: Uint8Array, from: PeerId): void
 }
 
 export class MessageForwarder {
@@ -103,7 +103,8 @@ export class MessageForwarder {
     if (to === this.#self && (isFromNeighbour || this.#announced.get(id)?.includes(from))) {
       if (!isFromNeighbour) this.#updateRoute(from, id)
       this.#listener.receive(from, bytes)
-    } else if (isFromNeighbour && to !== id) this.#links.get(to)?.forward(encodeWithSchema(forwardingMessage, message))
+    } else if (isFromNeighbour && to !== id)
+      this.#links.get(to)?.forward(encodeWithSchema(forwardingMessage, message), from)
     // otherwise the sender is neither the neighbour nor reachable through it
   }
 

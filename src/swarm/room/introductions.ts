@@ -4,6 +4,8 @@
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf } from '../../core/schema.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
+import { TokenBucket } from '../limits/token-bucket.ts'
 import { forwardedBytesMax } from '../message-ports/framed.ts'
 import { MessageForwarder, type NeighbourLink } from '../network-adapters/message-forwarder.ts'
 import {
@@ -12,6 +14,7 @@ import {
   type NetworkAdapterListener,
 } from '../network-adapters/network-adapter.ts'
 import { viaOtherPeers } from '../network-adapters/peer-route.ts'
+import { defaultLimits } from './limits.ts'
 import type { Room } from './room.ts'
 
 export interface IntroductionAdapter extends NetworkAdapter {
@@ -22,6 +25,12 @@ export interface IntroductionAdapter extends NetworkAdapter {
 const channelName = 'tabswarm introductions'
 /** A room message contains at most 255 kB, including the ids of both peers. */
 const introductionBytesMax = 131_072
+/** The receiver counts forwarded messages as those of this peer, and would ban it for a flood: they get half of its limits. */
+const linkRate = { perSecond: defaultLimits.messagesPerSecondMax / 2, capacity: defaultLimits.messageBurstMax / 2 }
+/** Of one member, so that two leave some of a link's rate to others. */
+const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
+/** A large message counts as several, so that these rates also keep the limits of bytes. */
+const costOf = (bytes: Uint8Array): number => Math.ceil(bytes.length / 16_384)
 
 export function introductionAdapter(self: PeerId): IntroductionAdapter {
   let forwarder: MessageForwarder | null = null
@@ -58,13 +67,17 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
   }
 }
 
-/** Drops forwarded messages to a peer that does not read. */
+/** Drops forwarded messages to a peer that does not read, and those above the rate. */
 function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
+  const rate = new TokenBucket({ ...linkRate, nowMs: performance.now() })
+  const senderRates = new RateLimiter<PeerId>(senderRate)
   let unsentBytes = 0
   return {
     send,
-    forward(bytes) {
+    forward(bytes, from) {
       if (unsentBytes > forwardedBytesMax) return
+      const [cost, nowMs] = [costOf(bytes), performance.now()]
+      if (!senderRates.take(from, cost, nowMs) || !rate.take(cost, nowMs)) return
       unsentBytes += bytes.length
       void send(bytes).finally(() => {
         unsentBytes -= bytes.length

@@ -1,0 +1,55 @@
+// Goal: nobody can have a member banned for what it forwards. Method: members that send signaling through it, each within its own
+// limits, and simulated time.
+
+import { afterEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { introductionAdapter } from '../../src/swarm/room/introductions.ts'
+import { defaultLimits } from '../../src/swarm/room/limits.ts'
+import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
+
+afterEach(leaveRooms)
+
+/** Only Ann is connected with Bob. */
+function joinWithIntroductions(network: InMemoryNetwork, name: string) {
+  const room = join(network, peerId(name))
+  const adapter = introductionAdapter(room.self)
+  const senders = new Set<string>()
+  adapter.open({ receive: from => void senders.add(from), peersChanged: () => {} })
+  const isConnected = (other: string) => ![name, other].includes('bob') || [name, other].includes('ann')
+  adapter.useConnectionsOf({
+    channel: room.channel.bind(room),
+    on: room.on.bind(room),
+    get peers() {
+      return new Map([...room.peers].filter(([id]) => isConnected(id)))
+    },
+  } as typeof room)
+  return { room, adapter, senders }
+}
+
+/** The attackers send to Bob through Ann. */
+async function flood({ attackerCount, messageCount }: { attackerCount: number; messageCount: number }) {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const joinAs = (name: string) => joinWithIntroductions(network, name)
+  const [ann, bob, carol] = [joinAs('ann'), joinAs('bob'), joinAs('carol')]
+  const attackers = Array.from({ length: attackerCount }, (_, index) => joinAs(`eve ${index}`))
+  await vi.advanceTimersByTimeAsync(100)
+  for (const { adapter } of attackers)
+    for (let number = 0; number < messageCount; number++) await adapter.send(bob.room.self, Uint8Array.of(0))
+  return { ann, bob, carol }
+}
+
+it('a member that forwards the floods of several others is not banned', async () => {
+  const { ann, bob } = await flood({ attackerCount: 6, messageCount: defaultLimits.messageBurstMax / 5 })
+  await vi.advanceTimersByTimeAsync(0)
+  expect(bob.senders).toContain('eve 0')
+  expect(bob.room.peers.has(ann.room.self)).toBe(true)
+})
+
+it('the flood of one member does not keep the signaling of others from being forwarded', async () => {
+  const { bob, carol } = await flood({ attackerCount: 1, messageCount: 0.6 * defaultLimits.messageBurstMax })
+  await carol.adapter.send(bob.room.self, Uint8Array.of(0))
+  await vi.advanceTimersByTimeAsync(0)
+  expect(bob.senders).toContain('carol')
+})
