@@ -3,6 +3,7 @@
 
 import type { PeerId } from '../core/ids.ts'
 import { fairShare } from '../swarm/limits/fair-share.ts'
+import { arrayOverheadBytes } from '../swarm/limits/shared-memory-limit.ts'
 
 export interface Sender {
   readonly peer: PeerId
@@ -19,9 +20,6 @@ interface SenderQueue extends Sender {
   readonly messages: QueuedMessage[]
   bufferedBytes: number
 }
-
-/** What an array of bytes occupies besides its content. */
-const messageOverheadBytes = 200
 
 /** Self-clocked fair queueing (Golestani 1994). */
 export class FairQueue {
@@ -63,7 +61,7 @@ export class FairQueue {
     if (next === null) return null
     const { bytes, finishTag } = next.messages.shift()!
     this.#virtualTime = finishTag
-    next.bufferedBytes -= bytes.length + messageOverheadBytes
+    next.bufferedBytes -= bytes.length + arrayOverheadBytes
     if (next.messages.length === 0) this.#senders.delete(next.peer)
     return bytes
   }
@@ -72,7 +70,7 @@ export class FairQueue {
     const sender = this.#senders.get(peer) ?? { peer, network, messages: [], bufferedBytes: 0 }
     this.#senders.set(peer, sender)
     sender.messages.push({ bytes, finishTag: (sender.messages.at(-1)?.finishTag ?? this.#virtualTime) + cost })
-    sender.bufferedBytes += bytes.length + messageOverheadBytes
+    sender.bufferedBytes += bytes.length + arrayOverheadBytes
   }
 }
 

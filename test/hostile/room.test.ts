@@ -9,7 +9,7 @@ import { newSeed } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
-import type { Room } from '../../src/swarm/room/room.ts'
+import { pingIntervalMs, type Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 import { hostileNetwork, joinAsRealPeer, startRelayInAnotherProcess } from './real-network.ts'
@@ -204,4 +204,17 @@ it('a member that leaves and returns has no more messages than before, and is ba
     await eve.leave()
     await eventually(() => ann.peers.size).toBe(0)
   }
+})
+
+it('a stream that nobody reads, sent a byte at a time, ends when the memory for its chunks exceeds the limit', async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const ann = join(network, peerId('ann'), { limits: { bufferedBytesMax: 50_000 } })
+  const eve = join(network, peerId('eve'))
+  ann.on('stream', () => {})
+  await vi.advanceTimersByTimeAsync(0)
+  const writer = eve.stream(ann.self, { name: 'bytes' }).getWriter()
+  for (let number = 0; number < 500; number++) await writer.write(Uint8Array.of(0))
+  await vi.advanceTimersByTimeAsync(pingIntervalMs)
+  await expect(writer.write(Uint8Array.of(0))).rejects.toThrow('no memory left')
 })

@@ -1,5 +1,6 @@
 // Splits updates that are too large for one message into chunks, and reassembles and validates the chunks of a peer.
 
+import { arrayOverheadBytes } from '../../swarm/limits/shared-memory-limit.ts'
 import { transferBytesMax } from '../limits.ts'
 import { chunkBytesMax, type DocumentMessage, type SyncStep, updateBytesMax } from './messages.ts'
 
@@ -40,7 +41,10 @@ export class ChunkReassembler {
   readonly #transfers = new Map<number, PartialTransfer>()
 
   get bufferedBytes(): number {
-    return [...this.#transfers.values()].reduce((sum, { receivedBytes }) => sum + receivedBytes, 0)
+    return [...this.#transfers.values()].reduce(
+      (sum, { receivedBytes, chunks }) => sum + receivedBytes + chunks.length * arrayOverheadBytes,
+      0,
+    )
   }
 
   /** Further chunks are ignored until a transfer begins. */

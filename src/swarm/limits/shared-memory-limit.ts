@@ -1,5 +1,8 @@
 // Enforces a limit of the bytes that all members occupy together, since one person can be many of them.
 
+/** What an array of bytes occupies besides its content. */
+export const arrayOverheadBytes = 200
+
 interface Occupant {
   readonly bufferedBytes: number
 }

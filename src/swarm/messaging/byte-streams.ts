@@ -1,5 +1,6 @@
 // Byte streams between two members as web streams, with credit-based flow control.
 
+import { arrayOverheadBytes } from '../limits/shared-memory-limit.ts'
 import { type RoomMessage, reasonBytesMax, streamChunkBytesMax, truncateText } from './messages.ts'
 
 export class StreamError extends Error {
@@ -97,7 +98,7 @@ export class ByteStreams {
 
   /** Received and not read yet. */
   get bufferedBytes(): number {
-    return [...this.#incoming.values()].reduce((sum, { chunks }) => sum + totalLength(chunks), 0)
+    return [...this.#incoming.values()].reduce((sum, { chunks }) => sum + occupiedBytes(chunks), 0)
   }
 
   /** Ends the streams that the other member opened, and tells it. */
@@ -210,7 +211,8 @@ export class ByteStreams {
   }
 }
 
-const totalLength = (chunks: readonly Uint8Array[]): number => chunks.reduce((sum, { length }) => sum + length, 0)
+const occupiedBytes = (chunks: readonly Uint8Array[]): number =>
+  chunks.reduce((sum, { length }) => sum + length + arrayOverheadBytes, 0)
 
 const reasonText = (reason: unknown): string =>
   reason instanceof Error ? reason.message : String(reason ?? 'cancelled')
