@@ -37,6 +37,7 @@ export class Acceptor {
   readonly #sockets = new Map<WebSocket, SocketState>()
   /** By network. */
   readonly #connectionRate: RateLimiter<string>
+  readonly #messageRate: RateLimiter<string>
   readonly #server = new WebSocketServer({
     noServer: true,
     maxPayload: portMessageBytesMax,
@@ -50,6 +51,8 @@ export class Acceptor {
     this.#options = options
     const { connectionsPerSecondMax, connectionBurstMax, pingIntervalMs } = options.limits
     this.#connectionRate = new RateLimiter({ perSecond: connectionsPerSecondMax, capacity: connectionBurstMax })
+    const { webSocketMessagesPerSecondMax: perSecond, webSocketMessageBurstMax: capacity } = options.limits
+    this.#messageRate = new RateLimiter({ perSecond, capacity })
     this.#pingTimer = setInterval(() => this.#pingAll(), pingIntervalMs)
   }
 
@@ -115,6 +118,10 @@ export class Acceptor {
     socket.on('pong', () => {
       if (++state.pongCount > pongsPerPingMax) socket.terminate()
     })
+    const countMessage = () => {
+      if (!this.#messageRate.take(state.network, 1, performance.now())) socket.terminate()
+    }
+    socket.on('message', countMessage).on('ping', countMessage)
     socket.on('close', () => this.#sockets.delete(socket))
     this.#options.onAccepted(socket, address)
   }

@@ -1,6 +1,8 @@
 // Limits of a relay. They fit a class of sixty behind one address, each with a few tabs and an occasional reload.
 
 export const relayLimits = {
+  /** TCP connections: the WebSockets, and six of each browser that loads the pages. A download opens a file as well. */
+  socketsMax: 2048,
   connectionsMax: 512,
   /** From one network: sixty laptops that wake up at once, thrice over. Each takes five milliseconds of processor time. */
   connectionsPerSecondMax: 10,
@@ -19,6 +21,12 @@ export const relayLimits = {
   messageBurstMax: 8000,
   /** Of one network, however many peers it has: so many take half of a processor. */
   peersAtFullRateMax: 7,
+  /**
+   * Of one network, also those that contain no message for a member: twice what its peers can send at full rate. A client that
+   * sends more is disconnected.
+   */
+  webSocketMessagesPerSecondMax: 21_000,
+  webSocketMessageBurstMax: 210_000,
   /** From one network: sixty pages with four rooms. All members of a room are told who joins and leaves. */
   joinsPerSecondMax: 8,
   joinBurstMax: 240,

@@ -23,6 +23,7 @@ import { type RelayLimits, relayLimits } from './limits.ts'
 import { MemoryLimit } from './memory-limit.ts'
 import { Metrics } from './metrics.ts'
 import { RoomRegistry } from './room-registry.ts'
+import { SocketLimit } from './socket-limit.ts'
 import { createSiteHandler, type PageHandler, requestPath, sendNotFound } from './static-site.ts'
 import { TrafficLimit } from './traffic-limit.ts'
 
@@ -89,6 +90,8 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
       })
     : createServer(requestTimeouts)
   server.setTimeout(limits.downloadTimeoutMs)
+  const socketLimit = new SocketLimit(limits.socketsMax)
+  if (!isBehindProxy) server.on('connection', socket => socketLimit.add(socket)) // else all have the proxy's address
   const privateKey = await loadOrCreateRelayKey(identityFile)
   const id = peerIdOfKey(privateKey)
   const sharedAddress = () =>

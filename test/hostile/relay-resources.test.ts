@@ -3,6 +3,7 @@
 import { once } from 'node:events'
 import { readdirSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { get } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -97,3 +98,31 @@ it('closes the connection of a client that sends pongs without end', async () =>
   client.resume().write(Buffer.concat(Array(1_000).fill(emptyPong)))
   await eventually(() => client.destroyed, { timeout: 2_000 }).toBe(true)
 })
+
+it('closes the connection of a client that sends empty messages without end', async () => {
+  await start({ webSocketMessagesPerSecondMax: 1, webSocketMessageBurstMax: 100 })
+  const client = await request(upgrade)
+  const emptyMessage = Buffer.of(0x82, 0x80, 0, 0, 0, 0)
+  client.resume().write(Buffer.concat(Array(200).fill(emptyMessage)))
+  await eventually(() => client.destroyed, { timeout: 2_000 }).toBe(true)
+})
+
+// Other systems have only one loopback address.
+it.runIf(process.platform === 'linux')(
+  'keeps few connections without a request, and serves other networks while one has all of them',
+  async () => {
+    await start({ socketsMax: 4 })
+    for (let number = 0; number < 10; number++) {
+      clients.push(connect(relay.port, '127.0.0.1').resume())
+      await once(clients.at(-1)!, 'connect')
+    }
+    const openCount = () => clients.filter(client => !client.destroyed).length
+    await eventually(openCount, { timeout: 2_000 }).toBe(4)
+    const [response] = await once(
+      get(`http://127.0.0.1:${relay.port}/health`, { localAddress: '127.0.0.2' }),
+      'response',
+    )
+    expect(response.resume().statusCode).toBe(200)
+    await eventually(openCount, { timeout: 2_000 }).toBe(3)
+  },
+)
