@@ -3,9 +3,14 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
-import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
-import { type BroadcastContent, failureCheckIntervalMs } from '../../src/swarm/gossip/broadcast.ts'
-import { suspicionRate, suspicionTimeoutMs } from '../../src/swarm/gossip/failure-detector.ts'
+import { decodeOrNull, encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
+import {
+  type BroadcastContent,
+  type BroadcastMessage,
+  failureCheckIntervalMs,
+} from '../../src/swarm/gossip/broadcast.ts'
+import { sessionsPerAuthorMax } from '../../src/swarm/gossip/dedup-window.ts'
+import { heartbeatIntervalMs, suspicionRate, suspicionTimeoutMs } from '../../src/swarm/gossip/failure-detector.ts'
 import type { GossipListener, GossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
 import { roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
@@ -21,13 +26,15 @@ const heartbeat = { type: 'heartbeat', presence: '' } as const
 async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimits> = {}) {
   vi.useFakeTimers()
   let listener!: GossipListener
+  const published: Uint8Array[] = []
   const network = new InMemoryNetwork()
   const room = join(network, ann, {
     adapter: { ...network.adapter(ann), unconnectedPeers: () => others },
     limits,
     async openGossip(opened) {
       listener = opened
-      return { subscribers: () => new Set(), close: async () => {} } as unknown as GossipNetwork
+      const publish = async (bytes: Uint8Array) => void published.push(bytes)
+      return { subscribers: () => new Set([eve]), publish, close: async () => {} } as unknown as GossipNetwork
     },
   })
   await vi.advanceTimersByTimeAsync(0)
@@ -36,7 +43,17 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
     if (listener.shouldForward(author, bytes))
       listener.received(author, bytes, { firstFrom: author, duplicatesFrom: new Set() })
   }
-  return { room, hear }
+  /** Eve passes on a broadcast of Bob. */
+  const forward = (session: number, number: number, heard: number[] = []) => {
+    const content = { type: 'broadcast', bytes: Uint8Array.of(number), name: '' } as const
+    const bytes = encodeWithSchema(roomMessage, { ...content, session, number, heard })
+    if (listener.shouldForward(bob, bytes)) listener.received(bob, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
+  }
+  const nextHeartbeat = async () => {
+    await vi.advanceTimersByTimeAsync(heartbeatIntervalMs)
+    return decodeOrNull(roomMessage, published.at(-1)!, 'heartbeat') as BroadcastMessage
+  }
+  return { room, hear, forward, nextHeartbeat }
 }
 
 it('broadcasts that somebody repeats do not count against the rate of their author', async () => {
@@ -57,4 +74,25 @@ it('a member that reports all others as failed, without telling them, removes on
   for (const [number, peer] of others.entries()) hear(eve, number, { type: 'suspect', peer })
   await vi.advanceTimersByTimeAsync(suspicionTimeoutMs + failureCheckIntervalMs)
   expect(others.filter(peer => !room.peers.has(peer))).toHaveLength(suspicionRate.capacity)
+})
+
+it('a broadcast from before a reload, repeated, does not take from its author the proof that those of others are new', async () => {
+  const { forward, nextHeartbeat } = await joinLargeRoom([bob])
+  const [earlier, current] = [1, 2]
+  forward(current, 0)
+  forward(earlier, 0)
+  expect((await nextHeartbeat()).heard).toContain(current)
+})
+
+it('broadcasts of many earlier page loads, repeated, neither hide nor double those of the current one', async () => {
+  const { room, forward, nextHeartbeat } = await joinLargeRoom([bob])
+  const received: number[] = []
+  room.on('broadcast', ({ bytes }) => received.push(...bytes))
+  const heard = [(await nextHeartbeat()).session]
+  const current = sessionsPerAuthorMax
+  forward(current, 0, heard)
+  for (let earlier = 0; earlier < current; earlier++) forward(earlier, 9)
+  forward(current, 1)
+  forward(current, 0, heard)
+  expect(received).toEqual([0, 1])
 })

@@ -116,7 +116,8 @@ export class Broadcaster {
 
   /** A broadcast arrived over a connection or through gossip. */
   receiveBroadcast(author: PeerId, message: BroadcastMessage, copies: BroadcastCopies = directCopy(author)): void {
-    if (!this.#dedupWindow.addIfNew(author, message)) return // a duplicate that came over another path
+    const isProven = (session: number) => this.#proofs.isProven(author, session)
+    if (!this.#dedupWindow.addIfNew(author, message, isProven)) return // a duplicate that came over another path
     const nowMs = this.#options.now()
     const isProof = copies.firstFrom === author || message.heard.includes(this.#session)
     this.#proofs.add(author, message, isProof, nowMs)

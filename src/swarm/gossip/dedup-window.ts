@@ -22,12 +22,12 @@ export class DedupWindow {
     return this.#authors.get(author)?.get(session)?.has(number) === true
   }
 
-  /** Records the number; false when it is a duplicate. */
-  addIfNew(author: PeerId, { session, number }: SequenceNumber): boolean {
+  /** Records the number; false when it is a duplicate. Sessions of the author that are proven are forgotten last. */
+  addIfNew(author: PeerId, { session, number }: SequenceNumber, isProven?: (session: number) => boolean): boolean {
     const sessions = this.#authors.get(author) ?? new Map<number, SessionWindow>()
     setAsLatest(this.#authors, author, sessions, dedupAuthorsMax)
     const window = sessions.get(session) ?? new SessionWindow()
-    setAsLatest(sessions, session, window, sessionsPerAuthorMax)
+    setAsLatest(sessions, session, window, sessionsPerAuthorMax, isProven)
     return window.addIfNew(number)
   }
 }
@@ -52,9 +52,18 @@ class SessionWindow {
   }
 }
 
-/** Evicts the least recently set key when there are too many. */
-export function setAsLatest<Key, Value>(map: Map<Key, Value>, key: Key, value: Value, sizeMax: number): void {
+/** Evicts the least recently set key when there are too many; a preferred one only if all others are, too. */
+export function setAsLatest<Key, Value>(
+  map: Map<Key, Value>,
+  key: Key,
+  value: Value,
+  sizeMax: number,
+  isPreferred: (key: Key) => boolean = () => false,
+): void {
   map.delete(key)
+  if (map.size >= sizeMax) {
+    const keys = [...map.keys()]
+    map.delete(keys.find(other => !isPreferred(other)) ?? keys[0]!)
+  }
   map.set(key, value)
-  if (map.size > sizeMax) map.delete(map.keys().next().value!)
 }

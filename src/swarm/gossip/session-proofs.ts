@@ -19,7 +19,7 @@ export class SessionProofs {
     const sessions = this.#authors.get(author) ?? new Map<number, HeardSession>()
     setAsLatest(this.#authors, author, sessions, dedupAuthorsMax)
     const heard = sessions.get(session) ?? { sinceMs: nowMs, newFrom: Number.POSITIVE_INFINITY }
-    setAsLatest(sessions, session, heard, sessionsPerAuthorMax)
+    setAsLatest(sessions, session, heard, sessionsPerAuthorMax, other => this.isProven(author, other))
     if (isProof) heard.newFrom = Math.min(heard.newFrom, number)
   }
 
@@ -27,14 +27,23 @@ export class SessionProofs {
     return number >= (this.#authors.get(author)?.get(session)?.newFrom ?? Number.POSITIVE_INFINITY)
   }
 
+  /** Whether the session has run since this peer joined. Others can be repetitions, and must not replace it. */
+  isProven(author: PeerId, session: number): boolean {
+    return this.isNew(author, { session, number: Number.MAX_VALUE })
+  }
+
   /** Whether anything is known to be new of this author. */
   hasProof(author: PeerId): boolean {
     return [...(this.#authors.get(author)?.values() ?? [])].some(({ newFrom }) => newFrom < Number.POSITIVE_INFINITY)
   }
 
-  /** The latest session of each author, if it was first heard since then; at most `countMax`, the latest. */
+  /**
+   * The sessions that were first heard since then: all of an author, as the one heard last can be a repetition. At most `countMax`,
+   * and rather the latest of each author.
+   */
   sessionsSince(sinceMs: number, countMax: number): number[] {
-    const latest = [...this.#authors.values()].flatMap(sessions => [...sessions].slice(-1))
-    return latest.flatMap(([session, heard]) => (heard.sinceMs >= sinceMs ? [session] : [])).slice(-countMax)
+    const authors = [...this.#authors.values()].map(sessions => [...sessions])
+    const all = [...authors.flatMap(sessions => sessions.slice(0, -1)), ...authors.map(sessions => sessions.at(-1)!)]
+    return all.flatMap(([session, heard]) => (heard.sinceMs >= sinceMs ? [session] : [])).slice(-countMax)
   }
 }
