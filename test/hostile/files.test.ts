@@ -4,7 +4,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { fileOf } from '../../src/protocols/files/hash-tree.ts'
-import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/file-sharing.ts'
 import {
   bitfieldOf,
   type FilesChannel,
@@ -13,6 +12,7 @@ import {
   pieceAnswer,
   pieceRequest,
 } from '../../src/swarm/file-transfer/messages.ts'
+import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/offer-limits.ts'
 import { digestOf, fileBytesMax, pieceBytesOf, pieceCountOf, piecesMax } from '../../src/swarm/file-transfer/pieces.ts'
 import type { RoomFile } from '../../src/swarm/file-transfer/room-files.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'

@@ -5,7 +5,6 @@ import type { PeerId } from '../../core/ids.ts'
 import { fileOf } from '../../protocols/files/hash-tree.ts'
 import { raceWithSignal } from '../async/deadline.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { evictable } from '../limits/eviction.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { AskError } from '../messaging/request-response.ts'
@@ -23,13 +22,11 @@ import {
   pieceRequest,
   piecesIn,
 } from './messages.ts'
+import { offersMax, placeForOffer } from './offer-limits.ts'
 import { fileBytesMax, pieceDigestsOf, pieceOf } from './pieces.ts'
 import { FileError, type FilesRoom, type OpenFileStore, type RoomFile, type ShareOptions } from './room-files.ts'
 import { SharedFile } from './shared-file.ts'
 
-/** Listed because of the offers of one member, and of all. */
-export const offersPerMemberMax = 16
-export const offersMax = 64
 /** Of one member. Others are ignored, as if they were lost. */
 export const messageRate = { perSecond: 100, capacity: 1000 } as const
 /** Of one member about one file: for a file with thousands of pieces, each takes some milliseconds. */
@@ -211,22 +208,16 @@ export class FileSharing {
 
   #listOffered(from: PeerId, offer: Extract<FilesMessage, { type: 'offer' }>): void {
     if (this.#files.has(idOf(offer))) return
-    if (!this.#makePlaceFor(from)) return
+    if (!this.#makePlaceFor(from, offer.isComplete)) return
     const { root, size, name, mimeType, isPrivate } = offer
     const readers = isPrivate ? [from] : null
     const file = { root, size, name: sanitizeFileName(name), mimeType: safeFileType(mimeType), readers }
     this.#replace(undefined, file, from)
   }
 
-  /** Replaces a file that nobody here has; or, of the member with the most offers, one that nothing has arrived of. */
-  #makePlaceFor(offerer: PeerId): boolean {
-    const offered = [...this.#files.values()].filter(({ offeredBy, isComplete }) => offeredBy !== null && !isComplete)
-    if (offered.filter(({ offeredBy }) => offeredBy === offerer).length >= offersPerMemberMax) return false
-    if (offered.length < offersMax) return true
-    const replaceable = evictable(offered, ({ offeredBy }) => offeredBy, offerer)
-    const replaced =
-      offered.find(({ members }) => members.size === 0) ?? replaceable.findLast(({ byteCount }) => byteCount === 0)
-    if (replaced === undefined) return false
+  #makePlaceFor(offerer: PeerId, hasAll: boolean): boolean {
+    const replaced = placeForOffer([...this.#files.values()], offerer, hasAll)
+    if (replaced === 'free' || replaced === 'none') return replaced === 'free'
     this.remove(idOf(replaced.file))
     this.#files.delete(idOf(replaced.file))
     return true
