@@ -2,7 +2,9 @@
 // permissions, and simulated time.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../src/core/ids.ts'
+import { type PeerId, peerId } from '../../src/core/ids.ts'
+import type { Fault } from '../../src/faults/fault.ts'
+import { mergeTimeoutMs } from '../../src/swarm/cluster/log-merger.ts'
 import { clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
@@ -38,4 +40,27 @@ it('a student who claims the paused node of another one does not resume it', asy
     .broadcast({ type: 'status', expectsReply: false, ...claim })
   await vi.advanceTimersByTimeAsync(1000)
   expect(everybody.map(page => page.cluster.livenessCore)).toEqual([[], [], []])
+})
+
+it('a student who claims the crashed node of another one does not keep the lecturer from restarting it', async () => {
+  vi.useFakeTimers()
+  const page = await open(lecturer)
+  const eve = pages.join('eve')
+  await vi.advanceTimersByTimeAsync(1000)
+  const status = { epoch, writer: newWriter(eve.self), entryCount: 0, isObserver: true, expectsReply: false }
+  const claim = async (hostedNodes: PeerId[]) => {
+    await eve.channel('cluster test', { message: clusterMessage }).broadcast({ type: 'status', ...status, hostedNodes })
+    await vi.advanceTimersByTimeAsync(1000)
+  }
+  const inject = async (fault: Fault) => {
+    page.cluster.injectFault(fault)
+    await vi.advanceTimersByTimeAsync(mergeTimeoutMs + 1000)
+  }
+  await claim([])
+  const ann = await open('ann')
+  await inject({ type: 'crash', node: n1, disk: 'synced' })
+  expect([nodePlacementOf(page), ann.cluster.livenessCore]).toEqual(['n1@ann', []])
+  await claim([n1])
+  await inject({ type: 'restart', node: n1 })
+  expect([nodePlacementOf(page), ann.cluster.livenessCore]).toEqual(['n1@ann', [n1]])
 })

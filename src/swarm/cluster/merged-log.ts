@@ -102,9 +102,9 @@ export class MergedLog<V extends Vocabulary, Node> {
     return this.#mergedIndexOf(position) !== undefined
   }
 
-  /** The log of the page on which the node was last started. */
+  /** The log of the page on which the node was last started, also while it is down. */
   writerOf(peer: PeerId): string | undefined {
-    return this.#writersOfRunningNodes.get(peer)
+    return this.#latestStarters.get(peer)
   }
 
   /**
