@@ -1,14 +1,18 @@
 // Goal: no member can make what others write disappear, or their pages stand still. Method: valid updates that yjs would keep, or
 // take long for.
 
-import { expect, it } from 'vitest'
-import { Doc } from 'yjs'
+import { expect, it, vi } from 'vitest'
+import { Awareness, encodeAwarenessUpdate } from 'y-protocols/awareness'
+import { Doc, encodeStateAsUpdate } from 'yjs'
 import { ByteWriter } from '../../src/core/byte-reader-writer.ts'
 import { peerId } from '../../src/core/ids.ts'
 import { transitTimeoutMs } from '../../src/documents/limits.ts'
+import { ChunkReassembler } from '../../src/documents/network/chunking.ts'
+import { documentsChannelName } from '../../src/documents/network/document-mux.ts'
+import { type DocumentMessage, muxedMessage } from '../../src/documents/network/messages.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { joinMaliciousPeer, update } from './malicious-document-peer.ts'
+import { heartbeat, joinMaliciousPeer, update } from './malicious-document-peer.ts'
 
 /** Independent of other processes. */
 async function cpuMsOf(run: () => Promise<unknown>): Promise<number> {
@@ -109,4 +113,38 @@ it('a peer that denies a writer its permission does not make the page report tha
   await send({ type: 'closed' })
   await eventually(() => member.document.status.peerCount).toBe(0)
   expect(member.troubles).toEqual([])
+})
+
+it('a peer cannot make one member request the document so often that another one bans it', async () => {
+  vi.useFakeTimers()
+  const rooms = new InMemoryRooms()
+  const [bob, eve, ann] = [rooms.join('bob'), rooms.room('eve'), rooms.join('ann')]
+  const channel = eve.channel(documentsChannelName, { message: muxedMessage })
+  const send = (message: DocumentMessage) => channel.send(ann.room.self, { documentNumber: 0, message })
+  await vi.advanceTimersByTimeAsync(100)
+  const forged = new Doc()
+  forged.clientID = bob.document.doc.clientID
+  forged.getText('text').insert(0, 'x'.repeat(1000))
+  const claim = encodeAwarenessUpdate(new Awareness(forged), [forged.clientID])
+  await send(heartbeat)
+  // Ann learns Bob's client anew when he returns, and Eve is faster.
+  rooms.hub.partition([bob.room.self])
+  await vi.advanceTimersByTimeAsync(100)
+  await send({ type: 'awareness', bytes: claim })
+  rooms.hub.heal()
+  await vi.advanceTimersByTimeAsync(100)
+  // Ann requests each of Bob's edits, and takes it for a known one.
+  await send({ type: 'sync', step: 'missing', bytes: encodeStateAsUpdate(forged) })
+  for (let key = 0; key < 80; key++) {
+    await vi.advanceTimersByTimeAsync(100)
+    insertText(bob, 'b')
+  }
+  expect(bob.room.peers.has(ann.room.self)).toBe(true)
+})
+
+it('chunks of one byte count with the memory that they occupy', () => {
+  const reassembler = new ChunkReassembler()
+  for (let at = 0; at < 1000; at++)
+    reassembler.add({ type: 'chunk', transfer: 0, step: 'update', at, size: 2000, bytes: Uint8Array.of(0) })
+  expect(reassembler.bufferedBytes).toBeGreaterThan(100_000)
 })

@@ -4,7 +4,9 @@
 import type { PeerId } from '../../core/ids.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { randomInteger } from '../../swarm/identity/random-id.ts'
+import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
+  ownSyncRequestRate,
   peerDiscoveryMs,
   quietPeriodMs,
   quietPeriodWaitMaxMs,
@@ -36,6 +38,7 @@ interface PendingRequest {
 
 export class CatchUpScheduler {
   readonly #options: CatchUpSchedulerOptions
+  readonly #requestRate = new RateLimiter<PeerId>(ownSyncRequestRate)
   #pendingRequest: PendingRequest | null = null
   #cancelResponseTimeout: (() => void) | null = null
   #cancelCheck: (() => void) | null = null
@@ -131,6 +134,10 @@ export class CatchUpScheduler {
   #sendRequest(): void {
     const peerState = this.#nextSource()
     if (peerState === null) return
+    if (!this.#requestRate.take(peerState.id, 1, this.#options.now())) {
+      this.#cancelCheck = startTimeout(1000 / ownSyncRequestRate.perSecond, () => this.#check())
+      return
+    }
     this.#expectResponse(peerState)
     this.#options.requestSync(peerState.id)
   }
