@@ -8,11 +8,13 @@ import { type Envelope, EnvelopeCodec } from '../../src/swarm/nostr/envelope.ts'
 import { EventAuthor, eventIdOf, type NostrEvent } from '../../src/swarm/nostr/events.ts'
 import { answerDelayMs, nostrAdapter } from '../../src/swarm/nostr/network-adapter.ts'
 import { signPage } from '../../src/swarm/nostr/page-signature.ts'
+import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
 
 let close = () => {}
 afterEach(() => {
   close()
   vi.useRealTimers()
+  vi.restoreAllMocks()
 })
 
 /** A peer that has announced itself over a relay, which the test controls. */
@@ -123,4 +125,24 @@ it('an event with tags that are nested deeper than the call stack causes no erro
   expect(() =>
     receiveText(`["EVENT","room",{"id":"","pubkey":"","content":"","created_at":0,"kind":0,"tags":${tags}}]`),
   ).not.toThrow()
+})
+
+it('an event with a signature that is no text causes no error', async () => {
+  const { receive, announcement } = await joinOverRelay()
+  expect(() => receive({ ...announcement, sig: { toString: 0 } as never })).not.toThrow()
+})
+
+it('a relay that sends events without end has only the latest remembered, also while the page publishes', async () => {
+  const { published, receive, announcement } = await joinOverRelay()
+  const decode = vi.spyOn(EnvelopeCodec.prototype, 'decode')
+  const empty = { ...announcement, content: '' }
+  const send = (number: number) => receive({ ...empty, id: eventIdOf(empty), sig: `${number}` })
+  for (let number = 0; number < seenEventsMax; number++) send(number)
+  published.length = 0
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(published).toContain('announcement')
+  for (let number = 0; number < seenEventsMax; number++) send(seenEventsMax + number)
+  decode.mockClear()
+  send(seenEventsMax - 1)
+  expect(decode).toHaveBeenCalledOnce()
 })

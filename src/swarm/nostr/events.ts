@@ -54,6 +54,7 @@ export function isNostrEvent(value: unknown): value is NostrEvent {
     typeof event === 'object' &&
     typeof event?.id === 'string' &&
     typeof event.pubkey === 'string' &&
+    typeof event.sig === 'string' &&
     typeof event.content === 'string' &&
     event.content.length <= contentLengthMax &&
     typeof event.created_at === 'number' &&

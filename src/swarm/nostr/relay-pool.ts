@@ -11,7 +11,7 @@ export const connectedRelaysMax = 4
 /** A relay that failed or refused is left alone for this long. */
 export const retiredMs = 60_000
 /** Each relay delivers the same events. */
-const seenEventsMax = 1024
+export const seenEventsMax = 1024
 
 export interface RelayPoolOptions {
   readonly urls: readonly string[]
@@ -41,7 +41,7 @@ export class RelayPool {
   }
 
   publish(event: NostrEvent): void {
-    this.#seen.add(event.id + event.sig) // relays send it back
+    this.#addIfNew(event) // relays send it back
     for (const connection of this.#connections.values()) connection.publish(event)
   }
 
@@ -81,10 +81,14 @@ export class RelayPool {
   }
 
   #receive(event: NostrEvent): void {
-    const key = event.id + event.sig
-    if (this.#seen.has(key)) return
+    if (this.#addIfNew(event)) this.#options.received(event)
+  }
+
+  #addIfNew({ id, sig }: NostrEvent): boolean {
+    const key = id + sig
+    if (this.#seen.has(key)) return false
     if (this.#seen.size === seenEventsMax) this.#seen.delete(this.#seen.values().next().value!)
     this.#seen.add(key)
-    this.#options.received(event)
+    return true
   }
 }
