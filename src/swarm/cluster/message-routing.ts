@@ -182,7 +182,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     if (performance.now() - this.#logSentMs >= logDelayPerParticipantMs * this.otherParticipants.length)
       this.sendLog(replica)
     const endMs = performance.now() + mergeDurationMsMax
-    replica.mergedLog.mergeReady(this.#placement.otherParticipants.length === 0, () => performance.now() > endMs)
+    replica.mergedLog.mergeReady(this.otherParticipants.length === 0, () => performance.now() > endMs)
     for (const node of replica.hostedNodes)
       if (replica.isStartMerged(node) && this.#placement.isStartedElsewhere(node))
         this.#migrator.removeNode(replica, node)
@@ -194,8 +194,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
    * to its effects. Not as a broadcast of the room, which a large room signs and forwards, at ten times the cost.
    */
   sendLog(replica: LocalReplica<V, Node>): void {
-    const { epoch } = replica.options
-    const { otherParticipants } = this
+    const [{ epoch }, { otherParticipants }] = [replica.options, this.#placement]
     for (const batch of replica.ownLog.takeUnsentBatches(otherParticipants.length)) {
       this.#logSentMs = performance.now()
       for (const participant of otherParticipants)
