@@ -22,9 +22,9 @@ export const displayNames: DisplayNames = {
   isNoted: ['was on its way', 'estaba en camino', 'estava a caminho'],
   saveCopy: ['save a copy', 'guardar una copia', 'salvar uma cópia'],
   goBack: [
-    'find out how far all must go back',
-    'averiguar hasta dónde deben volver todos',
-    'descobrir até onde todos devem voltar',
+    'make all go back to their copies',
+    'hacer que todos vuelvan a sus copias',
+    'fazer todos voltarem às suas cópias',
   ],
   savedCopy: ['has saved a copy', 'ha guardado una copia', 'salvou uma cópia'],
   foundLine: [
@@ -33,6 +33,11 @@ export const displayNames: DisplayNames = {
     'sabe até onde todos devem voltar',
   ],
   line: ['go back to copy', 'volver a la copia', 'voltar à cópia'],
+  wentBack: ['has gone back', 'ha vuelto atrás', 'voltou atrás'],
+  copy: ['copy', 'copia', 'cópia'],
+  coinsBefore: ['coins before', 'monedas antes', 'moedas antes'],
+  epoch: ['number of the rollback', 'número de la vuelta atrás', 'número da reversão'],
+  purses: ['coins after the rollback', 'monedas tras la vuelta atrás', 'moedas após a reversão'],
   askCopies: ['which copies?', '¿qué copias?', 'quais cópias?'],
   tellCopies: ['these copies', 'estas copias', 'estas cópias'],
   // State of a node
@@ -44,6 +49,8 @@ export const displayNames: DisplayNames = {
   reports: ['what each had', 'lo que tenía cada uno', 'o que cada um tinha'],
   channels: ['channels', 'canales', 'canais'],
   copies: ['copies', 'copias', 'cópias'],
+  recovery: ['latest rollback', 'última vuelta atrás', 'última reversão'],
+  paidCoins: ['coins paid', 'monedas pagadas', 'moedas pagas'],
   search: ['search for copies that fit', 'búsqueda de copias que encajen', 'busca de cópias que combinem'],
   sent: ['messages sent', 'mensajes enviados', 'mensagens enviadas'],
   received: ['messages received', 'mensajes recibidos', 'mensagens recebidas'],
@@ -62,6 +69,11 @@ export const displayNames: DisplayNames = {
     'another one has asked already',
     'otro ya ha preguntado',
     'outro já perguntou',
+  ],
+  'reason.only the first node can do this': [
+    'only the first node can do this',
+    'solo el primer nodo puede hacerlo',
+    'só o primeiro nó pode fazer isso',
   ],
   'reason.too many are waiting': ['too many are waiting', 'esperan demasiados', 'há gente demais esperando'],
   // Options

@@ -1,8 +1,9 @@
 // The snapshot lab without its rules and mutants: what a page loads to show a run.
 
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
+import { options, snapshotDecisions } from './node-state.ts'
 import { names, picture } from './picture.ts'
-import { options, snapshot, snapshotDecisions } from './protocol.ts'
+import { snapshot } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({
@@ -21,6 +22,7 @@ export const labWithoutRules = defineLabWithoutRules({
     summedUp: '{node} knows how many coins there are: {coins}.',
     savedCopy: '{node} saves a copy of its purse.',
     foundLine: '{node} knows how far all must go back.',
+    wentBack: '{node} goes back to a copy. Coins: {coins}.',
   },
   picture,
   names,

@@ -5,7 +5,7 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MessageMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { DiagramNode, Hue, PictureMessage } from '../../pictures/model/marks.ts'
 import type { LanesPart, Picture } from '../../pictures/model/parts.ts'
-import type { SnapshotNode } from './protocol.ts'
+import type { SnapshotNode } from './node-state.ts'
 import type { Snapshot } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
@@ -20,10 +20,14 @@ export const names: DisplayNames = {
   beforeCount: ['purse before its count', 'bolsa antes de contarla', 'bolsa antes da contagem'],
   afterCount: ['purse after its count', 'bolsa después de contarla', 'bolsa depois da contagem'],
   marker: ['count!', '¡contad!', 'contem!'],
+  rollBack: ['go back!', '¡volved!', 'voltem!'],
 }
 
 /** Before the first count, and after it; the second one changes the colour again. */
 const hueIn = (round: number): Hue => (round % 2 === 0 ? 'blue' : 'vermillion')
+
+/** So many coins, or a call. */
+type MessageContent = number | 'marker' | 'rollBack'
 
 interface PurseEvent {
   readonly id: string
@@ -33,6 +37,10 @@ interface PurseEvent {
   readonly change: number
   /** The number of counts so far, with this event. */
   readonly round: number
+  /** The number of rollbacks so far, with this event. */
+  readonly epoch: number
+  /** If this is a rollback: the time of the copy. */
+  readonly undoesFromMs: number | null
   readonly isNoted: boolean
   /** Its number, if this is a copy. */
   readonly copy: number | null
@@ -40,11 +48,19 @@ interface PurseEvent {
   readonly counted: number | null
   /** The node has crashed, and has not restarted. */
   readonly isDown: boolean
-  /** The event that caused it, and what the message said: coins, or the call. */
-  readonly cause: { readonly id: string; readonly coins: number | null } | null
+  /** The event that caused it, and its message. */
+  readonly cause: { readonly id: string; readonly says: MessageContent } | null
 }
 
-const nothing = { change: 0, isNoted: false, copy: null, counted: null, isDown: false, cause: null } as const
+const nothing = {
+  change: 0,
+  isNoted: false,
+  copy: null,
+  counted: null,
+  isDown: false,
+  cause: null,
+  undoesFromMs: null,
+} as const
 
 /** Earlier ones have no room. */
 const eventsMax = 24
@@ -55,48 +71,77 @@ interface Memory {
   startMs: number
   /** Payments that got lost on the way, by id. They are sent again. */
   readonly lost: Map<string, { readonly to: PeerId; readonly atMs: number }>
-  /** The copies to which all must go back, right after it was found. */
-  line: ReadonlyMap<PeerId, number> | null
+  readonly epochs: Map<PeerId, number>
+  /** The copies to which those must go back who have not done so yet. */
+  line: Map<PeerId, number>
 }
 
-const paymentId = (from: PeerId, to: PeerId, number: number): string => `${from} pays ${to} ${number}`
-const countId = (node: PeerId, round: number): string => `${node} counts ${round}`
+const paymentId = (from: PeerId, to: PeerId, number: number, epoch: number): string =>
+  `${from} pays ${to} ${number} ${epoch}`
+const countId = (node: PeerId, round: number, epoch: number): string => `${node} counts ${round} ${epoch}`
+const rollbackId = (node: PeerId, epoch: number): string => `${node} goes back ${epoch}`
+
+/** Copy 0 is the beginning, or the latest rollback. */
+const timeOfCopy = ({ events, startMs }: Memory, node: PeerId, copy: number): number =>
+  events.findLast(event => event.node === node && (event.copy === copy || event.undoesFromMs !== null))?.atMs ?? startMs
 
 export const picture: ProtocolPicture<Snapshot, SnapshotNode, Memory> = {
-  memory: () => ({ events: [], rounds: new Map(), startMs: 0, lost: new Map(), line: null }),
+  memory: () => ({ events: [], rounds: new Map(), startMs: 0, lost: new Map(), epochs: new Map(), line: new Map() }),
   observe(memory, event) {
     if (event.type === 'lost' && event.message.type === 'payment') {
       const { from, to, message, atMs } = event
-      memory.lost.set(paymentId(from, to, message.number), { to, atMs })
+      memory.lost.set(paymentId(from, to, message.number, message.epoch), { to, atMs })
     }
     if (event.type === 'fault' && (event.fault.type === 'crash' || event.fault.type === 'restart')) {
       const [{ atMs }, { node, type }] = [event, event.fault]
       const round = memory.rounds.get(node) ?? 0
-      memory.events.push({ ...nothing, id: `${node} ${type} ${atMs}`, node, atMs, round, isDown: type === 'crash' })
+      const epoch = memory.epochs.get(node) ?? 0
+      memory.events.push({
+        ...nothing,
+        id: `${node} ${type} ${atMs}`,
+        node,
+        atMs,
+        round,
+        epoch,
+        isDown: type === 'crash',
+      })
     }
     if (event.type !== 'step') return
     const { node, atMs, input, effects } = event
     for (const effect of effects) {
       if (effect.type !== 'emit' || effect.event.type === 'summedUp') continue
       const { event } = effect
-      memory.line = event.type === 'foundLine' ? event.line : null
-      if (event.type === 'foundLine') continue
-      const round = (memory.rounds.get(node) ?? 0) + (event.type === 'counted' ? 1 : 0)
+      if (event.type === 'foundLine') {
+        memory.line = new Map(event.line)
+        continue
+      }
+      const isRollback = event.type === 'wentBack'
+      const round = isRollback ? 0 : (memory.rounds.get(node) ?? 0) + (event.type === 'counted' ? 1 : 0)
+      const epoch = isRollback ? event.epoch : (memory.epochs.get(node) ?? 0)
       memory.rounds.set(node, round)
-      const common = { ...nothing, node, atMs, round }
+      memory.epochs.set(node, epoch)
+      const common = { ...nothing, node, atMs, round, epoch }
       if (event.type === 'paid') {
-        memory.events.push({ ...common, id: paymentId(node, event.to, event.number), change: -event.coins })
+        memory.events.push({ ...common, id: paymentId(node, event.to, event.number, epoch), change: -event.coins })
+      } else if (event.type === 'wentBack') {
+        const [change, undoesFromMs] = [event.coins - event.coinsBefore, timeOfCopy(memory, node, event.copy)]
+        const cause =
+          input.type === 'message' && input.message.type === 'rollBack'
+            ? { id: rollbackId(input.from, epoch), says: 'rollBack' as const }
+            : null
+        memory.line.delete(node)
+        memory.events.push({ ...common, id: rollbackId(node, epoch), change, undoesFromMs, cause })
       } else if (event.type === 'savedCopy') {
-        memory.events.push({ ...common, id: `${node} copy ${event.number}`, copy: event.number })
+        memory.events.push({ ...common, id: `${node} copy ${event.number} ${epoch}`, copy: event.number })
       } else if (event.type === 'gotCoins') {
         const { coins, isNoted, peer, number } = event
-        const cause = { id: paymentId(peer, node, number), coins }
+        const cause = { id: paymentId(peer, node, number, epoch), says: coins }
         memory.lost.delete(cause.id)
         memory.events.push({ ...common, id: `${cause.id} got`, change: coins, isNoted, cause })
       } else {
         const isCalled = input.type === 'message' && input.message.type === 'marker'
-        const cause = isCalled ? { id: countId(input.from, round), coins: null } : null
-        memory.events.push({ ...common, id: countId(node, round), counted: event.coins, cause })
+        const cause = isCalled ? { id: countId(input.from, round, epoch), says: 'marker' as const } : null
+        memory.events.push({ ...common, id: countId(node, round, epoch), counted: event.coins, cause })
       }
     }
     if (memory.events.length <= eventsMax) return
@@ -114,7 +159,9 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
   const { nodes, memory, atMs, endMs, text } = moment
   const { events, startMs } = memory
   const onTheWay = moment.messages.flatMap(arrivalOf)
-  const latestRound = Math.max(0, ...memory.rounds.values())
+  const latestEpoch = Math.max(0, ...memory.epochs.values())
+  const counting = events.filter(({ epoch }) => epoch === latestEpoch)
+  const latestRound = Math.max(0, ...counting.map(({ round }) => round))
 
   return {
     node: () => ({ role: 'client' }),
@@ -130,7 +177,7 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
           messages: [
             ...events.flatMap(({ id, cause }) => {
               const source = events.find(event => event.id === cause?.id)
-              return source ? [messageOf(source, id, cause!.coins)] : []
+              return source ? [messageOf(source, id, cause!.says)] : []
             }),
             ...onTheWay.map(({ message }) => message),
             ...[...memory.lost.keys()].flatMap(id => {
@@ -144,24 +191,29 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
     }),
   }
 
-  function messageOf(source: PurseEvent, to: string, coins: number | null): PictureMessage {
+  function messageOf(source: PurseEvent, to: string, says: MessageContent): PictureMessage {
     const message = { from: source.id, to }
-    return coins === null
-      ? { ...message, text: text('marker') }
-      : { ...message, text: `${coins}`, hue: hueIn(source.round) }
+    return typeof says === 'string'
+      ? { ...message, text: text(says) }
+      : { ...message, text: `${says}`, hue: hueIn(source.round) }
   }
 
   /** A payment, or a call that its receiver has not heard of, and the place at which it will arrive. */
-  function arrivalOf({ id, from, to, body, progress, isLost }: MessageMoment<Snapshot>) {
-    const receiver = nodes.find(node => node.id === to)?.state
-    const isCall = body.type === 'marker' && receiver !== undefined && receiver.saved.round < body.round
-    if (progress === 0 || !(isCall || body.type === 'payment')) return []
-    const sourceId = isCall ? countId(from, body.round) : paymentId(from, to, (body as { number: number }).number)
-    const source = events.find(event => event.id === sourceId)
-    if (source === undefined || memory.lost.has(sourceId)) return []
+  function arrivalOf(message: MessageMoment<Snapshot>) {
+    const { id, to, progress, isLost } = message
+    const cause = causeOf(message)
+    const source = events.find(event => event.id === cause?.id)
+    if (progress === 0 || source === undefined || memory.lost.has(source.id)) return []
     const time = source.atMs - startMs + (atMs - source.atMs) / progress
-    const message = messageOf(source, id, body.type === 'payment' ? body.coins : null)
-    return [{ to, message: { ...message, progress, isLost }, event: { id, time } }]
+    return [{ to, message: { ...messageOf(source, id, cause!.says), progress, isLost }, event: { id, time } }]
+  }
+
+  function causeOf({ from, to, body }: MessageMoment<Snapshot>): PurseEvent['cause'] {
+    if (body.type === 'payment') return { id: paymentId(from, to, body.number, body.epoch), says: body.coins }
+    if (body.type === 'marker' && (memory.rounds.get(to) ?? 0) < body.round)
+      return { id: countId(from, body.round, body.epoch), says: body.type }
+    if (body.type === 'rollBack' && memory.line.has(to)) return { id: rollbackId(from, body.epoch), says: body.type }
+    return null
   }
 
   function laneOf({ id, state }: (typeof nodes)[number], header: DiagramNode): Lane {
@@ -169,8 +221,10 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
     let coins = state?.saved.coins ?? 0
     let end = atMs
     const spans: Span[] = []
-    const copy = memory.line?.get(id)
-    const undoneFromMs = copy === undefined ? Infinity : (own.find(event => event.copy === copy)?.atMs ?? startMs)
+    const copy = memory.line.get(id)
+    const isUndone = (fromMs: number): boolean =>
+      (copy !== undefined && fromMs >= timeOfCopy(memory, id, copy)) ||
+      own.some(({ undoesFromMs, atMs }) => undoesFromMs !== null && undoesFromMs <= fromMs && fromMs < atMs)
     for (const event of own.toReversed()) {
       const isLabelled = event.counted === null && event.copy === null && !event.isDown
       const span = spanOf(event.atMs, end, isLabelled ? `${coins}` : '', event.round)
@@ -179,13 +233,13 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
       end = event.atMs
     }
     spans.unshift(spanOf(startMs, end, `${coins}`, (own[0]?.round ?? 0) - (own[0]?.counted == null ? 0 : 1)))
-    const count = own.find(({ counted, round }) => counted !== null && round === latestRound)
+    const count = counting.find(({ node, counted, round }) => node === id && counted !== null && round === latestRound)
     return {
       header,
       spans: spans
         .filter(({ start, end }) => end > start)
         .map(span => (count && span.end === count.atMs - startMs ? { ...span, isChanged: true } : span))
-        .map(span => (startMs + span.start >= undoneFromMs ? { ...span, status: 'deleted' } : span)),
+        .map(span => (isUndone(startMs + span.start) ? { ...span, status: 'deleted' } : span)),
       events: [
         ...own.map(({ id, atMs, copy }) => ({
           id,
@@ -216,7 +270,7 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
 
   /** What the latest count has found so far. */
   function sumOfCount(): readonly Picture[] {
-    const own = events.filter(event => event.round === latestRound)
+    const own = counting.filter(event => event.round === latestRound)
     const parts = nodes.flatMap(
       ({ id }) => own.find(({ node, counted }) => node === id && counted !== null)?.counted ?? [],
     )

@@ -1,65 +1,27 @@
 // A consistent global snapshot while payments go on: Chandy and Lamport, "Distributed Snapshots", 1985, on channels that keep
 // the order; Lai and Yang, "On Distributed Snapshots", 1987, on channels that do not.
 
-import type { PeerId, Ticket } from '../../core/ids.ts'
+import type { PeerId } from '../../core/ids.ts'
 import type { Context, Durable, Protocol } from '../../core/protocol.ts'
-import { protocolOptions } from '../../core/protocol-options.ts'
-import { enumOf, intBetween } from '../../core/schema.ts'
 import {
-  type Channel,
-  type ChannelItem,
-  type Copy,
-  coins,
-  copiesMax,
-  type Snapshot,
-  unconfirmedMax,
-  vocabulary,
-} from './schemas.ts'
-
-export interface SnapshotNode {
-  saved: Durable<Snapshot>
-  /** They get the result of the next count that ends. */
-  readonly asking: Ticket<'count'>[]
-  /** Where all must go back to: who asks for it, and the copies of those who have told. */
-  search: { readonly ticket: Ticket<'goBack'>; readonly copies: Map<PeerId, readonly Copy[]> } | null
-}
+  channelOf,
+  epochOf,
+  initialState,
+  options,
+  type Recovery,
+  type SnapshotNode,
+  type SnapshotOptions,
+  snapshotDecisions,
+} from './node-state.ts'
+import { copyOf, pursesAt, recoveryLine } from './rollback-recovery.ts'
+import { type Channel, type ChannelItem, copiesMax, type Snapshot, unconfirmedMax, vocabulary } from './schemas.ts'
 
 type SnapshotContext = Context<Snapshot>
 
-export const options = protocolOptions({
-  /** `call`: whoever hears the call counts, and nothing else. */
-  method: [enumOf('call', 'chandyLamport', 'laiYang'), 'chandyLamport'],
-  /** What each node has at first. */
-  coins: [coins, 10],
-  repeatMs: [intBetween(1, 600_000), 60_000],
-})
-export type SnapshotOptions = typeof options.defaultOptions
-
-const emptyChannel: Channel = { sentCount: 0, unconfirmed: [], receivedCount: 0, receivedBeyond: new Set() }
 const askingMax = 20
 
-export const snapshotDecisions = {
-  /** A channel that keeps the order: what comes too early is sent again. */
-  isNext: (number: number, receivedCount: number): boolean => number === receivedCount + 1,
-
-  /** What is sent again may have arrived. */
-  isKnown: (number: number, { receivedCount, receivedBeyond }: Channel): boolean =>
-    number <= receivedCount || receivedBeyond.has(number),
-
-  /** Whoever hears of a count takes part, before anything else. The next one begins when all have done so. */
-  isNewRound: (heard: number, own: number): boolean => heard === own + 1,
-
-  /** Sent before the count, and received after it. */
-  isOnTheWay: (sentInRound: number, ownRound: number): boolean => sentInRound < ownRound,
-
-  /** Then the receiver has a coin that nobody has paid, and must go back further. */
-  isOrphan: (received: number, sent: number): boolean => received > sent,
-
-  /** Nothing from before the count can arrive any more. */
-  isChannelDone: (markerNumber: number | undefined, receivedCount: number): boolean =>
-    markerNumber !== undefined && markerNumber <= receivedCount,
-}
-export type SnapshotDecisions = typeof snapshotDecisions
+/** Only one node decides on rollbacks, so that no two of them have the same epoch. */
+const coordinatorOf = (ctx: SnapshotContext): PeerId | undefined => ctx.initialMembers[0]
 
 export function snapshot(
   given: Partial<SnapshotOptions> = {},
@@ -71,7 +33,7 @@ export function snapshot(
     name: 'snapshot',
     vocabulary,
 
-    start(ctx, saved = { coins, round: 0, part: null, reports: new Map(), channels: new Map(), copies: [] }) {
+    start(ctx, saved = initialState(coins)) {
       ctx.setTimer({ type: 'repeat' }, repeatMs)
       return { saved, asking: [], search: null }
     },
@@ -83,6 +45,7 @@ export function snapshot(
         const { part } = node.saved
         const isNoted = method !== 'call' && part !== null && decisions.isOnTheWay(round, node.saved.round)
         change(node, { coins: node.saved.coins + coins })
+        changeChannel(node, from, { gotCoins: channelOf(node, from).gotCoins + coins })
         if (isNoted) change(node, { part: { ...part, onTheWay: part.onTheWay + coins } })
         ctx.emit({ type: 'gotCoins', peer: from, coins, number, isNoted })
         finishPart(node, ctx)
@@ -102,26 +65,37 @@ export function snapshot(
         finishPart(node, ctx)
       },
 
-      confirm(node, { receivedCount }, from, ctx) {
-        if (dropConfirmed(node, from, receivedCount)) ctx.save(node.saved)
+      confirm(node, { receivedCount, epoch }, from, ctx) {
+        if (epoch === epochOf(node) && dropConfirmed(node, from, receivedCount)) ctx.save(node.saved)
       },
 
-      askCopies: (node, _message, from, ctx) => ctx.send(from, { type: 'tellCopies', copies: node.saved.copies }),
+      askCopies: (node, _message, from, ctx) =>
+        ctx.send(from, { type: 'tellCopies', copies: node.saved.copies, epoch: epochOf(node) }),
 
-      tellCopies(node, { copies }, from, ctx) {
-        if (node.search === null || !ctx.peers.includes(from)) return
+      tellCopies(node, { copies, epoch }, from, ctx) {
+        if (node.search === null || !ctx.peers.includes(from) || epoch !== epochOf(node)) return
         node.search.copies.set(from, copies)
         if (node.search.copies.size < ctx.peers.length) return
-        const line = recoveryLine(new Map(node.search.copies).set(ctx.self, node.saved.copies))
+        const all = new Map(node.search.copies).set(ctx.self, node.saved.copies)
+        const line = recoveryLine(all, decisions.isOrphan)
+        const purses = pursesAt(line, all, peer => node.saved.recovery.purses.get(peer) ?? coins)
         ctx.emit({ type: 'foundLine', line })
+        ctx.broadcast({ type: 'rollBack', epoch: epoch + 1, line, purses })
+        rollBack(node, { epoch: epoch + 1, line, purses }, ctx)
         ctx.answer(node.search.ticket, line)
         node.search = null
+      },
+
+      rollBack(node, { type: _, ...recovery }, from, ctx) {
+        if (from === coordinatorOf(ctx) && recovery.epoch > epochOf(node)) rollBack(node, recovery, ctx)
       },
     },
 
     onTimer: {
       repeat(node, _timer, ctx) {
         ctx.setTimer({ type: 'repeat' }, repeatMs)
+        if (ctx.self === coordinatorOf(ctx) && epochOf(node) > 0)
+          ctx.broadcast({ type: 'rollBack', ...node.saved.recovery })
         if (node.search !== null) ctx.broadcast({ type: 'askCopies' })
         for (const peer of ctx.peers)
           for (const item of channelOf(node, peer).unconfirmed.slice(0, 8)) ctx.send(peer, item)
@@ -136,6 +110,7 @@ export function snapshot(
         if (channelOf(node, to).unconfirmed.length > unconfirmedMax / 2)
           return ctx.refuse(ticket, 'too many are waiting')
         change(node, { coins: node.saved.coins - coins })
+        changeChannel(node, to, { paidCoins: channelOf(node, to).paidCoins + coins })
         const number = send(node, to, { type: 'payment', coins }, ctx)
         ctx.emit({ type: 'paid', to, coins, number })
         ctx.save(node.saved)
@@ -151,20 +126,16 @@ export function snapshot(
       },
 
       saveCopy(node, _ask, ticket, ctx) {
-        const { coins, channels, copies } = node.saved
+        const { copies } = node.saved
         if (copies.length === copiesMax) return ctx.refuse(ticket, 'no room for another copy')
-        const numbers = (latest: (channel: Channel) => number) =>
-          new Map([...channels].map(([peer, channel]) => [peer, latest(channel)]))
-        // What has overtaken a missing message is in the purse as well.
-        const received = numbers(({ receivedCount, receivedBeyond }) => Math.max(receivedCount, ...receivedBeyond))
-        const copy = { coins, sent: numbers(({ sentCount }) => sentCount), received }
-        change(node, { copies: [...copies, copy] })
+        change(node, { copies: [...copies, copyOf(node.saved)] })
         ctx.save(node.saved)
         ctx.emit({ type: 'savedCopy', number: copies.length + 1 })
         ctx.answer(ticket, undefined)
       },
 
       goBack(node, _ask, ticket, ctx) {
+        if (ctx.self !== coordinatorOf(ctx)) return ctx.refuse(ticket, 'only the first node can do this')
         if (node.search !== null) return ctx.refuse(ticket, 'another one has asked already')
         node.search = { ticket, copies: new Map() }
         ctx.broadcast({ type: 'askCopies' })
@@ -172,20 +143,14 @@ export function snapshot(
     },
   }
 
-  /** The latest copies in which nobody has received what nobody has sent. Each step back may force others to go back too. */
-  function recoveryLine(copies: ReadonlyMap<PeerId, readonly Copy[]>): ReadonlyMap<PeerId, number> {
-    const line = new Map([...copies].map(([peer, { length }]) => [peer, length]))
-    const countIn = (peer: PeerId, field: 'sent' | 'received', other: PeerId): number =>
-      copies.get(peer)![line.get(peer)! - 1]?.[field].get(other) ?? 0
-    const hasOrphan = (peer: PeerId): boolean =>
-      [...copies.keys()].some(other =>
-        decisions.isOrphan(countIn(peer, 'received', other), countIn(other, 'sent', peer)),
-      )
-    for (;;) {
-      const orphaned = [...line.keys()].find(peer => line.get(peer)! > 0 && hasOrphan(peer))
-      if (orphaned === undefined) return line
-      line.set(orphaned, line.get(orphaned)! - 1)
-    }
+  /** All that has happened since the copy is undone, also a count: it begins again for those who wait for it. */
+  function rollBack(node: SnapshotNode, recovery: Recovery, ctx: SnapshotContext): void {
+    const [copy, coins] = [recovery.line.get(ctx.self), recovery.purses.get(ctx.self)]
+    if (copy === undefined || coins === undefined) return // it has joined since
+    ctx.emit({ type: 'wentBack', copy, coins, coinsBefore: node.saved.coins, epoch: recovery.epoch })
+    node.saved = initialState(coins, recovery)
+    if (node.asking.length > 0) beginPart(node, 1, ctx)
+    finishPart(node, ctx)
   }
 
   function change(node: SnapshotNode, changes: Partial<Durable<Snapshot>>): void {
@@ -207,7 +172,7 @@ export function snapshot(
 
   function send(node: SnapshotNode, to: PeerId, item: Unsent, ctx: SnapshotContext): number {
     const { sentCount, unconfirmed } = channelOf(node, to)
-    const message = { ...item, number: sentCount + 1, round: node.saved.round } as ChannelItem
+    const message = { ...item, number: sentCount + 1, round: node.saved.round, epoch: epochOf(node) } as ChannelItem
     changeChannel(node, to, { sentCount: sentCount + 1, unconfirmed: [...unconfirmed, message] })
     ctx.send(to, message)
     return message.number
@@ -216,14 +181,15 @@ export function snapshot(
   /** Each message is received once, and in order if the channel keeps it. Returns whether it is now. */
   function receive(
     node: SnapshotNode,
-    { type, number, round }: ChannelItem,
+    { type, number, round, epoch }: ChannelItem,
     from: PeerId,
     ctx: SnapshotContext,
   ): boolean {
     if (!ctx.peers.includes(from)) return false
+    if (epoch !== epochOf(node)) return false // void, or too early: then it is sent again
     const channel = channelOf(node, from)
     if (decisions.isKnown(number, channel)) {
-      ctx.send(from, { type: 'confirm', receivedCount: channel.receivedCount })
+      ctx.send(from, { type: 'confirm', receivedCount: channel.receivedCount, epoch })
       return false
     }
     if (method === 'chandyLamport' && !decisions.isNext(number, channel.receivedCount)) return false
@@ -269,6 +235,4 @@ export function snapshot(
   }
 }
 
-type Unsent<Item = ChannelItem> = Item extends ChannelItem ? Omit<Item, 'number' | 'round'> : never
-
-export const channelOf = ({ saved }: SnapshotNode, peer: PeerId): Channel => saved.channels.get(peer) ?? emptyChannel
+type Unsent<Item = ChannelItem> = Item extends ChannelItem ? Omit<Item, 'number' | 'round' | 'epoch'> : never

@@ -5,7 +5,7 @@ import { rulesFor } from '../../checkers/rules/rule.ts'
 import { isFullyConnected } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
-import { channelOf, type SnapshotNode, type SnapshotOptions, snapshotDecisions } from './protocol.ts'
+import { channelOf, epochOf, type SnapshotNode, type SnapshotOptions, snapshotDecisions } from './node-state.ts'
 import type { Snapshot } from './schemas.ts'
 
 const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Snapshot, SnapshotNode, SnapshotOptions>()
@@ -40,6 +40,7 @@ export const rules = [
     check({ coins }, _step, cluster) {
       const purses = cluster.members.map(peer => cluster.node(peer))
       if (purses.includes(undefined)) return true // what it has is on its disk
+      if (new Set(purses.map(node => epochOf(node!))).size > 1) return true // some are yet to go back
       const sum = purses.reduce((sum, node) => sum + node!.saved.coins, 0) + coinsOnTheWay(cluster)
       const all = coins * cluster.members.length
       return sum === all || `there were ${all} coins, and now there are ${sum}`
@@ -53,22 +54,27 @@ export const rules = [
     memory: () => ({
       /** The channels of each node at each of its copies. */
       copies: new Map<PeerId, Channels[]>(),
-      /** By the node that searches: how many copies each has told it of. */
+      /** By the node that searches: how many copies each has told it of, and how many it has itself. */
       told: new Map<PeerId, Map<PeerId, number>>(),
     }),
     // Each step, since a copy may reach the disk although its node crashes.
     check({ copies, told }, event, cluster) {
       if (event.type !== 'step') return true
       const { node: peer, input, effects } = event
-      const { saved } = cluster.node(peer)!
+      const node = cluster.node(peer)!
+      const { saved } = node
       for (const { number } of emitted(effects, 'savedCopy'))
         copies.set(peer, [...(copies.get(peer) ?? []).slice(0, number - 1), saved.channels])
+      const counts = told.get(peer) ?? new Map<PeerId, number>()
+      told.set(peer, counts)
       const answer = received(input, 'tellCopies')
-      if (answer === undefined) return true
-      const counts = (told.get(peer) ?? new Map<PeerId, number>()).set(answer.from, answer.message.copies.length)
-      told.set(peer, counts.set(peer, saved.copies.length))
       const [found] = emitted(effects, 'foundLine')
-      if (found === undefined) return true
+      if (answer !== undefined && (found !== undefined || answer.message.epoch === epochOf(node)))
+        counts.set(answer.from, answer.message.copies.length)
+      if (found === undefined) {
+        counts.set(peer, saved.copies.length)
+        return true
+      }
       const { line } = found
       const orphaned = holderOfOrphan(line, copies)
       if (orphaned !== undefined) return `the copy of ${orphaned} has received what nobody has sent`

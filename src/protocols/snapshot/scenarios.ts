@@ -3,7 +3,7 @@
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { healthyNetwork, linkKey, networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import type { SnapshotOptions } from './protocol.ts'
+import type { SnapshotOptions } from './node-state.ts'
 import type { Snapshot } from './schemas.ts'
 
 const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
@@ -167,7 +167,7 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
     description:
       'Each saves a copy of its purse when it likes. Then one crashes, and all must go back to copies that fit together.',
     nodeCount: 2,
-    durationMs: 10_000,
+    durationMs: 12_000,
     network: { ...networkLatency(500, 500), isFifo: true },
     script: [
       copyAt(1_000, n1),
@@ -181,7 +181,8 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
       copyAt(7_000, n1),
       { atMs: 7_400, fault: { type: 'crash', node: n2, disk: 'synced' } },
       { atMs: 7_700, fault: { type: 'restart', node: n2 } },
-      { atMs: 7_800, ask: { node: n2, request: { type: 'goBack' } } },
+      { atMs: 7_800, ask: { node: n1, request: { type: 'goBack' } } },
+      payAt(10_300, n2, n1, 2),
     ],
     keyMoments: [
       {
@@ -196,7 +197,21 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         title: 'Like dominoes',
         caption:
           'There {n2} has not yet paid the four that {n1} has got. So {n1} must go back too, then {n2} again, and so on. Nearly all is lost.',
-        when: { node: n2, emits: 'foundLine' },
+        when: { node: n1, emits: 'foundLine' },
+      },
+      {
+        name: 'all-have-gone-back',
+        title: 'Rolled back',
+        caption:
+          '{n1} is back at its first copy, and {n2} at the beginning. Four payments are undone: both have ten coins again.',
+        when: { node: n2, emits: 'wentBack' },
+      },
+      {
+        name: 'from-the-beginning',
+        title: 'Once more',
+        caption:
+          'They go on from ten coins each. Five copies were saved, but each step back forced another one: all that is crossed out is lost.',
+        when: { node: n1, emits: 'gotCoins' },
         isOpening: true,
       },
     ],

@@ -18,10 +18,14 @@ import {
 
 export const coins = intBetween(0, 1_000_000)
 /** So few that the sum of all purses is exact. */
-const purse = intBetween(0, 2 ** 40)
+export const purseMax = 2 ** 40
+const purse = intBetween(0, purseMax)
+
+/** The number of rollbacks so far. A message from before a rollback is void. */
+const epoch = uint
 
 /** The number of the message on its channel, and that of the latest count in which its sender took part. */
-const sent = { number: uint, round: uint }
+const sent = { number: uint, round: uint, epoch }
 const items = {
   payment: { ...sent, coins },
   /** The call to count, called marker by Chandy and Lamport. */
@@ -41,25 +45,39 @@ export const channel = record({
   /** All up to this number have been received, and these beyond. */
   receivedCount: uint,
   receivedBeyond: setOf(uint),
+  /** The sums of all payments. */
+  paidCoins: uint,
+  gotCoins: uint,
 })
 export type Channel = Infer<typeof channel>
 
 /** One's own part of a count, until the call has come in on every channel. */
 const part = record({ coins: purse, onTheWay: purse, markers: mapOf(peer, uint) })
 
-/** What a node has saved on its own, without asking anybody: its purse, and the numbers of the latest messages sent and received. */
-const copy = record({ coins: purse, sent: mapOf(peer, uint), received: mapOf(peer, uint) })
+const perChannel = mapOf(peer, uint)
+/** Checkpoint: what a node has saved without asking anybody. `sent` and `received` are the numbers of the latest messages. */
+const copy = record({
+  coins: purse,
+  sent: perChannel,
+  received: perChannel,
+  paidCoins: perChannel,
+  gotCoins: perChannel,
+})
 export type Copy = Infer<typeof copy>
 export const copiesMax = 8
 const copies = list(copy, copiesMax)
+
+/** For each node the copy to which it goes back, and what it has then. */
+const recovery = { epoch, line: mapOf(peer, uint), purses: mapOf(peer, purse) }
 
 export const vocabulary = {
   messages: {
     ...items,
     /** The answer to a message that arrives again. */
-    confirm: { receivedCount: uint },
+    confirm: { receivedCount: uint, epoch },
     askCopies: {},
-    tellCopies: { copies },
+    tellCopies: { copies, epoch },
+    rollBack: recovery,
   },
   timers: {
     /** Sends again what may have been lost. */
@@ -70,7 +88,7 @@ export const vocabulary = {
     /** Answered with the number of all coins. */
     count: { ask: {}, answer: uint },
     saveCopy: { ask: {}, answer: empty },
-    /** Answered with the copy to which each node must go back after a crash; 0 is the beginning. */
+    /** To the first node. Answered with the copy to which each node goes back; 0 is the beginning, or the latest rollback. */
     goBack: { ask: {}, answer: mapOf(peer, uint) },
   },
   events: {
@@ -81,6 +99,7 @@ export const vocabulary = {
     summedUp: { coins: uint },
     savedCopy: { number: uint },
     foundLine: { line: mapOf(peer, uint) },
+    wentBack: { copy: uint, coins: purse, coinsBefore: purse, epoch },
   },
   durable: record({
     coins: purse,
@@ -89,6 +108,8 @@ export const vocabulary = {
     reports: mapOf(peer, purse),
     channels: mapOf(peer, channel),
     copies,
+    /** The latest rollback. */
+    recovery: record(recovery),
   }),
 } as const satisfies Vocabulary
 

@@ -49,6 +49,7 @@ export const words: LabTexts = {
     summedUp: '{node} sabe cuántas monedas hay: {coins}.',
     savedCopy: '{node} guarda una copia de su bolsa.',
     foundLine: '{node} sabe hasta dónde deben volver todos.',
+    wentBack: '{node} vuelve a una copia. Monedas: {coins}.',
   },
   keyMoments: {
     'seven-missing': {
@@ -96,6 +97,16 @@ export const words: LabTexts = {
       title: 'Como un dominó',
       caption:
         'Allí {n2} aún no había pagado las cuatro que {n1} ha recibido. Así que {n1} también debe volver, luego otra vez {n2}, y así. Casi todo se pierde.',
+    },
+    'all-have-gone-back': {
+      title: 'Vuelta atrás',
+      caption:
+        '{n1} ha vuelto a su primera copia, y {n2} al principio. Se deshacen cuatro pagos: ambos tienen otra vez diez monedas.',
+    },
+    'from-the-beginning': {
+      title: 'Otra vez',
+      caption:
+        'Siguen desde diez monedas cada uno. Guardaron cinco copias, pero cada paso atrás forzó otro: todo lo tachado se ha perdido.',
     },
     'thirty-again': {
       title: 'Treinta otra vez',

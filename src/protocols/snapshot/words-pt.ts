@@ -48,6 +48,7 @@ export const words: LabTexts = {
     summedUp: '{node} sabe quantas moedas há: {coins}.',
     savedCopy: '{node} salva uma cópia da sua bolsa.',
     foundLine: '{node} sabe até onde todos devem voltar.',
+    wentBack: '{node} volta a uma cópia. Moedas: {coins}.',
   },
   keyMoments: {
     'seven-missing': {
@@ -93,6 +94,16 @@ export const words: LabTexts = {
       title: 'Como dominó',
       caption:
         'Ali {n2} ainda não tinha pago as quatro que {n1} recebeu. Então {n1} também deve voltar, depois {n2} de novo, e assim por diante. Quase tudo se perde.',
+    },
+    'all-have-gone-back': {
+      title: 'Revertido',
+      caption:
+        '{n1} voltou à sua primeira cópia, e {n2} ao começo. Quatro pagamentos são desfeitos: ambos têm dez moedas de novo.',
+    },
+    'from-the-beginning': {
+      title: 'Mais uma vez',
+      caption:
+        'Eles continuam com dez moedas cada um. Salvaram cinco cópias, mas cada passo atrás forçou outro: tudo o que está riscado se perdeu.',
     },
     'thirty-again': {
       title: 'Trinta de novo',

@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
-import { type SnapshotOptions, snapshot } from '../../../src/protocols/snapshot/protocol.ts'
+import type { SnapshotOptions } from '../../../src/protocols/snapshot/node-state.ts'
+import { snapshot } from '../../../src/protocols/snapshot/protocol.ts'
 import { unconfirmedMax } from '../../../src/protocols/snapshot/schemas.ts'
 import { testGroundTruth } from '../../ground-truth.ts'
 import { snapshots } from '../../truth/snapshots.ts'
@@ -10,8 +11,8 @@ import { SteppedNode } from '../stepped-node.ts'
 
 const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
 const nodeWith = (method: SnapshotOptions['method']) => new SteppedNode(snapshot({ method }), n1, [n2, n3])
-const payment = (number: number, round: number) => ({ type: 'payment', number, round, coins: 3 }) as const
-const marker = (number: number) => ({ type: 'marker', number, round: 1 }) as const
+const payment = (number: number, round: number) => ({ type: 'payment', number, round, epoch: 0, coins: 3 }) as const
+const marker = (number: number) => ({ type: 'marker', number, round: 1, epoch: 0 }) as const
 
 testGroundTruth('the example of Chandy and Lamport', snapshots)
 
@@ -37,7 +38,7 @@ test('a channel that keeps the order: what comes too early is not received, and 
   node.receiveMessage(n2, payment(2, 0))
   expect([node.state.saved.coins, node.calls]).toEqual([
     16,
-    [{ type: 'send', to: n2, message: { type: 'confirm', receivedCount: 2 } }],
+    [{ type: 'send', to: n2, message: { type: 'confirm', receivedCount: 2, epoch: 0 } }],
   ])
 })
 
@@ -61,7 +62,7 @@ test('whoever asks gets the sum of all reports', () => {
   for (const peer of [n2, n3]) {
     node.receiveMessage(peer, marker(1))
     expect(node.outcome).toBeUndefined()
-    node.receiveMessage(peer, { type: 'report', number: 2, round: 1, coins: 7, receivedCount: 1 })
+    node.receiveMessage(peer, { type: 'report', number: 2, round: 1, epoch: 0, coins: 7, receivedCount: 1 })
   }
   expect(node.outcome).toEqual({ answer: 24 })
 })
@@ -73,8 +74,8 @@ test('copies without a plan: one that has a coin from nobody is left out, and wi
   node.ask({ type: 'saveCopy' })
   other.ask({ type: 'saveCopy' }) // before it has paid
   node.ask({ type: 'goBack' })
-  node.receiveMessage(n2, { type: 'tellCopies', copies: other.state.saved.copies })
-  node.receiveMessage(n3, { type: 'tellCopies', copies: [] })
+  node.receiveMessage(n2, { type: 'tellCopies', epoch: 0, copies: other.state.saved.copies })
+  node.receiveMessage(n3, { type: 'tellCopies', epoch: 0, copies: [] })
   expect(node.outcome).toEqual({
     answer: new Map([
       [n1, 1],
@@ -89,16 +90,28 @@ test('a copy includes a payment that has overtaken another, so it is left out if
   node.receiveMessage(n2, payment(2, 0))
   node.ask({ type: 'saveCopy' })
   node.ask({ type: 'goBack' })
-  for (const peer of [n2, n3]) node.receiveMessage(peer, { type: 'tellCopies', copies: [] })
+  for (const peer of [n2, n3]) node.receiveMessage(peer, { type: 'tellCopies', epoch: 0, copies: [] })
   expect(node.outcome).toEqual({ answer: new Map([n1, n2, n3].map(peer => [peer, 0])) })
+})
+
+test('a rollback restores the purse, with the coins that were on their way to it at the copies', () => {
+  const [node, other] = [new SteppedNode(snapshot(), n1, [n2]), new SteppedNode(snapshot(), n2, [n1])]
+  other.ask({ type: 'pay', to: n1, coins: 3 })
+  other.ask({ type: 'saveCopy' })
+  other.ask({ type: 'pay', to: n1, coins: 5 })
+  node.ask({ type: 'goBack' })
+  node.receiveMessage(n2, { type: 'tellCopies', epoch: 0, copies: other.state.saved.copies })
+  other.receiveMessage(n1, { type: 'rollBack', ...node.saved!.recovery })
+  node.receiveMessage(n2, payment(1, 0)) // from before the rollback
+  expect([node.saved!.coins, other.saved!.coins]).toEqual([13, 7])
 })
 
 test('many counts in a row do not fill a channel, although nothing is sent again', () => {
   const node = new SteppedNode(snapshot(), n1, [n2])
   for (let round = 1; round <= unconfirmedMax; round++) {
     const number = 2 * round - 1
-    node.receiveMessage(n2, { type: 'marker', number, round })
-    node.receiveMessage(n2, { type: 'report', number: number + 1, round, coins: 10, receivedCount: number })
+    node.receiveMessage(n2, { type: 'marker', number, round, epoch: 0 })
+    node.receiveMessage(n2, { type: 'report', number: number + 1, round, epoch: 0, coins: 10, receivedCount: number })
   }
   expect(node.saved!.channels.get(n2)!.unconfirmed).toMatchObject([{ type: 'report' }])
 })
