@@ -8,8 +8,8 @@ import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({
   name: 'snapshot',
-  title: 'Snapshot: how many coins are there?',
-  description: 'Nobody has to stop to be counted, if nothing overtakes the call to count.',
+  title: 'Snapshot: nothing may overtake the call to count',
+  description: 'Coins that overtake the call to count are counted twice.',
   protocol: snapshot,
   ...options,
   decisions: snapshotDecisions,

@@ -5,7 +5,7 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MessageMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { DiagramNode, Hue, PictureMessage } from '../../pictures/model/marks.ts'
 import type { LanesPart, Picture } from '../../pictures/model/parts.ts'
-import type { SnapshotNode } from './node-state.ts'
+import type { SnapshotNode, SnapshotOptions } from './node-state.ts'
 import type { Snapshot } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
@@ -16,6 +16,8 @@ export const names: DisplayNames = {
     'monedas: {parts}, y {coins} en camino',
     'moedas: {parts}, e {coins} a caminho',
   ],
+  wrongSum: ['{found}, but there are {all}', '{found}, pero hay {all}', '{found}, mas há {all}'],
+  overtaking: ['{coins}, overtaking', '{coins}, adelantando', '{coins}, ultrapassando'],
   soFar: ['{found} so far', '{found} hasta ahora', '{found} até agora'],
   beforeCount: ['purse before its count', 'bolsa antes de contarla', 'bolsa antes da contagem'],
   afterCount: ['purse after its count', 'bolsa después de contarla', 'bolsa depois da contagem'],
@@ -175,10 +177,7 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
           now: atMs - startMs,
           lanes: signs.map(({ caption: _, ...sign }, index) => laneOf(nodes[index]!, sign)), // words would move all bars
           messages: [
-            ...events.flatMap(({ id, cause }) => {
-              const source = events.find(event => event.id === cause?.id)
-              return source ? [messageOf(source, id, cause!.says)] : []
-            }),
+            ...events.flatMap(receivedAt),
             ...onTheWay.map(({ message }) => message),
             ...[...memory.lost.keys()].flatMap(id => {
               const source = events.find(event => event.id === id)
@@ -189,6 +188,14 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
         ...(latestRound === 0 ? [] : [legend()]),
       ],
     }),
+  }
+
+  function receivedAt({ id, cause, round }: PurseEvent): readonly PictureMessage[] {
+    const source = events.find(event => event.id === cause?.id)
+    if (source === undefined) return []
+    const message = messageOf(source, id, cause!.says)
+    const hasOvertakenCall = source.round > round
+    return [hasOvertakenCall ? { ...message, text: text('overtaking', { coins: cause!.says }) } : message]
   }
 
   function messageOf(source: PurseEvent, to: string, says: MessageContent): PictureMessage {
@@ -279,6 +286,8 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
     const sum = parts.reduce((sum, part) => sum + part, coins)
     const found = text(coins === 0 ? 'countedCoins' : 'countedOnTheWay', { parts: parts.join(' + '), coins })
     const isDone = parts.length === nodes.length && nodes.every(({ state }) => !state?.saved.part)
-    return [{ type: 'metric', value: sum, text: isDone ? found : text('soFar', { found }) }]
+    const all = (moment.options as SnapshotOptions).coins * nodes.length
+    const result = sum === all ? found : text('wrongSum', { found, all })
+    return [{ type: 'metric', value: sum, text: isDone ? result : text('soFar', { found }) }]
   }
 }

@@ -15,10 +15,10 @@ export const rules = [
     id: 'R1',
     says: 'Every count finds all coins, and none twice.',
     source: 'the recorded state is consistent',
-    check({ coins }, { effects }, cluster) {
-      const [sum] = emitted(effects, 'summedUp')
+    check({ coins }, { node, effects }, cluster) {
+      const sum = emitted(effects, 'summedUp')[0]?.coins ?? recordedCoins(node, cluster)
       const all = coins * cluster.members.length
-      return sum === undefined || sum.coins === all || `the count says ${sum.coins}, and there are ${all} coins`
+      return sum === null || sum === all || `the count says ${sum}, and there are ${all} coins`
     },
   }),
 
@@ -106,6 +106,19 @@ export const rules = [
     check: (_options, { effects }) => emitted(effects, 'gotCoins').some(({ isNoted }) => isNoted),
   }),
 ]
+
+/** The result of the count of this node, from the moment at which all have recorded their parts; null before. */
+function recordedCoins(node: SnapshotNode, cluster: ClusterView<SnapshotNode>): number | null {
+  let sum = 0
+  for (const peer of cluster.members) {
+    const other = cluster.node(peer)
+    const isSameCount = other?.saved.round === node.saved.round && epochOf(other) === epochOf(node)
+    const part = isSameCount ? other.saved.reports.get(peer) : undefined
+    if (part === undefined) return null
+    sum += part
+  }
+  return sum
+}
 
 type Channels = SnapshotNode['saved']['channels']
 

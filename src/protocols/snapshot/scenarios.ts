@@ -60,8 +60,45 @@ const customers: Workload<Snapshot> = {
 
 export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
   {
+    name: 'coins-overtake-the-call',
+    description:
+      'Three people have ten coins each. One counts and calls the others, and each counts when it hears the call. But coins can overtake the call.',
+    ...market(7_500),
+    options: { method: 'call' },
+    script: [
+      countAt(1_500, n2),
+      { atMs: 3_900, fault: { type: 'delay', from: n2, to: n1, lowMs: 1_000, highMs: 1_000 } },
+      payAt(4_000, n2, n1, 4),
+    ],
+    breaks: ['R1', 'R2'],
+    keyMoments: [
+      {
+        name: 'call-to-count',
+        title: '“Count!”',
+        caption:
+          'Three people have ten coins each. {n2} counts its ten, and calls “count!”. The others will count when they hear it.',
+        when: { node: n2, emits: 'counted' },
+      },
+      {
+        name: 'coins-overtake',
+        title: 'Overtaken',
+        caption:
+          '{n2} pays {n1} four of the coins that it has counted. They overtake the call, which is still on its way.',
+        when: { node: n1, emits: 'gotCoins' },
+      },
+      {
+        name: 'counted-twice',
+        title: 'Counted twice',
+        caption:
+          'Four coins have overtaken the call “count!”. So they are counted twice: by {n2} before they left, and by {n1} after they arrived.',
+        when: { node: n1, emits: 'counted' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
     name: 'all-at-once',
-    description: 'Three people have ten coins each, and pay each other. All count at the very same moment.',
+    description: 'Without a call nothing can overtake it: all count at the very same moment.',
     ...market(2_500),
     options: { method: 'call' },
     // n2 pays early, so that at the count the label of its payment is clear of its purse.
@@ -81,31 +118,6 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         title: 'Twenty-three',
         caption: '{node} adds up what all had: twenty-three. The clocks were right, and the sum is wrong.',
         when: { emits: 'summedUp' },
-      },
-    ],
-  },
-  {
-    name: 'when-they-hear-the-call',
-    description:
-      'One counts and calls the others, and each counts when it hears the call. But coins can overtake the call.',
-    ...market(5_000),
-    options: { method: 'call' },
-    script: [countAt(2_000, n2), ...payments, becomesFaster],
-    breaks: ['R1', 'R2'],
-    keyMoments: [
-      {
-        name: 'coins-overtake',
-        title: 'Overtaken',
-        caption: '{n2} counts, calls the others, and pays {n1} four. The coins are faster than the call.',
-        when: { node: n1, emits: 'gotCoins' },
-      },
-      {
-        name: 'counted-twice',
-        title: 'Counted twice',
-        caption:
-          '{n1} hears “count!” late, and counts four coins that {n2} had counted already. Nobody counts the three that were on their way.',
-        when: { node: n1, emits: 'counted' },
-        isOpening: true,
       },
     ],
   },

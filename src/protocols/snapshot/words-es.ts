@@ -3,8 +3,8 @@
 import type { LabTexts } from '../../lab/texts.ts'
 
 export const words: LabTexts = {
-  title: 'Instantánea: ¿cuántas monedas hay?',
-  says: 'Nadie tiene que pararse para que lo cuenten, si nada adelanta a la llamada a contar.',
+  title: 'Instantánea: nada debe adelantar a la llamada a contar',
+  says: 'Las monedas que adelantan a la llamada a contar se cuentan dos veces.',
   rules: {
     R1: 'Cada recuento encuentra todas las monedas, y ninguna dos veces.',
     R2: 'Quien aún no ha contado no recibe monedas pagadas después del recuento.',
@@ -14,18 +14,17 @@ export const words: LabTexts = {
     R6: 'Hay monedas en camino durante un recuento, y se anotan cuando llegan.',
   },
   scenarioTitles: {
+    'coins-overtake-the-call': 'Las monedas adelantan a la llamada',
     'all-at-once': 'Todos a la vez',
-    'when-they-hear-the-call': 'Cuando oyen la llamada',
     'call-goes-the-way-of-coins': 'La llamada va por donde las monedas',
     'coins-say-it-too': 'Las monedas también lo dicen',
     'copies-without-a-plan': 'Copias sin plan',
     'busy-market': 'Un mercado ajetreado',
   },
   scenarios: {
-    'all-at-once':
-      'Tres personas tienen diez monedas cada una, y se pagan entre sí. Todas cuentan en el mismo instante.',
-    'when-they-hear-the-call':
-      'Una cuenta y llama a las demás, y cada una cuenta cuando oye la llamada. Pero las monedas pueden adelantarla.',
+    'coins-overtake-the-call':
+      'Tres personas tienen diez monedas cada una. Una cuenta y llama a las demás, y cada una cuenta cuando oye la llamada. Pero las monedas pueden adelantarla.',
+    'all-at-once': 'Sin llamada, nada puede adelantarla: todos cuentan en el mismo instante.',
     'call-goes-the-way-of-coins':
       'Nada adelanta a la llamada, y lo que llega de antes de ella se anota (Chandy y Lamport).',
     'coins-say-it-too':
@@ -52,6 +51,20 @@ export const words: LabTexts = {
     wentBack: '{node} vuelve a una copia. Monedas: {coins}.',
   },
   keyMoments: {
+    'call-to-count': {
+      title: '«¡Contad!»',
+      caption:
+        'Tres personas tienen diez monedas cada una. {n2} cuenta sus diez, y dice «¡contad!». Los demás contarán cuando lo oigan.',
+    },
+    'coins-overtake': {
+      title: 'Adelantada',
+      caption: '{n2} paga a {n1} cuatro de las monedas que ha contado. Adelantan a la llamada, que aún está en camino.',
+    },
+    'counted-twice': {
+      title: 'Contadas dos veces',
+      caption:
+        'Cuatro monedas han adelantado a la llamada «¡contad!». Así que se cuentan dos veces: en {n2} antes de salir, y en {n1} después de llegar.',
+    },
     'seven-missing': {
       title: 'Faltan siete',
       caption:
@@ -60,15 +73,6 @@ export const words: LabTexts = {
     'twenty-three': {
       title: 'Veintitrés',
       caption: '{node} suma lo que tenían todos: veintitrés. Los relojes iban bien, y la suma está mal.',
-    },
-    'coins-overtake': {
-      title: 'Adelantada',
-      caption: '{n2} cuenta, llama a los demás, y paga cuatro a {n1}. Las monedas son más rápidas que la llamada.',
-    },
-    'counted-twice': {
-      title: 'Contadas dos veces',
-      caption:
-        '{n1} oye «¡contad!» tarde, y cuenta cuatro monedas que {n2} ya había contado. Nadie cuenta las tres que estaban en camino.',
     },
     'first-counts': {
       title: 'n2 cuenta',

@@ -3,8 +3,8 @@
 import type { LabTexts } from '../../lab/texts.ts'
 
 export const words: LabTexts = {
-  title: 'Instantâneo: quantas moedas há?',
-  says: 'Ninguém precisa parar para ser contado, se nada ultrapassa a chamada para contar.',
+  title: 'Instantâneo: nada pode ultrapassar a chamada para contar',
+  says: 'Moedas que ultrapassam a chamada para contar são contadas duas vezes.',
   rules: {
     R1: 'Cada contagem encontra todas as moedas, e nenhuma duas vezes.',
     R2: 'Quem ainda não contou não recebe moedas pagas depois da contagem.',
@@ -14,17 +14,17 @@ export const words: LabTexts = {
     R6: 'Há moedas a caminho durante uma contagem, e elas são anotadas quando chegam.',
   },
   scenarioTitles: {
+    'coins-overtake-the-call': 'As moedas ultrapassam a chamada',
     'all-at-once': 'Todos ao mesmo tempo',
-    'when-they-hear-the-call': 'Quando ouvem a chamada',
     'call-goes-the-way-of-coins': 'A chamada vai pelo caminho das moedas',
     'coins-say-it-too': 'As moedas também dizem',
     'copies-without-a-plan': 'Cópias sem plano',
     'busy-market': 'Um mercado agitado',
   },
   scenarios: {
-    'all-at-once': 'Três pessoas têm dez moedas cada uma, e pagam umas às outras. Todas contam no mesmo instante.',
-    'when-they-hear-the-call':
-      'Uma conta e chama as outras, e cada uma conta quando ouve a chamada. Mas as moedas podem ultrapassá-la.',
+    'coins-overtake-the-call':
+      'Três pessoas têm dez moedas cada uma. Uma conta e chama as outras, e cada uma conta quando ouve a chamada. Mas as moedas podem ultrapassá-la.',
+    'all-at-once': 'Sem chamada, nada pode ultrapassá-la: todos contam no mesmo instante.',
     'call-goes-the-way-of-coins':
       'Nada ultrapassa a chamada, e o que chega de antes dela é anotado (Chandy e Lamport).',
     'coins-say-it-too':
@@ -51,6 +51,21 @@ export const words: LabTexts = {
     wentBack: '{node} volta a uma cópia. Moedas: {coins}.',
   },
   keyMoments: {
+    'call-to-count': {
+      title: '“Contem!”',
+      caption:
+        'Três pessoas têm dez moedas cada uma. {n2} conta suas dez, e diz “contem!”. Os outros vão contar quando ouvirem.',
+    },
+    'coins-overtake': {
+      title: 'Ultrapassada',
+      caption:
+        '{n2} paga a {n1} quatro das moedas que já contou. Elas ultrapassam a chamada, que ainda está a caminho.',
+    },
+    'counted-twice': {
+      title: 'Contadas duas vezes',
+      caption:
+        'Quatro moedas ultrapassaram a chamada “contem!”. Por isso são contadas duas vezes: por {n2} antes de saírem, e por {n1} depois de chegarem.',
+    },
     'seven-missing': {
       title: 'Faltam sete',
       caption: 'Há trinta moedas, e todos contam no mesmo instante. Mas sete estão a caminho, e na bolsa de ninguém.',
@@ -58,15 +73,6 @@ export const words: LabTexts = {
     'twenty-three': {
       title: 'Vinte e três',
       caption: '{node} soma o que todos tinham: vinte e três. Os relógios estavam certos, e a soma está errada.',
-    },
-    'coins-overtake': {
-      title: 'Ultrapassada',
-      caption: '{n2} conta, chama os outros, e paga quatro a {n1}. As moedas são mais rápidas que a chamada.',
-    },
-    'counted-twice': {
-      title: 'Contadas duas vezes',
-      caption:
-        '{n1} ouve “contem!” tarde, e conta quatro moedas que {n2} já tinha contado. Ninguém conta as três que estavam a caminho.',
     },
     'first-counts': {
       title: 'n2 conta',

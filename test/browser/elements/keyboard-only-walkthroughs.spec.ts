@@ -355,11 +355,11 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   snapshot: {
-    insight: 'the coins on their way belong to the count, and then its sum is right',
-    query: 'scenario=when-they-hear-the-call',
+    insight: 'coins that overtake the call are counted twice, and the sum is right if none can',
+    query: 'scenario=coins-overtake-the-call',
     async follow(page, lab) {
       const sum = lab.locator('swarm-picture .metric b')
-      await expect(sum).toHaveText('31') // the lab opens there
+      await expect(sum).toHaveText('34') // the lab opens there
       await chooseScenario(page, lab, 'Call goes the way of coins', 'call-goes-the-way-of-coins')
       await expect(sum).toHaveText('30')
     },

@@ -1,23 +1,39 @@
 // Goal: the picture of each way to count shows its sum, and no coin of the wrong colour but by mistake.
 
 import { expect, test } from 'vitest'
-import type { LanesPart, MetricPart, Picture } from '../../../src/pictures/model/parts.ts'
+import type { ColumnPart, LanesPart, MetricPart } from '../../../src/pictures/model/parts.ts'
 import lab from '../../../src/protocols/snapshot/lab.ts'
 import { drawKeyMoment } from '../../elements/lab/picture/draw-session.ts'
 
 function drawnAt(scenario: string, moment: string) {
-  const { parts } = drawKeyMoment(lab, scenario, moment, 1).picture as Extract<Picture, { type: 'column' }>
+  const { parts } = drawKeyMoment(lab, scenario, moment, 1).picture as ColumnPart
   const [sum, purses] = parts as [MetricPart, LanesPart]
   return { sum: `${sum.value} ${sum.text}`, purses }
 }
 
 test.each([
-  ['all-at-once', 'seven-missing', '23 coins: 10 + 6 + 7'],
-  ['when-they-hear-the-call', 'counted-twice', '31 coins: 14 + 10 + 7'],
+  ['all-at-once', 'seven-missing', '23 coins: 10 + 6 + 7, but there are 30'],
+  ['coins-overtake-the-call', 'counted-twice', '34 coins: 14 + 10 + 10, but there are 30'],
   ['call-goes-the-way-of-coins', 'thirty', '30 coins: 10 + 10 + 7, and 3 on the way'],
   ['coins-say-it-too', 'thirty-again', '30 coins: 10 + 10 + 7, and 3 on the way'],
 ])('%s: %s', (scenario, moment, sum) => {
   expect(drawnAt(scenario, moment).sum).toBe(sum)
+})
+
+test('coins that have overtaken the call say so', () => {
+  const { purses } = drawnAt('coins-overtake-the-call', 'counted-twice')
+  expect(purses.messages!.map(({ text }) => text)).toEqual(['count!', '4, overtaking', 'count!'])
+})
+
+test('what a rollback has undone stays crossed out while the nodes go on', () => {
+  const { parts } = drawKeyMoment(lab, 'copies-without-a-plan', 'from-the-beginning', 1).picture as ColumnPart
+  const kept = (parts[0] as LanesPart).lanes.map(({ spans }) =>
+    spans!.filter(({ status }) => status !== 'deleted').map(({ text }) => text),
+  )
+  expect(kept).toEqual([
+    ['10', '10'],
+    ['10', '8'],
+  ])
 })
 
 test('a purse changes its colour when it is counted, and coins have that of the purse they left', () => {
