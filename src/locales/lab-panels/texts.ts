@@ -38,6 +38,9 @@ export interface LabPanelsTexts {
   readonly sections: Readonly<Record<'break' | 'inside' | 'messages' | 'share', string>>
   /** The number of broken rules; null until they are loaded. */
   readonly verdict: (broken: number | null, areDecided: boolean) => string
+  /** Where a story has shown a failure of which only the end of the run decides. */
+  readonly goToVerdict: string
+  readonly decidedAtEnd: string
   readonly readerActions: ReaderActionTexts
   // Set-up
   /** On the buttons that step through the events. */

@@ -42,7 +42,7 @@ import { reconnectNetwork } from './reconnect-network.ts'
 import { renderExperimentForm } from './run-settings-form.ts'
 import { renderRequestForm, type SectionName, sectionNames, showSection, viewsOf } from './sections.ts'
 import { panelsStyles } from './styles.ts'
-import { renderBrokenRules, renderFullRecording, renderVerdict } from './verdict.ts'
+import { renderBrokenRules, renderFullRecording, renderUndecidedRules, renderVerdict } from './verdict.ts'
 
 interface PanelsHost extends LitElement {
   /** `off` disables the keyboard shortcuts. */
@@ -182,7 +182,7 @@ export class LabPanels {
     return html`${renderFullRecording(session, texts, code)}
       ${renderCurrentChallenge({ session, labTexts, texts, current: challenge, language: code })}
       ${this.#openSections.has('break') ? nothing : renderRequestForm(session)}<div class="bar sections">
-        ${renderVerdict(session, texts, () => this.runCommand('toViolation', session))}
+        ${renderVerdict(session, texts, command => this.runCommand(command, session))}
         ${sectionNames.map(
           name => html`<button type="button" class="quiet-button" id="section-${name}"
             aria-expanded=${this.#openSections.has(name)} @click=${() => this.#toggle(name)}>${texts.sections[name]}</button>`,
@@ -194,7 +194,7 @@ export class LabPanels {
           name =>
             html`<section class="opened" aria-label=${texts.sections[name]}>${this.#renderSection(name, shown)}</section>`,
         )}
-      ${renderBrokenRules(session, labTexts)}
+      ${renderBrokenRules(session, labTexts)}${renderUndecidedRules(session, labTexts, texts)}
       ${this.#contextMenu.value?.render(session)}
       ${renderKeyboardShortcutsDialog({ texts, areEnabled: this.#host.keys !== 'off', setEnabled: areEnabled => void (this.#host.keys = areEnabled ? null : 'off') })}`
   }

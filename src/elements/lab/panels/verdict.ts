@@ -3,16 +3,22 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import { momentsOf, violationsOf } from '../../../lab/player-moments.ts'
+import { momentsOf, rulesFailingAtEnd, violationsOf } from '../../../lab/player-moments.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { type LabTexts, translatedEvidence } from '../../../lab/texts.ts'
 import type { LabPanelsTexts } from '../../../locales/lab-panels/texts.ts'
 
-export function renderVerdict(session: LabSession, texts: LabPanelsTexts, goToViolation: () => void): TemplateResult {
+export function renderVerdict(
+  session: LabSession,
+  texts: LabPanelsTexts,
+  runCommand: (command: 'toViolation' | 'toEnd') => void,
+): TemplateResult {
   const broken = session.brokenRuleCount
+  if (broken === 0 && rulesFailingAtEnd(session.run, session.position).length > 0)
+    return html`<button type="button" class="quiet-button verdict unknown" @click=${() => runCommand('toEnd')}>${texts.goToVerdict}</button>`
   const isThere = violationsOf(session.run)[0]?.position === session.position
   return broken
-    ? html`<button type="button" class="quiet-button verdict broken" aria-disabled=${isThere} @click=${goToViolation}>${texts.verdict(broken, session.areRulesDecided)}</button>`
+    ? html`<button type="button" class="quiet-button verdict broken" aria-disabled=${isThere} @click=${() => runCommand('toViolation')}>${texts.verdict(broken, session.areRulesDecided)}</button>`
     : html`<p class="verdict ${broken === null ? 'unknown' : 'holds'}">${texts.verdict(broken, session.areRulesDecided)}</p>`
 }
 
@@ -27,6 +33,20 @@ export function renderBrokenRules(session: LabSession, labTexts: LabTexts): Temp
     ({ rule, evidence, position }) => html`<li class="verdict broken"><div>
       <button type="button" class="quiet-button" @click=${() => session.goTo(position)}>${labTexts.rules[rule]}</button>
       <small class="quiet">${translatedEvidence(labTexts, evidence)}</small></div></li>`,
+  )}</ul>`
+}
+
+/** Why no rule is broken yet, where the story has shown a failure. */
+export function renderUndecidedRules(
+  { run, position, brokenRuleCount }: LabSession,
+  labTexts: LabTexts,
+  texts: LabPanelsTexts,
+): TemplateResult | typeof nothing {
+  const rules = brokenRuleCount === 0 ? rulesFailingAtEnd(run, position) : []
+  if (rules.length === 0) return nothing
+  return html`<ul class="broken-rules">${rules.map(
+    rule => html`<li class="verdict unknown"><div><p>${labTexts.rules[rule]}</p>
+      <small class="quiet">${texts.decidedAtEnd}</small></div></li>`,
   )}</ul>`
 }
 
