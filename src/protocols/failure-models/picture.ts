@@ -22,6 +22,11 @@ export const names: DisplayNames = {
     'de {count} han oído la última alarma',
     'de {count} ouviram o último alarme',
   ],
+  cutOff: [
+    'Whoever is cut off counts as failed: no protocol can reach it, so no rule expects it to hear.',
+    'Quien está aislado cuenta como averiado: ningún protocolo puede llegar a él, así que ninguna regla espera que oiga.',
+    'Quem está isolado conta como falho: nenhum protocolo o alcança, então nenhuma regra espera que ele ouça.',
+  ],
   echo: ['{reason}?', '¿{reason}?', '{reason}?'],
 }
 
@@ -92,6 +97,7 @@ export const picture: ProtocolPicture<Siren, SirenNode, Latest> = {
               ]
             }),
           },
+          ...(partitions.length === 0 ? [] : [{ type: 'metric', text: text('cutOff') } as const]),
         ],
       }),
     }

@@ -13,7 +13,7 @@ const { always, alwaysAfterStep, eventually } = rulesFor<Siren, SirenNode, Siren
 export const rules = [
   eventually({
     id: 'R1',
-    says: 'If one hears the alarm, all who work hear it.',
+    says: 'If one hears the alarm, all hear it who work and are not cut off.',
     source: 'agreement',
     check(_memory, cluster) {
       const nodes = workingNodes(cluster).map(peer => [peer, cluster.node(peer)!.saved.alarms] as const)
@@ -68,7 +68,7 @@ export const rules = [
 
   eventually({
     id: 'R4',
-    says: 'If a node that works and has never lied sounds the alarm, all who work hear it.',
+    says: 'If a node that works and has never lied sounds the alarm, all hear it who work and are not cut off.',
     source: 'termination',
     memory: () => ({ latest: new Map<PeerId, number>(), liars: new Set<PeerId>() }),
     observe({ latest, liars }, event, cluster) {
