@@ -3,11 +3,7 @@
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 
 export const displayNames: DisplayNames = {
-  // Messages and timers
-  getPhoto: ['your photo?', '¿tu foto?', 'sua foto?'],
-  photo: ['photo', 'foto', 'foto'],
-  unchanged: ['you have it', 'ya la tienes', 'você já tem'],
-  forbidden: ['no', 'no', 'não'],
+  // Timers
   ask: ['ask for photos', 'pedir fotos', 'pedir fotos'],
   patienceEnds: ['end of patience', 'fin de la paciencia', 'fim da paciência'],
   // Requests and events

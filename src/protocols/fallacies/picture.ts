@@ -1,5 +1,6 @@
 // The picture of the photo wall: what each laptop has taken, and what hangs on the wall.
 
+import type { PeerId } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { PictureCell } from '../../pictures/model/marks.ts'
@@ -32,10 +33,17 @@ export const names: DisplayNames = {
   'fallacy.homogeneous': ['the network is homogeneous', 'la red es homogénea', 'a rede é homogênea'],
   believes: ['The wall believes: “{fallacy}”', 'El mural cree: «{fallacy}»', 'O mural acredita: “{fallacy}”'],
   wall: ['wall', 'mural', 'mural'],
-  taken: ['photo', 'foto', 'foto'],
+  taken: ['its photo', 'su foto', 'sua foto'],
+  onTheWay: ['on the way', 'en camino', 'a caminho'],
+  'photos.one': ['photo on the wall', 'foto en el mural', 'foto no mural'],
+  'sentPhotos.one': ['photo sent', 'foto enviada', 'foto enviada'],
+  getPhoto: ['your photo?', '¿tu foto?', 'sua foto?'],
+  photo: ['photo', 'foto', 'foto'],
+  unchanged: ['you have it', 'ya la tienes', 'você já tem'],
+  forbidden: ['no', 'no', 'não'],
   photos: ['photos on the wall', 'fotos en el mural', 'fotos no mural'],
   sentPhotos: ['photos sent', 'fotos enviadas', 'fotos enviadas'],
-  kilobytes: ['kilobytes sent', 'kilobytes enviados', 'kilobytes enviados'],
+  kilobytes: ['kB sent', 'kB enviados', 'kB enviados'],
 }
 
 interface Memory {
@@ -43,15 +51,20 @@ interface Memory {
   sentPhotos: number
   /** Somebody has seen the wall. */
   isShown: boolean
+  /** By laptop: the type of its latest message, to or from the wall, if that was lost. */
+  readonly lost: Map<PeerId, string>
 }
 
 /** A message without a photo has about so many. */
 const messageBytes = 20
 
 export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
-  memory: () => ({ sentBytes: 0, sentPhotos: 0, isShown: false }),
+  memory: () => ({ sentBytes: 0, sentPhotos: 0, isShown: false, lost: new Map() }),
 
   observe(memory, event) {
+    if (event.type === 'lost') memory.lost.set(event.from === wall ? event.to : event.from, event.message.type)
+    if (event.type === 'step' && event.input.type === 'message')
+      memory.lost.delete(event.node === wall ? event.input.from : event.node)
     for (const effect of event.type === 'step' ? event.effects : []) {
       if (effect.type === 'emit' && effect.event.type === 'shown') memory.isShown = true
       if (effect.type !== 'send') continue
@@ -78,35 +91,38 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
         parts: [
           {
             type: 'row',
-            parts: [
-              { type: 'metric', value: isHidden ? 0 : (hanging?.photos.size ?? 0), text: text('photos') },
-              ...traffic(),
-            ],
+            parts: [photoCount(isHidden ? 0 : (hanging?.photos.size ?? 0), 'photos'), ...traffic()],
           },
           {
             type: 'cells',
-            isCompact: true, // so that a phone shows every laptop
-            columns: others,
-            rows: [
-              { header: text('taken'), cells: owners.map(({ state }) => takenBy(state)) },
-              { header: first!, cells: owners.map(({ id, state }) => onWall(id, state)) },
-            ],
-            messages: messages.map(({ id, from, to, progress, isLost, body }) => ({
-              id,
-              from,
-              to,
-              progress,
-              isLost,
-              ...(body.type === 'photo' && { hue: 'blue' as const }),
+            columns: [text('taken'), text('onTheWay'), first!],
+            rows: owners.map(({ id, state }, index) => ({
+              header: others[index]!,
+              cells: [takenBy(state), onTheWay(id), onWall(id, state)],
             })),
           },
         ],
       }),
     }
 
+    function photoCount(value: number, name: 'photos' | 'sentPhotos'): Picture {
+      return { type: 'metric', value, text: text(value === 1 ? `${name}.one` : name) }
+    }
+
+    /** A cell, since arrows between a laptop and the wall would cross the other laptops. */
+    function onTheWay(id: PeerId): PictureCell | null {
+      const own = messages.filter(({ from, to, isLost }) => !isLost && (from === id || to === id))
+      const photos = own.flatMap(({ body }) => (body.type === 'photo' ? [nameOf(body.subject)] : []))
+      const times = photos.length > 1 ? `${photos.length} × ` : ''
+      if (photos.length > 0) return { text: `${times}${photos.at(-1)} →`, hue: 'blue', status: 'pending' }
+      const [latest, lost] = [own.at(-1)?.body.type, memory.lost.get(id)]
+      if (latest === undefined) return lost === undefined ? null : { text: text(lost), status: 'lost' }
+      return { text: latest === 'getPhoto' ? `← ${text(latest)}` : `${text(latest)} →`, status: 'plain' }
+    }
+
     /** Only where the fallacy is about it. */
     function traffic(): readonly Picture[] {
-      if (fallacy === 'noCost') return [{ type: 'metric', value: memory.sentPhotos, text: text('sentPhotos') }]
+      if (fallacy === 'noCost') return [photoCount(memory.sentPhotos, 'sentPhotos')]
       if (fallacy !== 'endlessBandwidth') return []
       return [{ type: 'metric', value: Math.round(memory.sentBytes / 100) / 10, text: text('kilobytes') }]
     }
@@ -116,7 +132,7 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
       return { text: nameOf(owner.saved.subject), status: owner.saved.isPrivate ? 'closed' : 'pending' }
     }
 
-    function onWall(id: (typeof owners)[number]['id'], owner: PhotoWallNode | undefined): PictureCell {
+    function onWall(id: PeerId, owner: PhotoWallNode | undefined): PictureCell {
       const photo = isHidden ? undefined : hanging?.photos.get(id)
       if (photo === undefined) return { status: 'missing' }
       const isOld = owner?.role === 'owner' && photo.version < owner.saved.version
