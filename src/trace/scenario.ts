@@ -74,6 +74,8 @@ export interface Scenario<V extends Vocabulary = any, Options = any> {
   readonly keyMoments?: readonly KeyMoment<V>[]
   /** A lab opens with this scenario; by default with the first one. */
   readonly isOpening?: true
+  /** The name of the same scenario with a fault, which a reader can switch on. */
+  readonly withFault?: string
   /** Ids of the rules that this scenario breaks on purpose, because it exceeds what the protocol tolerates. */
   readonly breaks?: readonly string[]
 }

@@ -86,6 +86,7 @@ export const en: LabPanelsTexts = {
   withoutMutant: 'Without the bug',
   compareWith: 'Compare with',
   nothing: 'nothing',
+  withFault: 'With the fault',
   randomFaults: 'Random faults',
   options: 'Protocol options',
   defaultOptions: 'Default options',

@@ -86,6 +86,7 @@ export const es: LabPanelsTexts = {
   withoutMutant: 'Sin el error',
   compareWith: 'Comparar con',
   nothing: 'nada',
+  withFault: 'Con el fallo',
   randomFaults: 'Fallos aleatorios',
   options: 'Opciones del protocolo',
   defaultOptions: 'Opciones predeterminadas',

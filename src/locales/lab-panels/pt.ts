@@ -87,6 +87,7 @@ export const pt: LabPanelsTexts = {
   withoutMutant: 'Sem o erro',
   compareWith: 'Comparar com',
   nothing: 'nada',
+  withFault: 'Com a falha',
   randomFaults: 'Falhas aleatórias',
   options: 'Opções do protocolo',
   defaultOptions: 'Opções padrão',

@@ -62,6 +62,7 @@ export interface LabPanelsTexts {
   readonly withoutMutant: string
   readonly compareWith: string
   readonly nothing: string
+  readonly withFault: string
   readonly randomFaults: string
   readonly options: string
   readonly defaultOptions: string

@@ -1,11 +1,24 @@
 // Rules of the photo wall: each fallacy breaks one.
 
-import { received, sent } from '../../checkers/rules/completed-step.ts'
-import { rulesFor } from '../../checkers/rules/rule.ts'
+import { type CompletedStep, completedStep, received, sent } from '../../checkers/rules/completed-step.ts'
+import { type Finding, rulesFor } from '../../checkers/rules/rule.ts'
 import { type PhotoWallNode, type PhotoWallOptions, roles } from './protocol.ts'
 import type { PhotoWall } from './schemas.ts'
 
-const { alwaysAfterStep, sometimesAfterStep } = rulesFor<PhotoWall, PhotoWallNode, PhotoWallOptions>()
+const { always, alwaysAfterStep, sometimesAfterStep } = rulesFor<PhotoWall, PhotoWallNode, PhotoWallOptions>()
+
+/** Waste does no harm until the bandwidth is limited. From then on each step is checked. */
+const onLimitedLine = (id: string, says: string, check: (step: CompletedStep<PhotoWall, PhotoWallNode>) => Finding) =>
+  always({
+    id,
+    says,
+    memory: () => ({ isLimited: false }),
+    check(memory, event, cluster) {
+      if (event.type === 'fault' && event.fault.type === 'bandwidth') memory.isLimited = event.fault.bytesPerMs > 0
+      const step = completedStep(event, cluster)
+      return step === null || !memory.isLimited || check(step)
+    },
+  })
 
 export const rules = [
   alwaysAfterStep({
@@ -21,20 +34,23 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R2',
-    says: 'All are asked at once, so that nobody waits for the sum of all delays.',
-    check: (_options, { node, input }) =>
-      node.role !== 'wall' ||
-      input.type !== 'timer' ||
-      node.unasked.length === 0 ||
-      'the wall asks one after the other',
+    says: 'All are asked within a tenth of a second, so that nobody waits for the sum of all delays.',
+    /** Since when somebody is still to be asked. */
+    memory: () => ({ sinceMs: null as number | null }),
+    check(memory, { node, input }, { nowMs }) {
+      if (node.role !== 'wall') return true
+      const sinceMs = input.type === 'start' ? nowMs : (memory.sinceMs ?? nowMs)
+      memory.sinceMs = node.unasked.length === 0 ? null : sinceMs
+      return nowMs - sinceMs <= 100 || 'the wall asks one after the other'
+    },
   }),
 
-  alwaysAfterStep({
-    id: 'R3',
-    says: 'The wall asks for photos that are as small as it shows them.',
-    check: (_options, { effects }) =>
+  onLimitedLine(
+    'R3',
+    'On a slow or metered line, the wall asks for photos that are as small as it shows them.',
+    ({ effects }) =>
       sent(effects, 'getPhoto').every(({ message }) => message.isSmall) || 'the wall asks for large photos',
-  }),
+  ),
 
   alwaysAfterStep({
     id: 'R4',
@@ -66,16 +82,12 @@ export const rules = [
     },
   }),
 
-  alwaysAfterStep({
-    id: 'R6',
-    says: 'No photo is sent again that the wall has.',
-    check(_options, { node, effects }) {
-      if (node.role !== 'wall') return true
-      const again = sent(effects, 'getPhoto').find(
-        ({ to, message }) => message.knownVersion < (node.photos.get(to)?.version ?? 0),
-      )
-      return again === undefined || `${again.to} has to send the same photo again`
-    },
+  onLimitedLine('R6', 'On a slow or metered line, no photo is sent again that the wall has.', ({ node, effects }) => {
+    if (node.role !== 'wall') return true
+    const again = sent(effects, 'getPhoto').find(
+      ({ to, message }) => message.knownVersion < (node.photos.get(to)?.version ?? 0),
+    )
+    return again === undefined || `${again.to} has to send the same photo again`
   }),
 
   alwaysAfterStep({

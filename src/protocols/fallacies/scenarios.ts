@@ -1,8 +1,9 @@
-// Scenarios of the photo wall: each believes one of the eight fallacies, in a network where it is wrong.
+// Scenarios of the photo wall: each believes one of the eight fallacies, without and with the fault that makes it wrong.
 
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
+import { captionsAtHome } from './at-home.ts'
 import { type PhotoWallOptions, wall } from './protocol.ts'
 import type { PhotoWall, Subject } from './schemas.ts'
 
@@ -35,6 +36,11 @@ const liarAt = (atMs: number): ScriptLine<PhotoWall> => ({
   },
 })
 
+const limitLineAt = (atMs: number, bytesPerMs: number): ScriptLine<PhotoWall> => ({
+  atMs,
+  fault: { type: 'bandwidth', bytesPerMs },
+})
+
 const classRoom = { nodeCount: 6, durationMs: 9_000, network: networkLatency(40, 40) } as const
 const seen = { node: wall, emits: 'shown' } as const
 
@@ -57,9 +63,12 @@ const visitors: Workload<PhotoWall, { next: Operation }> = {
     next === 'look' ? wall : random.pick(members.filter(member => member !== wall)),
 }
 
-export const scenarios: readonly Scenario<PhotoWall, PhotoWallOptions>[] = [
+type WallScenario = Scenario<PhotoWall, PhotoWallOptions>
+
+const withFaults: readonly WallScenario[] = [
   {
     name: 'the-network-is-reliable',
+    isOpening: true,
     description: 'The wall asks each laptop for its photo, once. One of its questions is lost.',
     ...classRoom,
     options: { fallacy: 'reliable' },
@@ -105,7 +114,7 @@ export const scenarios: readonly Scenario<PhotoWall, PhotoWallOptions>[] = [
     description: 'The wall gets all photos in full size, over a slow line.',
     ...classRoom,
     options: { fallacy: 'endlessBandwidth' },
-    script: [{ atMs: 10, fault: { type: 'bandwidth', bytesPerMs: 1 } }, ...photos, lookAt(600)],
+    script: [limitLineAt(10, 1), ...photos, lookAt(600)],
     breaks: ['R3'],
     keyMoments: [
       {
@@ -177,7 +186,7 @@ export const scenarios: readonly Scenario<PhotoWall, PhotoWallOptions>[] = [
     description: 'The wall gets all photos every second and a half, and somebody pays for it.',
     ...classRoom,
     options: { fallacy: 'noCost' },
-    script: photos,
+    script: [limitLineAt(10, 100), ...photos],
     breaks: ['R6'],
     keyMoments: [
       {
@@ -209,6 +218,24 @@ export const scenarios: readonly Scenario<PhotoWall, PhotoWallOptions>[] = [
       },
     ],
   },
+]
+
+/** The same wall and photos, in a network in which its fallacy is true. */
+const atHome = ({ name, options = {} }: WallScenario): WallScenario => ({
+  name: `at-home-${name}`,
+  description: 'The same wall at home, where nothing goes wrong.',
+  ...classRoom,
+  network: networkLatency(1, 1),
+  options,
+  script: [...photos, lookAt(4_000)],
+  withFault: name,
+  keyMoments: [
+    { name: `at-home-${name}`, title: 'At home', caption: captionsAtHome[name]!, when: seen, isOpening: true },
+  ],
+})
+
+export const scenarios: readonly WallScenario[] = [
+  ...withFaults.flatMap(scenario => [atHome(scenario), scenario]),
   {
     name: 'believe-nothing',
     description: 'All of this goes wrong at once. But this wall has believed nothing of it.',
@@ -220,6 +247,7 @@ export const scenarios: readonly Scenario<PhotoWall, PhotoWallOptions>[] = [
       { atMs: 300, fault: { type: 'pause', node: n5 } },
       { atMs: 400, fault: { type: 'cut', from: wall, to: n2 } },
       { atMs: 1_000, fault: { type: 'heal' } },
+      limitLineAt(1_100, 100),
       { atMs: 3_000, fault: { type: 'join', node: n7 } },
       lookAt(4_000),
     ],
@@ -240,6 +268,7 @@ export const scenarios: readonly Scenario<PhotoWall, PhotoWallOptions>[] = [
     nodeCount: 5,
     durationMs: 4_000,
     options: { askMs: 100, patienceMs: 200 },
+    script: [limitLineAt(0, 100)],
     workload: visitors,
   },
 ]

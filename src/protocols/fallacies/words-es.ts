@@ -7,15 +7,23 @@ export const words: LabTexts = {
   says: 'En casa las ocho son ciertas. Cada una de ellas falla en la primera clase.',
   rules: {
     R1: 'A quien está se le pregunta otra vez, hasta que su foto está en el mural.',
-    R2: 'Se pregunta a todos a la vez, para que nadie espere la suma de todos los retrasos.',
-    R3: 'El mural pide fotos tan pequeñas como las muestra.',
+    R2: 'Se pregunta a todos en una décima de segundo, para que nadie espere la suma de todos los retrasos.',
+    R3: 'En una línea lenta o de pago, el mural pide fotos tan pequeñas como las muestra.',
     R4: 'La foto de cada portátil es una que él ha hecho.',
     R5: 'No se pregunta otra vez a quien ha dicho «no».',
-    R6: 'No se envía otra vez ninguna foto que el mural tenga.',
+    R6: 'En una línea lenta o de pago, no se envía otra vez ninguna foto que el mural tenga.',
     R7: 'Quien mira el mural espera un tiempo limitado, aunque alguien sea lento.',
     R8: 'Alguien ve el mural aunque falta una foto.',
   },
   scenarioTitles: {
+    'at-home-the-network-is-reliable': 'En casa la red es fiable',
+    'at-home-latency-is-zero': 'En casa la latencia es cero',
+    'at-home-bandwidth-is-infinite': 'En casa el ancho de banda es infinito',
+    'at-home-the-network-is-secure': 'En casa la red es segura',
+    'at-home-topology-does-not-change': 'En casa la topología no cambia',
+    'at-home-there-is-one-administrator': 'En casa hay un solo administrador',
+    'at-home-transport-cost-is-zero': 'En casa el transporte no cuesta nada',
+    'at-home-the-network-is-homogeneous': 'En casa la red es homogénea',
     'the-network-is-reliable': 'La red es fiable',
     'latency-is-zero': 'La latencia es cero',
     'bandwidth-is-infinite': 'El ancho de banda es infinito',
@@ -28,6 +36,14 @@ export const words: LabTexts = {
     'busy-wall': 'Mural concurrido',
   },
   scenarios: {
+    'at-home-the-network-is-reliable': 'El mismo mural en casa, donde nada sale mal.',
+    'at-home-latency-is-zero': 'El mismo mural en casa, donde nada sale mal.',
+    'at-home-bandwidth-is-infinite': 'El mismo mural en casa, donde nada sale mal.',
+    'at-home-the-network-is-secure': 'El mismo mural en casa, donde nada sale mal.',
+    'at-home-topology-does-not-change': 'El mismo mural en casa, donde nada sale mal.',
+    'at-home-there-is-one-administrator': 'El mismo mural en casa, donde nada sale mal.',
+    'at-home-transport-cost-is-zero': 'El mismo mural en casa, donde nada sale mal.',
+    'at-home-the-network-is-homogeneous': 'El mismo mural en casa, donde nada sale mal.',
     'the-network-is-reliable': 'El mural pide a cada portátil su foto, una vez. Una de sus preguntas se pierde.',
     'latency-is-zero':
       'Los portátiles están en otro continente. El mural espera cada foto antes de pedir la siguiente.',
@@ -57,6 +73,41 @@ export const words: LabTexts = {
     refused: '{owner} no enseña sus fotos a nadie.',
   },
   keyMoments: {
+    'at-home-the-network-is-reliable': {
+      title: 'En casa',
+      caption:
+        'En casa no se pierde ningún mensaje, así que basta preguntar una vez. En clase se perderá una pregunta.',
+    },
+    'at-home-latency-is-zero': {
+      title: 'En casa',
+      caption:
+        'En casa una respuesta no tarda nada, así que preguntar uno por uno es rápido. En clase los portátiles estarán en otro continente.',
+    },
+    'at-home-bandwidth-is-infinite': {
+      title: 'En casa',
+      caption: 'En casa las fotos a tamaño completo llegan al momento. En clase la línea será lenta.',
+    },
+    'at-home-the-network-is-secure': {
+      title: 'En casa',
+      caption: 'En casa nadie miente, así que cada foto es lo que dice quien la envía. En clase un portátil mentirá.',
+    },
+    'at-home-topology-does-not-change': {
+      title: 'En casa',
+      caption: 'En casa todos los portátiles están desde el principio. En clase alguien llegará tarde.',
+    },
+    'at-home-there-is-one-administrator': {
+      title: 'En casa',
+      caption: 'En casa todos los portátiles son tuyos, y ninguno dice «no». En clase otra persona decidirá sobre uno.',
+    },
+    'at-home-transport-cost-is-zero': {
+      title: 'En casa',
+      caption: 'En casa no cuesta nada recibir las mismas fotos una y otra vez. En clase la línea se pagará por uso.',
+    },
+    'at-home-the-network-is-homogeneous': {
+      title: 'En casa',
+      caption:
+        'En casa todos los portátiles son igual de rápidos, así que esperar a todos no cuesta nada. En clase uno viejo se dormirá.',
+    },
     'one-question-is-lost': {
       title: 'Falta una',
       caption:

@@ -7,15 +7,23 @@ export const words: LabTexts = {
   says: 'Em casa as oito são verdade. Cada uma delas falha na primeira aula.',
   rules: {
     R1: 'Quem está ali é perguntado de novo, até que sua foto esteja no mural.',
-    R2: 'Pergunta-se a todos de uma vez, para que ninguém espere a soma de todos os atrasos.',
-    R3: 'O mural pede fotos tão pequenas quanto as mostra.',
+    R2: 'Todos são consultados em um décimo de segundo, para que ninguém espere a soma de todos os atrasos.',
+    R3: 'Em uma linha lenta ou paga, o mural pede fotos tão pequenas quanto as mostra.',
     R4: 'A foto de cada notebook é uma que ele tirou.',
     R5: 'Não se pergunta de novo a quem disse “não”.',
-    R6: 'Nenhuma foto que o mural tem é enviada de novo.',
+    R6: 'Em uma linha lenta ou paga, nenhuma foto que o mural já tem é enviada de novo.',
     R7: 'Quem olha o mural espera por tempo limitado, embora alguém seja lento.',
     R8: 'Alguém vê o mural embora falte uma foto.',
   },
   scenarioTitles: {
+    'at-home-the-network-is-reliable': 'Em casa a rede é confiável',
+    'at-home-latency-is-zero': 'Em casa a latência é zero',
+    'at-home-bandwidth-is-infinite': 'Em casa a largura de banda é infinita',
+    'at-home-the-network-is-secure': 'Em casa a rede é segura',
+    'at-home-topology-does-not-change': 'Em casa a topologia não muda',
+    'at-home-there-is-one-administrator': 'Em casa há um só administrador',
+    'at-home-transport-cost-is-zero': 'Em casa o transporte não custa nada',
+    'at-home-the-network-is-homogeneous': 'Em casa a rede é homogênea',
     'the-network-is-reliable': 'A rede é confiável',
     'latency-is-zero': 'A latência é zero',
     'bandwidth-is-infinite': 'A largura de banda é infinita',
@@ -28,6 +36,14 @@ export const words: LabTexts = {
     'busy-wall': 'Mural movimentado',
   },
   scenarios: {
+    'at-home-the-network-is-reliable': 'O mesmo mural em casa, onde nada dá errado.',
+    'at-home-latency-is-zero': 'O mesmo mural em casa, onde nada dá errado.',
+    'at-home-bandwidth-is-infinite': 'O mesmo mural em casa, onde nada dá errado.',
+    'at-home-the-network-is-secure': 'O mesmo mural em casa, onde nada dá errado.',
+    'at-home-topology-does-not-change': 'O mesmo mural em casa, onde nada dá errado.',
+    'at-home-there-is-one-administrator': 'O mesmo mural em casa, onde nada dá errado.',
+    'at-home-transport-cost-is-zero': 'O mesmo mural em casa, onde nada dá errado.',
+    'at-home-the-network-is-homogeneous': 'O mesmo mural em casa, onde nada dá errado.',
     'the-network-is-reliable': 'O mural pede a cada notebook sua foto, uma vez. Uma de suas perguntas se perde.',
     'latency-is-zero': 'Os notebooks estão em outro continente. O mural espera cada foto antes de pedir a próxima.',
     'bandwidth-is-infinite': 'O mural recebe todas as fotos em tamanho real, por uma linha lenta.',
@@ -56,6 +72,41 @@ export const words: LabTexts = {
     refused: '{owner} não mostra suas fotos a ninguém.',
   },
   keyMoments: {
+    'at-home-the-network-is-reliable': {
+      title: 'Em casa',
+      caption: 'Em casa nenhuma mensagem se perde, então basta perguntar uma vez. Na aula uma pergunta vai se perder.',
+    },
+    'at-home-latency-is-zero': {
+      title: 'Em casa',
+      caption:
+        'Em casa uma resposta não demora nada, então perguntar um por um é rápido. Na aula os notebooks estarão em outro continente.',
+    },
+    'at-home-bandwidth-is-infinite': {
+      title: 'Em casa',
+      caption: 'Em casa as fotos em tamanho original chegam na hora. Na aula a linha será lenta.',
+    },
+    'at-home-the-network-is-secure': {
+      title: 'Em casa',
+      caption: 'Em casa ninguém mente, então cada foto é o que diz quem a envia. Na aula um notebook vai mentir.',
+    },
+    'at-home-topology-does-not-change': {
+      title: 'Em casa',
+      caption: 'Em casa todos os notebooks estão lá desde o começo. Na aula alguém vai chegar tarde.',
+    },
+    'at-home-there-is-one-administrator': {
+      title: 'Em casa',
+      caption:
+        'Em casa todos os notebooks são seus, e nenhum diz “não”. Na aula outra pessoa vai decidir sobre um deles.',
+    },
+    'at-home-transport-cost-is-zero': {
+      title: 'Em casa',
+      caption: 'Em casa não custa nada receber as mesmas fotos várias vezes. Na aula a linha será paga por uso.',
+    },
+    'at-home-the-network-is-homogeneous': {
+      title: 'Em casa',
+      caption:
+        'Em casa todos os notebooks são igualmente rápidos, então esperar por todos não demora. Na aula um antigo vai dormir.',
+    },
     'one-question-is-lost': {
       title: 'Falta uma',
       caption:

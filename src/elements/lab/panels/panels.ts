@@ -36,6 +36,7 @@ import { renderBranchTree } from './branch-tree.ts'
 import { BrokenRuleEvents } from './broken-rule-events.ts'
 import { renderChallengeList, renderCurrentChallenge } from './challenge-list.ts'
 import { createFaultCaptions } from './fault-captions.ts'
+import { renderFaultSwitch } from './fault-switch.ts'
 import { renderKeyboardShortcutsDialog } from './keyboard-shortcuts-dialog.ts'
 import { renderPredictionQuiz } from './prediction-quiz.ts'
 import { reconnectNetwork } from './reconnect-network.ts'
@@ -179,7 +180,7 @@ export class LabPanels {
   render(shown: ShownLab): TemplateResult {
     const { session, labTexts, challenge } = shown
     const { texts, code } = this.#language
-    return html`${renderFullRecording(session, texts, code)}
+    return html`${renderFullRecording(session, texts, code)}${renderFaultSwitch(session, texts, change => this.changeAttributes(session, change, null))}
       ${renderCurrentChallenge({ session, labTexts, texts, current: challenge, language: code })}
       ${this.#openSections.has('break') ? nothing : renderRequestForm(session)}<div class="bar sections">
         ${renderVerdict(session, texts, command => this.runCommand(command, session))}

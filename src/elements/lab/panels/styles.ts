@@ -102,7 +102,7 @@ export const panelsStyles = css`
     border-radius: var(--radius-cell);
     background: var(--ground);
   }
-  .setup .check { display: flex; align-items: center; gap: var(--space-2); min-block-size: 2.25rem; }
+  .check, .setup .check { display: flex; align-items: center; gap: var(--space-2); min-block-size: 2.25rem; }
   .with-button { display: flex; gap: var(--space-1); align-items: end; }
   .with-button > label { flex: 1; }
   .column { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-4); align-content: start; }

@@ -1,0 +1,22 @@
+// The switch between a scenario without a fault and the same one with it.
+
+import { html, nothing, type TemplateResult } from 'lit'
+import type { LabSession } from '../../../lab/interactive/session.ts'
+import type { LabPanelsTexts } from '../../../locales/lab-panels/texts.ts'
+import { defaultRun } from '../scenario-choice.ts'
+import type { LabAttributes } from '../session/experiment-from-attributes.ts'
+
+export function renderFaultSwitch(
+  { lab, run }: LabSession,
+  texts: LabPanelsTexts,
+  choose: (change: LabAttributes) => void,
+): TemplateResult | typeof nothing {
+  const current = run.header.scenario
+  const without = lab.scenarios.find(
+    ({ name, withFault }) => withFault !== undefined && (name === current || withFault === current),
+  )
+  if (without === undefined || run.backend !== 'simulated') return nothing
+  const isOn = current === without.withFault
+  return html`<label class="check"><input type="checkbox" role="switch" .checked=${isOn}
+    @change=${() => choose({ ...defaultRun, scenario: isOn ? without.name : without.withFault! })} />${texts.withFault}</label>`
+}
