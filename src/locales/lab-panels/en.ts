@@ -12,7 +12,7 @@ export const en: LabPanelsTexts = {
           ? 'All rules hold'
           : 'No rule is broken so far'
         : `${broken} ${broken === 1 ? 'rule is' : 'rules are'} broken`,
-  goToVerdict: 'Not decided yet: go to the end',
+  goToVerdict: 'Undecided: see the end',
   decidedAtEnd: 'This rule sets no deadline, so it breaks only if the run ends like this.',
   readerActions: {
     nodeHint: 'Select a node to crash it or cut it off.',

@@ -12,7 +12,7 @@ export const es: LabPanelsTexts = {
           ? 'Se cumplen todas las reglas'
           : 'Por ahora no se ha roto ninguna regla'
         : `${broken} ${broken === 1 ? 'regla incumplida' : 'reglas incumplidas'}`,
-  goToVerdict: 'Aún sin decidir: ir al final',
+  goToVerdict: 'Sin decidir: ver el final',
   decidedAtEnd: 'Esta regla no fija un plazo, así que solo se rompe si la ejecución termina así.',
   readerActions: {
     nodeHint: 'Elige un nodo para derribarlo o aislarlo.',

@@ -12,7 +12,7 @@ export const pt: LabPanelsTexts = {
           ? 'Todas as regras valem'
           : 'Nenhuma regra foi quebrada até agora'
         : `${broken} ${broken === 1 ? 'regra violada' : 'regras violadas'}`,
-  goToVerdict: 'Ainda sem decisão: ir ao fim',
+  goToVerdict: 'Sem decisão: ver o fim',
   decidedAtEnd: 'Esta regra não tem prazo, então só é violada se a execução terminar assim.',
   readerActions: {
     nodeHint: 'Escolha um nó para derrubá-lo ou isolá-lo.',

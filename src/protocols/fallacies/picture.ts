@@ -113,8 +113,8 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
     function onTheWay(id: PeerId): PictureCell | null {
       const own = messages.filter(({ from, to, isLost }) => !isLost && (from === id || to === id))
       const photos = own.flatMap(({ body }) => (body.type === 'photo' ? [nameOf(body.subject)] : []))
-      const times = photos.length > 1 ? `${photos.length} × ` : ''
-      if (photos.length > 0) return { text: `${times}${photos.at(-1)} →`, hue: 'blue', status: 'pending' }
+      const label = photos.length === 1 ? `${photos[0]} →` : `${photos.length} × ${photos.at(-1)}`
+      if (photos.length > 0) return { text: label, hue: 'blue', status: 'pending' }
       const [latest, lost] = [own.at(-1)?.body.type, memory.lost.get(id)]
       if (latest === undefined) return lost === undefined ? null : { text: text(lost), status: 'lost' }
       return { text: latest === 'getPhoto' ? `← ${text(latest)}` : `${text(latest)} →`, status: 'plain' }

@@ -285,7 +285,8 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=the-network-is-reliable',
     async follow(page, lab) {
       await expect(lab.locator('swarm-picture')).toContainText(/4\s*photos on the wall/) // the lab opens there
-      await lab.getByRole('switch', { name: 'With the fault' }).press('Space')
+      await tabTo(page, lab.getByRole('switch', { name: 'With the fault' }), 'Shift+Tab')
+      await page.keyboard.press('Space')
       await expect(lab.locator('swarm-picture')).toContainText(/5\s*photos on the wall/)
       await chooseScenario(page, lab, 'Latency is zero', 'latency-is-zero')
       await expect(lab.locator('swarm-picture')).toContainText(/2\s*photos on the wall/)

@@ -22,7 +22,8 @@ test.each([
 
 test('coins that have overtaken the call say so', () => {
   const { purses } = drawnAt('coins-overtake-the-call', 'counted-twice')
-  expect(purses.messages!.map(({ text }) => text)).toEqual(['count!', '4, overtaking', 'count!'])
+  const toN1 = purses.messages!.filter(({ to }) => purses.lanes[0]!.events!.some(({ id }) => id === to))
+  expect(toN1.map(({ from, text }) => `${from.slice(0, 2)}: ${text}`)).toEqual(['n2: 4, overtaking', 'n2: count!'])
 })
 
 test('what a rollback has undone stays crossed out while the nodes go on', () => {
