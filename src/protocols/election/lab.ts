@@ -11,5 +11,6 @@ export default defineLab({
   mutants,
   variedOptions: { algorithm: ['bully', 'ring'] },
   variedNodeCounts: [3, 4, 5],
-  explorationBounds: { requests: [{ type: 'elect' }] },
+  /** One election, from any node, in which no answer is late. A leader announces itself for ever, so the depth ends the search. */
+  explorationBounds: { requests: [{ type: 'elect' }], isSynchronous: true, depth: 9 },
 })

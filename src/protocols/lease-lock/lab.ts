@@ -16,5 +16,14 @@ export default defineLab({
     weights: { ...defaultFaultSchedule.weights, pause: 6, resume: 8, reorder: 14, crash: 3 },
   },
   variedOptions: { lockIn: ['ownServer', 'database', 'replicas'], leaseMs: [180, 300] },
-  explorationBounds: { requests: [{ type: 'append', slides: 'a' }] },
+  /** Two leases; four nodes have two authors. Timers fire in order, since a lease that may end at any time breaks R3. */
+  explorationBounds: {
+    requests: [
+      { type: 'append', slides: 'a' },
+      { type: 'append', slides: 'b' },
+    ],
+    isSynchronous: true,
+    depth: 100,
+    stateConstraint: node => node.role !== 'server' || node.saved.lock.token <= 2,
+  },
 })

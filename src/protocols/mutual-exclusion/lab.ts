@@ -17,5 +17,11 @@ export default defineLab({
     weights: { ...defaultFaultSchedule.weights, heal: 12, duplicate: 5, reorder: 8, crash: 8, restart: 30, resume: 15 },
   },
   variedOptions: { algorithm: ['ricartAgrawala', 'centralCoordinator', 'tokenRing'], insideMs: [20, 300] },
-  explorationBounds: { requests: [{ type: 'enter' }, { type: 'enter' }] },
+  /** Two requests; a token goes round once. */
+  explorationBounds: {
+    requests: [{ type: 'enter' }, { type: 'enter' }],
+    depth: 30,
+    messagesInFlightMax: 2,
+    stateConstraint: ({ saved }) => saved.tokenNumber <= 3,
+  },
 })

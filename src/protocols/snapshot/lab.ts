@@ -11,5 +11,10 @@ export default defineLab({
   rules,
   mutants,
   variedOptions: { method: ['chandyLamport', 'laiYang'] },
-  explorationBounds: { requests: [{ type: 'count' }, { type: 'pay', to: peerId('n1'), coins: 1 }] },
+  /** One count and one payment. With two nodes the search is complete. */
+  explorationBounds: {
+    requests: [{ type: 'count' }, { type: 'pay', to: peerId('n1'), coins: 1 }],
+    depth: 30,
+    messagesInFlightMax: 2,
+  },
 })

@@ -22,4 +22,6 @@ export default defineLab({
   variedNodeCounts: [3, 4, 5],
   // With few proposals in each epoch, many faults hit an election or a synchronization.
   variedOptions: { snapshotThreshold: [4, 32], proposalsPerEpochMax: [3, 20, 2 ** 32 - 1] },
+  /** Election, discovery and synchronization of the first leader, which take nine events. No commands. */
+  explorationBounds: { isSynchronous: true, messagesInFlightMax: 1, depth: 14 },
 })
