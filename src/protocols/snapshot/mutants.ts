@@ -30,7 +30,7 @@ export const mutants: readonly Mutant<SnapshotOptions, SnapshotDecisions>[] = [
     name: 'stopsTooEarly',
     description: 'Stops writing down what arrives as soon as all have called.',
     breaks: 'R1',
-    demonstration: { scenario: 'busy-market', seed: 7, hasRandomFaults: true },
+    demonstration: { scenario: 'busy-market', seed: 25, hasRandomFaults: true },
     options: { method: 'laiYang' },
     decisions: { isChannelDone: marker => marker !== undefined },
   },
