@@ -100,22 +100,6 @@ export function violationsOf(run: Run): readonly Extract<RunMoment, { type: 'vio
   return violations.toSorted((left, right) => left.position - right.position || isOfMutant(right) - isOfMutant(left))
 }
 
-/**
- * The ids of the `eventually` rules that the scenario is written to break, from its last key moment until the end of the run
- * decides them: its caption tells of a failure that no rule has reported yet.
- */
-export function rulesFailingAtEnd(run: Run, position: number): readonly string[] {
-  const { scenario, declared, found, describedLength } = keyMomentsOf(run)
-  const isStoryTold = describedLength === Infinity && position >= (found[declared.length - 1]?.position ?? Infinity)
-  if (!isStoryTold) return []
-  return run.ruleVerdicts
-    .reportsAt(position)
-    .filter(
-      ({ id, type, verdict }) => type === 'eventually' && verdict.type === 'unknown' && scenario?.breaks?.includes(id),
-    )
-    .map(({ id }) => id)
-}
-
 /** What the reader did, in order. */
 export function readerActionsOf({
   actions,

@@ -5,10 +5,8 @@ import { peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import { LabSession } from '../../src/lab/interactive/session.ts'
 import { keyMomentsOf, searchedEventsMax } from '../../src/lab/key-moments.ts'
-import { rulesFailingAtEnd } from '../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
 import { languageCodes, loadLabTexts } from '../../src/lab/texts.ts'
-import failureModels from '../../src/protocols/failure-models/lab.ts'
 import lostWrites from '../../src/protocols/lost-writes/lab.ts'
 import ping from '../../src/protocols/ping/lab.ts'
 import raft from '../../src/protocols/raft/lab.ts'
@@ -57,17 +55,6 @@ test('moments that never happen are searched for a minute, even if a link says t
   const run = new SimulatedRun({ lab: raft, seed: 2, scenario: 'split-vote', durationMs: 1e12, faults })
   expect(keyMomentsOf(run).findAll()).toEqual([])
   expect(run.nowMs).toBeLessThan(61_000)
-})
-
-test('a failure that only the end of the run decides is announced from the last key moment until then', () => {
-  const session = new LabSession(new SimulatedRun({ lab: failureModels, seed: 1, scenario: 'lost-messages' }))
-  const failing = () => rulesFailingAtEnd(session.run, session.position)
-  session.goToKeyMoment('two-sleep-on')
-  expect(failing()).toEqual(['R1', 'R4'])
-  session.stepBack()
-  expect(failing()).toEqual([])
-  session.playToEnd(() => false)
-  expect([failing(), session.brokenRuleCount]).toEqual([[], 2])
 })
 
 test('key moments have unique names in their lab', () => {

@@ -3,7 +3,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
-import { momentsOf, rulesFailingAtEnd, violationsOf } from '../../../lab/player-moments.ts'
+import { keyMomentsOf } from '../../../lab/key-moments.ts'
+import { momentsOf, violationsOf } from '../../../lab/player-moments.ts'
+import type { Run } from '../../../lab/run-interface.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
 import { type LabTexts, translatedEvidence } from '../../../lab/texts.ts'
 import type { LabPanelsTexts } from '../../../locales/lab-panels/texts.ts'
@@ -48,6 +50,22 @@ export function renderUndecidedRules(
     rule => html`<li class="verdict unknown"><div><p>${labTexts.rules[rule]}</p>
       <small class="quiet">${texts.decidedAtEnd}</small></div></li>`,
   )}</ul>`
+}
+
+/**
+ * The ids of the `eventually` rules that the scenario is written to break, from its last key moment until the end of the run
+ * decides them: its caption tells of a failure that no rule has reported yet.
+ */
+export function rulesFailingAtEnd(run: Run, position: number): readonly string[] {
+  const { scenario, declared, found, describedLength } = keyMomentsOf(run)
+  const isStoryTold = describedLength === Infinity && position >= (found[declared.length - 1]?.position ?? Infinity)
+  if (!isStoryTold) return []
+  return run.ruleVerdicts
+    .reportsAt(position)
+    .filter(
+      ({ id, type, verdict }) => type === 'eventually' && verdict.type === 'unknown' && scenario?.breaks?.includes(id),
+    )
+    .map(({ id }) => id)
 }
 
 export function renderFullRecording(
