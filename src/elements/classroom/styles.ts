@@ -11,7 +11,7 @@ export const classroomStyles = css`
   .trouble { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-3); overflow-wrap: anywhere; }
   .news { border-inline-start: 4px solid var(--ink); padding-inline-start: var(--space-3); font-weight: 600; }
   .bar, .row { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); }
-  .bar { align-items: center; }
+  .bar, .trouble.row { align-items: center; }
   .bar label { flex: 1 1 9rem; max-inline-size: 16rem; }
   .bar > :last-child { margin-inline-start: auto; }
   label { display: grid; gap: var(--space-1); font-size: var(--small); font-weight: 600; min-inline-size: 0; }
@@ -27,9 +27,10 @@ export const classroomStyles = css`
     font-size: var(--text);
     font-weight: 400;
   }
+  .row > .check { padding-block: var(--space-2); }
   .check input { flex: none; inline-size: 1.125rem; block-size: 1.125rem; accent-color: var(--accent); }
   button { min-block-size: 2.75rem; }
-  form { display: grid; justify-items: start; gap: var(--space-2); }
+  form, .start { display: grid; justify-items: start; gap: var(--space-2); }
   form.row { display: flex; }
   form > label:not(.nodes) { inline-size: 100%; max-inline-size: 26rem; }
   .nodes input { inline-size: 6rem; }
@@ -44,7 +45,7 @@ export const classroomStyles = css`
   .address { font-size: clamp(var(--large), 2.4cqi, var(--display)); font-weight: 700; line-height: 1.3; margin-block-end: var(--space-3); }
   .class-code { font: 700 clamp(2rem, 9cqi, 6rem) / 1.2 var(--mono); letter-spacing: 0.02em; white-space: nowrap; }
 
-  .lesson, .shown, .class { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--space-3); }
+  .lesson, .shown, .class, .followed { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--space-3); }
   .lesson { gap: var(--space-5); }
   .class { gap: var(--space-4); }
   swarm-lab[compact] { pointer-events: none; }
@@ -57,8 +58,8 @@ export const classroomStyles = css`
   .seat[aria-pressed='true'] { border-color: var(--ink); }
   .seat.left { border-style: dashed; color: var(--quiet); }
   .seat.asleep { background: var(--hatching); }
-  .seat[data-side='0'] { border-inline-start: 6px solid var(--blue); }
-  .seat[data-side='1'] { border-inline-end: 6px solid var(--vermillion); }
+  .seat[data-side='A'] { border-inline-start: 6px solid var(--blue); }
+  .seat[data-side='B'] { border-inline-end: 6px solid var(--vermillion); }
   .line { position: absolute; inset: 0; inline-size: 100%; block-size: 100%; pointer-events: none; }
   .line line { stroke: var(--ink); stroke-width: 3; stroke-dasharray: 8 6; }
   .details { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); padding: var(--space-3); border-radius: var(--radius-surface); background: var(--raised); }
@@ -66,7 +67,7 @@ export const classroomStyles = css`
   .ballot { padding: var(--space-3); border: 2px solid var(--ink); border-radius: var(--radius-surface); }
   .ballot h3, .question { font-size: var(--large); font-weight: 600; line-height: 1.3; overflow-wrap: anywhere; }
   .options { font-size: var(--large); list-style: disc inside; overflow-wrap: anywhere; }
-  .choices { display: grid; gap: var(--space-2); }
+  .choices { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 9rem), 1fr)); gap: var(--space-2); }
   .choices button { min-block-size: 3rem; text-align: start; overflow-wrap: anywhere; }
   .choices [aria-pressed='true'] { border-color: var(--accent); box-shadow: inset 0 0 0 1px var(--accent); font-weight: 600; }
   .counts { display: grid; grid-template-columns: fit-content(45%) minmax(0, 1fr) auto; gap: var(--space-2) var(--space-3); align-items: center; }
@@ -83,5 +84,10 @@ export const classroomStyles = css`
   }
   @container (min-width: 64rem) {
     .lesson { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr); }
+    .followed:has(.ballot + swarm-lab:not([beside])) { grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); align-items: start; gap: var(--space-5); }
+  }
+  /* Compared runs stand side by side only in a lab of 60rem. */
+  @container (64rem <= width < 100rem) {
+    .lesson:has(swarm-lab[beside]) { grid-template-columns: minmax(0, 1fr); }
   }
 `

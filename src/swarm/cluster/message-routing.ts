@@ -153,7 +153,8 @@ export class MessageRouter<V extends Vocabulary, Node> {
     for (const node of status.hostedNodes) {
       if (this.#migrator.isMoving(node)) this.#migrator.removeNode(replica, node)
       const isBack = previous?.hostedNodes.includes(node) !== true && replica.isPaused(node)
-      if (isBack && this.#placement.isCoordinator) replica.inject({ type: 'resume', node })
+      const isHost = !replica.environment.hosts.has(node) && this.#placement.participantHosting(node) === from
+      if (isBack && isHost && this.#placement.isCoordinator) replica.inject({ type: 'resume', node })
     }
     void this.#logFetcher.fetchMissingEntries(replica, from, status.writer, status.entryCount)
     this.#options.placementChanged()
@@ -181,7 +182,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     if (performance.now() - this.#logSentMs >= logDelayPerParticipantMs * this.otherParticipants.length)
       this.sendLog(replica)
     const endMs = performance.now() + mergeDurationMsMax
-    replica.mergedLog.mergeReady(this.#placement.otherParticipants.length === 0, () => performance.now() > endMs)
+    replica.mergedLog.mergeReady(this.otherParticipants.length === 0, () => performance.now() > endMs)
     for (const node of replica.hostedNodes)
       if (replica.isStartMerged(node) && this.#placement.isStartedElsewhere(node))
         this.#migrator.removeNode(replica, node)
@@ -193,12 +194,12 @@ export class MessageRouter<V extends Vocabulary, Node> {
    * to its effects. Not as a broadcast of the room, which a large room signs and forwards, at ten times the cost.
    */
   sendLog(replica: LocalReplica<V, Node>): void {
-    if (!replica.hasBatchToSend) return
-    this.#logSentMs = performance.now()
-    const { epoch } = replica.options
-    for (const batch of replica.takeUnsentBatches())
-      for (const participant of this.otherParticipants)
+    const [{ epoch }, { otherParticipants }] = [replica.options, this.#placement]
+    for (const batch of replica.ownLog.takeUnsentBatches(otherParticipants.length)) {
+      this.#logSentMs = performance.now()
+      for (const participant of otherParticipants)
         void this.#options.channel.send(participant, { type: 'logEntries', epoch, writer: replica.writer, ...batch })
+    }
   }
 
   /** False when no page is known to host the node, or the limit of unsent bytes is reached. */
@@ -266,7 +267,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
         return mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
       case 'logEntries':
         if (request.writer !== replica.writer) return { type: 'logEntries', entries: [], watermarkUs: 0 }
-        return { type: 'logEntries', ...replica.ownLogFrom(request.first) }
+        return { type: 'logEntries', ...replica.ownLog.batchFrom(request.first) }
       case 'time':
         return { type: 'time', nowUs: replica.options.clock.nowUs }
       case 'request': {
@@ -291,7 +292,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     return {
       epoch: replica?.options.epoch ?? null,
       writer: replica?.writer ?? '',
-      entryCount: replica?.sentEntryCount ?? 0,
+      entryCount: replica?.ownLog.sentCount ?? 0,
       hostedNodes: replica?.hostedNodes.filter(node => !this.#migrator.isMoving(node)) ?? [],
       isObserver: this.#options.isObserver,
     }
