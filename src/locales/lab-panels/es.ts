@@ -12,6 +12,8 @@ export const es: LabPanelsTexts = {
           ? 'Se cumplen todas las reglas'
           : 'Por ahora no se ha roto ninguna regla'
         : `${broken} ${broken === 1 ? 'regla incumplida' : 'reglas incumplidas'}`,
+  goToVerdict: 'Sin decidir: ver el final',
+  decidedAtEnd: 'Esta regla no fija un plazo, así que solo se rompe si la ejecución termina así.',
   readerActions: {
     nodeHint: 'Elige un nodo para derribarlo o aislarlo.',
     next: 'Siguiente',
@@ -84,6 +86,7 @@ export const es: LabPanelsTexts = {
   withoutMutant: 'Sin el error',
   compareWith: 'Comparar con',
   nothing: 'nada',
+  withFault: 'Con el fallo',
   randomFaults: 'Fallos aleatorios',
   options: 'Opciones del protocolo',
   defaultOptions: 'Opciones predeterminadas',

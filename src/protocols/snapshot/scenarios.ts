@@ -3,7 +3,7 @@
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { healthyNetwork, linkKey, networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import type { SnapshotOptions } from './protocol.ts'
+import type { SnapshotOptions } from './node-state.ts'
 import type { Snapshot } from './schemas.ts'
 
 const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
@@ -60,8 +60,47 @@ const customers: Workload<Snapshot> = {
 
 export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
   {
+    name: 'coins-overtake-the-call',
+    description:
+      'Three people have ten coins each. One counts and calls the others, and each counts when it hears the call. But coins can overtake the call.',
+    ...market(7_500),
+    options: { method: 'call' },
+    script: [
+      // Else the call of n3 would be the first to reach n1.
+      { atMs: 1_000, fault: { type: 'delay', from: n3, to: n1, lowMs: 6_000, highMs: 6_000 } },
+      countAt(1_500, n2),
+      { atMs: 3_900, fault: { type: 'delay', from: n2, to: n1, lowMs: 1_000, highMs: 1_000 } },
+      payAt(4_000, n2, n1, 4),
+    ],
+    breaks: ['R1', 'R2'],
+    keyMoments: [
+      {
+        name: 'call-to-count',
+        title: '“Count!”',
+        caption:
+          'Three people have ten coins each. {n2} counts its ten, and calls “count!”. The others will count when they hear it.',
+        when: { node: n2, emits: 'counted' },
+      },
+      {
+        name: 'coins-overtake',
+        title: 'Overtaken',
+        caption:
+          '{n2} pays {n1} four of the coins that it has counted. They overtake the call, which is still on its way.',
+        when: { node: n1, emits: 'gotCoins' },
+      },
+      {
+        name: 'counted-twice',
+        title: 'Counted twice',
+        caption:
+          'Four coins have overtaken the call “count!”. So they are counted twice: by {n2} before they left, and by {n1} after they arrived.',
+        when: { node: n1, emits: 'counted' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
     name: 'all-at-once',
-    description: 'Three people have ten coins each, and pay each other. All count at the very same moment.',
+    description: 'Without a call nothing can overtake it: all count at the very same moment.',
     ...market(2_500),
     options: { method: 'call' },
     // n2 pays early, so that at the count the label of its payment is clear of its purse.
@@ -81,31 +120,6 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         title: 'Twenty-three',
         caption: '{node} adds up what all had: twenty-three. The clocks were right, and the sum is wrong.',
         when: { emits: 'summedUp' },
-      },
-    ],
-  },
-  {
-    name: 'when-they-hear-the-call',
-    description:
-      'One counts and calls the others, and each counts when it hears the call. But coins can overtake the call.',
-    ...market(5_000),
-    options: { method: 'call' },
-    script: [countAt(2_000, n2), ...payments, becomesFaster],
-    breaks: ['R1', 'R2'],
-    keyMoments: [
-      {
-        name: 'coins-overtake',
-        title: 'Overtaken',
-        caption: '{n2} counts, calls the others, and pays {n1} four. The coins are faster than the call.',
-        when: { node: n1, emits: 'gotCoins' },
-      },
-      {
-        name: 'counted-twice',
-        title: 'Counted twice',
-        caption:
-          '{n1} hears “count!” late, and counts four coins that {n2} had counted already. Nobody counts the three that were on their way.',
-        when: { node: n1, emits: 'counted' },
-        isOpening: true,
       },
     ],
   },
@@ -167,21 +181,22 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
     description:
       'Each saves a copy of its purse when it likes. Then one crashes, and all must go back to copies that fit together.',
     nodeCount: 2,
-    durationMs: 10_000,
+    durationMs: 12_000,
     network: { ...networkLatency(500, 500), isFifo: true },
     script: [
-      copyAt(1_000, n1),
-      payAt(1_500, n1, n2, 1),
-      copyAt(2_500, n2),
-      payAt(3_000, n2, n1, 2),
+      copyAt(800, n1),
+      payAt(1_100, n1, n2, 1),
+      copyAt(2_400, n2),
+      payAt(2_700, n2, n1, 2),
       copyAt(4_000, n1),
-      payAt(4_500, n1, n2, 3),
-      copyAt(5_500, n2),
-      payAt(6_000, n2, n1, 4),
-      copyAt(7_000, n1),
+      payAt(4_300, n1, n2, 3),
+      copyAt(5_600, n2),
+      payAt(5_900, n2, n1, 4),
+      copyAt(7_200, n1),
       { atMs: 7_400, fault: { type: 'crash', node: n2, disk: 'synced' } },
       { atMs: 7_700, fault: { type: 'restart', node: n2 } },
-      { atMs: 7_800, ask: { node: n2, request: { type: 'goBack' } } },
+      { atMs: 7_800, ask: { node: n1, request: { type: 'goBack' } } },
+      payAt(10_300, n2, n1, 2),
     ],
     keyMoments: [
       {
@@ -196,7 +211,21 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         title: 'Like dominoes',
         caption:
           'There {n2} has not yet paid the four that {n1} has got. So {n1} must go back too, then {n2} again, and so on. Nearly all is lost.',
-        when: { node: n2, emits: 'foundLine' },
+        when: { node: n1, emits: 'foundLine' },
+      },
+      {
+        name: 'all-have-gone-back',
+        title: 'Rolled back',
+        caption:
+          '{n1} is back at its first copy, and {n2} at the beginning. Four payments are undone: both have ten coins again.',
+        when: { node: n2, emits: 'wentBack' },
+      },
+      {
+        name: 'from-the-beginning',
+        title: 'Once more',
+        caption:
+          'They go on from ten coins each. Five copies were saved, but each step back forced another one: all that is crossed out is lost.',
+        when: { node: n1, emits: 'gotCoins' },
         isOpening: true,
       },
     ],
