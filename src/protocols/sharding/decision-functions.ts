@@ -19,6 +19,9 @@ export const shardingDecisions = {
   /** The cache answers without asking, so it must not get a photo that was only looked for. */
   isCached: (isFound: boolean): boolean => isFound,
 
+  /** A photo that is moving may arrive after an update of it. */
+  isReplaced: (ownVersion: number, version: number): boolean => version > ownVersion,
+
   isSentAgain: (isConfirmed: boolean): boolean => !isConfirmed,
 
   isUploaded: (missingCount: number): boolean => missingCount === 0,

@@ -7,7 +7,7 @@ export const displayNames: DisplayNames = {
   store: ['take these photos', 'guarda estas fotos', 'guarde estas fotos'],
   storeReply: ['saved', 'guardadas', 'salvas'],
   show: ['do you have it?', '¿la tienes?', 'você tem?'],
-  showReply: ['whether it has it', 'si la tiene', 'se tem'],
+  showReply: ['the version it has', 'la versión que tiene', 'a versão que tem'],
   listPart: ['which ones do you have?', '¿cuáles tienes?', 'quais você tem?'],
   listPartReply: ['its photos', 'sus fotos', 'suas fotos'],
   // Requests and events
@@ -22,6 +22,8 @@ export const displayNames: DisplayNames = {
   to: ['to', 'a', 'para'],
   moves: ['photos move', 'fotos que se mudan', 'fotos que se mudam'],
   foundElsewhere: ['found at another laptop', 'hallada en otro portátil', 'achada em outro laptop'],
+  version: ['version', 'versión', 'versão'],
+  keepsNewer: ['keeps the newer version', 'conserva la versión más nueva', 'mantém a versão mais nova'],
   // State of a laptop
   saved: ['saved', 'guardado', 'salvo'],
   members: ['laptops', 'portátiles', 'laptops'],

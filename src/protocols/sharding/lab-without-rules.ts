@@ -9,9 +9,8 @@ import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({
   name: 'sharding',
-  title: 'Sharding: who keeps which photo?',
-  description:
-    'Divided on a ring, only a small part has to move when a laptop joins. What everybody wants must be copied.',
+  title: 'Sharding: how much must move?',
+  description: 'Divided on a ring, only a small part of the photos has to move when a laptop joins.',
   protocol: sharding,
   ...options,
   decisions: shardingDecisions,
@@ -20,6 +19,7 @@ export const labWithoutRules = defineLabWithoutRules({
   eventTexts: {
     moves: '{node} gives photos to {to}: {count} in all.',
     foundElsewhere: '{node} finds {photo} at {laptop}, as it has not arrived yet.',
+    keepsNewer: '{node} gets an old version of {photo}, and keeps version {version}.',
   },
   picture,
   names,

@@ -63,4 +63,11 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     demonstration: { scenario: 'album', seed: 9, hasRandomFaults: true },
     decisions: { isCached: () => true },
   },
+  {
+    name: 'keepsWhatArrivesLast',
+    description: 'A laptop keeps the version of a photo that arrives last, even if it is older.',
+    breaks: 'R7',
+    scenario: 'update-while-moving',
+    decisions: { isReplaced: (ownVersion, version) => version !== ownVersion },
+  },
 ]

@@ -6,8 +6,9 @@ import { compareMembers } from '../../core/member-order.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues } from '../../pictures/model/marks.ts'
-import type { RingPart, WeightedVotesPart } from '../../pictures/model/parts.ts'
+import type { RingPart, RowPart, WeightedVotesPart } from '../../pictures/model/parts.ts'
 import type { ShardingOptions } from './options.ts'
+import { partitionerOf } from './partitioning.ts'
 import type { ShardingNode } from './protocol.ts'
 import type { Sharding } from './schemas.ts'
 
@@ -17,6 +18,10 @@ export const names: DisplayNames = {
   onePhoto: ['1 photo', '1 foto', '1 foto'],
   photoCount: ['{count} photos', '{count} fotos', '{count} fotos'],
   ofMove: ['of {count} move', 'de {count} se mudan', 'de {count} se mudam'],
+  onRing: ['move on the ring', 'se mudan (anillo)', 'se mudam (anel)'],
+  byRemainder: ['without a ring (hash mod n)', 'sin anillo (mod n)', 'sem anel (mod n)'],
+  photoVersion: ['{photo}: version {version}', '{photo}: versión {version}', '{photo}: versão {version}'],
+  outOfReach: ['out of reach', 'sin acceso', 'sem acesso'],
   lost: ['lost', 'sin copia', 'sem cópia'],
   askedFor: ['asked', 'consultados', 'consultados'],
   work: [
@@ -27,8 +32,12 @@ export const names: DisplayNames = {
 }
 
 interface Memory {
-  /** Since the latest laptop joined. */
+  /** The latest laptop. */
+  joined: PeerId | null
+  /** Since it joined. */
   moved: Set<string>
+  /** The latest of them that was updated. */
+  updated: string | null
   /** By laptop and photo. */
   readonly shown: Map<PeerId, Map<string, number>>
   /** Of the latest reader who browsed: the laptops that were asked. */
@@ -41,22 +50,25 @@ interface Memory {
 const popularFactor = 5
 
 export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
-  memory: () => ({ moved: new Set(), shown: new Map(), asked: new Set(), browsed: null }),
+  memory: () => ({ joined: null, moved: new Set(), updated: null, shown: new Map(), asked: new Set(), browsed: null }),
 
   observe(memory, event) {
-    if (event.type === 'fault' && event.fault.type === 'join') memory.moved = new Set()
+    if (event.type === 'fault' && event.fault.type === 'join')
+      Object.assign(memory, { joined: event.fault.node, moved: new Set(), updated: null })
     if (event.type !== 'step') return
     const { node, input, effects } = event
     if (input.type === 'request' && input.request.type === 'browse') {
       memory.asked.clear()
       memory.browsed = [input.request.first, input.request.last]
     }
+    if (input.type === 'request' && input.request.type === 'upload' && memory.moved.has(input.request.photo))
+      memory.updated = input.request.photo
     for (const effect of effects) {
       if (effect.type !== 'send') continue
       const { message } = effect
       if (message.type === 'listPart') memory.asked.add(effect.to)
       if (input.type === 'peers' && message.type === 'store')
-        for (const photo of message.photos) memory.moved.add(photo)
+        for (const photo of message.photos.keys()) memory.moved.add(photo)
       if (input.type === 'message' && input.message.type === 'show' && message.type === 'showReply' && message.answer)
         count(memory, node, input.message.photo)
     }
@@ -68,17 +80,23 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
     const { partitioning, virtualNodes, copies } = options as ShardingOptions
     const members = nodes.map(({ id }) => id).sort(compareMembers)
     const hueOf = (member: PeerId): Hue => hues[members.indexOf(member) % hues.length]!
-    const holders = new Map(
-      nodes.flatMap(({ id, state }) => [...(state?.saved.photos ?? [])].map(photo => [photo, id] as const)),
-    )
+    const photosOf = ({ id, state }: NodeMoment<ShardingNode>) =>
+      [...(state?.saved.photos.keys() ?? [])].map(photo => [photo, id] as const)
+    const holders = new Map(nodes.flatMap(photosOf))
+    const reachable = new Map(nodes.filter(({ status }) => status !== 'down').flatMap(photosOf))
     /** On its way, a photo counts once. */
     const photoCountOf = ({ id, state }: NodeMoment<ShardingNode>): number =>
       copies === 1 ? [...holders.values()].filter(holder => holder === id).length : (state?.saved.photos.size ?? 0)
     const total = [...memory.shown.values()].flatMap(photos => [...photos.values()])
     const isWorkShown = total.length > 0 && memory.moved.size === 0
+    const isCompared = partitioning === 'ring' && memory.moved.size > 0 && memory.updated === null
 
     return {
       node(moment) {
+        const { updated: photo } = memory
+        const version = moment.state?.saved.photos.get(photo ?? '')
+        if (photo !== null && version !== undefined)
+          return { hue: hueOf(moment.id), caption: text('photoVersion', { photo, version }) }
         const count = photoCountOf(moment)
         return { hue: hueOf(moment.id), caption: text(count === 1 ? 'onePhoto' : 'photoCount', { count }) }
       },
@@ -86,8 +104,24 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
       cluster: signs => ({
         type: 'column',
         ...(isWorkShown && { title: text('work') }),
-        parts: [isWorkShown ? work() : ring(), { type: 'nodes', nodes: signs }],
+        parts: [...(isCompared ? [comparison()] : []), isWorkShown ? work() : ring(), { type: 'nodes', nodes: signs }],
       }),
+    }
+
+    /** What the latest laptop has caused on the ring, and what it would have caused by the remainder. */
+    function comparison(): RowPart {
+      const ownersOf = partitionerOf({ partitioning: 'remainder', virtualNodes, copies })
+      const before = members.filter(member => member !== memory.joined)
+      const moved = [...holders.keys()].filter(photo =>
+        ownersOf(photo, members).some(owner => !ownersOf(photo, before).includes(owner)),
+      )
+      return {
+        type: 'row',
+        parts: [
+          { type: 'metric', value: memory.moved.size, text: text('onRing') },
+          { type: 'metric', value: moved.length, text: text('byRemainder') },
+        ],
+      }
     }
 
     function isBrowsed(photo: string): boolean {
@@ -108,7 +142,7 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
         })),
         keys: [...holders].map(([photo, holder]) => ({
           position: positionOf(photo),
-          hue: hueOf(holder),
+          hue: reachable.has(photo) ? hueOf(holder) : undefined,
           isChanged: memory.moved.has(photo) || isBrowsed(photo),
         })),
         metric: metric(),
@@ -119,8 +153,10 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
       const { asked, moved } = memory
       const lost = [...moved].filter(photo => !holders.has(photo))
       if (lost.length > 0) return { value: `${lost.length}`, text: text('lost') }
+      if (reachable.size < holders.size) return { value: `${holders.size - reachable.size}`, text: text('outOfReach') }
       if (asked.size > 0) return { value: `${asked.size}`, text: text('askedFor') }
-      if (moved.size > 0) return { value: `${moved.size}`, text: text('ofMove', { count: holders.size }) }
+      if (moved.size > 0 && partitioning !== 'ring')
+        return { value: `${moved.size}`, text: text('ofMove', { count: holders.size }) }
       return { value: `${holders.size}`, text: text('photos') }
     }
 

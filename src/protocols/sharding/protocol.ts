@@ -20,8 +20,8 @@ export interface ShardingNode {
   readonly browsing: Map<Ticket<'browse'>, Browsing>
   /** The number of laptops with which all photos are known to have arrived where they belong. */
   settledCount: number
-  /** Photos of other laptops that it has shown, the most recently wanted last. */
-  cache: readonly string[]
+  /** Photos of other laptops that it has shown, with their versions, the most recently wanted last. */
+  readonly cache: Map<string, number>
 }
 
 interface Browsing {
@@ -58,32 +58,33 @@ export function sharding(
     vocabulary,
     timeoutMs: settings.timeoutMs,
 
-    start(ctx, saved = { photos: new Set() }) {
+    start(ctx, saved = { photos: new Map() }) {
       const members = membersOf(ctx.self, ctx.peers)
       const requests = { uploads: new Map(), browsing: new Map() }
       const settledCount = ctx.initialMembers.length
-      const node = { saved, members, missingCopies: new Map(), ...requests, settledCount, cache: [] }
-      copyToOwners(node, saved.photos, [], ctx)
+      const node = { saved, members, missingCopies: new Map(), ...requests, settledCount, cache: new Map() }
+      copyToOwners(node, [...saved.photos.keys()], [], ctx)
       return node
     },
 
     onPeers(node, peers, ctx) {
       const before = node.members
       node.members = membersOf(ctx.self, peers)
-      copyToOwners(node, node.saved.photos, before, ctx)
+      copyToOwners(node, [...node.saved.photos.keys()], before, ctx)
     },
 
     onRequest: {
-      upload(node, { photo }, ticket, ctx) {
-        if (!keep(node, [photo], ctx)) return ctx.refuse(ticket, 'there is no room')
+      upload(node, { photo, version }, ticket, ctx) {
+        if (keep(node, new Map([[photo, version]]), ctx) === null) return ctx.refuse(ticket, 'there is no room')
         node.uploads.set(photo, [...(node.uploads.get(photo) ?? []), ticket])
         copyToOwners(node, [photo], [], ctx)
       },
 
       look(node, { photo }, ticket, ctx) {
-        if (node.cache.includes(photo)) {
-          cache(node, photo)
-          return ctx.answer(ticket, { laptop: ctx.self })
+        const version = node.cache.get(photo)
+        if (version !== undefined) {
+          cache(node, photo, version)
+          return ctx.answer(ticket, { laptop: ctx.self, version })
         }
         const owners = ctx.random.shuffle(ownersOf(photo, node.members).filter(owner => owner !== ctx.self))
         const others = node.members.filter(peer => peer !== ctx.self && !owners.includes(peer))
@@ -105,15 +106,15 @@ export function sharding(
 
     onCall: {
       store(node, { photos, memberCount }, caller, ctx) {
-        const added = photos.filter(photo => !node.saved.photos.has(photo))
-        if (!isCurrent(memberCount, node) || !keep(node, photos, ctx)) return // the sender keeps them, and tries again
+        const added = isCurrent(memberCount, node) ? keep(node, photos, ctx) : null
+        if (added === null) return // the sender keeps them, and tries again
         ctx.reply(caller, undefined)
         copyToOwners(node, added, [], ctx) // from now on it assumes that the other owners get them
       },
 
       show(node, { photo, memberCount }, caller, ctx) {
-        const isFound = node.saved.photos.has(photo)
-        if (isFound || isCurrent(memberCount, node)) ctx.reply(caller, isFound)
+        const version = versionOf(node, photo)
+        if (version > 0 || isCurrent(memberCount, node)) ctx.reply(caller, version)
       },
 
       listPart(node, range, caller, ctx) {
@@ -125,12 +126,13 @@ export function sharding(
       store(node, answer, { peer, ask: { photos, memberCount } }, ctx) {
         const isNeeded = (photo: string) =>
           node.missingCopies.get(photo)?.has(peer) === true && ownersOf(photo, node.members).includes(peer)
-        const unconfirmed = decisions.isSentAgain(answer !== null && isCurrent(memberCount, node))
-          ? photos.filter(isNeeded)
-          : []
-        if (unconfirmed.length > 0)
-          ctx.call(peer, { type: 'store', photos: unconfirmed, memberCount: node.members.length })
-        const arrived = photos.filter(photo => !unconfirmed.includes(photo))
+        // The answer says nothing about a version that was uploaded meanwhile.
+        const isConfirmed = (photo: string) =>
+          answer !== null && isCurrent(memberCount, node) && photos.get(photo)! >= versionOf(node, photo)
+        const sent = [...photos.keys()]
+        const unconfirmed = sent.filter(photo => decisions.isSentAgain(isConfirmed(photo)) && isNeeded(photo))
+        if (unconfirmed.length > 0) sendPhotos(node, peer, unconfirmed, ctx)
+        const arrived = sent.filter(photo => !unconfirmed.includes(photo))
         for (const photo of arrived) {
           const missing = new Set(node.missingCopies.get(photo))
           missing.delete(peer)
@@ -139,12 +141,12 @@ export function sharding(
         finishCopies(node, arrived, ctx)
       },
 
-      show(node, isFound, { peer, ask, operation }, ctx) {
+      show(node, version, { peer, ask, operation }, ctx) {
         const { photo } = ask
-        if (decisions.isCached(isFound === true)) cache(node, photo)
-        if (!isFound) return askNext(node, ask, { ...operation, isSilent: operation.isSilent || isFound === null }, ctx)
+        if (decisions.isCached(Boolean(version))) cache(node, photo, version ?? 0)
+        if (!version) return askNext(node, ask, { ...operation, isSilent: operation.isSilent || version === null }, ctx)
         if (!ownersOf(photo, node.members).includes(peer)) ctx.emit({ type: 'foundElsewhere', photo, laptop: peer })
-        ctx.answer(operation.ticket, { laptop: peer })
+        ctx.answer(operation.ticket, { laptop: peer, version })
       },
 
       listPart(node, part, { ask, operation: ticket }, ctx) {
@@ -161,10 +163,21 @@ export function sharding(
     },
   })
 
+  /** Returns the photos that are new or updated; null if there is no room. */
+  function keep(node: ShardingNode, photos: ReadonlyMap<string, number>, ctx: ShardingContext): string[] | null {
+    const added = [...photos].filter(([photo, version]) => decisions.isReplaced(versionOf(node, photo), version))
+    const all = new Map([...node.saved.photos, ...added])
+    if (all.size > photosMax) return null
+    for (const [photo, version] of photos)
+      if (all.get(photo)! > version) ctx.emit({ type: 'keepsNewer', photo, version: all.get(photo)! })
+    if (added.length > 0) save(node, all, ctx)
+    return added.map(([photo]) => photo)
+  }
+
   /** Those who did not keep the photo before get it, and whoever does not keep it any more deletes it afterwards. */
   function copyToOwners(
     node: ShardingNode,
-    photos: Iterable<string>,
+    photos: readonly string[],
     before: readonly PeerId[],
     ctx: ShardingContext,
   ): void {
@@ -176,10 +189,10 @@ export function sharding(
       for (const owner of added) photosByOwner.set(owner, [...(photosByOwner.get(owner) ?? []), photo])
     }
     for (const [owner, photos] of photosByOwner) {
-      ctx.call(owner, { type: 'store', photos, memberCount: node.members.length })
+      sendPhotos(node, owner, photos, ctx)
       ctx.emit({ type: 'moves', count: photos.length, to: owner })
     }
-    finishCopies(node, [...photos], ctx)
+    finishCopies(node, photos, ctx)
   }
 
   function finishCopies(node: ShardingNode, photos: readonly string[], ctx: ShardingContext): void {
@@ -194,9 +207,7 @@ export function sharding(
       node.uploads.delete(photo)
     }
     if (deleted.length === 0) return
-    const left = [...node.saved.photos].filter(photo => !deleted.includes(photo))
-    node.saved = { photos: new Set(left) }
-    ctx.save(node.saved)
+    save(node, new Map([...node.saved.photos].filter(([photo]) => !deleted.includes(photo))), ctx)
   }
 
   function askNext(
@@ -206,17 +217,18 @@ export function sharding(
     ctx: ShardingContext,
   ): void {
     const [next, ...rest] = others
-    // It may have arrived here meanwhile.
-    if (node.saved.photos.has(search.photo)) ctx.answer(ticket, { laptop: ctx.self })
+    const version = versionOf(node, search.photo) // it may have arrived here meanwhile
+    if (version > 0) ctx.answer(ticket, { laptop: ctx.self, version })
     else if (next !== undefined) ctx.call(next, { ...search, type: 'show' }, { ticket, others: rest, isSilent })
     else if (decisions.isKnownToBeAbsent(isSilent || !isCurrent(search.memberCount, node)))
-      ctx.answer(ticket, { laptop: null })
+      ctx.answer(ticket, { laptop: null, version })
     else ctx.refuse(ticket, 'a laptop does not answer')
   }
 
-  function cache(node: ShardingNode, photo: string): void {
-    const photos = [...node.cache.filter(other => other !== photo), photo]
-    node.cache = photos.length > settings.cachedMax ? photos.slice(1) : photos
+  function cache({ cache }: ShardingNode, photo: string, version: number): void {
+    cache.delete(photo)
+    cache.set(photo, version)
+    if (cache.size > settings.cachedMax) cache.delete(cache.keys().next().value!)
   }
 
   function askForNames(node: ShardingNode, range: Range, ticket: Ticket<'browse'>, ctx: ShardingContext): void {
@@ -249,20 +261,22 @@ export function sharding(
   }
 }
 
-/** False if there is no room. */
-function keep(node: ShardingNode, photos: readonly string[], ctx: ShardingContext): boolean {
-  const all = new Set([...node.saved.photos, ...photos])
-  if (all.size > photosMax) return false
-  if (all.size === node.saved.photos.size) return true
-  node.saved = { photos: all }
+const versionOf = (node: ShardingNode, photo: string): number => node.saved.photos.get(photo) ?? 0
+
+function save(node: ShardingNode, photos: ReadonlyMap<string, number>, ctx: ShardingContext): void {
+  node.saved = { photos }
   ctx.save(node.saved)
-  return true
+}
+
+function sendPhotos(node: ShardingNode, to: PeerId, names: readonly string[], ctx: ShardingContext): void {
+  const photos = new Map([...node.saved.photos].filter(([photo]) => names.includes(photo)))
+  ctx.call(to, { type: 'store', photos, memberCount: node.members.length })
 }
 
 const membersOf = (self: PeerId, peers: Iterable<PeerId>): readonly PeerId[] => [self, ...peers].sort(compareMembers)
 
 const partOf = (node: ShardingNode, { first, last }: Range) => ({
-  photos: namesBetween(node.saved.photos, first, last),
+  photos: namesBetween(node.saved.photos.keys(), first, last),
   isMoving: node.missingCopies.size > 0,
 })
 

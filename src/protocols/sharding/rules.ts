@@ -1,26 +1,32 @@
 // Rules of sharding: nothing gets lost on the way to another laptop, and no more moves than has to.
 
-import { takeSettled } from '../../checkers/rules/client-requests.ts'
+import { noteRequest, takeSettled } from '../../checkers/rules/client-requests.ts'
 import { type CompletedStep, completedStep, emitted } from '../../checkers/rules/completed-step.ts'
-import { rulesFor } from '../../checkers/rules/rule.ts'
+import { type ObservedEvent, rulesFor } from '../../checkers/rules/rule.ts'
 import { isFullyConnected, withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import { compareMembers } from '../../core/member-order.ts'
 import type { Request } from '../../core/protocol.ts'
+import type { ClusterView } from '../../trace/cluster-interface.ts'
 import type { ShardingOptions } from './options.ts'
 import { partitionerOf } from './partitioning.ts'
 import type { ShardingNode } from './protocol.ts'
 import type { Sharding } from './schemas.ts'
 
-const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Sharding, ShardingNode, ShardingOptions>()
+const { alwaysAfterStep, eventually, sometimes, sometimesAfterStep } = rulesFor<
+  Sharding,
+  ShardingNode,
+  ShardingOptions
+>()
 
-type ReadAnswer = { readonly laptop?: PeerId | null; readonly photos?: readonly string[] }
+type ReadAnswer = { readonly laptop?: PeerId | null; readonly version?: number; readonly photos?: readonly string[] }
 
 interface Uploads {
-  readonly open: Map<Ticket, string>
-  readonly saved: Set<string>
+  readonly open: Map<Ticket, { readonly photo: string; readonly version: number }>
+  /** By photo: the highest version that was confirmed. */
+  readonly saved: Map<string, number>
 }
-const noUploads = (): Uploads => ({ open: new Map(), saved: new Set() })
+const noUploads = (): Uploads => ({ open: new Map(), saved: new Map() })
 
 export const rules = [
   alwaysAfterStep({
@@ -37,7 +43,7 @@ export const rules = [
         if (request.type === 'browse')
           expected.set(
             ticket,
-            [...saved].filter(photo => isBetween(photo, request)),
+            [...saved.keys()].filter(photo => isBetween(photo, request)),
           )
       }
       observeUploads(memory, step)
@@ -60,18 +66,15 @@ export const rules = [
       id: 'R2',
       says: 'In the end each photo is on the laptops that keep it, and nowhere else, and nobody waits.',
       memory: options => ({ options, ...noUploads() }),
-      observe(memory, event, cluster) {
-        const step = completedStep(event, cluster)
-        if (step !== null) observeUploads(memory, step)
-      },
+      observe: observeConfirmations,
       check({ options, saved: uploaded }, cluster) {
         const members = cluster.members.toSorted(compareMembers)
         const ownersOf = partitionerOf(options)
         const running = cluster.livenessCore.map(peer => [peer, cluster.node(peer)!] as const)
-        const lost = [...uploaded].find(photo => running.every(([, { saved }]) => !saved.photos.has(photo)))
+        const lost = [...uploaded.keys()].find(photo => running.every(([, { saved }]) => !saved.photos.has(photo)))
         if (lost !== undefined && isFullyConnected(cluster)) return `${lost} was saved, and is nowhere to be found`
         for (const [peer, { saved }] of running) {
-          for (const photo of saved.photos) {
+          for (const photo of saved.photos.keys()) {
             const owners = ownersOf(photo, members)
             const missing = running.find(([other, node]) => owners.includes(other) && !node.saved.photos.has(photo))
             if (missing !== undefined) return `${missing[0]} should have ${photo}, and does not`
@@ -112,7 +115,7 @@ export const rules = [
       const { peer, node, input, effects } = step
       const { options, received } = memory
       if (input.type === 'start' || effects.some(({ type }) => type === 'save'))
-        received.set(peer, new Set([...(received.get(peer) ?? []), ...node.saved.photos]))
+        received.set(peer, new Set([...(received.get(peer) ?? []), ...node.saved.photos.keys()]))
       for (const photo of observeUploads(memory, step)) {
         const missing = partitionerOf(options)(photo, node.members).find(owner => !received.get(owner)?.has(photo))
         if (missing !== undefined) return `${missing} should have ${photo}, and does not`
@@ -124,17 +127,19 @@ export const rules = [
   alwaysAfterStep({
     id: 'R6',
     says: 'Whatever is shown was uploaded, and is what was asked for.',
-    memory: () => ({ uploaded: new Set<string>(), open: new Map<Ticket, Request<Sharding>>() }),
+    /** `uploaded`: the versions of each photo. */
+    memory: () => ({ uploaded: new Map<string, readonly number[]>(), open: new Map<Ticket, Request<Sharding>>() }),
     check({ uploaded, open }, { peer, node, input, effects }) {
+      const add = (photo: string, version: number) => uploaded.set(photo, [...(uploaded.get(photo) ?? []), version])
       // An upload may reach the disk although its laptop crashes before the step is complete.
-      if (input.type === 'start') for (const photo of node.saved.photos) uploaded.add(photo)
-      if (input.type === 'request' && input.request.type === 'upload') uploaded.add(input.request.photo)
+      if (input.type === 'start') for (const [photo, version] of node.saved.photos) add(photo, version)
+      if (input.type === 'request' && input.request.type === 'upload') add(input.request.photo, input.request.version)
       else if (input.type === 'request') open.set(input.ticket, input.request)
       for (const [request, outcome] of takeSettled(open, effects)) {
         if (outcome.type !== 'answer') continue
-        const { laptop = null, photos = [] } = outcome.answer as ReadAnswer
+        const { laptop = null, version, photos = [] } = outcome.answer as ReadAnswer
         const shown = request.type === 'look' && laptop !== null ? [request.photo] : photos
-        const invented = shown.find(photo => !uploaded.has(photo))
+        const invented = shown.find(photo => !uploaded.get(photo)?.some(one => one === (version ?? one)))
         if (invented !== undefined) return `${peer} shows ${invented}, which nobody has uploaded`
         const unwanted = photos.find(photo => request.type === 'browse' && !isBetween(photo, request))
         if (unwanted !== undefined) return `${peer} lists ${unwanted}, which was not asked for`
@@ -142,22 +147,53 @@ export const rules = [
       return true
     },
   }),
+
+  eventually({
+    id: 'R7',
+    says: 'An update is not lost, also if its photo is moving.',
+    memory: noUploads,
+    observe: observeConfirmations,
+    check({ saved }, cluster) {
+      if (!isFullyConnected(cluster)) return true // the update may be on a laptop that cannot be reached
+      for (const peer of cluster.members)
+        for (const [photo, version] of cluster.node(peer)!.saved.photos)
+          if (version < (saved.get(photo) ?? 0))
+            return `${peer} has version ${version} of ${photo}, although version ${saved.get(photo)} was saved`
+      return true
+    },
+  }),
+
+  sometimes({
+    id: 'R8',
+    says: 'Photos without a copy are out of reach until their laptop is back. Sharding divides photos, and only copies protect them.',
+    check(_memory, event, cluster) {
+      if (event.type !== 'fault' || event.fault.type !== 'crash') return false
+      const { node: crashed } = event.fault
+      const others = cluster.members.filter(peer => peer !== crashed).map(peer => cluster.node(peer))
+      const photos = [...(cluster.node(crashed)?.saved.photos.keys() ?? [])]
+      return photos.some(photo => !others.some(node => node?.saved.photos.has(photo)))
+    },
+  }),
 ]
+
+function observeConfirmations(
+  uploads: Uploads,
+  event: ObservedEvent<Sharding>,
+  cluster: ClusterView<ShardingNode>,
+): void {
+  const step = completedStep(event, cluster)
+  if (step !== null) observeUploads(uploads, step)
+}
 
 /** Returns the photos whose upload this step confirms. */
 function observeUploads(
   { open, saved }: Uploads,
   { input, effects }: CompletedStep<Sharding, ShardingNode>,
 ): readonly string[] {
-  if (input.type === 'request' && input.request.type === 'upload') open.set(input.ticket, input.request.photo)
-  const confirmed: string[] = []
-  for (const effect of effects) {
-    if (effect.type !== 'answer' || !open.has(effect.ticket)) continue
-    confirmed.push(open.get(effect.ticket)!)
-    open.delete(effect.ticket)
-  }
-  for (const photo of confirmed) saved.add(photo)
-  return confirmed
+  noteRequest(open, input, 'upload', request => request)
+  const confirmed = takeSettled(open, effects).flatMap(([upload, { type }]) => (type === 'answer' ? [upload] : []))
+  for (const { photo, version } of confirmed) saved.set(photo, Math.max(version, saved.get(photo) ?? 0))
+  return confirmed.map(({ photo }) => photo)
 }
 
 /** Not the comparison of the protocol, whose mistakes the rule would share. */

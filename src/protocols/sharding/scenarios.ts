@@ -10,7 +10,7 @@ const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')
 
 const upload = (photo: string, index: number): ScriptLine<Sharding> => ({
   atMs: 10 + 10 * index,
-  ask: { node: [n1, n2, n3][index % 3]!, request: { type: 'upload', photo } },
+  ask: { node: [n1, n2, n3][index % 3]!, request: { type: 'upload', photo, version: 1 } },
 })
 const lookAt = (photo: string, index: number): ScriptLine<Sharding> => ({
   atMs: 2_200 + 10 * index,
@@ -35,6 +35,30 @@ const everybodyAsks = { nodeCount: 4, durationMs: 5_000, workload: visitorsOf(['
 
 export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
   {
+    name: 'by-the-ring',
+    description: 'Each photo belongs to the next laptop on a ring. A fourth steps in between.',
+    ...album,
+    options: { partitioning: 'ring', virtualNodes: 1 },
+    script: aFourthJoins,
+    keyMoments: [
+      {
+        name: 'three-arcs',
+        title: 'Three laptops',
+        caption: 'Each dot is a photo, and a colour is a laptop. Each laptop keeps the photos of one arc of the ring.',
+        when: { receives: 'upload' },
+        count: photoNames.length,
+      },
+      {
+        name: 'one-arc-moves',
+        title: 'One arc moves',
+        caption:
+          'Each dot is a photo. {n4} joins the ring and takes over part of one arc, so only the circled photos move.',
+        when: { node: n4, receives: 'store' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
     name: 'by-the-remainder',
     description:
       'Three laptops keep 48 photos: the number of a photo, divided by three, leaves its laptop. A fourth joins.',
@@ -56,23 +80,6 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         title: 'A fourth',
         caption:
           'Each dot is a photo. {n4} joins, so their numbers are now divided by four. Two out of three, the circled ones, must move to another laptop.',
-        when: { node: n4, receives: 'store' },
-        isOpening: true,
-      },
-    ],
-  },
-  {
-    name: 'by-the-ring',
-    description: 'Each photo belongs to the next laptop on a ring. A fourth steps in between.',
-    ...album,
-    options: { partitioning: 'ring', virtualNodes: 1 },
-    script: aFourthJoins,
-    keyMoments: [
-      {
-        name: 'one-arc-moves',
-        title: 'One arc',
-        caption:
-          'Now each laptop keeps the photos of one arc of a ring. {n4} steps in between, and takes a part of its neighbour’s arc. Nothing else moves.',
         when: { node: n4, receives: 'store' },
         isOpening: true,
       },
@@ -140,6 +147,35 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         caption: '{n1} deletes a photo only when {n4} says that it has it. So it is still there, and is sent again.',
         when: { node: n1, emits: 'moves' },
         isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'update-while-moving',
+    description: 'A photo is updated while it moves, and its old version arrives after the new one.',
+    ...album,
+    options: { partitioning: 'ring', virtualNodes: 1 },
+    script: [
+      ...aFourthJoins,
+      { atMs: 1_400, fault: { type: 'cut', from: n1, to: null } },
+      { atMs: 1_550, ask: { node: n2, request: { type: 'upload', photo: 'Mia', version: 2 } } },
+      { atMs: 1_800, fault: { type: 'heal' } },
+      lookAt('Mia', 0),
+    ],
+    keyMoments: [
+      {
+        name: 'update-overtakes',
+        title: 'An update',
+        caption:
+          'The photo of {Mia} must move from {n1} to {n4}, but is held up. Meanwhile a new version is uploaded, and goes straight to {n4}.',
+        when: { node: n4, receives: 'store' },
+        isOpening: true,
+      },
+      {
+        name: 'old-version-arrives',
+        title: 'The old one arrives',
+        caption: 'Now the old version arrives from {n1}. {n4} compares the numbers, and keeps the new one.',
+        when: { node: n4, emits: 'keepsNewer' },
       },
     ],
   },

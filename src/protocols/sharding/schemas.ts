@@ -1,11 +1,17 @@
 // The calls, requests and events of sharding, and what a laptop saves.
 
 import type { Vocabulary } from '../../core/protocol.ts'
-import { bool, empty, list, nullable, peer, record, setOf, textOf, uint } from '../../core/schema.ts'
+import { bool, empty, intBetween, list, mapOf, nullable, peer, record, textOf, uint } from '../../core/schema.ts'
 
 const photo = textOf(40)
 export const photosMax = 200
 const photos = list(photo, photosMax)
+
+/** Chosen by whoever uploads the photo. The highest one wins. */
+const version = intBetween(1, 1_000)
+const versions = mapOf(photo, version, photosMax)
+/** 0 if there is no such photo. */
+const foundVersion = intBetween(0, 1_000)
 
 /** The version of the partitioning, as laptops only join. A laptop that has another one does not answer. */
 const memberCount = uint
@@ -14,18 +20,18 @@ export const vocabulary = {
   messages: {},
   calls: {
     /** Answered once they are on the disk. */
-    store: { ask: { photos, memberCount }, answer: empty },
-    /** Answered with whether the laptop has it. */
-    show: { ask: { photo, memberCount }, answer: bool },
+    store: { ask: { photos: versions, memberCount }, answer: empty },
+    /** Answered with the version that the laptop has. */
+    show: { ask: { photo, memberCount }, answer: foundVersion },
     /** All photos whose names lie between these two, and whether the laptop still has to give any photo to another. */
     listPart: { ask: { first: photo, last: photo, memberCount }, answer: record({ photos, isMoving: bool }) },
   },
   timers: {},
   requests: {
-    /** Answered once the photo is on all laptops that keep it. */
-    upload: { ask: { photo }, answer: empty },
+    /** Answered once this version or a higher one is on all laptops that keep it. */
+    upload: { ask: { photo, version }, answer: empty },
     /** Answered with the laptop that has shown the photo, or null if there is no such photo. */
-    look: { ask: { photo }, answer: record({ laptop: nullable(peer) }) },
+    look: { ask: { photo }, answer: record({ laptop: nullable(peer), version: foundVersion }) },
     /** Answered with the photos from one name to another, and how many laptops were asked. */
     browse: { ask: { first: photo, last: photo }, answer: record({ photos, askedCount: uint }) },
   },
@@ -34,8 +40,10 @@ export const vocabulary = {
     moves: { count: uint, to: peer },
     /** A photo is found where it was before, as it has not arrived yet. */
     foundElsewhere: { photo, laptop: peer },
+    /** An old version has arrived after this one. */
+    keepsNewer: { photo, version },
   },
-  durable: record({ photos: setOf(photo, photosMax) }),
+  durable: record({ photos: versions }),
 } as const satisfies Vocabulary
 
 export type Sharding = typeof vocabulary

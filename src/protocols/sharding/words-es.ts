@@ -3,8 +3,8 @@
 import type { LabTexts } from '../../lab/texts.ts'
 
 export const words: LabTexts = {
-  title: 'Sharding: ¿quién guarda qué foto?',
-  says: 'Repartidas en un anillo, solo una parte pequeña se muda cuando llega un portátil. Lo que todos quieren hay que copiarlo.',
+  title: 'Sharding: ¿cuánto se muda?',
+  says: 'Repartidas en un anillo, solo una parte pequeña de las fotos se muda cuando llega un portátil.',
   rules: {
     R1: 'Una foto guardada siempre se encuentra, también mientras se muda.',
     R2: 'Al final cada foto está en los portátiles que la guardan, y en ningún otro, y nadie espera.',
@@ -12,6 +12,8 @@ export const words: LabTexts = {
     R4: 'Una foto se encuentra donde estaba antes, porque aún no ha llegado.',
     R5: 'Una foto solo cuenta como guardada cuando ha llegado a todos los portátiles que la guardan.',
     R6: 'Todo lo que se muestra se subió antes, y es lo que se pidió.',
+    R7: 'Una actualización no se pierde, tampoco si su foto se está mudando.',
+    R8: 'Las fotos sin copia son inaccesibles hasta que vuelve su portátil. El sharding reparte las fotos, y solo las copias las protegen.',
   },
   scenarioTitles: {
     'by-the-remainder': 'Por el resto',
@@ -26,6 +28,7 @@ export const words: LabTexts = {
     'taking-turns': 'Por turnos',
     'several-names': 'Varios nombres',
     'keep-it-at-hand': 'Tenerla a mano',
+    'update-while-moving': 'Cambio en plena mudanza',
   },
   scenarios: {
     'by-the-remainder':
@@ -44,6 +47,7 @@ export const words: LabTexts = {
     'several-names':
       'La foto que todos quieren se sube con varios nombres, y los visitantes piden cualquiera (key salting).',
     'keep-it-at-hand': 'Cada portátil guarda en una caché las cuatro últimas fotos que le pidieron.',
+    'update-while-moving': 'Una foto se actualiza mientras se muda, y su versión antigua llega después de la nueva.',
   },
   mutants: {
     deletesTooEarly: 'Un portátil borra lo que entrega antes de que el otro lo tenga.',
@@ -55,10 +59,12 @@ export const words: LabTexts = {
     confirmsTooEarly: 'Un portátil dice que una foto está guardada antes de que llegue a quienes la guardan.',
     cachesMisses:
       'Un portátil también pone en la caché lo que no encontró, y le dice al siguiente visitante que lo tiene.',
+    keepsWhatArrivesLast: 'Un portátil se queda con la versión de una foto que llega última, aunque sea más antigua.',
   },
   events: {
     moves: '{node} da fotos a {to}: {count} en total.',
     foundElsewhere: '{node} encuentra {photo} en {laptop}, porque aún no ha llegado.',
+    keepsNewer: '{node} recibe una versión antigua de {photo}, y conserva la versión {version}.',
   },
   keyMoments: {
     'letter-is-everywhere': {
@@ -81,10 +87,14 @@ export const words: LabTexts = {
       caption:
         'Cada punto es una foto. Llega {n4}, y sus números se dividen ahora entre cuatro. Dos de cada tres, las marcadas, deben irse a otro portátil.',
     },
-    'one-arc-moves': {
-      title: 'Un arco',
+    'three-arcs': {
+      title: 'Tres portátiles',
       caption:
-        'Ahora cada portátil guarda las fotos de un arco del anillo. {n4} se pone en medio, y toma parte del arco de su vecino. Nada más se mueve.',
+        'Cada punto es una foto, y un color es un portátil. Cada portátil guarda las fotos de un arco del anillo.',
+    },
+    'one-arc-moves': {
+      title: 'Se muda un arco',
+      caption: 'Cada punto es una foto. {n4} entra en el anillo y toma parte de un arco: solo se mudan las marcadas.',
     },
     'a-little-from-all': {
       title: 'De todos',
@@ -123,8 +133,19 @@ export const words: LabTexts = {
       caption:
         'Cada portátil ha traído la foto de {Mia}, y la muestra desde su caché. Nadie tuvo que saber qué foto se haría famosa.',
     },
+    'update-overtakes': {
+      title: 'Un cambio',
+      caption:
+        'La foto de {Mia} debe ir de {n1} a {n4}, pero se retrasa. Mientras tanto se sube una versión nueva, que va directa a {n4}.',
+    },
+    'old-version-arrives': {
+      title: 'Llega la antigua',
+      caption: 'Ahora llega de {n1} la versión antigua. {n4} compara los números, y conserva la nueva.',
+    },
   },
   evidence: {
+    '{node} has version {version} of {photo}, although version {saved} was saved':
+      '{node} tiene la versión {version} de {photo}, aunque se guardó la versión {saved}',
     '{looked} was saved, and is nowhere to be found': '{looked} se guardó, y no aparece por ninguna parte',
     '{missing} should have {photo}, and does not': '{missing} debería tener {photo}, y no la tiene',
     '{peer} still has {photo}, which belongs to {owners}': '{peer} aún tiene {photo}, que es de {owners}',

@@ -3,8 +3,8 @@
 import type { LabTexts } from '../../lab/texts.ts'
 
 export const words: LabTexts = {
-  title: 'Sharding: quem guarda qual foto?',
-  says: 'Divididas em um anel, só uma parte pequena se muda quando chega um laptop. O que todos querem precisa ser copiado.',
+  title: 'Sharding: quanto se muda?',
+  says: 'Divididas em um anel, só uma parte pequena das fotos se muda quando chega um laptop.',
   rules: {
     R1: 'Uma foto salva sempre é encontrada, também enquanto se muda.',
     R2: 'No fim, cada foto está nos laptops que a guardam, e em nenhum outro, e ninguém espera.',
@@ -12,6 +12,8 @@ export const words: LabTexts = {
     R4: 'Uma foto é achada onde estava antes, porque ainda não chegou.',
     R5: 'Uma foto só conta como salva quando chegou a todos os laptops que a guardam.',
     R6: 'Tudo o que é mostrado foi enviado antes, e é o que foi pedido.',
+    R7: 'Uma atualização não se perde, nem se a sua foto estiver se mudando.',
+    R8: 'Fotos sem cópia ficam inacessíveis até o seu laptop voltar. O sharding divide as fotos, e só as cópias as protegem.',
   },
   scenarioTitles: {
     'by-the-remainder': 'Pelo resto',
@@ -26,6 +28,7 @@ export const words: LabTexts = {
     'taking-turns': 'Em turnos',
     'several-names': 'Vários nomes',
     'keep-it-at-hand': 'Deixar à mão',
+    'update-while-moving': 'Atualização na mudança',
   },
   scenarios: {
     'by-the-remainder':
@@ -44,6 +47,7 @@ export const words: LabTexts = {
     'several-names':
       'A foto que todos querem é enviada com vários nomes, e os visitantes pedem qualquer um (key salting).',
     'keep-it-at-hand': 'Cada laptop guarda em um cache as quatro últimas fotos que lhe pediram.',
+    'update-while-moving': 'Uma foto é atualizada enquanto se muda, e a versão antiga chega depois da nova.',
   },
   mutants: {
     deletesTooEarly: 'Um laptop apaga o que entrega antes que o outro o tenha.',
@@ -54,10 +58,12 @@ export const words: LabTexts = {
     ignoresNewcomers: 'Um laptop também responde a outro que ainda não sabe do último laptop.',
     confirmsTooEarly: 'Um laptop diz que uma foto está salva antes de ela chegar a quem a guarda.',
     cachesMisses: 'Um laptop também põe no cache o que não achou, e diz ao próximo visitante que o tem.',
+    keepsWhatArrivesLast: 'Um laptop fica com a versão de uma foto que chega por último, mesmo que seja mais antiga.',
   },
   events: {
     moves: '{node} dá fotos a {to}: {count} no total.',
     foundElsewhere: '{node} acha {photo} em {laptop}, porque ainda não chegou.',
+    keepsNewer: '{node} recebe uma versão antiga de {photo}, e mantém a versão {version}.',
   },
   keyMoments: {
     'letter-is-everywhere': {
@@ -80,10 +86,13 @@ export const words: LabTexts = {
       caption:
         'Cada ponto é uma foto. {n4} chega, e os números delas agora são divididos por quatro. Duas de cada três, as circuladas, têm de ir para outro laptop.',
     },
+    'three-arcs': {
+      title: 'Três laptops',
+      caption: 'Cada ponto é uma foto, e uma cor é um laptop. Cada laptop guarda as fotos de um arco do anel.',
+    },
     'one-arc-moves': {
-      title: 'Um arco',
-      caption:
-        'Agora cada laptop guarda as fotos de um arco do anel. {n4} entra no meio, e pega parte do arco do vizinho. Nada mais se move.',
+      title: 'Um arco se muda',
+      caption: 'Cada ponto é uma foto. {n4} entra no anel e pega parte de um arco: só as circuladas se mudam.',
     },
     'a-little-from-all': {
       title: 'De todos',
@@ -122,8 +131,19 @@ export const words: LabTexts = {
       caption:
         'Cada laptop buscou a foto de {Mia}, e a mostra do seu cache. Ninguém precisou saber qual foto ficaria famosa.',
     },
+    'update-overtakes': {
+      title: 'Atualização',
+      caption:
+        'A foto de {Mia} deve ir de {n1} para {n4}, mas se atrasa. Enquanto isso, uma versão nova é enviada, e vai direto para {n4}.',
+    },
+    'old-version-arrives': {
+      title: 'Chega a antiga',
+      caption: 'Agora chega de {n1} a versão antiga. {n4} compara os números, e mantém a nova.',
+    },
   },
   evidence: {
+    '{node} has version {version} of {photo}, although version {saved} was saved':
+      '{node} tem a versão {version} de {photo}, embora a versão {saved} tenha sido salva',
     '{looked} was saved, and is nowhere to be found': '{looked} foi salva, e não está em lugar nenhum',
     '{missing} should have {photo}, and does not': '{missing} deveria ter {photo}, e não tem',
     '{peer} still has {photo}, which belongs to {owners}': '{peer} ainda tem {photo}, que é de {owners}',

@@ -30,15 +30,17 @@ export const visitorsOf = (
       value: random.chance(0.5) ? popular[memory.looksLeft % popular.length]! : random.pick(photoNames),
     }
   },
-  requestFor: requestAbout,
+  requestFor: (_memory, operation) => requestAbout(operation, 1),
 })
+
+const albumOperations = 70
 
 /** Each client uploads, looks and browses, until two seconds before the end. Most uploads are new, and so repair no loss. */
 export const albumUsers: Workload<Sharding, { left: number; readonly uploaded: string[] }> = {
   clientCount: 4,
   thinkTimeMs: [20, 150],
   attemptTimeoutMs: 300,
-  initialMemory: () => ({ left: 70, uploaded: [] }),
+  initialMemory: () => ({ left: albumOperations, uploaded: [] }),
   nextOperation(memory, random, { nowMs, endMs }) {
     if (memory.left-- === 0 || nowMs > endMs - 2_000) return null
     const { uploaded } = memory
@@ -49,10 +51,11 @@ export const albumUsers: Workload<Sharding, { left: number; readonly uploaded: s
     uploaded.push(random.chance(0.7) ? `${random.pick(photoNames)} ${memory.left}` : (uploaded.at(-1) ?? anyName()))
     return { f, value: uploaded.at(-1) }
   },
-  requestFor: requestAbout,
+  requestFor: ({ left }, operation) => requestAbout(operation, albumOperations - left),
 }
 
-function requestAbout(_memory: unknown, { f, value }: ClientOperation): Request<Sharding> {
+function requestAbout({ f, value }: ClientOperation, version: number): Request<Sharding> {
   if (Array.isArray(value)) return { type: 'browse', first: value[0], last: value[1] }
-  return { type: f === 'upload' ? 'upload' : 'look', photo: value as string }
+  const photo = value as string
+  return f === 'upload' ? { type: 'upload', photo, version } : { type: 'look', photo }
 }
