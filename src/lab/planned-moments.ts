@@ -33,11 +33,16 @@ export function isAsPlanned(moment: KeyMoment, event: TraceEvent, run: Run): boo
   return (
     plan !== undefined &&
     matchesEvent(event, moment.when) &&
-    deepEqual(contentOf(moment, event, run), plan.content) &&
+    (moment.brokenRule === undefined
+      ? deepEqual(contentOf(moment, event, run), plan.content)
+      : isBrokenBy(event, moment.brokenRule, run)) &&
     !isOfReader(event, run) &&
     matchCountAt(moment, event, run) === plan.matchCount
   )
 }
+
+const isBrokenBy = ({ index }: TraceEvent, rule: string, { ruleVerdicts }: Run): boolean =>
+  ruleVerdicts.reportsAt(index + 1).some(({ id, verdict }) => id === rule && verdict.type === 'broken')
 
 /** A fault that the reader injected, or that could not undo all that they did. */
 const isOfReader = (event: TraceEvent, { actions, overruledFaults }: Run): boolean =>

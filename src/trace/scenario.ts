@@ -46,6 +46,8 @@ export interface KeyMoment<V extends Vocabulary = any> {
   readonly isOpening?: true
   /** What it says of all nodes is true only under the planned faults. A moment at a request always is such a one. */
   readonly isAboutAll?: true
+  /** It shows that the rule with this id is broken. After an action of the reader it counts if that is so, under any faults. */
+  readonly brokenRule?: string
   /** What it says is true for any options of the protocol, and is shown after a reader has changed them. */
   readonly isForAllOptions?: true
 }

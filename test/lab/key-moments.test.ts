@@ -7,6 +7,7 @@ import { LabSession } from '../../src/lab/interactive/session.ts'
 import { keyMomentsOf, searchedEventsMax } from '../../src/lab/key-moments.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
 import { languageCodes, loadLabTexts } from '../../src/lab/texts.ts'
+import leaderFollower from '../../src/protocols/leader-follower/lab.ts'
 import lostWrites from '../../src/protocols/lost-writes/lab.ts'
 import ping from '../../src/protocols/ping/lab.ts'
 import raft from '../../src/protocols/raft/lab.ts'
@@ -136,6 +137,18 @@ test('what is lost after a late repair by the reader is told as lost', () => {
   session.perform({ type: 'fault', fault: { type: 'heal' } })
   session.playToEnd(() => false)
   expect(keyMomentsOf(session.run).missing.map(({ name }) => name)).toEqual(['what-is-left'])
+})
+
+test.each<[string, string, Fault, boolean]>([
+  ['cuts off the leader', 'saved-by-one', { type: 'cut', from: n1, to: null }, true],
+  ['restarts the leader in time', 'only-copy-gone', { type: 'restart', node: n1 }, false],
+])('after the reader %s, a loss is told only if its rule is broken', (_, moment, fault, isTold) => {
+  const session = new LabSession(new SimulatedRun({ lab: leaderFollower, seed: 1, scenario: 'saved-at-once' }))
+  keyMomentsOf(session.run).findAll()
+  session.goToKeyMoment(moment)
+  session.perform({ type: 'fault', fault })
+  session.playToEnd(() => false)
+  expect(keyMomentsOf(session.run).missing.map(({ name }) => name)).toEqual(isTold ? [] : ['essay-lost'])
 })
 
 test('options that make a run very busy end the search for its key moments', () => {
