@@ -87,3 +87,27 @@ export const examples: Readonly<Record<ConsistencyModel, readonly ReadOrWrite[]>
     read('Cleo', 'x', 0, 20),
   ],
 }
+
+/** Eventual consistency is a liveness property: no finite history breaks it, so it has neither a check nor an example. */
+export type ComparedModel = ConsistencyModel | 'eventual'
+export const comparedModels: readonly ComparedModel[] = [...consistencyModels, 'eventual']
+
+export interface SeparatingHistory {
+  readonly operations: readonly ReadOrWrite[]
+  readonly allowing: ComparedModel
+  readonly forbidding: ComparedModel
+}
+
+/**
+ * A history with the fewest operations that only one of two models allows; null for the same model. It is always among the
+ * examples: a test tries all shorter histories.
+ */
+export function smallestSeparatingHistory(one: ComparedModel, other: ComparedModel): SeparatingHistory | null {
+  for (const operations of Object.values(examples).toSorted((a, b) => a.length - b.length)) {
+    const allowed = new Set<ComparedModel>(allowedBy(operations)).add('eventual')
+    if (allowed.has(one) === allowed.has(other)) continue
+    const [allowing, forbidding] = allowed.has(one) ? [one, other] : [other, one]
+    return { operations, allowing, forbidding }
+  }
+  return null
+}

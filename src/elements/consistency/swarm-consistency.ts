@@ -6,7 +6,15 @@ import { en } from '../../locales/consistency/en.ts'
 import { loadConsistencyTexts } from '../../locales/consistency/load-texts.ts'
 import { baseStyles } from '../base-styles.ts'
 import { LocalizeController } from '../localize-controller.ts'
-import { allowedBy, type ConsistencyModel, consistencyModels, examples } from './consistency-models.ts'
+import {
+  allowedBy,
+  type ComparedModel,
+  type ConsistencyModel,
+  comparedModels,
+  consistencyModels,
+  examples,
+  smallestSeparatingHistory,
+} from './consistency-models.ts'
 import { withNextValue } from './operation-changes.ts'
 import { OperationLanes } from './operation-lanes.ts'
 import { consistencyStyles } from './styles.ts'
@@ -15,6 +23,7 @@ export class SwarmConsistency extends LitElement {
   static override readonly styles = [baseStyles, consistencyStyles]
   readonly #language = new LocalizeController(this, en, loadConsistencyTexts)
   readonly #lanes = new OperationLanes(this, examples.linearizable, withNextValue)
+  #compared: readonly ComparedModel[] = ['sequential', 'causal']
 
   protected override render(): TemplateResult {
     const { texts } = this.#language
@@ -23,12 +32,34 @@ export class SwarmConsistency extends LitElement {
       <h3 id="title">${texts.title}</h3>
       <p>${texts.introduction}</p>
       ${this.#lanes.render(texts, ({ key, value }) => ({ [key]: value }))}
+      ${this.#renderComparison()}
       <ul class="models">${consistencyModels.map(name => this.#renderModel(name, allowed.has(name)))}${this.#renderEventual()}</ul>
       <p class="unseen" role="status">${texts.allowedCount(allowed.size + 1, consistencyModels.length + 1)}</p>
     </section>`
   }
 
-  /** A liveness property: no finite history breaks it, so it has neither a check nor an example. */
+  #renderComparison(): TemplateResult {
+    const { comparison, models, eventual } = this.#language.texts
+    const titleOf = (name: ComparedModel) => (name === 'eventual' ? eventual : models[name]).title
+    const history = smallestSeparatingHistory(this.#compared[0]!, this.#compared[1]!)
+    const isShown = history !== null && deepEqual(this.#lanes.operations, history.operations)
+    const choose = (index: number, { target }: Event) => {
+      this.#compared = this.#compared.with(index, comparedModels[(target as HTMLSelectElement).selectedIndex]!)
+      this.requestUpdate()
+    }
+    return html`<div class="comparison">
+      ${this.#compared.map(
+        (
+          chosen,
+          index,
+        ) => html`<select aria-label=${comparison.choices[index]!} @change=${(event: Event) => choose(index, event)}>
+          ${comparedModels.map(name => html`<option .selected=${name === chosen}>${titleOf(name)}</option>`)}</select>`,
+      )}
+      <button type="button" ?disabled=${history === null} @click=${() => void ((this.#lanes.operations = history!.operations))}>${comparison.show}</button>
+      <p aria-live="polite">${isShown ? comparison.result(titleOf(history.allowing), titleOf(history.forbidding)) : ''}</p>
+    </div>`
+  }
+
   #renderEventual(): TemplateResult {
     const { allowed, eventual } = this.#language.texts
     return html`<li class="allowed">

@@ -24,6 +24,12 @@ export const en: ConsistencyTexts = {
   },
   showExample: 'What it forbids',
   showExampleOf: model => `What it forbids: ${model}`,
+  comparison: {
+    choices: ['First model', 'Second model'],
+    show: 'Show the smallest difference',
+    result: (allowing, forbidding) =>
+      `“${allowing}” allows this, and “${forbidding}” forbids it. No story with fewer operations tells them apart.`,
+  },
   models: {
     linearizable: {
       title: 'Linearizable',

@@ -24,6 +24,12 @@ export const es: ConsistencyTexts = {
   },
   showExample: 'Qué prohíbe',
   showExampleOf: model => `Qué prohíbe: ${model}`,
+  comparison: {
+    choices: ['Primer modelo', 'Segundo modelo'],
+    show: 'Mostrar la menor diferencia',
+    result: (allowing, forbidding) =>
+      `«${allowing}» lo permite, y «${forbidding}» lo prohíbe. Ninguna historia con menos operaciones los distingue.`,
+  },
   models: {
     linearizable: {
       title: 'Linealizable',

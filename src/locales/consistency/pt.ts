@@ -24,6 +24,12 @@ export const pt: ConsistencyTexts = {
   },
   showExample: 'O que proíbe',
   showExampleOf: model => `O que proíbe: ${model}`,
+  comparison: {
+    choices: ['Primeiro modelo', 'Segundo modelo'],
+    show: 'Mostrar a menor diferença',
+    result: (allowing, forbidding) =>
+      `“${allowing}” permite isso, e “${forbidding}” proíbe. Nenhuma história com menos operações os distingue.`,
+  },
   models: {
     linearizable: {
       title: 'Linearizável',

@@ -23,6 +23,12 @@ export interface ConsistencyTexts {
   readonly whyForbidden: Readonly<Record<ConsistencyModel, string>>
   readonly showExample: string
   readonly showExampleOf: (model: string) => string
+  /** Of two models that the reader chooses. */
+  readonly comparison: {
+    readonly choices: readonly [first: string, second: string]
+    readonly show: string
+    readonly result: (allowing: string, forbidding: string) => string
+  }
   readonly models: Readonly<Record<ConsistencyModel, ModelTexts>>
   readonly eventual: ModelTexts
   readonly transactions: TransactionTexts

@@ -34,6 +34,11 @@ test('a late read is forbidden until it overlaps the write, or returns what was 
 
   await element.getByRole('button', { name: 'What it forbids: Writes follow reads' }).press('Enter')
   await expect(element.getByRole('status')).toHaveText('4 of 8 models allow this.')
+
+  await element.getByLabel('Second model').selectOption('Read your writes')
+  await element.getByRole('button', { name: 'Show the smallest difference' }).press('Enter')
+  await expect(element).toContainText('“Read your writes” allows this, and “Sequential” forbids it.')
+  await expect(element.getByRole('group').getByRole('button')).toHaveText(['write x = 1', 'read x: 1', 'read x: 0'])
   await expectAccessible(page, { part: 'swarm-consistency' })
 })
 
