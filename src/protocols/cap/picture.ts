@@ -17,7 +17,7 @@ export const names: DisplayNames = {
   taken: ['“taken”', '«ocupada»', '“ocupada”'],
   tryLater: ['“try later”', '«más tarde»', '“mais tarde”'],
   isYours: ['told “yours”', 'con un «es tuya»', 'com um “é sua”'],
-  unanswered: ['without an answer', 'sin respuesta', 'sem resposta'],
+  isSentAway: ['told “try later”', 'con un «más tarde»', 'com um “mais tarde”'],
   reservation: ['for {rider}?', '¿para {rider}?', 'para {rider}?'],
   agreed: ['yes', 'sí', 'sim'],
   bike: ['bike {bike}', 'bici {bike}', 'bicicleta {bike}'],
@@ -113,7 +113,7 @@ export const picture: ProtocolPicture<Cap, CapNode, Memory> = {
               type: 'row',
               parts: [
                 { type: 'metric', value: count('rides'), text: text('isYours') },
-                { type: 'metric', value: count('tryLater'), text: text('unanswered') },
+                { type: 'metric', value: count('tryLater'), text: text('isSentAway') },
               ],
             },
           ],

@@ -1,28 +1,47 @@
 // Rules of cap: one rider for each bike, and nodes that agree in the end.
 
-import { emitted, received } from '../../checkers/rules/completed-step.ts'
+import { linearizable } from '../../checkers/consistency/linearizable.ts'
+import { takeSettled } from '../../checkers/rules/client-requests.ts'
+import { completedStep, emitted, received } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
-import type { PeerId } from '../../core/ids.ts'
+import { resultOf } from '../../checkers/time-slicing.ts'
+import type { PeerId, Ticket } from '../../core/ids.ts'
+import { type HistoryEvent, pairHistoryEvents } from '../../trace/operation-history/history.ts'
 import type { CapNode, CapOptions } from './protocol.ts'
+import { rentalModel } from './rental-model.ts'
 import type { Cap, Rental, Renter } from './schemas.ts'
 
-const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Cap, CapNode, CapOptions>()
+const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Cap, CapNode, CapOptions>()
 
 export const rules = [
-  alwaysAfterStep({
+  always({
     id: 'R1',
-    says: 'Whoever asks for a bike is told the same rider.',
+    says: 'The answers are linearizable: whoever asks for a bike is told the same rider.',
     source: 'consistency',
-    memory: () => new Map<number, string>(),
-    check(riders, { effects }) {
-      for (const effect of effects) {
-        if (effect.type !== 'answer') continue
-        const { bike, rider } = effect.answer as Renter
-        const first = riders.get(bike) ?? rider
-        if (first !== rider) return `${first} and ${rider} were both told that bike ${bike} is theirs`
-        riders.set(bike, first)
+    /** `open`: the bike of each request. `histories`: by bike. */
+    memory: () => ({ open: new Map<Ticket, number>(), histories: new Map<number, readonly HistoryEvent[]>() }),
+    check({ open, histories }, event, cluster) {
+      const record = (bike: number, process: Ticket, type: HistoryEvent['type'], value: string | null) =>
+        histories.set(bike, [...(histories.get(bike) ?? []), { process, type, f: 'rent', value }])
+      // A request may reach the disk although its node crashes before the step is complete.
+      if (event.type === 'step' && event.input.type === 'request') {
+        const { ticket, request } = event.input
+        open.set(ticket, request.bike)
+        record(request.bike, ticket, 'invoke', request.rider)
+      }
+      for (const [bike, outcome] of takeSettled(open, completedStep(event, cluster)?.effects ?? [])) {
+        if (outcome.type === 'refuse') record(bike, outcome.ticket, 'fail', null)
+        if (outcome.type !== 'answer') continue
+        const { rider } = outcome.answer as Renter
+        const history = record(bike, outcome.ticket, 'ok', rider).get(bike)!
+        const verdict = resultOf(linearizable(pairHistoryEvents(history, { model: rentalModel.name }), rentalModel))
+        if (verdict.type !== 'broken') continue
+        const other = history.find(({ type, value }) => type === 'ok' && value !== rider)
+        return other === undefined
+          ? `bike ${bike} goes to ${rider}, who has not asked for it or was sent away`
+          : `${other.value} and ${rider} were both told that bike ${bike} is theirs`
       }
       return true
     },

@@ -6,7 +6,7 @@ export const words: LabTexts = {
   title: 'CAP: ¿callar o equivocarse?',
   says: 'Mientras la red está cortada, un nodo puede callar o arriesgarse a dar una respuesta falsa. No puede evitar ambas cosas.',
   rules: {
-    R1: 'A quien pide una bici siempre se le nombra el mismo ciclista.',
+    R1: 'Las respuestas son linealizables: a quien pide una bici siempre se le nombra el mismo ciclista.',
     R2: 'Al final todos saben qué ha alquilado un nodo que funciona, no guardan ninguna bici para quien tuvo que irse de él, y nadie espera.',
     R3: 'A alguien se le dice que vuelva más tarde.',
     R4: 'Una bici prometida a dos ciclistas queda para uno de ellos.',
@@ -81,6 +81,8 @@ export const words: LabTexts = {
     },
   },
   evidence: {
+    'bike {bike} goes to {rider}, who has not asked for it or was sent away':
+      'la bici {bike} es para {rider}, que no la pidió o tuvo que irse',
     '{first} and {rider} were both told that bike {bike} is theirs':
       'a {first} y a {rider} se les dijo que la bici {bike} es suya',
     '{peer} still keeps bike {bike} for {rider}': '{peer} aún guarda la bici {bike} para {rider}',

@@ -6,7 +6,7 @@ export const words: LabTexts = {
   title: 'CAP: calar ou errar?',
   says: 'Enquanto a rede está cortada, um nó pode se calar ou correr o risco de errar. Não pode evitar as duas coisas.',
   rules: {
-    R1: 'Quem pede uma bicicleta sempre ouve o nome do mesmo ciclista.',
+    R1: 'As respostas são linearizáveis: quem pede uma bicicleta sempre ouve o nome do mesmo ciclista.',
     R2: 'No fim, todos sabem o que um nó que funciona alugou, não guardam bicicleta para quem ele mandou embora, e ninguém espera.',
     R3: 'Alguém ouve que deve voltar mais tarde.',
     R4: 'Uma bicicleta prometida a dois ciclistas fica com um deles.',
@@ -80,6 +80,8 @@ export const words: LabTexts = {
     },
   },
   evidence: {
+    'bike {bike} goes to {rider}, who has not asked for it or was sent away':
+      'a bicicleta {bike} fica com {rider}, que não a pediu ou teve de ir embora',
     '{first} and {rider} were both told that bike {bike} is theirs':
       '{first} e {rider} ouviram que a bicicleta {bike} é sua',
     '{peer} still keeps bike {bike} for {rider}': '{peer} ainda guarda a bicicleta {bike} para {rider}',
