@@ -75,7 +75,7 @@ export const quorumOverlapStyles = css`
   }
   .quorum-overlap .cell {
     grid-row: 2;
-    --node: 1.75;
+    --node: 2.25; /* the badge of a crash would cover the name in a smaller sign */
     display: grid;
     align-content: start;
     justify-items: center;
