@@ -91,7 +91,7 @@ export const quorumOverlapStyles = css`
     .quorum-overlap { grid-template-rows: 9px auto 9px; gap: 0 11px; padding-inline: 7px; }
     .quorum-outline { margin: 0 -6px -5px; border-width: 2px; border-radius: 6px; font-size: 0; }
     .quorum-outline.read { margin-block: -5px 0; }
-    .quorum-overlap .cell { min-block-size: 34px; }
+    .quorum-overlap .cell { --node: 1.75; min-block-size: 34px; }
     .quorum-overlap .cell > b { display: block; font-size: var(--large); line-height: 1.1; }
   }
 `

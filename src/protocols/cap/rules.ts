@@ -10,7 +10,7 @@ import { resultOf } from '../../checkers/time-slicing.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import { type HistoryEvent, pairHistoryEvents } from '../../trace/operation-history/history.ts'
 import type { CapNode, CapOptions } from './protocol.ts'
-import { rentalModel } from './rental-model.ts'
+import { rentalModel } from './rules/rental-model.ts'
 import type { Cap, Rental, Renter } from './schemas.ts'
 
 const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Cap, CapNode, CapOptions>()

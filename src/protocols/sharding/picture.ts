@@ -142,7 +142,7 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
         })),
         keys: [...holders].map(([photo, holder]) => ({
           position: positionOf(photo),
-          hue: reachable.has(photo) ? hueOf(holder) : undefined,
+          ...(reachable.has(photo) && { hue: hueOf(holder) }),
           isChanged: memory.moved.has(photo) || isBrowsed(photo),
         })),
         metric: metric(),

@@ -66,7 +66,7 @@ export const rules = [
       id: 'R2',
       says: 'In the end each photo is on the laptops that keep it, and nowhere else, and nobody waits.',
       memory: options => ({ options, ...noUploads() }),
-      observe: observeConfirmations,
+      observe: (memory, event, cluster) => observeConfirmations(memory, event, cluster),
       check({ options, saved: uploaded }, cluster) {
         const members = cluster.members.toSorted(compareMembers)
         const ownersOf = partitionerOf(options)

@@ -1,6 +1,6 @@
 // The sequential specification of a bike, for the linearizability checker: the first rider who asks for it has it.
 
-import { illegal, type Model } from '../../checkers/models/model.ts'
+import { illegal, type Model } from '../../../checkers/models/model.ts'
 
 interface RentCall {
   readonly rider: string
