@@ -3,6 +3,7 @@
 
 import { compareBytes, concatBytes, utf8Encode } from '../../core/bytes.ts'
 import { publicKeyBytes, publicKeyOf, sign, signatureBytes, verifySignature } from '../../core/crypto/ed25519.ts'
+import type { PeerId } from '../../core/ids.ts'
 import {
   bool,
   bytesOf,
@@ -23,6 +24,7 @@ import { classCodeOf } from './class-keys.ts'
 
 /** With the manual actions of the lecturer, a link can be long. */
 export const linkBytesMax = 100_000
+export const besideBytesMax = 10_000
 const lessonBytesMax = 200_000
 /** Of the same lecturer, who has reloaded the page or continued on another laptop. */
 export const lecturerPagesMax = 16
@@ -31,7 +33,7 @@ export const questionBytesMax = 300
 export const optionBytesMax = 100
 export const optionsMax = 8
 const studentsMax = 128
-const sidesMax = 2
+const sideNames = ['A', 'B'] as const
 
 /** Attributes of a run on the devices of the class. */
 const runAttributes = record({
@@ -45,8 +47,8 @@ export type RunAttributes = Infer<typeof runAttributes>
 
 /** What the lecturer's lab shows, for all others to follow. */
 const shownRun = variantOf({
-  /** A share link, from which each page simulates the same run. */
-  simulated: { link: textOf(linkBytesMax), isPlaying: bool },
+  /** A share link, from which each page simulates the same run, and the lab's attribute that names runs to compare it with. */
+  simulated: { link: textOf(linkBytesMax), beside: nullable(textOf(besideBytesMax)), isPlaying: bool },
   /** A cluster on the devices of the class, at a time of its recording, or now. */
   live: { epoch: clusterEpoch, attributes: runAttributes, atMs: nullable(uint) },
 })
@@ -80,7 +82,7 @@ const lesson = record({
   questions: list(question, questionsMax),
   roles: list(record({ student: peer, role: enumOf(...studentRoles) }), studentsMax),
   /** The groups of devices between which the network of a run is cut. */
-  sides: list(list(peer, studentsMax), sidesMax),
+  sides: list(list(peer, studentsMax), sideNames.length),
   /** Students may use the lab on their own. */
   mayExplore: bool,
 })
@@ -136,6 +138,13 @@ export function currentQuestionOf({ questions }: Lesson): Question | null {
   const latest = questions.at(-1)
   return latest === undefined || latest.phase === 'closed' ? null : latest
 }
+
+/** The lecturer has paused or rewound the recording of a run that goes on. */
+export const isRecordingPaused = ({ shown }: Lesson): boolean => shown?.type === 'live' && shown.atMs !== null
+
+/** `A` or `B`; null while the network is not cut. */
+export const sideOf = ({ sides }: Lesson, student: PeerId): string | null =>
+  sideNames[sides.findIndex(students => students.includes(student))] ?? null
 
 export const roleOf = ({ roles }: Lesson, student: string): StudentRole | null =>
   roles.find(assigned => assigned.student === student)?.role ?? null
