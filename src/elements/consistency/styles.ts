@@ -24,7 +24,7 @@ export const consistencyStyles = css`
   }
   .clients button.write { background: var(--hue); color: var(--on-hue); font-weight: 700; }
   .comparison { display: flex; flex-wrap: wrap; gap: var(--space-2); }
-  .comparison select { min-block-size: 2.75rem; }
+  .comparison select { min-block-size: 2.75rem; border: 1px solid var(--line); background: var(--ground); }
   .comparison p { flex-basis: 100%; }
   .models li { display: grid; grid-template-columns: 1.5rem minmax(0, 1fr) max-content; gap: var(--space-2); align-items: center; padding-block: var(--space-1); border-block-end: 1px solid var(--line); }
   .models div span { color: var(--quiet); }
