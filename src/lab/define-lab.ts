@@ -13,6 +13,7 @@ import type { ExplorationBounds } from '../simulator/exploration/breadth-first-s
 import type { randomFaults } from '../simulator/nemesis.ts'
 import type { Scenario } from '../trace/scenario.ts'
 import type { Challenge } from './interactive/challenge.ts'
+import type { isAsPlanned } from './is-as-planned.ts'
 import type { DisplayNames } from './localized-formatter.ts'
 import type { NodeView } from './node-view.ts'
 import type { PaperReproduction } from './paper-reproduction.ts'
@@ -127,6 +128,8 @@ export interface Lab<V extends Vocabulary = any, Node = any, Options = any, Deci
   readonly randomFaults?: typeof randomFaults
   /** Checks the rules while a cluster runs; `defineLab` adds this function. */
   readonly monitorRules?: typeof monitorRules
+  /** Finds key moments in a run that the reader has changed; `defineLab` adds this function. */
+  readonly isAsPlanned?: typeof isAsPlanned
 }
 
 export interface RealPeersSettings<Options = any> {

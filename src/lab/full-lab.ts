@@ -5,11 +5,12 @@ import type { Vocabulary } from '../core/protocol.ts'
 import { defaultFaultSchedule, type FaultSchedule } from '../faults/fault-schedule.ts'
 import { randomFaults } from '../simulator/nemesis.ts'
 import type { Lab } from './define-lab.ts'
+import { isAsPlanned } from './is-as-planned.ts'
 
 export function defineLab<V extends Vocabulary, Node, Options, Decisions>(
   lab: Lab<V, Node, Options, Decisions>,
 ): Lab<V, Node, Options, Decisions> {
-  return { ...lab, randomFaults, monitorRules }
+  return { ...lab, randomFaults, monitorRules, isAsPlanned }
 }
 
 export const worstFaultScheduleOf = (lab: Lab): FaultSchedule => lab.faultSchedule ?? defaultFaultSchedule

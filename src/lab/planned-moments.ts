@@ -1,7 +1,6 @@
 // How the key moments of a scenario happen while nobody interferes, to tell whether they still do after an action of the
 // reader.
 
-import { deepEqual } from '../core/state-value.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { KeyMoment } from '../trace/scenario.ts'
 import { matchesEvent } from './event-patterns.ts'
@@ -27,34 +26,11 @@ export function rememberPlan(moment: KeyMoment, event: TraceEvent, run: Run): vo
     })
 }
 
-/** The same happens for the same time in the run, to whichever node. */
-export function isAsPlanned(moment: KeyMoment, event: TraceEvent, run: Run): boolean {
-  const plan = plans.get(moment)
-  return (
-    plan !== undefined &&
-    matchesEvent(event, moment.when) &&
-    (moment.brokenRule === undefined
-      ? deepEqual(contentOf(moment, event, run), plan.content)
-      : isBrokenBy(event, moment.brokenRule, run)) &&
-    !isOfReader(event, run) &&
-    matchCountAt(moment, event, run) === plan.matchCount
-  )
-}
-
-const isBrokenBy = ({ index }: TraceEvent, rule: string, { ruleVerdicts }: Run): boolean =>
-  ruleVerdicts.reportsAt(index + 1).some(({ id, verdict }) => id === rule && verdict.type === 'broken')
-
-/** A fault that the reader injected, or that could not undo all that they did. */
-const isOfReader = (event: TraceEvent, { actions, overruledFaults }: Run): boolean =>
-  event.type === 'fault' &&
-  (actions.some(({ position }) => position === event.index) ||
-    overruledFaults.some(({ fault }) => fault === event.fault))
-
-const matchCountAt = ({ when }: KeyMoment, { index }: TraceEvent, { history }: Run): number =>
+export const matchCountAt = ({ when }: KeyMoment, { index }: TraceEvent, { history }: Run): number =>
   history.events.slice(0, index + 1).filter(event => matchesEvent(event, when)).length
 
 /** For a moment that is about all nodes the same faults and network must be in force. */
-function contentOf({ isAboutAll }: KeyMoment, event: TraceEvent, { history }: Run): unknown {
+export function contentOf({ isAboutAll }: KeyMoment, event: TraceEvent, { history }: Run): unknown {
   switch (event.type) {
     case 'fault':
       return event.fault

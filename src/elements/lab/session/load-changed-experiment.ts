@@ -11,17 +11,17 @@ import { InvalidAttributeError } from './invalid-attribute-error.ts'
 const nodesRunTwiceMax = 100
 
 /**
- * Loads the lab without rules for a fast start, unless it lacks the scenario, or a mutant, random faults or many nodes are
- * chosen. Throws `InvalidAttributeError`.
+ * Loads the lab without rules for a fast start, unless it lacks the scenario, or a mutant, options, random faults or many
+ * nodes are chosen. Throws `InvalidAttributeError`.
  */
 export async function loadChangedExperiment(protocol: string, attributes: LabAttributes): Promise<Experiment> {
-  const { scenario, mutant, hasRandomFaults, nodes } = attributes
-  const isFull = Boolean(mutant) || hasRandomFaults === true || Number(nodes) > nodesRunTwiceMax
+  const { scenario, mutant, options, hasRandomFaults, nodes } = attributes
+  const isFull = Boolean(mutant || options) || hasRandomFaults === true || Number(nodes) > nodesRunTwiceMax
   const withoutRules = isFull ? null : await loadLabWithoutRules(protocol)
   const isKnown = !scenario || withoutRules?.scenarios.some(({ name }) => name === scenario)
   const lab = withoutRules !== null && isKnown ? withoutRules : await requireLab(protocol)
   const experiment = experimentFromAttributes(lab, attributes)
-  if (attributes.options) findPlannedMoments(experiment)
+  if (options) findPlannedMoments(experiment)
   return experiment
 }
 
