@@ -1,7 +1,7 @@
 // What most rules check: a step of an honest node that took effect.
 
 import type { PeerId } from '../../core/ids.ts'
-import type { Effect, Event, Input, Message, Vocabulary } from '../../core/protocol.ts'
+import type { Effect, Event, Input, Message, Timer, Vocabulary } from '../../core/protocol.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import type { ObservedEvent } from './rule.ts'
 
@@ -46,6 +46,24 @@ export function sent<V extends Vocabulary, const Type extends Message<V>['type']
   type: Type,
 ): readonly { readonly to: PeerId; readonly message: MessageOf<V, Type> }[] {
   return effects.filter(effect => effect.type === 'send' && effect.message.type === type) as never
+}
+
+type TimerOf<V extends Vocabulary, Type> = Extract<Timer<V>, { readonly type: Type }>
+
+/** The timer that a node handled, if it has this type. */
+export function expiredTimer<V extends Vocabulary, const Type extends Timer<V>['type']>(
+  input: Input<V>,
+  type: Type,
+): TimerOf<V, Type> | undefined {
+  return input.type === 'timer' && input.timer.type === type ? (input.timer as never) : undefined
+}
+
+/** The timers of one type that a node set in a step. */
+export function timersSet<V extends Vocabulary, const Type extends Timer<V>['type']>(
+  effects: readonly Effect<V>[],
+  type: Type,
+): readonly { readonly timer: TimerOf<V, Type>; readonly delayMs: number }[] {
+  return effects.filter(effect => effect.type === 'set' && effect.timer.type === type) as never
 }
 
 /** The events of one type that a node emitted in a step. */
