@@ -11,9 +11,11 @@ export default defineLab({
   mutants,
   hasVisibleRequestForm: true,
   variedOptions: {
-    semantics: ['atMostOnce', 'exactlyOnce'],
+    semantics: ['atMostOnce', 'exactlyOnce', 'exactlyOnce', 'atLeastOnce'],
     seatCount: [30, 1_000],
     backoff: ['exponentialWithJitter', 'exponential', 'none'],
+    hasCircuitBreaker: [true, true, false],
   },
+  rulesGivenUpBy: ({ semantics }) => (semantics === 'atLeastOnce' ? ['R1'] : []),
   explorationBounds: { requests: [{ type: 'pay', order: 7 }] },
 })

@@ -54,4 +54,12 @@ export const mutants: readonly Mutant<RemoteCallOptions, RemoteCallDecisions>[] 
     scenario: 'circuit-breaker',
     decisions: { breakerAfterPause: breaker => breaker },
   },
+  {
+    name: 'waitsNoLonger',
+    description: 'A client waits no longer after the third failure than after the first one.',
+    breaks: 'R7',
+    scenario: 'three-clients',
+    options: { backoff: 'exponential' },
+    decisions: { backoffFactor: () => 1 },
+  },
 ]

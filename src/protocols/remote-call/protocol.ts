@@ -89,6 +89,9 @@ export const remoteCallDecisions = {
     breaker.status === 'closed' || (breaker.status === 'halfOpen' && breaker.probe === null),
 
   breakerAfterPause: (_breaker: CircuitBreaker): CircuitBreaker => ({ status: 'halfOpen', probe: null }),
+
+  /** A server that is overloaded gets fewer and fewer calls. */
+  backoffFactor: (attempt: number): number => 1 << (attempt - 1),
 }
 export type RemoteCallDecisions = typeof remoteCallDecisions
 
@@ -273,7 +276,7 @@ export function remoteCall(
 
   function backoffMs(attempt: number, { random }: RemoteCallContext): number {
     if (backoff === 'none') return 0
-    const longestMs = firstBackoffMs * (1 << (attempt - 1))
+    const longestMs = firstBackoffMs * decisions.backoffFactor(attempt)
     return backoff === 'exponential' ? longestMs : random.between(0, longestMs)
   }
 }

@@ -1,16 +1,30 @@
 // Rules of remote calls: how often an order may be paid, and what its buyer may be told.
 
 import { noteRequest, type OpenRequests, takeSettled } from '../../checkers/rules/client-requests.ts'
-import { emitted, sent } from '../../checkers/rules/completed-step.ts'
+import { emitted, expiredTimer, timersSet } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { closed, failuresMax } from './circuit-breaker.ts'
+import { failuresMax } from './circuit-breaker.ts'
 import { orderOf, type RemoteCallNode, type RemoteCallOptions, type Server, server } from './protocol.ts'
 import type { RemoteCall } from './schemas.ts'
 
 type Seat = Server['saved']['seats'][number]
 
+/** What has happened to the calls of a client, whatever its circuit breaker believes. */
+interface CallHistory {
+  /** In a row. */
+  failures: number
+  isPaused: boolean
+  /** The id of the call that tests the server. */
+  probe: string | null
+}
+
+/** With jitter, the same wait comes so often in a row by chance less than once in a billion times. */
+const [sameWaitsMax, jitterMsMin] = [8, 16]
+
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<RemoteCall, RemoteCallNode, RemoteCallOptions>()
+
+const attemptOf = (id: string): number => Number(id.split('.')[1])
 
 export const rules = [
   alwaysAfterStep({
@@ -56,11 +70,15 @@ export const rules = [
         const isOld = count > leftBefore || emitted(effects, 'answeredFromMemory').length > 0
         if (isCurrent && isOld) return `${peer} says that an old number is current`
       }
+      // Without a key, a duplicate of the only attempt may be told “sold out”, and the client cannot know better.
+      const isRetry = effects.some(
+        effect => effect.type === 'cancel' && effect.timer.type === 'timeout' && attemptOf(effect.timer.id) > 1,
+      )
       noteRequest(orders, input, 'pay', ({ order }) => order)
       for (const [order, outcome] of takeSettled(orders, effects)) {
         if (input.type === 'request') continue // what it is told at once is about this request, and not about the order
         const isOwn = ({ client, id }: Seat) => client === peer && orderOf(id) === `${order}`
-        if (outcome.type === 'refuse' && seats.some(seat => seat.key !== null && isOwn(seat)))
+        if (outcome.type === 'refuse' && seats.some(seat => (seat.key !== null || isRetry) && isOwn(seat)))
           return `${peer} is told that order ${order} has failed, and has paid for it`
         if (outcome.type === 'refuse' && left > 0) return `${peer} is told “no”, and order ${order} may still be paid`
         if (outcome.type !== 'answer') continue
@@ -77,19 +95,33 @@ export const rules = [
     id: 'R3',
     says: 'After several failures a client leaves the server alone, and then tests it with one call at a time.',
     source: 'circuit breaker',
-    before: node => (node.role === 'client' ? node.breaker : closed),
-    memory: ({ hasCircuitBreaker }) => ({ hasCircuitBreaker, failures: new Map<PeerId, number>() }),
-    check({ hasCircuitBreaker, failures }, { peer, input, effects }, _cluster, breaker = closed) {
-      const isAnswered = effects.some(({ type }) => type === 'cancel')
-      const count = input.type === 'start' || isAnswered ? 0 : (failures.get(peer) ?? 0)
-      failures.set(peer, count + emitted(effects, 'timedOut').length)
-      if (breaker.status === 'closed') {
-        const mustOpen = hasCircuitBreaker && failures.get(peer)! >= failuresMax
-        if (emitted(effects, 'breakerOpened').length > 0) return mustOpen || `${peer} leaves the server alone too early`
-        return !mustOpen || `${peer} does not leave the server alone`
+    memory: (options: RemoteCallOptions) => ({ options, histories: new Map<PeerId, CallHistory>() }),
+    check({ options: { hasCircuitBreaker, breakerOpenMs }, histories }, { peer, input, effects }) {
+      if (input.type === 'start' || !histories.has(peer))
+        histories.set(peer, { failures: 0, isPaused: false, probe: null })
+      const history = histories.get(peer)!
+      const isTripped = () => hasCircuitBreaker && history.failures >= failuresMax
+      const counts = (id: string) => !isTripped() || id === history.probe
+      const isAnswered = effects.some(
+        effect => effect.type === 'cancel' && effect.timer.type === 'timeout' && counts(effect.timer.id),
+      )
+      const hasFailed = emitted(effects, 'timedOut').some(({ id }) => counts(id))
+      if (isAnswered || hasFailed) {
+        history.failures = isAnswered ? 0 : history.failures + 1
+        history.isPaused = isTripped()
+        history.probe = null
       }
-      const callsMax = breaker.status === 'halfOpen' && breaker.probe === null ? 1 : 0
-      return sent(effects, 'request').length <= callsMax || `${peer} does not leave the server alone`
+      const mustOpen = hasFailed && isTripped()
+      const [pause] = timersSet(effects, 'halfOpen')
+      if (!mustOpen && pause !== undefined) return `${peer} leaves the server alone too early`
+      if (mustOpen && (pause?.delayMs ?? 0) < breakerOpenMs) return `${peer} does not leave the server alone`
+      if (expiredTimer(input, 'halfOpen') !== undefined) history.isPaused = false
+      for (const { timer } of isTripped() ? timersSet(effects, 'timeout') : []) {
+        if (history.isPaused || history.probe !== null) return `${peer} does not leave the server alone`
+        history.probe = timer.id
+      }
+      const isRefused = effects.some(effect => effect.type === 'refuse' && effect.reason === 'come back later')
+      return !isRefused || history.isPaused || history.probe !== null || `${peer} leaves the server alone for too long`
     },
   }),
 
@@ -119,6 +151,35 @@ export const rules = [
         )
       })
       return silent === undefined || `${silent} does not call the server any more`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R7',
+    says: 'A client tries again as often as it may, and no more. With back-off it waits twice as long each time, or a random part of that.',
+    source: 'exponential backoff',
+    before: node =>
+      node.role === 'client' ? [...node.orders].map(([order, { attempt }]) => `${order}.${attempt}`) : [],
+    /** `sameWaits`: how many in a row were the same part of the longest possible wait. */
+    memory: (options: RemoteCallOptions) => ({ options, part: -1, sameWaits: 0 }),
+    check(memory, { peer, effects }, _cluster, latestAttempts = []) {
+      const { semantics, attemptsMax, backoff, firstBackoffMs } = memory.options
+      const [timeout] = emitted(effects, 'timedOut')
+      if (timeout === undefined) return true
+      const attempt = attemptOf(timeout.id)
+      const mustRetry = latestAttempts.includes(timeout.id) && semantics !== 'atMostOnce' && attempt < attemptsMax
+      const [retry] = timersSet(effects, 'tryAgain')
+      if (retry === undefined) return !mustRetry || `${peer} gives up too early`
+      if (!mustRetry) return `${peer} tries too often`
+      const longestMs = backoff === 'none' ? 0 : firstBackoffMs * (1 << (attempt - 1))
+      const hasJitter = backoff === 'exponentialWithJitter'
+      if (hasJitter ? retry.delayMs > longestMs : retry.delayMs !== longestMs)
+        return `${peer} waits ${retry.delayMs} ms instead of ${longestMs} ms`
+      if (!hasJitter || longestMs < jitterMsMin) return true
+      const part = retry.delayMs / longestMs
+      memory.sameWaits = part === memory.part ? memory.sameWaits + 1 : 0
+      memory.part = part
+      return memory.sameWaits < sameWaitsMax || `${peer} does not wait for a random time`
     },
   }),
 

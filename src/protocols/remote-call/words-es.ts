@@ -12,6 +12,7 @@ export const words: LabTexts = {
     R4: 'Si el servidor está al alcance, ningún comprador espera para siempre, y ningún cliente deja en paz al servidor para siempre.',
     R5: 'El servidor reconoce un pedido que vuelve a llegar.',
     R6: 'Sin el servidor, un cliente responde lo que sabe.',
+    R7: 'Un cliente lo intenta de nuevo tantas veces como puede, y no más. Con espera creciente, espera el doble cada vez, o una parte al azar de eso.',
   },
   scenarioTitles: {
     'order-or-answer': 'Pedido o respuesta',
@@ -46,6 +47,7 @@ export const words: LabTexts = {
     takesSilenceForNo: 'Un cliente que no recibe respuesta dice que el pedido ha fallado.',
     testsWithAllCalls: 'Después de la pausa salen todas las llamadas a la vez, en lugar de una.',
     staysOpen: 'El cortacircuitos nunca vuelve a dejar pasar una llamada.',
+    waitsNoLonger: 'Un cliente no espera más tras el tercer fallo que tras el primero.',
   },
   events: {
     paid: '{client} paga el asiento {seat}.',
@@ -141,5 +143,10 @@ export const words: LabTexts = {
     '{node} says that only {count} seats are left': '{node} dice que solo quedan {count} asientos',
     '{node} is told “no”, and order {order} may still be paid':
       'a {node} se le dice «no», y el pedido {order} aún puede pagarse',
+    '{peer} leaves the server alone for too long': '{peer} deja en paz al servidor demasiado tiempo',
+    '{peer} gives up too early': '{peer} se rinde demasiado pronto',
+    '{peer} tries too often': '{peer} lo intenta demasiadas veces',
+    '{peer} waits {actual} ms instead of {expected} ms': '{peer} espera {actual} ms en lugar de {expected} ms',
+    '{peer} does not wait for a random time': '{peer} no espera un tiempo al azar',
   },
 }

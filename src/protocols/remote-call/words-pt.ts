@@ -12,6 +12,7 @@ export const words: LabTexts = {
     R4: 'Se o servidor pode ser alcançado, nenhum comprador espera para sempre, e nenhum cliente deixa o servidor em paz para sempre.',
     R5: 'O servidor reconhece um pedido que chega de novo.',
     R6: 'Sem o servidor, um cliente responde o que sabe.',
+    R7: 'Um cliente tenta de novo quantas vezes pode, e não mais. Com espera crescente, espera o dobro a cada vez, ou uma parte aleatória disso.',
   },
   scenarioTitles: {
     'order-or-answer': 'Pedido ou resposta',
@@ -46,6 +47,7 @@ export const words: LabTexts = {
     takesSilenceForNo: 'Um cliente que não recebe resposta diz que o pedido falhou.',
     testsWithAllCalls: 'Depois da pausa saem todas as chamadas de uma vez, em vez de uma.',
     staysOpen: 'O disjuntor nunca mais deixa passar uma chamada.',
+    waitsNoLonger: 'Um cliente não espera mais depois da terceira falha do que depois da primeira.',
   },
   events: {
     paid: '{client} paga o lugar {seat}.',
@@ -142,5 +144,10 @@ export const words: LabTexts = {
     '{node} says that only {count} seats are left': '{node} diz que restam só {count} lugares',
     '{node} is told “no”, and order {order} may still be paid':
       '{node} ouve “não”, e o pedido {order} ainda pode ser pago',
+    '{peer} leaves the server alone for too long': '{peer} deixa o servidor em paz por tempo demais',
+    '{peer} gives up too early': '{peer} desiste cedo demais',
+    '{peer} tries too often': '{peer} tenta vezes demais',
+    '{peer} waits {actual} ms instead of {expected} ms': '{peer} espera {actual} ms em vez de {expected} ms',
+    '{peer} does not wait for a random time': '{peer} não espera um tempo aleatório',
   },
 }
