@@ -61,4 +61,11 @@ export const mutants: readonly Mutant<LoadBalancingOptions, LoadBalancingDecisio
     scenario: 'fewer-turns-for-the-slow',
     decisions: { weightOf: (isSlow, slowFactor) => (isSlow ? slowFactor : 1) },
   },
+  {
+    name: 'forgetsWhoIsOnTheWay',
+    description: 'Sends a guest to another server while they are still on the way to the first one.',
+    breaks: 'R10',
+    scenario: 'busy-lunch',
+    decisions: { isForgotten: isInQueue => !isInQueue },
+  },
 ]

@@ -1,7 +1,7 @@
 // Rules of load balancing: everybody is served, in order, and nobody waits where nobody works.
 
 import { noRequests, observeRequests, overdueRequest } from '../../checkers/rules/client-requests.ts'
-import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
+import { emitted, expiredTimer, received, sent, timersSet } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import { balancer, type LoadBalancingNode, type LoadBalancingOptions, slowServer } from './protocol.ts'
@@ -12,6 +12,10 @@ const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<
   LoadBalancingNode,
   LoadBalancingOptions
 >()
+
+/** Of the balancer: those who wait in the one queue for all. */
+const queueOf = (node: LoadBalancingNode): readonly number[] =>
+  node.role === 'server' ? node.queue : [...node.guests].flatMap(([id, { server }]) => (server === null ? id : []))
 
 export const rules = [
   eventually({
@@ -27,14 +31,23 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R2',
-    says: 'Each server serves its guests in the order in which they came.',
+    says: 'Each queue is served in the order in which its guests came, and each guest once from start to end.',
     source: 'first in, first out',
-    before: node => (node.role === 'server' ? [...node.queue] : []),
-    check(_options, { peer, node }, _cluster, before = []) {
+    before: queueOf,
+    check(_options, { peer, node, input, effects }, _cluster, before = []) {
+      const queue = queueOf(node)
+      const remaining = before.filter(id => queue.includes(id))
+      const isOvertaking = (id: number) => before.indexOf(id) > before.indexOf(remaining[0]!) && remaining.length > 0
+      const isInOrder =
+        remaining.every((id, place) => queue[place] === id) &&
+        !sent(effects, 'enqueue').some(({ message }) => isOvertaking(message.id))
+      if (!isInOrder) return `at ${peer}, somebody goes ahead of those who came before`
       if (node.role !== 'server') return true
-      const remaining = before.filter(id => node.queue.includes(id))
-      const isInOrder = remaining.every((id, place) => node.queue[place] === id)
-      return isInOrder || `at ${peer}, somebody goes ahead of those who came before`
+      const served = expiredTimer(input, 'served') === undefined ? [] : before.slice(0, 1)
+      const isReported = `${sent(effects, 'finished').map(({ message }) => message.id)}` === `${served}`
+      const hasBegun = timersSet(effects, 'served').length > 0
+      const isNext = queue.length > 0 && queue[0] !== before[0]
+      return (isReported && hasBegun === isNext) || `${peer} does not serve one guest after the other`
     },
   }),
 
@@ -75,17 +88,19 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R6',
-    says: 'With consistent hashing, a guest gets the same server each time, as long as the same servers answer.',
+    says: 'With consistent hashing, a guest gets the same server each time, as long as it answers and no other one returns.',
     source: 'session affinity',
-    memory: ({ strategy }: LoadBalancingOptions) => ({ strategy, known: new Map<string, PeerId>() }),
-    check({ strategy, known }, { node, effects }, cluster) {
+    /** `choices`: a guest, the server that it was sent to, and another one that answered. */
+    memory: ({ strategy }: LoadBalancingOptions) => ({ strategy, choices: new Set<string>() }),
+    check({ strategy, choices }, { node, effects }, cluster) {
       if (node.role !== 'balancer' || strategy !== 'consistentHashing') return true
-      for (const { guest, server } of emitted(effects, 'joined')) {
-        const visit = `${guest} ${cluster.members.filter(peer => !node.silent.has(peer))}`
-        if ((known.get(visit) ?? server) !== server)
-          return `guest ${guest} is sent to ${server}, which does not know them`
-        known.set(visit, server)
-      }
+      for (const { guest, server } of emitted(effects, 'joined'))
+        for (const other of cluster.members) {
+          if (other === balancer || other === server || node.silent.has(other)) continue
+          if (choices.has(`${guest} ${other} ${server}`))
+            return `guest ${guest} is sent to ${server}, which does not know them`
+          choices.add(`${guest} ${server} ${other}`)
+        }
       return true
     },
   }),
@@ -139,6 +154,32 @@ export const rules = [
         const behind = servers.find(other => turnsOf(server) - turnsOf(other) > cluster.members.length)
         if (behind !== undefined) return `${server} gets the turns of ${behind}`
       }
+      return true
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R10',
+    says: 'A guest is sent to another server only if theirs is silent, or does not know them although they had time to arrive.',
+    /** `sentTo`: by id, on the clock of the balancer. */
+    memory: ({ checkMs }: LoadBalancingOptions) => ({
+      checkMs,
+      sentTo: new Map<number, { readonly server: PeerId; readonly atMs: number }>(),
+    }),
+    check({ checkMs, sentTo }, { node, input, effects, clockMs }) {
+      if (node.role !== 'balancer') return true
+      const answer = received(input, 'queue')
+      const sentNow = sent(effects, 'enqueue')
+      for (const [id, { server, atMs }] of sentTo) {
+        const guest = node.guests.get(id)
+        if (guest?.server === server && !sentNow.some(({ message }) => message.id === id)) continue
+        sentTo.delete(id)
+        if (guest === undefined || node.silent.has(server) || input.type === 'peers') continue
+        const isUnknown = answer?.from === server && !answer.message.ids.includes(id)
+        if (!isUnknown || Math.ceil(clockMs - atMs) < checkMs)
+          return `guest ${guest.guest} leaves ${server} without need`
+      }
+      for (const { to, message } of sentNow) sentTo.set(message.id, { server: to, atMs: clockMs })
       return true
     },
   }),

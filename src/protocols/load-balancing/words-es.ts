@@ -7,14 +7,15 @@ export const words: LabTexts = {
   says: 'Quien elige la más corta de dos colas casi nunca se queda atascado. Quien va por turnos, sí.',
   rules: {
     R1: 'A quien ha entrado se le atiende al final, aunque se caigan servidores.',
-    R2: 'Cada servidor atiende a sus comensales en el orden en que llegaron.',
+    R2: 'Cada cola se atiende en el orden en que llegaron sus comensales, y a cada uno una vez, de principio a fin.',
     R3: 'No se manda a nadie a un servidor que no responde mientras otro sí lo hace. Quien vuelve a responder vuelve a recibir comensales.',
     R4: 'Con la cola más corta o con una cola para todos, nadie espera mientras un servidor está libre.',
     R5: 'Se manda a unos comensales a otro servidor, porque el suyo ya no los conoce.',
-    R6: 'Con hashing consistente, un comensal va cada vez al mismo servidor, mientras respondan los mismos servidores.',
+    R6: 'Con hashing consistente, un comensal va cada vez al mismo servidor, mientras este responda y no vuelva otro.',
     R7: 'No hay dos comensales con el mismo número, tampoco si la puerta se ha caído entretanto.',
     R8: 'Quien mira todas las colas toma la más corta, y quien mira dos nunca toma la más larga.',
     R9: 'Los servidores que se turnan reciben su parte de los comensales: la misma, o una acorde con su velocidad.',
+    R10: 'Se manda a un comensal a otro servidor solo si el suyo calla, o no lo conoce aunque haya tenido tiempo de llegar.',
   },
   scenarioTitles: {
     'one-after-the-other': 'Por turnos',
@@ -48,6 +49,7 @@ export const words: LabTexts = {
     countsFromOne: 'Tras una caída, vuelve a empezar con el comensal número 1.',
     takesTheLongerQueue: 'Compara dos colas al revés.',
     weighsByTime: 'Toma como peso el tiempo que necesita un servidor, así que el lento tiene más turnos.',
+    forgetsWhoIsOnTheWay: 'Manda a un comensal a otro servidor cuando aún va de camino al primero.',
   },
   events: {
     joined: 'El comensal {guest} va a {server}.',
@@ -118,5 +120,7 @@ export const words: LabTexts = {
     '{shunned} answers, and gets no guests': '{shunned} responde, y no recibe comensales',
     'the queue of {shorter} is shorter than that of {server}': 'la cola de {shorter} es más corta que la de {server}',
     '{server} gets the turns of {behind}': '{server} recibe los turnos de {behind}',
+    '{peer} does not serve one guest after the other': '{peer} no atiende a un comensal tras otro',
+    'guest {guest} leaves {server} without need': 'el comensal {guest} deja {server} sin necesidad',
   },
 }

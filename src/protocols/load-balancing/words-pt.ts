@@ -7,14 +7,15 @@ export const words: LabTexts = {
   says: 'Quem escolhe a mais curta de duas filas quase nunca fica preso. Quem vai na vez, fica.',
   rules: {
     R1: 'Quem entrou é atendido no fim, mesmo que servidores caiam.',
-    R2: 'Cada servidor atende seus clientes na ordem em que chegaram.',
+    R2: 'Cada fila é atendida na ordem em que seus clientes chegaram, e cada um uma vez, do começo ao fim.',
     R3: 'Ninguém é mandado a um servidor que não responde enquanto outro responde. Quem volta a responder volta a receber clientes.',
     R4: 'Com a fila mais curta ou com uma fila para todos, ninguém espera enquanto um servidor está livre.',
     R5: 'Clientes são enviados a outro servidor, porque o deles já não os conhece.',
-    R6: 'Com hashing consistente, um cliente vai sempre ao mesmo servidor, enquanto os mesmos servidores respondem.',
+    R6: 'Com hashing consistente, um cliente vai sempre ao mesmo servidor, enquanto este responde e nenhum outro volta.',
     R7: 'Não há dois clientes com o mesmo número, nem se a porta caiu nesse meio-tempo.',
     R8: 'Quem olha todas as filas pega a mais curta, e quem olha duas nunca pega a mais longa.',
     R9: 'Os servidores que se revezam recebem a sua parte dos clientes: a mesma, ou uma de acordo com a sua velocidade.',
+    R10: 'Um cliente só é mandado a outro servidor se o dele está em silêncio, ou não o conhece embora tenha tido tempo de chegar.',
   },
   scenarioTitles: {
     'one-after-the-other': 'Um de cada vez',
@@ -47,6 +48,7 @@ export const words: LabTexts = {
     countsFromOne: 'Depois de uma queda, recomeça com o cliente número 1.',
     takesTheLongerQueue: 'Compara duas filas ao contrário.',
     weighsByTime: 'Toma como peso o tempo de que um servidor precisa, então o lento tem mais vezes.',
+    forgetsWhoIsOnTheWay: 'Manda um cliente a outro servidor quando ele ainda está a caminho do primeiro.',
   },
   events: {
     joined: 'O cliente {guest} vai para {server}.',
@@ -115,5 +117,7 @@ export const words: LabTexts = {
     '{shunned} answers, and gets no guests': '{shunned} responde, e não recebe clientes',
     'the queue of {shorter} is shorter than that of {server}': 'a fila de {shorter} é mais curta que a de {server}',
     '{server} gets the turns of {behind}': '{server} recebe as vezes de {behind}',
+    '{peer} does not serve one guest after the other': '{peer} não atende um cliente depois do outro',
+    'guest {guest} leaves {server} without need': 'o cliente {guest} sai de {server} sem necessidade',
   },
 }
