@@ -10,6 +10,13 @@ export default defineLab({
   rules,
   mutants,
   hasVisibleRequestForm: true,
-  variedOptions: { supervision: ['restart', 'restartAll', 'stop'] },
+  variedOptions: {
+    supervision: ['restart', 'restart', 'restartAll', 'stop', 'resume'],
+    whileAsking: ['goesOn', 'goesOn', 'waits'],
+  },
+  rulesGivenUpBy: ({ supervision, whileAsking }) => [
+    ...(supervision === 'resume' ? ['R2'] : []),
+    ...(whileAsking === 'waits' ? ['R6'] : []),
+  ],
   explorationBounds: { requests: [{ type: 'order', dish: 'souffle' }] },
 })

@@ -67,4 +67,19 @@ export const mutants: readonly Mutant<ActorOptions, ActorDecisions>[] = [
     scenario: 'one-bad-order',
     decisions: { nextLetter: waiting => waiting.at(-1)! },
   },
+  {
+    name: 'restartsEverybody',
+    description: 'Has all actors start anew, although only the one that failed should.',
+    breaks: 'R10',
+    scenario: 'one-bad-order',
+    decisions: { mustRestartOthers: () => true },
+  },
+  {
+    name: 'takesSilenceForNo',
+    description: 'Tells a guest who has waited for long that there will be no dish.',
+    breaks: 'R11',
+    scenario: 'one-bad-order',
+    options: { guestPatienceMs: 3_000 },
+    decisions: { outcomeOfSilence: () => 'refuse' },
+  },
 ]

@@ -49,6 +49,12 @@ export const actorDecisions = {
 
   /** Of an actor that stops. */
   mailToReturn: (waiting: readonly Letter[]): readonly Letter[] => waiting,
+
+  /** One for one: the failure of an actor costs the others nothing. */
+  mustRestartOthers: (supervision: ActorOptions['supervision']): boolean => supervision === 'restartAll',
+
+  /** A cook may still have the order. */
+  outcomeOfSilence: (): 'abandon' | 'refuse' => 'abandon',
 }
 export type ActorDecisions = typeof actorDecisions
 
@@ -69,7 +75,7 @@ export function actors(given: Partial<ActorOptions> = {}, decisions = actorDecis
         onMessage: {
           failed(_node, _message, from, ctx) {
             ctx.send(from, { type: 'decide', directive: supervision === 'restartAll' ? 'restart' : supervision })
-            if (supervision !== 'restartAll') return
+            if (!decisions.mustRestartOthers(supervision)) return
             for (const peer of ctx.peers) if (peer !== from) ctx.send(peer, { type: 'startAnew' })
           },
         },
@@ -126,7 +132,7 @@ export function actors(given: Partial<ActorOptions> = {}, decisions = actorDecis
             const guest = node.guests.get(id)
             if (guest === undefined) return
             node.guests.delete(id)
-            ctx.abandon(guest.ticket, 'no answer in time')
+            ctx[decisions.outcomeOfSilence()](guest.ticket, 'no answer in time')
             ctx.emit({ type: 'notServed', dish: guest.dish })
           },
         },

@@ -6,9 +6,9 @@ import {
   observeRequests,
   overdueRequest,
 } from '../../checkers/rules/client-requests.ts'
-import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
+import { emitted, expiredTimer, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
-import type { Ticket } from '../../core/ids.ts'
+import type { PeerId, Ticket } from '../../core/ids.ts'
 import { isBlocked } from './mailbox.ts'
 import { type ActorNode, type Cook, supervisor } from './node-state.ts'
 import type { ActorOptions } from './protocol.ts'
@@ -23,8 +23,11 @@ export const rules = [
   alwaysAfterStep({
     id: 'R1',
     says: 'An actor does one thing at a time.',
-    check: (_options, { peer, node }) =>
-      node.role === 'supervisor' || node.mailbox.inHand.length < 2 || `${peer} does two things at once`,
+    check({ whileAsking }, { peer, node }) {
+      if (node.role === 'supervisor') return true
+      const { inHand, asked } = node.mailbox
+      return inHand.length + (whileAsking === 'waits' ? asked.length : 0) < 2 || `${peer} does two things at once`
+    },
   }),
 
   alwaysAfterStep({
@@ -61,13 +64,20 @@ export const rules = [
     id: 'R4',
     says: 'An actor that has failed starts anew or is stopped in the end. No mail is left unread, and no guest without an answer.',
     source: 'supervision',
-    memory: (options: ActorOptions) => ({ ...options, orders: noRequests<Actors>() }),
-    observe: ({ orders }, event) =>
+    /** `askedMs`: the latest question of each actor. */
+    memory: (options: ActorOptions) => ({
+      ...options,
+      orders: noRequests<Actors>(),
+      askedMs: new Map<PeerId, number>(),
+    }),
+    observe({ orders, askedMs }, event) {
+      if (event.type === 'step' && emitted(event.effects, 'asked').length > 0) askedMs.set(event.node, event.atMs)
       observeRequests(orders, event, {
         isFailure: ({ type }, { dish }) => type !== 'answer' && dish !== 'souffle',
         kindOf: ({ dish }) => dish,
-      }),
-    check({ orders, guestPatienceMs, supervision, whileAsking }, cluster) {
+      })
+    },
+    check({ orders, askedMs, guestPatienceMs, replyMs, supervision, whileAsking }, cluster) {
       const { livenessCore, members } = cluster
       for (const peer of livenessCore) {
         const node = cluster.node(peer)!
@@ -78,6 +88,8 @@ export const rules = [
         }
         const { inHand, asked, waiting } = node.mailbox
         if (inHand.length + asked.length === 0 && waiting.length > 0) return `${peer} does not read its mail`
+        const quietMs = cluster.nowMs - Math.max(askedMs.get(peer) ?? 0, orders.latestFaultMs)
+        if (asked.length > 0 && quietMs > 2 * replyMs) return `${peer} waits for an answer for ever`
       }
       if (overdueRequest(orders, cluster, 2 * guestPatienceMs) !== undefined) return 'a guest waits for ever'
       // Otherwise a failure or a deadlock also costs other guests their dinner.
@@ -89,7 +101,7 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R5',
-    says: 'No order gets lost at a cook: it waits there, is cooked, or goes back to whoever sent it.',
+    says: 'No order gets lost at a cook: it waits there once, is cooked, or goes back to whoever sent it.',
     source: 'dead letters',
     before: node => (node.role === 'cook' ? ordersAt(node) : []),
     check(_options, { peer, node, input, effects }, _cluster, before = []) {
@@ -100,6 +112,7 @@ export const rules = [
         ({ to, message: { id } }) => `${to} ${id}`,
       )
       const waiting = node.status === 'stopped' ? [] : ordersAt(node)
+      if (new Set(waiting).size < waiting.length) return `${peer} has an order twice`
       return orders.every(order => settled.includes(order) || waiting.includes(order)) || `${peer} has lost an order`
     },
   }),
@@ -131,6 +144,37 @@ export const rules = [
       const latest = Math.max(0, ...[...inHand, ...asked].map(({ number }) => number))
       const isOvertaken = waiting.some(({ number, isAnswered }) => !isAnswered && number < latest)
       return !isOvertaken || `${peer} reads a later letter first`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R10',
+    says: 'After a failure the chosen strategy is followed: the actor goes on, starts anew or stops, and others start anew only with one for all.',
+    source: 'supervision strategy',
+    before: node => (node.role === 'cook' ? node.status : 'working'),
+    check({ supervision }, { peer, node, input, effects }, { members }, before = 'working') {
+      const otherCount = supervision === 'restartAll' && received(input, 'failed') ? members.length - 2 : 0
+      if (sent(effects, 'startAnew').length !== otherCount) return `${peer} does not follow the strategy`
+      if (node.role !== 'cook' || before === 'working') return true
+      const isDecided = before === 'failed' && received(input, 'decide') !== undefined
+      const status = isDecided ? (supervision === 'stop' ? 'stopped' : 'working') : before
+      const isPanKept = supervision !== 'resume' || node.pan.includes('souffle')
+      return (node.status === status && isPanKept) || `${peer} does not follow the strategy`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R11',
+    says: 'A guest is told what the waiter knows: “no” if the order has come back, and “unknown” if nothing has come.',
+    before: node => (node.role === 'waiter' ? [...node.guests.keys()] : []),
+    check(_options, { node, input, effects }, _cluster, guests = []) {
+      if (node.role !== 'waiter') return true
+      const isRefused = effects.some(({ type }) => type === 'refuse')
+      const returned = received(input, 'cannotCook')?.message.id
+      if (returned !== undefined && guests.includes(returned) && !isRefused)
+        return 'a guest waits for an order that has come back'
+      const isUnknown = (expiredTimer(input, 'patienceEnds') ?? received(input, 'startAnew')) !== undefined
+      return !(isRefused && isUnknown) || 'a guest is told “no”, and the dish may be cooking'
     },
   }),
 

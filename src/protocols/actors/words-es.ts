@@ -10,11 +10,13 @@ export const words: LabTexts = {
     R2: 'A quien se le sirve un plato recibe lo que pidió, y nada más.',
     R3: 'Lo que hizo fallar a un actor no se le da otra vez, y no se le quita nada más.',
     R4: 'Un actor que ha fallado empieza de nuevo o se le para al final. Ningún correo queda sin leer, y ningún comensal sin respuesta.',
-    R5: 'Ningún pedido se pierde con un cocinero: espera allí, se cocina, o vuelve a quien lo envió.',
+    R5: 'Ningún pedido se pierde con un cocinero: espera allí una sola vez, se cocina, o vuelve a quien lo envió.',
     R6: 'No hay dos actores que se esperen el uno al otro.',
     R7: 'Un actor empieza de nuevo, y sigue con el correo que ha esperado.',
     R8: 'Se sirve un plato sobre el que alguien tenía una pregunta.',
     R9: 'Un actor lee su correo en el orden en que llegó.',
+    R10: 'Tras un fallo se sigue la estrategia elegida: el actor continúa, empieza de nuevo o se para, y los demás empiezan de nuevo solo con uno para todos.',
+    R11: 'A un comensal se le dice lo que el camarero sabe: «no» si el pedido ha vuelto, y «no se sabe» si no ha llegado nada.',
   },
   scenarioTitles: {
     'one-bad-order': 'Un mal pedido',
@@ -46,6 +48,8 @@ export const words: LabTexts = {
     emptiesTheMailbox: 'Empieza de nuevo sin el correo que ha esperado.',
     alwaysWaits: 'No lee nada hasta que se responde a su pregunta.',
     readsTheLatestFirst: 'Toma su correo de lo alto del montón.',
+    restartsEverybody: 'Hace que todos los actores empiecen de nuevo, aunque solo debería el que falló.',
+    takesSilenceForNo: 'Dice a un comensal que ha esperado mucho que no habrá plato.',
   },
   events: {
     served: 'Quien ha pedido {dish} recibe {plate}.',
@@ -142,5 +146,11 @@ export const words: LabTexts = {
     'a dish that has a recipe is not served any more': 'un plato que tiene receta ya no se sirve',
     '{peer} reads a later letter first': '{peer} lee antes una carta posterior',
     '{peer} gives up an order, and has not failed': '{peer} abandona un pedido sin haber fallado',
+    '{peer} waits for an answer for ever': '{peer} espera una respuesta para siempre',
+    '{peer} has an order twice': '{peer} tiene un pedido dos veces',
+    '{peer} does not follow the strategy': '{peer} no sigue la estrategia',
+    'a guest waits for an order that has come back': 'un comensal espera un pedido que ha vuelto',
+    'a guest is told “no”, and the dish may be cooking':
+      'a un comensal se le dice «no», y puede que el plato se esté cocinando',
   },
 }
