@@ -51,6 +51,7 @@ export const displayNames: DisplayNames = {
   life: ['life', 'vida', 'vida'],
   latestPollMs: ['last heard of (ms)', 'última noticia (ms)', 'última notícia (ms)'],
   current: ['current task', 'tarea actual', 'tarefa atual'],
+  taskCount: ['tasks begun', 'tareas empezadas', 'tarefas começadas'],
   index: ['number', 'número', 'número'],
   counts: ['counts', 'cuentas', 'contagens'],
   results: ['counted lines', 'líneas contadas', 'linhas contadas'],

@@ -1,6 +1,6 @@
 // The MapReduce lab.
 
-import { defaultFaultSchedule } from '../../faults/fault-schedule.ts'
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -15,7 +15,8 @@ export default defineLab({
   hasVisibleRequestForm: true,
   /** Each laptop of a class counts, as fast as it is. The first one is the coordinator, and counts as well. */
   onRealPeers: { options: { slowFactor: 1, lineMs: 500 }, hasNodePerParticipant: true, initialNodes: 2 },
-  faultSchedule: defaultFaultSchedule,
-  variedOptions: { hasBackupTasks: [true, false] },
+  /** Late answers and results from before a restart must meet the next task. */
+  faultSchedule: quickRestartFaultSchedule,
+  variedOptions: { hasBackupTasks: [true, false], timeoutMs: [50, 300] },
   explorationBounds: { requests: [{ type: 'count', lines: ['ha'], words: ['ha'] }] },
 })

@@ -40,4 +40,25 @@ export const mutants: readonly Mutant<MapReduceOptions, MapReduceDecisions>[] = 
     scenario: 'woodchuck',
     decisions: { isSilent: () => false },
   },
+  {
+    name: 'hasNoPatience',
+    description: 'Gives up a laptop that has asked for work a moment ago.',
+    breaks: 'R5',
+    scenario: 'woodchuck',
+    decisions: { isSilent: (silentMs, silentMsMax) => 10 * silentMs > silentMsMax },
+  },
+  {
+    name: 'copiesEveryTask',
+    description: 'Gives a task to a second laptop, although the first one has only just begun.',
+    breaks: 'R6',
+    scenario: 'woodchuck',
+    decisions: { isSlow: () => true },
+  },
+  {
+    name: 'countsFromOne',
+    description: 'After a crash, begins again with text number 1.',
+    breaks: 'R7',
+    demonstration: { scenario: 'many-texts', seed: 1, hasRandomFaults: true },
+    decisions: { jobId: (_random, latest) => latest + 1 },
+  },
 ]

@@ -28,6 +28,8 @@ export interface Worker {
   readonly role: 'worker'
   readonly life: number
   current: CurrentTask | null
+  /** How many it has begun. */
+  taskCount: number
   job: number
   /** By line: how often each word is in it. They are lost in a crash. */
   readonly results: Map<number, readonly number[]>

@@ -8,18 +8,23 @@ import type { Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { bool, intBetween } from '../../core/schema.ts'
+import type { Random } from '../../core/seeded-random.ts'
 import { countWords, sumOf } from './count-words.ts'
 import type { Coordinator, MapReduceNode, Worker } from './node-state.ts'
 import { type MapReduce, vocabulary } from './schemas.ts'
 import { doneTask, isDone, type Job, newJob, nextTask, releaseTasks, waitingTask } from './task-scheduler.ts'
 
-/** The line whose count is asked for. */
 interface Operations {
+  /** The line whose count is asked for. */
   readonly getCount: { readonly line: number }
+  /** Of the worker when it asked. */
+  readonly poll: { readonly taskCount: number }
 }
 type TaskContext = CallContext<MapReduce, Operations>
 
 const queueMax = 3
+/** So many times as long as all others: then a task is slow. */
+const slowTaskFactor = 1.2
 
 export const coordinator = peerId('n1')
 export const slowWorker = peerId('n5')
@@ -53,6 +58,12 @@ export const mapReduceDecisions = {
 
   /** Null if the worker does not know, or does not answer: then the task begins anew. */
   countOrMissing: (count: number | null): number | null => count,
+
+  /** A copy of a task that is nearly done would only keep a worker busy. */
+  isSlow: (runningMs: number, longestMs: number): boolean => runningMs > slowTaskFactor * longestMs,
+
+  /** Workers may still have results from before a crash of the coordinator. */
+  jobId: (random: Random, _latest: number): number => random.between(1, 2 ** 40),
 }
 export type MapReduceDecisions = typeof mapReduceDecisions
 
@@ -141,7 +152,8 @@ export function mapReduce(
       worker: {
         start(ctx) {
           ctx.setTimer({ type: 'poll' }, pollMs)
-          return { role: 'worker', life: ctx.random.between(0, 2 ** 40), current: null, job: 0, results: new Map() }
+          const life = ctx.random.between(0, 2 ** 40)
+          return { role: 'worker', life, current: null, taskCount: 0, job: 0, results: new Map() }
         },
 
         onCall: {
@@ -171,9 +183,12 @@ export function mapReduce(
         },
 
         onReply: {
-          poll(node, answer, _call, ctx) {
+          poll(node, answer, { operation: { taskCount } }, ctx) {
             const assignment = answer?.assignment ?? null
             if (assignment === null || node.current !== null) return
+            // A task that a later one has overtaken may be of an earlier text, and would cost the results of this one.
+            if (taskCount !== node.taskCount) return
+            node.taskCount++
             const { job, index } = assignment
             if (job !== node.job) node.results.clear()
             node.job = job
@@ -205,7 +220,8 @@ export function mapReduce(
   })
 
   function poll(node: Worker, ctx: TaskContext): void {
-    ctx.call(coordinator, { type: 'poll', life: node.life, isBusy: node.current !== null })
+    const { life, current, taskCount } = node
+    ctx.call(coordinator, { type: 'poll', life, isBusy: current !== null }, { taskCount })
   }
 
   function endTask(node: Worker, ctx: TaskContext): void {
@@ -229,7 +245,7 @@ export function mapReduce(
     const [text, ...queue] = node.queue
     if (text === undefined) return
     node.queue = queue
-    node.job = newJob(ctx.random.between(1, 2 ** 40), text) // workers may still have results from before a crash
+    node.job = newJob(decisions.jobId(ctx.random, node.job?.id ?? 0), text)
     assignTasks(node, ctx)
   }
 
@@ -239,7 +255,7 @@ export function mapReduce(
     for (const worker of [...node.waiting.keys()].sort(compareMembers)) {
       const areCounted = job.maps.every(isDone)
       const tasks = areCounted ? job.reduces : job.maps
-      const index = nextTask(tasks, ctx.nowMs, hasBackupTasks)
+      const index = nextTask(tasks, ctx.nowMs, hasBackupTasks, decisions.isSlow)
       if (index < 0) return
       const task = tasks[index]!
       const isCopy = task.workers.length > 0

@@ -28,7 +28,7 @@ const laughter: Request<MapReduce> = {
 /** All laptops are equally far away, so that they begin in the order of their names. */
 const classroom = { nodeCount: 5, network: networkLatency(5, 5) } as const
 
-const syllables = ['la', 'le', 'li', 'lo', 'lu']
+const syllables = ['la', 'le', 'li', 'lo', 'lú']
 
 /** Two people, so that the next text often begins while workers are still at the one before. */
 const readers: Workload<MapReduce, { left: number }> = {
@@ -43,7 +43,7 @@ const readers: Workload<MapReduce, { left: number }> = {
           f: 'count',
           value: Array.from({ length: 6 }, () =>
             random
-              .shuffle([...syllables, ...syllables])
+              .shuffle([...syllables, ...syllables.map(syllable => `${syllable.toUpperCase()},`)])
               .slice(3)
               .join(' '),
           ),

@@ -36,18 +36,20 @@ export const newJob = (id: number, text: WaitingText): Job => ({
   reduces: text.words.map(() => waitingTask),
 })
 
-/** So many times as long as all others: then a task is slow. */
-const slowTaskFactor = 1.2
-
 /** One that nobody has begun, or else one that takes longer than the others did. */
-export function nextTask(tasks: readonly Task[], nowMs: number, hasBackupTasks: boolean): number {
+export function nextTask(
+  tasks: readonly Task[],
+  nowMs: number,
+  hasBackupTasks: boolean,
+  isSlow: (runningMs: number, longestMs: number) => boolean,
+): number {
   const index = tasks.findIndex(({ doneBy, workers }) => doneBy === null && workers.length === 0)
   const done = tasks.filter(isDone)
   if (index >= 0 || !hasBackupTasks || done.length === 0) return index
   const longestMs = Math.max(...done.map(({ durationMs }) => durationMs))
-  const isSlow = ({ doneBy, workers, startedMs }: Task) =>
-    doneBy === null && workers.length === 1 && nowMs - startedMs > slowTaskFactor * longestMs
-  return tasks.findIndex(isSlow)
+  return tasks.findIndex(
+    ({ doneBy, workers, startedMs }) => doneBy === null && workers.length === 1 && isSlow(nowMs - startedMs, longestMs),
+  )
 }
 
 export const isDone = ({ doneBy }: Task): boolean => doneBy !== null

@@ -10,6 +10,9 @@ export const words: LabTexts = {
     R2: 'Quien manda contar un texto recibe el resultado al final, aunque fallen portátiles.',
     R3: 'Una línea ya contada se cuenta otra vez, porque su resultado ha desaparecido.',
     R4: 'Un resultado llega demasiado tarde, y se tira.',
+    R5: 'Se da por perdido un portátil solo si calla o ha arrancado de nuevo, y no se confía en ninguna línea que haya contado antes.',
+    R6: 'Ningún portátil espera mientras hay una tarea libre. Un segundo portátil recibe una tarea si esta tarda más que todas las demás, y solo entonces.',
+    R7: 'Las tareas de textos distintos no se mezclan: cada texto tiene su número, y un portátil guarda sus resultados mientras hacen falta.',
   },
   scenarioTitles: {
     woodchuck: 'Trabalenguas',
@@ -32,6 +35,9 @@ export const words: LabTexts = {
     trustsTheDead: 'No repite lo que se contó en un portátil que ya no está.',
     overlooksRestarts: 'Cree que un portátil que se ausentó un momento aún tiene sus resultados.',
     waitsForever: 'Nunca da por perdido un portátil, por mucho que calle.',
+    hasNoPatience: 'Da por perdido un portátil que ha pedido trabajo hace un momento.',
+    copiesEveryTask: 'Da una tarea a un segundo portátil, aunque el primero acaba de empezar.',
+    countsFromOne: 'Tras una caída, empieza otra vez por el texto número 1.',
   },
   events: {
     began: '{worker} empieza con la línea {line}.',
@@ -83,5 +89,11 @@ export const words: LabTexts = {
     '“{added}” is {expected} times in the text, and not {count} times':
       '«{added}» está {expected} veces en el texto, y no {count}',
     'a text is still not counted': 'un texto sigue sin contarse',
+    '{worker} is given up too early': 'se da por perdido a {worker} demasiado pronto',
+    'the result of {worker} may be gone': 'puede que el resultado de {worker} ya no exista',
+    '{worker} gets a task that needs no other laptop': '{worker} recibe una tarea que no necesita otro portátil',
+    '{worker} waits, and there is a task for it': '{worker} espera, y hay una tarea para él',
+    'two texts have number {id}': 'dos textos tienen el número {id}',
+    '{peer} has thrown away its result of line {line}': '{peer} ha tirado su resultado de la línea {line}',
   },
 }

@@ -10,6 +10,9 @@ export const words: LabTexts = {
     R2: 'Quem manda contar um texto recebe o resultado no fim, mesmo que laptops falhem.',
     R3: 'Uma linha já contada é contada de novo, porque seu resultado sumiu.',
     R4: 'Um resultado chega tarde demais e é jogado fora.',
+    R5: 'Um laptop só é dado por perdido se está em silêncio ou reiniciou, e não se confia em nenhuma linha que ele contou antes.',
+    R6: 'Nenhum laptop espera enquanto há uma tarefa livre. Um segundo laptop recebe uma tarefa se ela demora mais que todas as outras, e só então.',
+    R7: 'As tarefas de textos diferentes não se misturam: cada texto tem seu número, e um laptop guarda seus resultados enquanto são necessários.',
   },
   scenarioTitles: {
     woodchuck: 'Trava-língua',
@@ -30,6 +33,9 @@ export const words: LabTexts = {
     trustsTheDead: 'Não repete o que foi contado em um laptop que sumiu.',
     overlooksRestarts: 'Acredita que um laptop que sumiu por um momento ainda tem seus resultados.',
     waitsForever: 'Nunca desiste de um laptop, por mais que ele se cale.',
+    hasNoPatience: 'Dá por perdido um laptop que pediu trabalho há um instante.',
+    copiesEveryTask: 'Dá uma tarefa a um segundo laptop, embora o primeiro tenha acabado de começar.',
+    countsFromOne: 'Depois de uma queda, recomeça pelo texto número 1.',
   },
   events: {
     began: '{worker} começa com a linha {line}.',
@@ -81,5 +87,11 @@ export const words: LabTexts = {
     '“{added}” is {expected} times in the text, and not {count} times':
       '“{added}” está {expected} vezes no texto, e não {count}',
     'a text is still not counted': 'um texto ainda não foi contado',
+    '{worker} is given up too early': '{worker} é dado por perdido cedo demais',
+    'the result of {worker} may be gone': 'o resultado de {worker} pode ter sumido',
+    '{worker} gets a task that needs no other laptop': '{worker} recebe uma tarefa que não precisa de outro laptop',
+    '{worker} waits, and there is a task for it': '{worker} espera, e há uma tarefa para ele',
+    'two texts have number {id}': 'dois textos têm o número {id}',
+    '{peer} has thrown away its result of line {line}': '{peer} jogou fora seu resultado da linha {line}',
   },
 }

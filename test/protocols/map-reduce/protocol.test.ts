@@ -60,3 +60,16 @@ test('the timer of a task that was given up does not deliver a part of the next 
   worker.reachTimer({ type: 'done' })
   expect(worker.calls).toEqual([])
 })
+
+test('[R7] a late task of an earlier text does not make a worker throw away results that are needed', () => {
+  const worker = new SteppedNode(mapReduce(), n2, [coordinator, n3])
+  const taskOf = (job: number) => ({ assignment: { type: 'map', job, index: 0, line: 'ha ha', words: ['ha'] } })
+  worker.reachTimer({ type: 'poll' })
+  const late = worker.calls[0]!
+  worker.reachTimer({ type: 'poll' })
+  worker.answer(worker.calls[0]!, taskOf(2))
+  worker.reachTimer({ type: 'done' })
+  worker.answer(worker.calls[0]!, undefined)
+  worker.answer(late, taskOf(1))
+  expect(worker.receiveCall(n3, { type: 'getCount', job: 2, index: 0, word: 0 })).toEqual({ count: 2 })
+})
