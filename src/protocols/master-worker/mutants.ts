@@ -1,6 +1,7 @@
 // Mutants of master and workers: each replaces one decision function by a wrong one.
 
 import type { Mutant } from '../../lab/define-lab.ts'
+import { rowCount } from './fractal.ts'
 import type { MasterWorkerDecisions, MasterWorkerOptions } from './protocol.ts'
 
 export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions>[] = [
@@ -45,5 +46,12 @@ export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions
     breaks: 'R5',
     scenario: 'who-is-free',
     decisions: { isOverdue: () => true },
+  },
+  {
+    name: 'leavesTheRestToTheLast',
+    description: 'Rounds the shares down, and gives all other rows to the last laptop.',
+    breaks: 'R6',
+    scenario: 'equal-shares',
+    decisions: { shareOf: (row, count) => Math.min(count - 1, Math.floor(row / Math.floor(rowCount / count))) },
   },
 ]

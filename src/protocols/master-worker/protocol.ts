@@ -67,6 +67,9 @@ export const masterWorkerDecisions = {
   isComplete: (areDrawn: readonly boolean[]): boolean => areDrawn.every(Boolean),
 
   mustDeliverAgain: (isAnswered: boolean): boolean => !isAnswered,
+
+  /** The rows need not be a multiple of the workers. */
+  shareOf: (row: number, workerCount: number): number => row % workerCount,
 }
 export type MasterWorkerDecisions = typeof masterWorkerDecisions
 
@@ -92,7 +95,7 @@ export function masterWorker(
             if (node.picture?.ticket) return ctx.refuse(ticket, 'another picture is being drawn')
             const workers = [...ctx.peers].sort(compareMembers)
             const rows = Array.from({ length: rowCount }, (_, row) => ({
-              worker: distribution === 'equalShares' ? (workers[row % workers.length] ?? null) : null,
+              worker: distribution === 'equalShares' ? (workers[decisions.shareOf(row, workers.length)] ?? null) : null,
               givenMs: ctx.nowMs,
               pixels: null,
             }))

@@ -78,16 +78,47 @@ export const rules = [
   alwaysAfterStep({
     id: 'R5',
     says: 'A row is given to another laptop only if the first one has had its time, or has left.',
-    /** `givenMs`: by row of the latest picture, on the clock of the master. */
-    memory: ({ patienceMs }: MasterWorkerOptions) => ({ patienceMs, givenMs: new Map<number, number>() }),
-    check({ patienceMs, givenMs }, { input, effects, clockMs }, { members }) {
-      if (input.type === 'request' && !effects.some(({ type }) => type === 'refuse')) givenMs.clear()
-      for (const { worker, row } of emitted(effects, 'givenToAnother'))
-        if (members.includes(worker) && Math.ceil(clockMs - (givenMs.get(row - 1) ?? -Infinity)) < patienceMs)
-          return `${worker} has had too little time for row ${row}`
-      for (const { message } of sent(effects, 'getRowReply'))
-        if (message.answer.task !== null) givenMs.set(message.answer.task.row, clockMs)
+    /** `given`: by row of the latest picture, on the clock of the master. */
+    memory: ({ patienceMs }: MasterWorkerOptions) => ({
+      patienceMs,
+      given: new Map<number, { readonly worker: PeerId; readonly atMs: number }>(),
+    }),
+    check({ patienceMs, given }, { node, input, effects, clockMs }, { members }) {
+      if (node.role !== 'master') return true
+      if (input.type === 'request' && !effects.some(({ type }) => type === 'refuse')) given.clear()
+      const tasks = sent(effects, 'getRowReply').flatMap(({ to, message: { answer } }) =>
+        answer.task === null ? [] : { to, row: answer.task.row },
+      )
+      const withdrawn = emitted(effects, 'givenToAnother').map(({ row }) => ({ to: null, row: row - 1 }))
+      for (const { to, row } of [...withdrawn, ...tasks]) {
+        const { worker = to, atMs = -Infinity } = given.get(row) ?? {}
+        if (worker !== null && worker !== to && members.includes(worker) && Math.ceil(clockMs - atMs) < patienceMs)
+          return `${worker} has had too little time for row ${row + 1}`
+        if (to === null) given.delete(row)
+        else given.set(row, { worker: to, atMs: clockMs })
+      }
       return true
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R6',
+    says: 'No laptop waits while there is a row for it, and a row that is drawn stays so. Equal shares differ by one row at most.',
+    source: 'work conservation',
+    /** Who has drawn each row. */
+    before: node => (node.role === 'master' ? node.picture?.rows.map(row => row.pixels && row.worker) : undefined),
+    check({ distribution }, { node, input }, { members }, drawnBy = []) {
+      if (node.role !== 'master' || node.picture === null) return true
+      const { rows, ticket } = node.picture
+      const isNew = input.type === 'request' && input.ticket === ticket
+      const redrawn = drawnBy.findIndex((worker, row) => worker && (!rows[row]!.pixels || rows[row]!.worker !== worker))
+      if (!isNew && redrawn >= 0) return `row ${redrawn + 1} is drawn once more`
+      const hasRow = (peer: PeerId) => rows.some(({ worker, pixels }) => pixels === null && (worker ?? peer) === peer)
+      const idle = [...node.waiting.keys()].find(hasRow)
+      if (idle !== undefined) return `${idle} waits, and there is a row for it`
+      if (!isNew || distribution !== 'equalShares') return true
+      const shares = roles.in('worker', members).map(peer => rows.filter(({ worker }) => worker === peer).length)
+      return Math.max(...shares) - Math.min(...shares) <= 1 || 'the shares are not equal'
     },
   }),
 

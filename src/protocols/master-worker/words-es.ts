@@ -11,6 +11,7 @@ export const words: LabTexts = {
     R3: 'Una fila llega demasiado tarde, porque otro portátil la ha dibujado.',
     R4: 'Nadie se queda para siempre con una fila hecha: cada portátil que está pide la siguiente.',
     R5: 'Una fila se da a otro portátil solo si el primero ha tenido su tiempo, o se ha ido.',
+    R6: 'Ningún portátil espera mientras hay una fila para él, y una fila dibujada sigue estándolo. Las partes iguales difieren como mucho en una fila.',
   },
   scenarioTitles: {
     'equal-shares': 'Partes iguales',
@@ -33,6 +34,7 @@ export const words: LabTexts = {
     looksAtTheLastRow: 'Toma una imagen por completa cuando está dibujada su última fila.',
     deliversOnce: 'Entrega una fila una sola vez, la oiga o no el maestro.',
     hasNoPatience: 'Da a otro cada fila que aún no ha vuelto.',
+    leavesTheRestToTheLast: 'Redondea las partes hacia abajo, y da las demás filas al último portátil.',
   },
   events: {
     drew: '{worker} ha dibujado la fila {row}.',
@@ -80,5 +82,8 @@ export const words: LabTexts = {
     'somebody does not get a picture': 'alguien no recibe su imagen',
     '{peer} does not ask for rows any more': '{peer} ya no pide filas',
     '{worker} has had too little time for row {row}': '{worker} ha tenido muy poco tiempo para la fila {row}',
+    'row {row} is drawn once more': 'la fila {row} se dibuja otra vez',
+    '{worker} waits, and there is a row for it': '{worker} espera, y hay una fila para él',
+    'the shares are not equal': 'las partes no son iguales',
   },
 }

@@ -11,6 +11,7 @@ export const words: LabTexts = {
     R3: 'Uma linha chega tarde demais, porque outro notebook a desenhou.',
     R4: 'Ninguém fica para sempre com uma linha pronta: cada notebook presente pede a próxima.',
     R5: 'Uma linha só é dada a outro notebook se o primeiro teve o seu tempo, ou foi embora.',
+    R6: 'Nenhum notebook espera enquanto há uma linha para ele, e uma linha desenhada continua assim. Partes iguais diferem em no máximo uma linha.',
   },
   scenarioTitles: {
     'equal-shares': 'Partes iguais',
@@ -33,6 +34,7 @@ export const words: LabTexts = {
     looksAtTheLastRow: 'Toma uma imagem por completa quando sua última linha está desenhada.',
     deliversOnce: 'Entrega uma linha uma só vez, ouça ou não o mestre.',
     hasNoPatience: 'Dá a outro cada linha que ainda não voltou.',
+    leavesTheRestToTheLast: 'Arredonda as partes para baixo, e dá as outras linhas ao último notebook.',
   },
   events: {
     drew: '{worker} desenhou a linha {row}.',
@@ -80,5 +82,8 @@ export const words: LabTexts = {
     'somebody does not get a picture': 'alguém não recebe a sua imagem',
     '{peer} does not ask for rows any more': '{peer} não pede mais linhas',
     '{worker} has had too little time for row {row}': '{worker} teve pouco tempo para a linha {row}',
+    'row {row} is drawn once more': 'a linha {row} é desenhada de novo',
+    '{worker} waits, and there is a row for it': '{worker} espera, e há uma linha para ele',
+    'the shares are not equal': 'as partes não são iguais',
   },
 }
