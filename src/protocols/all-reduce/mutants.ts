@@ -19,4 +19,18 @@ export const mutants: readonly Mutant<AllReduceOptions, AllReduceDecisions>[] = 
     scenario: 'one-comes-late',
     decisions: { isTakenOver: () => false },
   },
+  {
+    name: 'ignoresWhoTakesPart',
+    description: 'Adds up parts from before and after somebody has joined or left.',
+    breaks: 'R4',
+    demonstration: { scenario: 'busy-class', seed: 7, hasRandomFaults: true },
+    decisions: { areSameMembers: () => true },
+  },
+  {
+    name: 'countsDrawingsAtOnce',
+    description: 'Counts a new drawing for the round that has begun without it.',
+    breaks: 'R5',
+    scenario: 'around-the-ring',
+    decisions: { firstRoundOfDrawing: round => round },
+  },
 ]

@@ -53,6 +53,12 @@ export const allReduceDecisions = {
 
   /** Whoever comes late must not hold up all others with an old model. */
   isTakenOver: (isNewer: boolean): boolean => isNewer,
+
+  /** With other members a part has another place in the model, and other summands. */
+  areSameMembers: (left: readonly PeerId[], right: readonly PeerId[]): boolean => `${left}` === `${right}`,
+
+  /** Others may have got a part of this round already, and after a crash they must get the same. */
+  firstRoundOfDrawing: (round: number): number => round + 1,
 }
 export type AllReduceDecisions = typeof allReduceDecisions
 
@@ -86,7 +92,10 @@ export function allReduce(
       draw(node, { pixels, digit }, ticket: Ticket<'draw'>, ctx) {
         const { drawings, round } = node.saved
         if (drawings.length === drawingsMax) return ctx.refuse(ticket, 'there is no more paper')
-        node.saved = { ...node.saved, drawings: [...drawings, { pixels, digit, sinceRound: round + 1 }] }
+        node.saved = {
+          ...node.saved,
+          drawings: [...drawings, { pixels, digit, sinceRound: decisions.firstRoundOfDrawing(round) }],
+        }
         ctx.save(node.saved)
         ctx.answer(ticket, undefined)
       },
@@ -143,6 +152,11 @@ export function allReduce(
       },
     },
   })
+
+  function isSameRound(left: RoundId, right: RoundId): boolean {
+    const isSameModel = left.round === right.round && left.modelId === right.modelId
+    return isSameModel && decisions.areSameMembers(left.members, right.members)
+  }
 
   /** Asks for what it needs next. */
   function takePart(node: AllReduceNode, ctx: AllReduceContext): void {
@@ -245,6 +259,3 @@ function roundFor({ round, weights, drawings }: Durable<AllReduce>, ctx: AllRedu
 export const partAt = (place: number, step: number, count: number): number => (place - 1 - step + 2 * count) % count
 
 const modelOf = ({ saved: { round, weights } }: AllReduceNode): Model => ({ round, weights })
-
-const isSameRound = (left: RoundId, right: RoundId): boolean =>
-  left.round === right.round && left.modelId === right.modelId && `${left.members}` === `${right.members}`

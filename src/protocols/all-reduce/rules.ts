@@ -1,12 +1,12 @@
 // Rules of all-reduce: all add up the same, and nobody is left behind.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import { add, correctionsFor, idOf, recognise } from './perceptron.ts'
-import type { AllReduceNode, AllReduceOptions } from './protocol.ts'
+import type { AllReduceNode, AllReduceOptions, Round } from './protocol.ts'
 import type { AllReduce } from './schemas.ts'
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<AllReduce, AllReduceNode, AllReduceOptions>()
@@ -16,6 +16,9 @@ const nodesOf = (cluster: ClusterView<AllReduceNode>, members: readonly PeerId[]
   const nodes = members.flatMap(peer => cluster.node(peer) ?? [])
   return nodes.length === members.length ? nodes : null
 }
+
+const nameOf = ({ round, modelId, members }: Pick<Round, 'round' | 'modelId' | 'members'>): string =>
+  `${round} ${modelId} ${members}`
 
 export const rules = [
   alwaysAfterStep({
@@ -60,6 +63,38 @@ export const rules = [
       const twoRoundsMs = 2 * (pauseMs + 2 * members.length * timeoutMs)
       const late = members.find(peer => nowMs - (learnedMs.get(peer) ?? 0) > twoRoundsMs)
       return late === undefined || `${late} learns nothing any more`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R4',
+    says: 'Laptops add up their parts only if they agree on the round, the model and who takes part.',
+    before: ({ current, previous }) => [nameOf(current), previous && nameOf(previous)],
+    check(_options, { peer, node, input, effects }, _cluster, rounds = []) {
+      const call = received(input, 'getPart') ?? received(input, 'addUp')
+      if (call === undefined || rounds.includes(nameOf(call.message))) return true
+      const callers = [...node.waiting.values(), ...[...node.collected.values()].map(({ caller }) => caller)]
+      const isAccepted =
+        callers.some(caller => caller.peer === call.from && caller.callId === call.message.callId) ||
+        [...sent(effects, 'getPartReply'), ...sent(effects, 'addUpReply')].some(({ message }) => message.answer.values)
+      return !isAccepted || `${peer} and ${call.from} add up parts of different rounds`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R5',
+    says: 'A drawing counts from the next round on, and a laptop recognises digits with its latest model.',
+    check(_options, { peer, node, input, effects }) {
+      if (input.type !== 'request' || !effects.some(({ type }) => type === 'answer')) return true
+      const { request } = input
+      const { drawings, round, weights } = node.saved
+      if (request.type === 'recognise') {
+        const isRight = emitted(effects, 'guessed')[0]?.digit === recognise(weights, request.pixels)
+        return isRight || `${peer} does not use its latest model`
+      }
+      const { pixels, digit, sinceRound } = drawings.at(-1) ?? {}
+      if (pixels !== request.pixels || digit !== request.digit) return `${peer} has lost a drawing`
+      return sinceRound === round + 1 || `a drawing at ${peer} does not count from the next round on`
     },
   }),
 

@@ -9,6 +9,8 @@ export const words: LabTexts = {
     R1: 'Tras cada ronda todos han aprendido lo que un solo portátil aprendería de todos los dibujos.',
     R2: 'Quien llega tarde, o estuvo fuera, acaba aprendiendo con los demás.',
     R3: 'Alguien reconoce todas las cifras que otros han dibujado.',
+    R4: 'Los portátiles suman sus partes solo si coinciden en la ronda, el modelo y quién participa.',
+    R5: 'Un dibujo cuenta a partir de la ronda siguiente, y un portátil reconoce cifras con su modelo más reciente.',
   },
   scenarioTitles: {
     'around-the-ring': 'Por el anillo',
@@ -28,6 +30,8 @@ export const words: LabTexts = {
   mutants: {
     addsTwice: 'Suma también las partes que ya están completas, en vez de copiarlas.',
     keepsItsModel: 'Conserva su modelo, aunque los demás vayan por delante.',
+    ignoresWhoTakesPart: 'Suma partes de antes y de después de que alguien llegara o se fuera.',
+    countsDrawingsAtOnce: 'Cuenta un dibujo nuevo para la ronda que ha empezado sin él.',
   },
   events: {
     learned: '{node} ha aprendido en la ronda {round}.',
@@ -78,5 +82,9 @@ export const words: LabTexts = {
     '{peer} has lost a drawing': '{peer} ha perdido un dibujo',
     '{late} learns nothing any more': '{late} ya no aprende nada',
     '{peer} has forgotten what it had learned': '{peer} ha olvidado lo que había aprendido',
+    '{peer} and {other} add up parts of different rounds': '{peer} y {other} suman partes de rondas distintas',
+    '{peer} does not use its latest model': '{peer} no usa su modelo más reciente',
+    'a drawing at {peer} does not count from the next round on':
+      'un dibujo en {peer} no cuenta a partir de la ronda siguiente',
   },
 }

@@ -9,6 +9,8 @@ export const words: LabTexts = {
     R1: 'Depois de cada rodada todos aprenderam o que um só notebook aprenderia com todos os desenhos.',
     R2: 'Quem chega tarde, ou esteve fora, acaba aprendendo com os outros.',
     R3: 'Alguém reconhece todos os algarismos que outros desenharam.',
+    R4: 'Os notebooks só somam suas partes se concordam sobre a rodada, o modelo e quem participa.',
+    R5: 'Um desenho conta a partir da próxima rodada, e um notebook reconhece dígitos com seu modelo mais recente.',
   },
   scenarioTitles: {
     'around-the-ring': 'Pelo anel',
@@ -28,6 +30,8 @@ export const words: LabTexts = {
   mutants: {
     addsTwice: 'Soma também as partes que já estão completas, em vez de copiá-las.',
     keepsItsModel: 'Conserva seu modelo, embora os outros estejam adiante.',
+    ignoresWhoTakesPart: 'Soma partes de antes e de depois de alguém entrar ou sair.',
+    countsDrawingsAtOnce: 'Conta um desenho novo para a rodada que começou sem ele.',
   },
   events: {
     learned: '{node} aprendeu na rodada {round}.',
@@ -78,5 +82,9 @@ export const words: LabTexts = {
     '{peer} has lost a drawing': '{peer} perdeu um desenho',
     '{late} learns nothing any more': '{late} não aprende mais nada',
     '{peer} has forgotten what it had learned': '{peer} esqueceu o que tinha aprendido',
+    '{peer} and {other} add up parts of different rounds': '{peer} e {other} somam partes de rodadas diferentes',
+    '{peer} does not use its latest model': '{peer} não usa seu modelo mais recente',
+    'a drawing at {peer} does not count from the next round on':
+      'um desenho em {peer} não conta a partir da próxima rodada',
   },
 }
