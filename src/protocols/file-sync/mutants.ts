@@ -43,7 +43,7 @@ export const mutants: readonly Mutant<FileSyncOptions, FileSyncDecisions>[] = [
     name: 'forgetsUploads',
     description: 'Saves a version again if the laptop has not heard that it is saved.',
     breaks: 'R6',
-    demonstration: { scenario: 'busy-band', seed: 3, hasRandomFaults: true },
+    demonstration: { scenario: 'busy-band', seed: 2, hasRandomFaults: true },
     decisions: { isKnownUpload: () => false },
   },
 ]

@@ -12,6 +12,7 @@ import {
 import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { toHex, utf8Encode } from '../../core/bytes.ts'
+import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import { blocksOf } from './find-blocks.ts'
 import { type FileSyncNode, type FileSyncOptions, server } from './protocol.ts'
@@ -42,17 +43,26 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R2',
-    says: 'If every place is searched, no block is sent that the server has.',
+    says: 'Where a laptop looks for blocks, it sends none that the server has, and elsewhere it sends everything.',
     check({ search, blockBytes }, { effects }, cluster) {
       const node = cluster.node(server)
-      if (search !== 'everyPlace' || node?.role !== 'server') return true
-      const blocks = blocksOf(node.saved.bytes, blockBytes).map(toHex)
+      if (node?.role !== 'server') return true
       for (const { message } of sent(effects, 'update')) {
         if (message.version !== node.saved.version) continue
-        const texts = message.parts.flatMap(part => (part.type === 'bytes' ? [part.bytes] : []))
-        for (const bytes of texts)
-          for (let at = 0; at + blockBytes <= bytes.length; at++)
-            if (blocks.includes(toHex(bytes.slice(at, at + blockBytes)))) return 'a block is sent that the server has'
+        const blocks = blocksOf(node.saved.bytes, blockBytes).map(toHex)
+        const isSearched = (index: number, at: number) =>
+          search === 'everyPlace' || (search === 'samePlace' && index * blockBytes === at)
+        let start = 0
+        for (const part of message.parts) {
+          if (part.type === 'block' && !isSearched(part.index, start))
+            return 'a block is found where nobody should look'
+          for (let at = 0; part.type === 'bytes' && at + blockBytes <= part.bytes.length; at++) {
+            const block = toHex(part.bytes.slice(at, at + blockBytes))
+            if (blocks.some((other, index) => other === block && isSearched(index, start + at)))
+              return 'a block is sent that the server has'
+          }
+          start += part.type === 'block' ? blockBytes : part.bytes.length
+        }
       }
       return true
     },
@@ -81,15 +91,27 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R6',
-    says: 'Each version is saved once, so an old one never replaces a newer one.',
+    says: 'Each version is saved once, and those of a laptop in their order, so an old one never replaces a newer one.',
     source: 'idempotence',
-    memory: () => new Set<string>(),
-    check(saved, { input, effects }) {
+    /** `places`: by laptop and upload, in the order of all requests. `latest`: by laptop, that of the latest saved one. */
+    memory: () => ({ places: new Map<string, number>(), latest: new Map<PeerId, number>() }),
+    check({ places, latest }, { peer, node, input, effects }) {
+      if (node.role === 'laptop' && input.type === 'request')
+        for (const [upload, { ticket }] of node.uploads) {
+          if (ticket !== input.ticket) continue
+          if (places.has(`${peer} ${upload}`)) return `two versions of ${peer} have the same number`
+          places.set(`${peer} ${upload}`, places.size)
+        }
+      if (sent(effects, 'update').some(({ message }) => !places.has(`${peer} ${message.upload}`)))
+        return `a version of ${peer} gets another number`
       const update = received(input, 'update')
       if (update === undefined || emitted(effects, 'saved').length === 0) return true
-      const upload = `${update.from} ${update.message.upload}`
-      if (saved.has(upload)) return `a version of ${update.from} is saved once more`
-      saved.add(upload)
+      const { from, message } = update
+      const place = places.get(`${from} ${message.upload}`)
+      if (place === undefined) return true
+      if (place === latest.get(from)) return `a version of ${from} is saved once more`
+      if (place < (latest.get(from) ?? 0)) return `an old version of ${from} replaces a newer one`
+      latest.set(from, place)
       return true
     },
   }),

@@ -23,7 +23,7 @@ const oneNoteMore = {
 
 const notes = ['do ', 're ', 'mi ', 'fa ', 'so ', '5885 2', '6776 2'] as const
 
-/** Each client changes its version in one place, and saves it. */
+/** Each client changes its version in one place, and saves it. Now and then it is shorter than a block. */
 const composers: Workload<FileSync, { readonly notes: string[]; readonly node: number }> = {
   clientCount: 4,
   thinkTimeMs: [5, 150],
@@ -35,7 +35,7 @@ const composers: Workload<FileSync, { readonly notes: string[]; readonly node: n
   nextOperation(memory, random, { nowMs, endMs }) {
     if (nowMs > endMs - 1_500) return null
     memory.notes.splice(random.between(0, 15), random.between(0, 1), random.pick(notes))
-    return { f: 'save', value: memory.notes.join('').slice(0, 200) }
+    return { f: 'save', value: memory.notes.join('').slice(0, random.chance(0.05) ? random.between(0, 7) : 200) }
   },
   requestFor: (_memory, { value }) => ({ type: 'save', text: value as string }),
   chooseNode: ({ node }, members) => members[1 + (node % Math.max(1, members.length - 1))] ?? server,

@@ -7,11 +7,11 @@ export const words: LabTexts = {
   says: 'Una nota más al principio, y todos los bloques son otros, salvo que alguien mire en todas partes.',
   rules: {
     R1: 'Lo que tiene el servidor es lo que alguien guardó, hasta la última letra.',
-    R2: 'Si se busca en todas partes, no se envía ningún bloque que el servidor tenga.',
+    R2: 'Donde un portátil busca bloques, no envía ninguno que el servidor tenga, y en lo demás lo envía todo.',
     R3: 'Entretanto guarda otra persona, así que un portátil compara otra vez.',
     R4: 'Si la gente guarda una y otra vez, acaba consiguiéndolo, y nadie espera para siempre.',
     R5: 'Quien oye que una versión está guardada, o que no lo está, oye la verdad. El servidor no olvida ninguna versión en una caída.',
-    R6: 'Cada versión se guarda una sola vez, así que una vieja nunca sustituye a una más nueva.',
+    R6: 'Cada versión se guarda una sola vez, y las de un portátil en su orden, así que una vieja nunca sustituye a una más nueva.',
   },
   scenarioTitles: {
     'same-place': 'En su sitio',
@@ -83,5 +83,9 @@ export const words: LabTexts = {
     'the server has forgotten version {version}': 'el servidor ha olvidado la versión {version}',
     '{peer} says that a version is not saved, and it is': '{peer} dice que una versión no está guardada, y lo está',
     '{peer} does not get its version saved': '{peer} no consigue guardar su versión',
+    'a block is found where nobody should look': 'se encuentra un bloque donde nadie debería buscar',
+    'two versions of {peer} have the same number': 'dos versiones de {peer} tienen el mismo número',
+    'an old version of {peer} replaces a newer one': 'una versión vieja de {peer} sustituye a una más nueva',
+    'a version of {peer} gets another number': 'una versión de {peer} recibe otro número',
   },
 }

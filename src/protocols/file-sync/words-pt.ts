@@ -7,11 +7,11 @@ export const words: LabTexts = {
   says: 'Uma nota a mais no começo, e todos os blocos são outros, a menos que alguém olhe em toda parte.',
   rules: {
     R1: 'O que o servidor tem é o que alguém salvou, até a última letra.',
-    R2: 'Se a busca é em toda parte, não se envia nenhum bloco que o servidor tem.',
+    R2: 'Onde um notebook procura blocos, não envia nenhum que o servidor tem, e no resto envia tudo.',
     R3: 'Enquanto isso outra pessoa salva, então um notebook compara de novo.',
     R4: 'Se as pessoas salvam várias vezes, acabam conseguindo, e ninguém espera para sempre.',
     R5: 'Quem ouve que uma versão está salva, ou que não está, ouve a verdade. O servidor não esquece nenhuma versão em uma queda.',
-    R6: 'Cada versão é salva uma só vez, então uma velha nunca substitui uma mais nova.',
+    R6: 'Cada versão é salva uma só vez, e as de um notebook na sua ordem, então uma velha nunca substitui uma mais nova.',
   },
   scenarioTitles: {
     'same-place': 'No mesmo lugar',
@@ -80,5 +80,9 @@ export const words: LabTexts = {
     'the server has forgotten version {version}': 'o servidor esqueceu a versão {version}',
     '{peer} says that a version is not saved, and it is': '{peer} diz que uma versão não está salva, e ela está',
     '{peer} does not get its version saved': '{peer} não consegue salvar a sua versão',
+    'a block is found where nobody should look': 'um bloco é encontrado onde ninguém deveria procurar',
+    'two versions of {peer} have the same number': 'duas versões de {peer} têm o mesmo número',
+    'an old version of {peer} replaces a newer one': 'uma versão velha de {peer} substitui uma mais nova',
+    'a version of {peer} gets another number': 'uma versão de {peer} recebe outro número',
   },
 }
