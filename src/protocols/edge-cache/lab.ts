@@ -18,6 +18,10 @@ export default defineLab({
     ...defaultFaultSchedule,
     weights: { ...defaultFaultSchedule.weights, delay: 8, reorder: 8, duplicate: 4, pause: 0, slow: 0, drift: 0 },
   },
-  variedOptions: { freshness: ['expiry', 'purge', 'versionedNames'], hasSharedFetches: [true, true, false] },
+  variedOptions: {
+    freshness: ['expiry', 'purge', 'versionedNames'],
+    hasSharedFetches: [true, true, false],
+    keepMs: [60, 150, 400],
+  },
   explorationBounds: { requests: [{ type: 'read', page: 'menu' }] },
 })

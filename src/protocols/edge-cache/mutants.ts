@@ -56,4 +56,11 @@ export const mutants: readonly Mutant<EdgeCacheOptions, EdgeCacheDecisions>[] = 
     options: { freshness: 'purge' },
     decisions: { isRecentEnough: () => true },
   },
+  {
+    name: 'distrustsTheLatest',
+    description: 'Asks the origin for a page although its copy is the latest version.',
+    breaks: 'R8',
+    scenario: 'a-name-for-each-version',
+    decisions: { isLatest: (version, latest) => version > latest },
+  },
 ]

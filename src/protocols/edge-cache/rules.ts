@@ -9,7 +9,7 @@ import {
   overdueRequest,
   takeSettled,
 } from '../../checkers/rules/client-requests.ts'
-import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
+import { emitted, expiredTimer, received, sent, timersSet } from '../../checkers/rules/completed-step.ts'
 import { type Finding, rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Effect } from '../../core/protocol.ts'
@@ -25,13 +25,15 @@ export const rules = [
     source: 'freshness lifetime, RFC 9111',
     memory: ({ freshness, keepMs, timeoutMs }: EdgeCacheOptions) => ({
       isChecked: freshness === 'expiry',
-      oldestMsMax: Math.max(keepMs, timeoutMs), // whoever waits for an answer reads it, however long it takes
+      keepMs,
+      timeoutMs,
       replacedMs: new Map<string, number>(),
     }),
-    check({ isChecked, oldestMsMax, replacedMs }, { effects }, { nowMs }) {
+    check({ isChecked, keepMs, timeoutMs, replacedMs }, { effects }, { nowMs }) {
       if (!isChecked) return true
       for (const { page, version } of emitted(effects, 'published')) replacedMs.set(`${page} ${version - 1}`, nowMs)
-      for (const { page, version } of emitted(effects, 'served')) {
+      for (const { page, version, isCached } of emitted(effects, 'served')) {
+        const oldestMsMax = isCached ? keepMs : timeoutMs // whoever waits for an answer reads it, however long it takes
         const ageMs = nowMs - (replacedMs.get(`${page} ${version}`) ?? Infinity)
         if (ageMs > oldestMsMax) return `somebody reads version ${version}, which is out of date for too long`
       }
@@ -136,6 +138,33 @@ export const rules = [
       for (const [page, outcome] of takeSettled(reads, effects)) {
         const found = outcome.type === 'answer' ? foundIn(outcome.answer) : null
         if (found !== null && texts.get(`${page} ${found.version}`) !== found.text) return `${peer} serves another page`
+      }
+      return true
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R8',
+    says: 'An edge keeps a copy until it expires or is known to be replaced, and does not ask the origin for a page that it has.',
+    source: 'cache hits',
+    before: node => (node.role === 'edge' ? { cache: node.cache, fetches: node.fetches } : undefined),
+    check({ freshness, keepMs }, { peer, node, input, effects }, _cluster, before) {
+      if (node.role !== 'edge' || before === undefined) return true
+      const expired = expiredTimer(input, 'expire')?.fetchId
+      const purge = received(input, 'purge')?.message
+      const latest = received(input, 'latestVersionReply')?.message.answer ?? 0
+      const isCut = timersSet(effects, 'expire').some(({ delayMs }) => freshness !== 'expiry' || delayMs < keepMs)
+      if (isCut) return `${peer} lets a copy expire too early`
+      for (const [page, { version, fetchId }] of before.cache) {
+        const isOld = fetchId === expired || (purge?.page === page && version < purge.version) || version < latest
+        if (isOld) continue
+        if (!node.cache.has(page)) return `${peer} throws away a good copy of ${page}`
+        if (sent(effects, 'fetch').some(({ message }) => message.page === page)) return `${peer} asks for ${page} again`
+      }
+      for (const { page, version, isCached } of emitted(effects, 'served')) {
+        const isLate = [...before.fetches].some(([id, { isExpired }]) => isExpired && !node.fetches.has(id))
+        const isOld = isLate || version < (node.oldestValid.get(page) ?? 0)
+        if (!isCached && !isOld && !node.cache.has(page)) return `${peer} throws away a good copy of ${page}`
       }
       return true
     },

@@ -13,6 +13,7 @@ export const words: LabTexts = {
     R5: 'Al final los lectores reciben sus páginas, y ningún borde tiene una copia antigua, si se le manda borrarla.',
     R6: 'Alguien lee una página que ya se reemplazó.',
     R7: 'Un lector recibe una versión de la página que pidió, y el origen no olvida ninguna versión.',
+    R8: 'Un borde guarda una copia hasta que caduca o se sabe que fue reemplazada, y no pide al origen una página que ya tiene.',
   },
   scenarioTitles: {
     'until-it-expires': 'Hasta que caduca',
@@ -44,6 +45,7 @@ export const words: LabTexts = {
     asksForEachReader: 'Pregunta a la cocina una vez por cada lector.',
     forgetsItsPages: 'El origen tiene sus páginas solo en memoria, y tras una caída cuenta las versiones desde 1.',
     joinsAnOldFetch: 'Un lector que llega tras un cambio espera una respuesta que se pidió antes de él.',
+    distrustsTheLatest: 'Pide una página al origen aunque su copia es la última versión.',
   },
   events: {
     published: '{node} cambia el {page}: {text}.',
@@ -111,5 +113,7 @@ export const words: LabTexts = {
     '{peer} has forgotten version {version}': '{peer} ha olvidado la versión {version}',
     '{peer} serves another page': '{peer} muestra otra página',
     'a reader at {stuck} gets no page': 'un lector en {stuck} no recibe ninguna página',
+    '{peer} lets a copy expire too early': '{peer} deja caducar una copia demasiado pronto',
+    '{peer} throws away a good copy of {page}': '{peer} tira una copia buena de {page}',
   },
 }

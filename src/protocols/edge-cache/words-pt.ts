@@ -13,6 +13,7 @@ export const words: LabTexts = {
     R5: 'No fim os leitores recebem suas páginas, e nenhuma borda tem uma cópia antiga, se mandam apagá-la.',
     R6: 'Alguém lê uma página que já foi substituída.',
     R7: 'Um leitor recebe uma versão da página que pediu, e a origem não esquece nenhuma versão.',
+    R8: 'Uma borda guarda uma cópia até que expire ou se saiba que foi substituída, e não pede à origem uma página que já tem.',
   },
   scenarioTitles: {
     'until-it-expires': 'Até expirar',
@@ -44,6 +45,7 @@ export const words: LabTexts = {
     asksForEachReader: 'Pergunta à cozinha uma vez para cada leitor.',
     forgetsItsPages: 'A origem tem suas páginas só na memória, e depois de uma queda conta as versões a partir de 1.',
     joinsAnOldFetch: 'Um leitor que chega depois de uma mudança espera uma resposta pedida antes dela.',
+    distrustsTheLatest: 'Pede uma página à origem embora sua cópia seja a versão mais recente.',
   },
   events: {
     published: '{node} muda o {page}: {text}.',
@@ -109,5 +111,7 @@ export const words: LabTexts = {
     '{peer} has forgotten version {version}': '{peer} esqueceu a versão {version}',
     '{peer} serves another page': '{peer} mostra outra página',
     'a reader at {stuck} gets no page': 'um leitor em {stuck} não recebe nenhuma página',
+    '{peer} lets a copy expire too early': '{peer} deixa uma cópia expirar cedo demais',
+    '{peer} throws away a good copy of {page}': '{peer} joga fora uma cópia boa de {page}',
   },
 }
