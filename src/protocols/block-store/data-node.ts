@@ -106,7 +106,7 @@ export function dataNodeHandlers(
 
       finish(node, isSaved, { operation: id }, ctx) {
         const { ticket, name } = node.savings.get(id)!
-        if (isSaved === false) return endSaving(node, id, 'there is a file with this name', ctx)
+        if (decisions.isRejected(isSaved)) return endSaving(node, id, 'there is a file with this name', ctx)
         node.savings.delete(id)
         if (isSaved === null) return ctx.abandon(ticket, 'no answer in time')
         ctx.emit({ type: 'saved', name })

@@ -68,4 +68,25 @@ export const mutants: readonly Mutant<BlockStoreOptions, BlockStoreDecisions>[] 
     options: { copies: 1 },
     decisions: { isStored: copies => copies > 1 },
   },
+  {
+    name: 'hasNoSafeMode',
+    description: 'After a restart, has pieces copied whose laptops have not reported yet.',
+    breaks: 'R11',
+    demonstration: { scenario: 'busy-archive', seed: 2, hasRandomFaults: true },
+    decisions: { isInSafeMode: () => false },
+  },
+  {
+    name: 'takesSilenceForNo',
+    description: 'Says that a file is not saved if the name node does not answer.',
+    breaks: 'R12',
+    demonstration: { scenario: 'busy-archive', seed: 10, hasRandomFaults: true },
+    decisions: { isRejected: answer => answer !== true },
+  },
+  {
+    name: 'keepsDamagedCopies',
+    description: 'Does not delete a copy that somebody has found damaged.',
+    breaks: 'R13',
+    scenario: 'scratched-disk',
+    decisions: { mustRemove: () => false },
+  },
 ]

@@ -91,8 +91,7 @@ export function nameNodeHandlers(
           node.missed.add(peer)
           ctx.emit({ type: 'missed', peer })
         }
-        // Just after a start it knows of no copy: nothing is missing yet (safe mode).
-        if (ctx.nowMs - node.startedMs < silenceMs) return
+        if (decisions.isInSafeMode(ctx.nowMs - node.startedMs, silenceMs)) return
         for (const file of node.saved.files.values()) for (const index of indexes) checkPiece(node, file, index, ctx)
       },
     },

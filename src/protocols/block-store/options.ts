@@ -40,5 +40,11 @@ export const blockStoreDecisions = {
   mustRestore: (holders: number, copies: number): boolean => holders < copies,
 
   toRemove: (holders: readonly PeerId[], copies: number): readonly PeerId[] => holders.slice(copies),
+
+  /** Just after a start the name node knows of no copy: nothing is missing yet. */
+  isInSafeMode: (runningMs: number, silenceMs: number): boolean => runningMs < silenceMs,
+
+  /** Without an answer, the name node may have saved the file. */
+  isRejected: (answer: boolean | null): boolean => answer === false,
 }
 export type BlockStoreDecisions = typeof blockStoreDecisions

@@ -16,6 +16,8 @@ import { checksumOf } from '../../core/rolling-checksum.ts'
 import { type BlockStoreNode, type DataNode, keyOf, nameNode, type Piece, roles } from './node-state.ts'
 import type { BlockStoreOptions } from './options.ts'
 import { isIntact } from './pieces.ts'
+import { damageRule, refusalRule } from './rules/data-node.ts'
+import { copiesOfEach, patienceRule, placementRule } from './rules/name-node.ts'
 import { type BlockStore, dataCount } from './schemas.ts'
 
 interface Save {
@@ -24,8 +26,6 @@ interface Save {
 }
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<BlockStore, BlockStoreNode, BlockStoreOptions>()
-
-const copiesOfEach = ({ redundancy, copies }: BlockStoreOptions): number => (redundancy === 'copies' ? copies : 1)
 
 /** The other refusals are proper results, also on a healthy network. */
 const failureReasons = ['no answer in time', 'too many are waiting', 'a piece could not be stored']
@@ -94,17 +94,7 @@ export const rules = [
     },
   }),
 
-  alwaysAfterStep({
-    id: 'R3',
-    says: 'Copies are on different laptops, so that one failure takes only one of them.',
-    check({ redundancy }, { effects }) {
-      for (const { message } of sent(effects, 'placeReply')) {
-        const groups = redundancy === 'copies' ? message.answer : []
-        if (groups.some(peers => new Set(peers).size < peers.length)) return 'two copies are put on one laptop'
-      }
-      return true
-    },
-  }),
+  placementRule,
 
   alwaysAfterStep({
     id: 'R4',
@@ -133,7 +123,7 @@ export const rules = [
 
   eventually({
     id: 'R5',
-    says: 'After a failure each piece has its copies again, if enough laptops and pieces are left.',
+    says: 'After a failure each piece has its copies again, and no more, if enough laptops and pieces are left.',
     source: 're-replication',
     check(options, cluster) {
       const { livenessCore } = cluster
@@ -148,8 +138,9 @@ export const rules = [
         )
         for (const index of file.checksums.keys()) {
           const canRestore = intact.has(index) || (options.redundancy === 'parity' && intact.size >= dataCount)
-          if (canRestore && pieces.filter(piece => piece.index === index).length < needed)
-            return `a piece of “${name}” has too few copies`
+          const count = pieces.filter(piece => piece.index === index).length
+          if (canRestore && count < needed) return `a piece of “${name}” has too few copies`
+          if (count > copiesOfEach(options)) return `a piece of “${name}” has too many copies`
         }
       }
       return true
@@ -224,6 +215,12 @@ export const rules = [
       return true
     },
   }),
+
+  patienceRule,
+
+  refusalRule,
+
+  damageRule,
 
   sometimesAfterStep({
     id: 'R6',

@@ -30,7 +30,7 @@ const users: Workload<BlockStore, { readonly client: string; count: number }> = 
     if (nowMs > endMs - 1_500) return null
     if (random.chance(0.08)) return { f: 'scratch', value: null }
     const latest = 1 + Math.floor(nowMs / newNameMs)
-    const text = `${memory.client} writes ${'la '.repeat(random.between(0, 20))}${memory.count++}`
+    const text = `${memory.client} writes ${'lá '.repeat(random.between(0, 20))}${memory.count++}`
     if (random.chance(0.2)) return { f: 'save', key: `film ${latest}`, value: text }
     // Scratches hit the oldest piece of a disk, and are found only when it is read.
     return { f: 'read', key: `film ${random.pick([1, latest, random.between(1, latest)])}`, value: null }
