@@ -58,7 +58,7 @@ export const mutants: readonly Mutant<RemoteCallOptions, RemoteCallDecisions>[] 
     name: 'waitsNoLonger',
     description: 'A client waits no longer after the third failure than after the first one.',
     breaks: 'R7',
-    scenario: 'three-clients',
+    demonstration: { scenario: 'three-clients', seed: 2, hasRandomFaults: true },
     options: { backoff: 'exponential' },
     decisions: { backoffFactor: () => 1 },
   },
