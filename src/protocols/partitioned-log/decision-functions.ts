@@ -1,6 +1,7 @@
 // The decisions that keep notes from being lost, done twice, or mixed up.
 
-import type { PartitionLog } from './schemas.ts'
+import type { PeerId } from '../../core/ids.ts'
+import type { PartitionLog, ReplicaEntry } from './schemas.ts'
 
 export const partitionedLogDecisions = {
   /** A new reader goes on where the one before has said that all is done. */
@@ -18,5 +19,30 @@ export const partitionedLogDecisions = {
   isProgress: (offset: number, committedOffset: number): boolean => offset > committedOffset,
 
   offsetToCommit: ({ offset }: { readonly offset: number; readonly notes: readonly unknown[] }): number => offset,
+
+  /** The high watermark is the end of the shortest log of an in-sync replica. */
+  highWatermarkOf: (endOffsets: readonly number[]): number => Math.min(...endOffsets),
+
+  hasEnoughInSync: (inSyncCount: number, inSyncMin: number): boolean => inSyncCount >= inSyncMin,
+
+  /** Until the controller has answered, it may elect from either set (KIP-497). */
+  replicasToAwait: (inSync: readonly PeerId[], proposed: readonly PeerId[]): readonly PeerId[] => [
+    ...inSync,
+    ...proposed,
+  ],
+
+  isLagging: (lagMs: number, timeoutMs: number): boolean => lagMs > timeoutMs,
+
+  /** `neededOffset`: what is before it may have been acknowledged, by this leader or an earlier one. */
+  mayJoin: (endOffset: number, neededOffset: number): boolean => endOffset >= neededOffset,
+
+  mayLead: (replica: PeerId, inSync: readonly PeerId[]): boolean => inSync.includes(replica),
+
+  /** Logs of the same length can differ, if their last entries are of different leaders (KIP-101). */
+  isPrefix: (entries: readonly ReplicaEntry[], offset: number, lastEpoch: number): boolean =>
+    offset === 0 || entries[offset - 1]?.epoch === lastEpoch,
+
+  /** What is above the high watermark may still be truncated. */
+  readableCount: (highWatermark: number, _endOffset: number): number => highWatermark,
 }
 export type PartitionedLogDecisions = typeof partitionedLogDecisions

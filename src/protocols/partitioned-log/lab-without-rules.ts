@@ -2,8 +2,9 @@
 
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
 import { partitionedLogDecisions } from './decision-functions.ts'
+import { options } from './options.ts'
 import { names, picture } from './picture.ts'
-import { options, partitionedLog } from './protocol.ts'
+import { partitionedLog } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({
@@ -19,6 +20,13 @@ export const labWithoutRules = defineLabWithoutRules({
     did: '{node} has done note {offset} of queue {partition}.',
     wrote: '{reader} writes the address of {name}: {address}.',
     rebalanced: 'The queues are divided among {readerCount} readers.',
+    acknowledged: '{node} confirms the note of {name}.',
+    rejected: '{node} rejects the note of {name}: too few replicas are in sync.',
+    discarded: '{node} does not lead, and discards the note of {name}.',
+    becameLeader: '{node} leads in epoch {epoch}.',
+    leftInSync: '{peer} is no longer in sync.',
+    joinedInSync: '{peer} is in sync again.',
+    truncated: '{node} deletes what the leader does not have, from note {number} on.',
   },
   picture,
   names,

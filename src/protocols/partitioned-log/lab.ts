@@ -16,6 +16,11 @@ export default defineLab({
     readBy: ['group', 'group', 'group', 'everybody'],
     partitionCount: [2, 3, 5],
     assignor: ['sticky', 'range', 'roundRobin'],
+    acks: ['all', 'all', 'all', 'leader', 'none'],
+    inSyncMin: [1, 2, 2, 3],
+    election: ['clean', 'clean', 'clean', 'unclean'],
   },
+  variedScenarios: ['post-office', 'busy-replicas'],
+  rulesGivenUpBy: ({ acks, election }) => (election === 'unclean' ? ['R8', 'R9'] : acks === 'all' ? [] : ['R8']),
   explorationBounds: { requests: [{ type: 'post', name: 'Mia', address: 'Rome', effort: 1 }] },
 })

@@ -2,7 +2,10 @@
 
 import type { Mutant } from '../../lab/define-lab.ts'
 import type { PartitionedLogDecisions } from './decision-functions.ts'
-import type { PartitionedLogOptions } from './protocol.ts'
+import type { PartitionedLogOptions } from './options.ts'
+
+/** With which all rules of replication hold. */
+const safeReplication = { acks: 'all', election: 'clean' } as const
 
 export const mutants: readonly Mutant<PartitionedLogOptions, PartitionedLogDecisions>[] = [
   {
@@ -54,5 +57,69 @@ export const mutants: readonly Mutant<PartitionedLogOptions, PartitionedLogDecis
     breaks: 'R6',
     scenario: 'queue-by-name',
     decisions: { offsetToCommit: ({ offset }) => offset + 1 },
+  },
+  {
+    name: 'confirmsAlone',
+    description: 'The leader moves the high watermark without waiting for its followers.',
+    breaks: 'R7',
+    demonstration: { scenario: 'all-confirm' },
+    options: safeReplication,
+    decisions: { highWatermarkOf: endOffsets => Math.max(...endOffsets) },
+  },
+  {
+    name: 'ignoresTheMinimum',
+    description: 'The leader confirms notes however few replicas are in sync.',
+    breaks: 'R7',
+    demonstration: { scenario: 'followers-lag' },
+    options: safeReplication,
+    decisions: { hasEnoughInSync: () => true },
+  },
+  {
+    name: 'electsAnybody',
+    description: 'The controller also elects a replica that is not in sync.',
+    breaks: 'R8',
+    demonstration: { scenario: 'busy-replicas', seed: 16, hasRandomFaults: true },
+    options: safeReplication,
+    decisions: { mayLead: () => true },
+  },
+  {
+    name: 'shrinksAlone',
+    description: 'The leader stops waiting for a follower before the controller has agreed.',
+    breaks: 'R9',
+    demonstration: { scenario: 'busy-replicas', seed: 1, hasRandomFaults: true },
+    options: safeReplication,
+    decisions: { replicasToAwait: (inSync, proposed) => (proposed.length > 0 ? proposed : inSync) },
+  },
+  {
+    name: 'rejoinsAtOnce',
+    description: 'A follower is in sync again as soon as it asks for notes.',
+    breaks: 'R9',
+    demonstration: { scenario: 'busy-replicas', seed: 2, hasRandomFaults: true },
+    options: safeReplication,
+    decisions: { mayJoin: () => true },
+  },
+  {
+    name: 'comparesLengths',
+    description: 'A follower keeps the notes of an earlier leader, unless its log is longer than that of the new one.',
+    breaks: 'R9',
+    demonstration: { scenario: 'busy-replicas', seed: 5, hasRandomFaults: true },
+    options: safeReplication,
+    decisions: { isPrefix: (entries, offset) => offset <= entries.length },
+  },
+  {
+    name: 'showsEverything',
+    description: 'Readers also get the notes above the high watermark.',
+    breaks: 'R9',
+    demonstration: { scenario: 'busy-replicas', seed: 1, hasRandomFaults: true },
+    options: safeReplication,
+    decisions: { readableCount: (_highWatermark, endOffset) => endOffset },
+  },
+  {
+    name: 'waitsForLaggards',
+    description: 'A follower stays in sync, however long it lags.',
+    breaks: 'R10',
+    demonstration: { scenario: 'followers-lag' },
+    options: safeReplication,
+    decisions: { isLagging: () => false },
   },
 ]

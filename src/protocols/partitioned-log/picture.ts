@@ -5,7 +5,9 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
 import type { CellRow } from '../../pictures/model/parts.ts'
-import { type Broker, broker, type PartitionedLogNode, type PartitionedLogOptions, roles } from './protocol.ts'
+import type { PartitionedLogOptions } from './options.ts'
+import { type Broker, broker, type PartitionedLogNode, roles } from './protocol.ts'
+import { drawReplicas, observeSenders, replicationNames, type Senders } from './replication-picture.ts'
 import type { LogEntry, PartitionedLog } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
@@ -19,6 +21,7 @@ export const names: DisplayNames = {
   Rome: ['Rome', 'Roma', 'Roma'],
   Bern: ['Bern', 'Berna', 'Berna'],
   Cairo: ['Cairo', 'El Cairo', 'Cairo'],
+  ...replicationNames,
 }
 
 /** By partition and offset: how often the address was written. */
@@ -29,14 +32,16 @@ interface Memory {
   latest: string | null
   /** Of readers who all read everything. */
   readonly readings: Map<string, number>
+  readonly senders: Senders
 }
 
 export const picture: ProtocolPicture<PartitionedLog, PartitionedLogNode, Memory> = {
-  memory: () => ({ writes: new Map(), latest: null, readings: new Map() }),
+  memory: () => ({ writes: new Map(), latest: null, readings: new Map(), senders: new Map() }),
 
   observe(memory, event) {
+    observeSenders(memory.senders, event)
     for (const effect of event.type === 'step' ? event.effects : []) {
-      if (effect.type !== 'emit' || effect.event.type === 'rebalanced') continue
+      if (effect.type !== 'emit' || (effect.event.type !== 'did' && effect.event.type !== 'wrote')) continue
       const { partition, offset } = effect.event
       if (effect.event.type === 'did') {
         const place = `${partition} ${offset}`
@@ -48,8 +53,12 @@ export const picture: ProtocolPicture<PartitionedLog, PartitionedLogNode, Memory
     }
   },
 
-  draw({ nodes, memory: { writes, latest, readings }, text, translated, ...moment }) {
-    const isReadByAll = (moment.options as PartitionedLogOptions).readBy === 'everybody'
+  draw(moment) {
+    const { nodes, memory, text, translated } = moment
+    const { writes, latest, readings, senders } = memory
+    const { brokers, readBy } = moment.options as PartitionedLogOptions
+    if (brokers === 'replicated') return drawReplicas(moment, senders)
+    const isReadByAll = readBy === 'everybody'
     const office = nodes.find(({ id }) => id === broker)?.state as Broker | undefined
     const readers = roles.in(
       'reader',

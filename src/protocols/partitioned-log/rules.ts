@@ -4,14 +4,9 @@ import { noteRequest, type OpenRequests, takeSettled } from '../../checkers/rule
 import { emitted, received } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
-import {
-  type Broker,
-  broker,
-  type PartitionedLogNode,
-  type PartitionedLogOptions,
-  type Reader,
-  roles,
-} from './protocol.ts'
+import type { PartitionedLogOptions } from './options.ts'
+import { type Broker, broker, type PartitionedLogNode, type Reader, roles } from './protocol.ts'
+import { replicationRules } from './replication-rules.ts'
 import type { Note, PartitionedLog } from './schemas.ts'
 
 type Place = NonNullable<Reader['current']>
@@ -156,4 +151,6 @@ export const rules = [
       return isAgain
     },
   }),
+
+  ...replicationRules,
 ]

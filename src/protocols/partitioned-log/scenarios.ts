@@ -2,7 +2,9 @@
 
 import { peerId } from '../../core/ids.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import { broker, type PartitionedLogOptions } from './protocol.ts'
+import type { PartitionedLogOptions } from './options.ts'
+import { broker } from './protocol.ts'
+import { replicationScenarios } from './replication-scenarios.ts'
 import type { Note, PartitionedLog } from './schemas.ts'
 
 const n4 = peerId('n4')
@@ -183,4 +185,5 @@ export const scenarios: readonly Scenario<PartitionedLog, PartitionedLogOptions>
     options: { workMs: 40, pollMs: 25, commitMs: 150, sessionMs: 200, timeoutMs: 60 },
     workload: movers,
   },
+  ...replicationScenarios,
 ]

@@ -1,7 +1,19 @@
-// The calls, timers, requests and events of the partitioned log, and what the broker saves.
+// The calls, timers, requests and events of the partitioned log, and what its nodes save.
 
-import type { Vocabulary } from '../../core/protocol.ts'
-import { bool, type Infer, intBetween, list, mapOf, nullable, peer, record, textOf, uint } from '../../core/schema.ts'
+import type { Durable, Vocabulary } from '../../core/protocol.ts'
+import {
+  bool,
+  type Infer,
+  intBetween,
+  list,
+  mapOf,
+  nullable,
+  peer,
+  record,
+  textOf,
+  uint,
+  variantOf,
+} from '../../core/schema.ts'
 
 export const partitionsMax = 12
 /** In each partition. */
@@ -26,6 +38,17 @@ export type LogEntry = Infer<typeof logEntry>
 const partitionLog = record({ entries: list(logEntry, notesMax), committedOffset: offset })
 export type PartitionLog = Infer<typeof partitionLog>
 
+/** A note in a replicated partition, with the epoch of the leader that has appended it. */
+const replicaEntry = record({ name: text, epoch: uint })
+export type ReplicaEntry = Infer<typeof replicaEntry>
+
+/** What the controller decides. `epoch` grows with each election, and `version` with each change. */
+const partitionState = record({ version: uint, epoch: uint, leader: peer, inSync: list(peer) })
+export type PartitionState = Infer<typeof partitionState>
+
+/** The in-sync replicas that a leader wants instead of those of this version. */
+const proposal = nullable(record({ version: uint, inSync: list(peer) }))
+
 export const vocabulary = {
   messages: {},
   calls: {
@@ -41,6 +64,20 @@ export const vocabulary = {
     write: { ask: { generation: uint, ...place }, answer: bool },
     /** All notes before this offset are done. False if the partition belongs to another reader now. */
     commit: { ask: { generation: uint, ...place }, answer: bool },
+    /** From a replica to the controller. */
+    heartbeat: { ask: { proposal }, answer: partitionState },
+    /**
+     * From a follower to the leader of `epoch`: it has `offset` entries, and the last one is of `lastEpoch`. If the logs differ,
+     * `divergence` is the latest epoch of the leader's log up to that one, and the offset at which it ends.
+     */
+    fetch: {
+      ask: { epoch: uint, offset, lastEpoch: uint },
+      answer: record({
+        divergence: nullable(record({ epoch: uint, offset })),
+        entries: list(replicaEntry, notesPerPollMax),
+        highWatermark: offset,
+      }),
+    },
   },
   timers: {
     poll: {},
@@ -49,9 +86,15 @@ export const vocabulary = {
     done: {},
     /** The broker looks for new readers, and for silent ones. */
     checkReaders: {},
+    /** The controller looks whether the leader is silent. */
+    checkLeader: {},
   },
   requests: {
     post: { ask: noteFields, answer: record(place) },
+    /** To the leader of the replicas. A sender that waits for no acknowledgement learns no offset. */
+    append: { ask: { name: text }, answer: record({ offset: nullable(offset) }) },
+    /** To the leader of the replicas. Answered with the names below the high watermark. */
+    read: { ask: {}, answer: list(text, notesMax) },
   },
   events: {
     /** A reader has done a note, and now writes the address. */
@@ -59,13 +102,29 @@ export const vocabulary = {
     wrote: { name: text, address: text, reader: peer, ...place },
     /** The partitions were divided anew. */
     rebalanced: { generation: uint, readerCount: uint },
+    acknowledged: { name: text },
+    /** Too few replicas are in sync. */
+    rejected: { name: text },
+    /** Without acknowledgements, a note that does not reach the leader. */
+    discarded: { name: text },
+    becameLeader: { epoch: uint },
+    leftInSync: { peer },
+    joinedInSync: { peer },
+    /** From the note with this number on, counted from 1. */
+    truncated: { number: uint },
   },
-  durable: record({
-    generation: uint,
-    partitions: list(partitionLog, partitionsMax),
-    /** By name: the address, and the number of its note. */
-    addressBook: mapOf(text, record({ address: text, number: uint })),
+  durable: variantOf({
+    broker: {
+      generation: uint,
+      partitions: list(partitionLog, partitionsMax),
+      /** By name: the address, and the number of its note. */
+      addressBook: mapOf(text, record({ address: text, number: uint })),
+    },
+    controller: { state: partitionState },
+    /** The proposal is saved because the controller may still accept it after the leader has restarted. */
+    replica: { state: partitionState, proposal, entries: list(replicaEntry, notesMax), highWatermark: offset },
   }),
 } as const satisfies Vocabulary
 
 export type PartitionedLog = typeof vocabulary
+export type SavedByRole<Role> = Extract<Durable<PartitionedLog>, { readonly type: Role }>

@@ -10,17 +10,28 @@ export const words: LabTexts = {
     R2: 'Con «exactamente una vez» ninguna dirección se escribe dos veces. Con «como máximo una vez» ninguna nota se hace dos veces.',
     R3: 'Una dirección antigua nunca sustituye a una nueva, salvo que una nota se haga otra vez.',
     R4: 'Lo marcado sigue marcado, y quien ha perdido una cola no puede decir hasta dónde está hecha.',
-    R5: 'Una nota se hace otra vez, porque su empleado se fue antes de poder decirlo.',
     R6: 'Una nota sigue en el lugar que se le dijo a su remitente. Solo con «como máximo una vez» puede saltarse, o marcarse antes de estar hecha.',
+    R5: 'Una nota se hace otra vez, porque su empleado se fue antes de poder decirlo.',
+    R7: 'Una nota confirmada ha llegado al disco del líder con acks=1, y al mínimo de réplicas al día con acks=all. Con acks=0 no se promete nada.',
+    R8: 'Todo líder posterior tiene una nota confirmada. Solo acks=all lo garantiza, y solo sin elecciones sucias.',
+    R9: 'Todas las réplicas al día tienen lo que está antes de una marca de agua o se ha leído, y ninguna réplica tiene ahí otra cosa. Una elección sucia renuncia a esto.',
+    R10: 'Si el controlador alcanza una réplica al día, al final están al día justo las réplicas que alcanza. Si son suficientes, todas las notas se pueden leer.',
+    R11: 'Una réplica borra notas que el nuevo líder no tiene.',
   },
   scenarioTitles: {
     'any-queue': 'Cualquier cola',
     'queue-by-name': 'Cola según el nombre',
     'one-goes-home': 'Uno se va a casa',
+    'ticked-off-first': 'Primero la marca',
     'together-with-the-tick': 'Junto con la marca',
     'everybody-reads': 'Todos leen',
     'post-office': 'Oficina de correos',
-    'ticked-off-first': 'Primero la marca',
+    'leader-confirms': 'El líder confirma',
+    'all-confirm': 'Todos confirman',
+    'nobody-confirms': 'Nadie confirma',
+    'followers-lag': 'Seguidores atrasados',
+    'unclean-election': 'Elección sucia',
+    'busy-replicas': 'Réplicas ocupadas',
   },
   scenarios: {
     'any-queue':
@@ -28,32 +39,52 @@ export const words: LabTexts = {
     'queue-by-name': 'Las mismas notas, pero el nombre decide la cola.',
     'one-goes-home':
       'Cada empleado marca de vez en cuando lo que está hecho. Uno se va a casa con una nota sin marcar.',
+    'ticked-off-first': 'Cada empleado marca una nota antes de empezarla. Uno se va a casa en mitad de una nota.',
     'together-with-the-tick': 'La dirección y su marca se escriben juntas, y el mismo empleado se va a casa.',
     'everybody-reads':
       'Esta vez no son direcciones: estas notas son noticias, y cada uno de los tres quiere leerlas todas.',
     'post-office': 'Cuatro personas se mudan una y otra vez, y cada vez envían una nota.',
-    'ticked-off-first': 'Cada empleado marca una nota antes de empezarla. Uno se va a casa en mitad de una nota.',
+    'leader-confirms':
+      'Tres réplicas guardan una cola. El líder confirma una nota en cuanto la tiene (acks=1), y se cae.',
+    'all-confirm':
+      'Lo mismo, pero el líder solo confirma una nota cuando la tienen todas las réplicas al día (acks=all).',
+    'nobody-confirms':
+      'Los remitentes no esperan respuesta (acks=0), y por eso no se enteran de que el líder ha cambiado.',
+    'followers-lag': 'Un seguidor se duerme, y después el otro. Al menos dos réplicas deben estar al día.',
+    'unclean-election': 'Todas las réplicas al día se caen, y una que no está al día puede llegar a líder.',
+    'busy-replicas': 'Tres personas envían notas a una cola con tres réplicas, y la leen.',
   },
   mutants: {
-    forgetsTicks: 'Cree lo último que oye de un empleado, aunque algo anterior llegue tarde.',
     beginsAtTheEnd: 'Un empleado nuevo empieza con las notas que lleguen a partir de ahora.',
     commitsTooEarly: 'Un empleado marca todas las notas que ha recogido.',
     waitsForever: 'Un empleado conserva sus colas por mucho que calle.',
     writesAgain: 'Una dirección se escribe sin mirar lo que ya está marcado.',
     believesOldReaders: 'También quien ha perdido una cola puede decir hasta dónde está hecha.',
+    forgetsTicks: 'Cree lo último que oye de un empleado, aunque algo anterior llegue tarde.',
     commitsOneTooMany: 'Un empleado marca también la nota que solo ha empezado.',
+    confirmsAlone: 'El líder avanza la marca de agua sin esperar a sus seguidores.',
+    ignoresTheMinimum: 'El líder confirma notas por pocas réplicas que estén al día.',
+    electsAnybody: 'El controlador elige también una réplica que no está al día.',
+    shrinksAlone: 'El líder deja de esperar a un seguidor antes de que el controlador lo acepte.',
+    rejoinsAtOnce: 'Un seguidor vuelve a contar como al día en cuanto pide notas.',
+    comparesLengths:
+      'Un seguidor conserva las notas de un líder anterior, salvo que su registro sea más largo que el del nuevo.',
+    showsEverything: 'Los lectores reciben también las notas que están más allá de la marca de agua.',
+    waitsForLaggards: 'Un seguidor cuenta como al día por mucho que se retrase.',
   },
   events: {
     did: '{node} ha hecho la nota {offset} de la cola {partition}.',
     wrote: '{reader} escribe la dirección de {name}: {address}.',
     rebalanced: 'Las colas se reparten entre {readerCount} empleados.',
+    acknowledged: '{node} confirma la nota de {name}.',
+    rejected: '{node} rechaza la nota de {name}: hay muy pocas réplicas al día.',
+    discarded: '{node} no lidera, y descarta la nota de {name}.',
+    becameLeader: '{node} lidera en la época {epoch}.',
+    leftInSync: '{peer} ya no está al día.',
+    joinedInSync: '{peer} vuelve a estar al día.',
+    truncated: '{node} borra lo que el líder no tiene, desde la nota {number}.',
   },
   keyMoments: {
-    'read-by-each': {
-      title: 'Para todos',
-      caption:
-        'Nada desaparece al leerlo. Cada lector guarda su propio sitio en la cola, y uno lento no frena a nadie (publicar y suscribirse).',
-    },
     'rome-no-oslo': {
       title: 'Roma. ¡No, Oslo!',
       caption:
@@ -84,15 +115,73 @@ export const words: LabTexts = {
       caption:
         '{n2} se queda con la cola, y empieza tras la línea gruesa. Nada se olvida, y una nota se hace dos veces.',
     },
+    'never-done': {
+      title: 'Nunca hecha',
+      caption:
+        'La nota de {Omar} ya estaba marcada cuando {n4} se fue con ella. Nada se hace dos veces, y esta nota, nunca.',
+    },
     'nothing-twice': {
       title: 'Nada dos veces',
       caption:
         'La línea gruesa avanza con cada dirección. Quien se queda con la cola empieza justo detrás de la última.',
     },
-    'never-done': {
-      title: 'Nunca hecha',
+    'read-by-each': {
+      title: 'Para todos',
       caption:
-        'La nota de {Omar} ya estaba marcada cuando {n4} se fue con ella. Nada se hace dos veces, y esta nota, nunca.',
+        'Nada desaparece al leerlo. Cada lector guarda su propio sitio en la cola, y uno lento no frena a nadie (publicar y suscribirse).',
+    },
+    'confirmed-at-once': {
+      title: 'Confirmada',
+      caption:
+        'Cada fila es una réplica de una cola. {n2} confirma la nota de {Mia} al instante. Nadie más la tiene todavía.',
+    },
+    'confirmed-and-lost': {
+      title: 'Perdida',
+      caption: '{n2} se ha caído, y {n1} ha hecho líder a {n3}. La nota de {Mia} estaba confirmada, y se ha perdido.',
+    },
+    'old-leader-truncates': {
+      title: 'Borrada',
+      caption:
+        '{n2} ha vuelto, y borra la última copia. Su registro era tan largo como el de {n3}: solo las épocas muestran que eran distintos.',
+    },
+    'sender-waits': {
+      title: 'Todavía no',
+      caption:
+        '{Mia} espera. Su nota está tras la línea gruesa, la marca de agua: no está confirmada, y nadie puede leerla.',
+    },
+    'all-have-it': {
+      title: 'Confirmada',
+      caption:
+        'Los dos seguidores han recogido la nota. Solo ahora {n2} avanza la marca de agua, y se la confirma a {Mia}.',
+    },
+    'confirmed-and-kept': {
+      title: 'Conservada',
+      caption:
+        '{n2} se ha caído. {n1} elige entre las réplicas al día, así que el nuevo líder {n3} tiene la nota de {Mia}.',
+    },
+    'sent-to-a-follower': {
+      title: 'Nunca guardada',
+      caption:
+        '{Mia} sigue enviando a {n2}, que ya no lidera. Todas las réplicas funcionan, ninguna tiene su nota, y ella no se entera.',
+    },
+    'leaves-the-set': {
+      title: 'Atrasado',
+      caption:
+        '{n4} lleva demasiado tiempo atrasado, y ya no está al día. Ahora bastan dos copias para confirmar la nota de {Mia}.',
+    },
+    'too-few-in-sync': {
+      title: 'Muy pocas',
+      caption:
+        '{n3} también se atrasa. Una copia es menos que el mínimo de dos, así que {n2} rechaza la nota de {Ben}.',
+    },
+    'returns-to-the-set': {
+      title: 'Al día',
+      caption: '{n4} despierta, y recoge lo que le falta. Solo entonces vuelve a estar al día, y puede ser elegido.',
+    },
+    'laggard-leads': {
+      title: 'Al final, perdida',
+      caption:
+        'Solo queda {n4}, y lidera sin la nota confirmada de {Mia}. Una elección limpia esperaría a {n2} o a {n3}, lo que hiciera falta.',
     },
   },
   evidence: {
@@ -108,5 +197,10 @@ export const words: LabTexts = {
     '{peer} skips a note': '{peer} se salta una nota',
     'the note of {name} is lost': 'la nota de {name} se ha perdido',
     'the note of {name} is ticked off, and not done': 'la nota de {name} está marcada, y no hecha',
+    '{peer} confirms the note of {name} with too few copies': '{peer} confirma la nota de {name} con muy pocas copias',
+    '{peer} has another note in the place of that of {name}': '{peer} tiene otra nota en el lugar de la de {name}',
+    '{replica} is in sync without the note of {name}': '{replica} cuenta como al día sin la nota de {name}',
+    'the others still wait for {absent}': 'los demás siguen esperando a {absent}',
+    '{behind} has not caught up': '{behind} no se ha puesto al día',
   },
 }

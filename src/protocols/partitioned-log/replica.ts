@@ -1,0 +1,198 @@
+// A replica of one partition, as in Kafka: followers fetch from the leader, whose high watermark is what all in-sync replicas
+// have. KIP-101 (truncation by leader epoch), KIP-497 (the controller changes the set), KIP-966 (its minimum size).
+
+import type { CallContext } from '../../core/calls.ts'
+import type { PeerId, Ticket } from '../../core/ids.ts'
+import type { HandlersOfRole } from '../../core/roles.ts'
+import { controller, firstPartitionState } from './controller.ts'
+import type { PartitionedLogDecisions } from './decision-functions.ts'
+import type { PartitionedLogOptions } from './options.ts'
+import { notesMax, notesPerPollMax, type PartitionedLog, type ReplicaEntry, type SavedByRole } from './schemas.ts'
+
+export interface Replica {
+  readonly role: 'replica'
+  saved: SavedByRole<'replica'>
+  /** At the leader: how many of its entries each follower has. */
+  readonly endOffsets: Map<PeerId, number>
+  /** At the leader: when each follower last had all of them. */
+  readonly caughtUpMs: Map<PeerId, number>
+  /** At the leader: the senders that wait for the high watermark, by offset. */
+  readonly waiting: Map<number, Ticket<'append'>>
+}
+
+type ReplicaContext = CallContext<PartitionedLog>
+
+export function replicaHandlers(
+  { acks, inSyncMin, pollMs, replicaTimeoutMs }: PartitionedLogOptions,
+  decisions: PartitionedLogDecisions,
+): HandlersOfRole<PartitionedLog, Replica> {
+  return {
+    start(ctx, durable) {
+      ctx.setTimer({ type: 'poll' }, pollMs)
+      const state = firstPartitionState(ctx.initialMembers)
+      const saved = durable ?? { type: 'replica', state, proposal: null, entries: [], highWatermark: 0 }
+      return { role: 'replica', saved, endOffsets: new Map(), caughtUpMs: new Map(), waiting: new Map() }
+    },
+
+    onRequest: {
+      append(node, { name }, ticket, ctx) {
+        const { state, entries } = node.saved
+        const reason = reasonToRefuse(node, ctx)
+        if (reason === null) save(node, { entries: [...entries, { name, epoch: state.epoch }] }, ctx)
+        if (acks === 'none') {
+          // This answer stands for the sender's own “sent”: it does not learn what has become of the note.
+          ctx.answer(ticket, { offset: null })
+          if (!isLeader(node, ctx)) ctx.emit({ type: 'discarded', name })
+        } else if (reason !== null) {
+          ctx.refuse(ticket, reason)
+          if (reason === tooFewInSync) ctx.emit({ type: 'rejected', name })
+        } else if (acks === 'leader') acknowledge(node, entries.length, ticket, ctx)
+        else node.waiting.set(entries.length, ticket)
+        if (reason === null) advanceHighWatermark(node, ctx)
+      },
+
+      read(node, _ask, ticket, ctx) {
+        if (!isLeader(node, ctx)) return ctx.refuse(ticket, notLeader)
+        const { entries, highWatermark } = node.saved
+        const readable = entries.slice(0, decisions.readableCount(highWatermark, entries.length))
+        ctx.answer(
+          ticket,
+          readable.map(({ name }) => name),
+        )
+      },
+    },
+
+    onTimer: {
+      poll(node, _timer, ctx) {
+        ctx.setTimer({ type: 'poll' }, pollMs)
+        if (isLeader(node, ctx)) removeLaggards(node, ctx)
+        else fetchEntries(node, ctx)
+        ctx.call(controller, { type: 'heartbeat', proposal: node.saved.proposal })
+      },
+    },
+
+    onCall: {
+      fetch(node, { epoch, offset, lastEpoch }, caller, ctx) {
+        const { state, entries } = node.saved
+        if (!isLeader(node, ctx) || epoch !== state.epoch) return // one of the two has missed an election
+        if (!decisions.isPrefix(entries, offset, lastEpoch)) {
+          const common = entriesUpToEpoch(entries, lastEpoch)
+          const divergence = { epoch: lastEpochOf(common), offset: common.length }
+          return ctx.reply(caller, { divergence, entries: [], highWatermark: 0 })
+        }
+        noteProgress(node, caller.peer, offset, ctx)
+        const { highWatermark } = node.saved
+        ctx.reply(caller, { divergence: null, entries: entries.slice(offset, offset + notesPerPollMax), highWatermark })
+      },
+    },
+
+    onReply: {
+      heartbeat(node, state, _call, ctx) {
+        if (state === null || state.version <= node.saved.state.version) return
+        const isNewEpoch = state.epoch !== node.saved.state.epoch
+        save(node, { state, proposal: null }, ctx)
+        if (isNewEpoch) {
+          node.endOffsets.clear()
+          node.caughtUpMs.clear()
+          abandonWaiting(node, notLeader, ctx)
+          if (isLeader(node, ctx)) ctx.emit({ type: 'becameLeader', epoch: state.epoch })
+        }
+        if (!hasEnoughInSync(node)) abandonWaiting(node, tooFewInSync, ctx)
+        if (isLeader(node, ctx)) advanceHighWatermark(node, ctx)
+      },
+
+      fetch(node, answer, { ask }, ctx) {
+        const { state, entries: own, highWatermark: before } = node.saved
+        const isCurrent = ask.epoch === state.epoch && ask.offset === own.length && ask.lastEpoch === lastEpochOf(own)
+        if (answer === null || !isCurrent) return
+        const { divergence } = answer
+        const entries =
+          divergence === null
+            ? [...own, ...answer.entries].slice(0, notesMax)
+            : entriesUpToEpoch(own, divergence.epoch).slice(0, divergence.offset)
+        const highWatermark = Math.min(Math.max(before, answer.highWatermark), entries.length)
+        if (entries.length === own.length && highWatermark === before) return
+        save(node, { entries, highWatermark }, ctx)
+        if (entries.length < own.length) ctx.emit({ type: 'truncated', number: entries.length + 1 })
+        if (entries.length !== own.length) fetchEntries(node, ctx) // which tells the leader what it has now
+      },
+    },
+  }
+
+  function reasonToRefuse(node: Replica, ctx: ReplicaContext): string | null {
+    if (!isLeader(node, ctx)) return notLeader
+    if (node.saved.entries.length === notesMax) return 'the partition is full'
+    return acks === 'all' && !hasEnoughInSync(node) ? tooFewInSync : null
+  }
+
+  function hasEnoughInSync({ saved }: Replica): boolean {
+    return decisions.hasEnoughInSync(saved.state.inSync.length, inSyncMin)
+  }
+
+  function advanceHighWatermark(node: Replica, ctx: ReplicaContext): void {
+    if (!hasEnoughInSync(node)) return
+    const { state, proposal, entries } = node.saved
+    const followers = decisions.replicasToAwait(state.inSync, proposal?.inSync ?? []).filter(peer => peer !== ctx.self)
+    const endOffsets = [entries.length, ...followers.map(peer => node.endOffsets.get(peer) ?? 0)]
+    const highWatermark = decisions.highWatermarkOf(endOffsets)
+    if (highWatermark <= node.saved.highWatermark) return
+    save(node, { highWatermark }, ctx)
+    for (const [offset, ticket] of node.waiting) if (offset < highWatermark) acknowledge(node, offset, ticket, ctx)
+  }
+
+  function removeLaggards(node: Replica, ctx: ReplicaContext): void {
+    const { inSync } = node.saved.state
+    for (const peer of inSync) if (!node.caughtUpMs.has(peer)) node.caughtUpMs.set(peer, ctx.nowMs)
+    const remaining = inSync.filter(
+      peer => peer === ctx.self || !decisions.isLagging(ctx.nowMs - node.caughtUpMs.get(peer)!, replicaTimeoutMs),
+    )
+    if (remaining.length < inSync.length) propose(node, remaining, ctx)
+  }
+
+  function noteProgress(node: Replica, follower: PeerId, offset: number, ctx: ReplicaContext): void {
+    const { state, entries, highWatermark } = node.saved
+    node.endOffsets.set(follower, Math.max(offset, node.endOffsets.get(follower) ?? 0))
+    const epochStartOffset = entriesUpToEpoch(entries, state.epoch - 1).length
+    const isJoining =
+      !state.inSync.includes(follower) && decisions.mayJoin(offset, Math.max(highWatermark, epochStartOffset))
+    if (isJoining || offset === entries.length) node.caughtUpMs.set(follower, ctx.nowMs)
+    if (isJoining) propose(node, [...state.inSync, follower], ctx)
+    advanceHighWatermark(node, ctx)
+  }
+}
+
+const notLeader = 'another replica leads'
+const tooFewInSync = 'too few replicas are in sync'
+
+const isLeader = ({ saved }: Replica, ctx: ReplicaContext): boolean => saved.state.leader === ctx.self
+
+const lastEpochOf = (entries: readonly ReplicaEntry[]): number => entries.at(-1)?.epoch ?? 0
+
+const entriesUpToEpoch = (entries: readonly ReplicaEntry[], epochMax: number): readonly ReplicaEntry[] =>
+  entries.filter(({ epoch }) => epoch <= epochMax)
+
+function save(node: Replica, changes: Partial<Replica['saved']>, ctx: ReplicaContext): void {
+  node.saved = { ...node.saved, ...changes }
+  ctx.save(node.saved)
+}
+
+function fetchEntries({ saved: { state, entries } }: Replica, ctx: ReplicaContext): void {
+  ctx.call(state.leader, { type: 'fetch', epoch: state.epoch, offset: entries.length, lastEpoch: lastEpochOf(entries) })
+}
+
+/** One at a time. Each heartbeat repeats it, until the controller answers with a later version. */
+function propose(node: Replica, inSync: readonly PeerId[], ctx: ReplicaContext): void {
+  if (node.saved.proposal === null) save(node, { proposal: { version: node.saved.state.version, inSync } }, ctx)
+}
+
+function acknowledge(node: Replica, offset: number, ticket: Ticket<'append'>, ctx: ReplicaContext): void {
+  node.waiting.delete(offset)
+  ctx.answer(ticket, { offset })
+  ctx.emit({ type: 'acknowledged', name: node.saved.entries[offset]!.name })
+}
+
+/** Their notes stay in the log, and may still be committed. */
+function abandonWaiting(node: Replica, reason: string, ctx: ReplicaContext): void {
+  for (const ticket of node.waiting.values()) ctx.abandon(ticket, reason)
+  node.waiting.clear()
+}
