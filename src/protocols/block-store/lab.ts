@@ -10,6 +10,7 @@ export default defineLab({
   rules,
   mutants,
   hasVisibleRequestForm: true,
+  alternatives: { protocols: ['files'], scenario: 'owner-crashes' },
   variedOptions: { redundancy: ['copies', 'parity'], copies: [1, 2, 3] },
   explorationBounds: { requests: [{ type: 'save', name: 'film', text: 'la' }] },
 })

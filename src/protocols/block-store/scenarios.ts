@@ -7,7 +7,7 @@ import { nameNode } from './node-state.ts'
 import type { BlockStoreOptions } from './options.ts'
 import type { BlockStore } from './schemas.ts'
 
-const [n2, n4, n6, n8] = [peerId('n2'), peerId('n4'), peerId('n6'), peerId('n8')]
+const [n2, n4, n6, n7, n8] = [peerId('n2'), peerId('n4'), peerId('n6'), peerId('n7'), peerId('n8')]
 
 const film = 'We all sing on the bus, and nobody knows the second verse.'
 
@@ -16,6 +16,14 @@ const readFilm = (atMs: number, node = n8) =>
   ({ atMs, ask: { node, request: { type: 'read', name: 'film' } } }) as const
 
 const trip = { nodeCount: 8, network: networkLatency(40, 40), durationMs: 20_000 } as const
+
+/** The same story for one server, for blocks, and in the `files` lab for peer-to-peer. */
+const ownerCrashes = [
+  saveFilm,
+  readFilm(2_000),
+  { atMs: 4_000, fault: { type: 'crash', node: n2, disk: 'synced' } },
+  readFilm(5_000, n7),
+] as const
 
 /** A file is saved only once, so new names must come up for as long as faults do. */
 const newNameMs = 800
@@ -86,12 +94,7 @@ export const scenarios: readonly Scenario<BlockStore, BlockStoreOptions>[] = [
       'For comparison: one server has the whole film, and all others are its clients. Then the server fails.',
     ...trip,
     options: { redundancy: 'oneServer' },
-    script: [
-      saveFilm,
-      readFilm(2_000),
-      { atMs: 4_000, fault: { type: 'crash', node: n2, disk: 'synced' } },
-      readFilm(9_000),
-    ],
+    script: ownerCrashes,
     keyMoments: [
       {
         name: 'all-from-one',
@@ -105,6 +108,30 @@ export const scenarios: readonly Scenario<BlockStore, BlockStoreOptions>[] = [
         title: 'Nothing is left',
         caption: '{n2} is gone, and the film with it. Six laptops have room, and there is nothing to copy from.',
         when: { node: nameNode, emits: 'lost' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'owner-crashes',
+    description:
+      'n2 saves a film, n8 reads it, and n2 crashes. Then n7 wants it. To be compared with one server, and with BitTorrent.',
+    ...trip,
+    script: ownerCrashes,
+    keyMoments: [
+      {
+        name: 'read-from-copies',
+        title: 'From copies',
+        caption: '{n2} is gone. {n7} waits for it in vain, and then reads the film from other copies.',
+        when: { node: n7, emits: 'found' },
+      },
+      {
+        name: 'copies-are-restored',
+        title: 'Three again',
+        caption:
+          '{n7} has read the film without {n2}. And {n1} has had the lost copies replaced: there are three of each piece again.',
+        when: { node: nameNode, emits: 'counted' },
+        count: 2,
         isOpening: true,
       },
     ],

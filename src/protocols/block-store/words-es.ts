@@ -11,25 +11,30 @@ export const words: LabTexts = {
     R3: 'Las copias están en portátiles distintos, para que un fallo se lleve solo una.',
     R4: 'No se borra nada que deje menos copias de las que debe haber, ni una copia buena en lugar de una dañada.',
     R5: 'Tras un fallo cada pieza vuelve a tener sus copias, si quedan bastantes portátiles y piezas.',
-    R6: 'Una pieza perdida se calcula a partir de otras.',
-    R7: 'Alguien encuentra una pieza dañada, y lee otra copia.',
     R8: 'Lo que se restaura es lo que se guardó, y no una copia de una pieza dañada.',
     R9: 'Tras un fallo se pueden volver a guardar y encontrar archivos, y nadie espera para siempre.',
     R10: 'Quien oye que quedan muy pocas piezas ha preguntado a todos los que tienen una de las que faltan.',
+    R6: 'Una pieza perdida se calcula a partir de otras.',
+    R7: 'Alguien encuentra una pieza dañada, y lee otra copia.',
   },
   scenarioTitles: {
     'a-lid-closes': 'Se cierra una tapa',
+    'one-server': 'Un solo servidor',
+    'owner-crashes': 'El dueño se cae',
     'the-lid-opens': 'La tapa se abre',
     'compute-instead-of-copy': 'Calcular en vez de copiar',
     'scratched-disk': 'Disco rayado',
     'who-has-what': '¿Quién tiene qué?',
     'gone-too-early': 'Se fue antes de tiempo',
     'busy-archive': 'Archivo muy usado',
-    'one-server': 'Un solo servidor',
   },
   scenarios: {
     'a-lid-closes':
       'Una película se guarda en cuatro piezas, tres veces cada una. Luego alguien se va a casa con su portátil.',
+    'one-server':
+      'Para comparar: un servidor tiene toda la película, y los demás son sus clientes. Luego el servidor falla.',
+    'owner-crashes':
+      'n2 guarda una película, n8 la lee, y n2 se cae. Después la quiere n7. Para comparar con un solo servidor, y con BitTorrent.',
     'the-lid-opens': 'Lo mismo, pero el portátil vuelve, con todo lo que tenía.',
     'compute-instead-of-copy':
       'Sin copias. De las cuatro piezas se calculan dos más, y cuatro cualesquiera devuelven la película.',
@@ -37,8 +42,6 @@ export const words: LabTexts = {
     'who-has-what': 'El portátil que sabe dónde está todo se cae, y vuelve a empezar.',
     'gone-too-early': 'Una sola copia de cada pieza, y un portátil se va antes de que llegue la suya.',
     'busy-archive': 'Cuatro personas guardan y leen los mismos archivos, y los discos se rayan.',
-    'one-server':
-      'Para comparar: un servidor tiene toda la película, y los demás son sus clientes. Luego el servidor falla.',
   },
   mutants: {
     trustsTheDisk: 'Lee lo que hay en un disco, diga lo que diga la suma de verificación.',
@@ -81,11 +84,31 @@ export const words: LabTexts = {
       title: 'Tres otra vez',
       caption: '{n1} hace copiar las dos piezas, desde portátiles que aún las tienen. Nadie ha tenido que pedirlo.',
     },
+    'all-from-one': {
+      title: 'Todo de uno',
+      caption: '{n8} lee la película de {n2}, como todos. Es sencillo, y no ocupa más que la película.',
+    },
+    'nothing-to-copy-from': {
+      title: 'No queda nada',
+      caption: '{n2} se ha ido, y la película con él. Seis portátiles tienen sitio, y no hay de dónde copiar.',
+    },
+    'read-from-copies': {
+      title: 'De las copias',
+      caption: '{n2} ya no está. {n7} lo espera en vano, y después lee la película de otras copias.',
+    },
+    'copies-are-restored': {
+      title: 'Otra vez tres',
+      caption:
+        '{n7} ha leído la película sin {n2}. Y {n1} ha hecho reponer las copias perdidas: otra vez hay tres de cada pieza.',
+    },
     'one-too-many': {
       title: 'Una de más',
       caption: '{n4} ha vuelto, y conserva sus dos piezas. Ahora hay cuatro copias de ellas.',
     },
-    'one-is-deleted': { title: 'Una menos', caption: '{n1} hace borrar una copia de cada una, y no más de una.' },
+    'one-is-deleted': {
+      title: 'Una menos',
+      caption: '{n1} hace borrar una copia de cada una, y no más de una.',
+    },
     'half-as-much-again': {
       title: 'Seis piezas',
       caption: 'Seis piezas en vez de doce: la mitad del espacio. Dos se calculan a partir de las otras cuatro.',
@@ -107,7 +130,10 @@ export const words: LabTexts = {
       title: 'Otra copia',
       caption: 'Lee otra copia, y ha visto la película. También ha avisado a {n1}.',
     },
-    replaced: { title: 'Sustituida', caption: '{n1} hace borrar la pieza dañada, y copiar una buena.' },
+    replaced: {
+      title: 'Sustituida',
+      caption: '{n1} hace borrar la pieza dañada, y copiar una buena.',
+    },
     'knows-no-place': {
       title: '¿Dónde está?',
       caption: '{n1} tiene anotado qué piezas tiene la película, y no dónde están. Por ahora no borra ni copia nada.',
@@ -121,14 +147,6 @@ export const words: LabTexts = {
       title: 'Sin guardar',
       caption:
         '{n1} aún no sabe que {n6} se ha ido, y manda allí una pieza. Por eso {n2} oye que la canción no está guardada.',
-    },
-    'all-from-one': {
-      title: 'Todo de uno',
-      caption: '{n8} lee la película de {n2}, como todos. Es sencillo, y no ocupa más que la película.',
-    },
-    'nothing-to-copy-from': {
-      title: 'No queda nada',
-      caption: '{n2} se ha ido, y la película con él. Seis portátiles tienen sitio, y no hay de dónde copiar.',
     },
   },
   evidence: {

@@ -11,25 +11,30 @@ export const words: LabTexts = {
     R3: 'As cópias estão em notebooks diferentes, para que uma falha leve só uma.',
     R4: 'Não se apaga nada que deixe menos cópias do que deveria haver, nem uma cópia boa em vez de uma danificada.',
     R5: 'Depois de uma falha cada peça volta a ter suas cópias, se restarem notebooks e peças suficientes.',
-    R6: 'Uma peça perdida é calculada a partir de outras.',
-    R7: 'Alguém encontra uma peça danificada, e lê outra cópia.',
     R8: 'O que se restaura é o que foi salvo, e não uma cópia de uma peça danificada.',
     R9: 'Depois de uma falha é possível salvar e encontrar arquivos de novo, e ninguém espera para sempre.',
     R10: 'Quem ouve que restam poucas peças perguntou a todos os que têm uma das que faltam.',
+    R6: 'Uma peça perdida é calculada a partir de outras.',
+    R7: 'Alguém encontra uma peça danificada, e lê outra cópia.',
   },
   scenarioTitles: {
     'a-lid-closes': 'Uma tampa se fecha',
+    'one-server': 'Um só servidor',
+    'owner-crashes': 'O dono cai',
     'the-lid-opens': 'A tampa se abre',
     'compute-instead-of-copy': 'Calcular em vez de copiar',
     'scratched-disk': 'Disco riscado',
     'who-has-what': 'Quem tem o quê?',
     'gone-too-early': 'Foi embora cedo demais',
     'busy-archive': 'Arquivo muito usado',
-    'one-server': 'Um só servidor',
   },
   scenarios: {
     'a-lid-closes':
       'Um filme é salvo em quatro peças, três vezes cada uma. Depois alguém vai para casa com o notebook.',
+    'one-server':
+      'Para comparar: um servidor tem o filme inteiro, e os outros são seus clientes. Depois o servidor falha.',
+    'owner-crashes':
+      'n2 salva um filme, n8 o lê, e n2 cai. Depois n7 o quer. Para comparar com um só servidor, e com o BitTorrent.',
     'the-lid-opens': 'O mesmo, mas o notebook volta, com tudo o que tinha.',
     'compute-instead-of-copy':
       'Sem cópias. Das quatro peças se calculam mais duas, e quaisquer quatro devolvem o filme.',
@@ -37,8 +42,6 @@ export const words: LabTexts = {
     'who-has-what': 'O notebook que sabe onde está tudo cai, e começa de novo.',
     'gone-too-early': 'Uma só cópia de cada peça, e um notebook vai embora antes que a sua chegue.',
     'busy-archive': 'Quatro pessoas salvam e leem os mesmos arquivos, e os discos se riscam.',
-    'one-server':
-      'Para comparar: um servidor tem o filme inteiro, e os outros são seus clientes. Depois o servidor falha.',
   },
   mutants: {
     trustsTheDisk: 'Lê o que há em um disco, diga o que disser a soma de verificação.',
@@ -81,11 +84,30 @@ export const words: LabTexts = {
       title: 'Três de novo',
       caption: '{n1} manda copiar as duas peças, de notebooks que ainda as têm. Ninguém precisou pedir.',
     },
+    'all-from-one': {
+      title: 'Tudo de um',
+      caption: '{n8} lê o filme de {n2}, como todos. É simples, e não ocupa mais que o filme.',
+    },
+    'nothing-to-copy-from': {
+      title: 'Não resta nada',
+      caption: '{n2} se foi, e o filme com ele. Seis notebooks têm espaço, e não há de onde copiar.',
+    },
+    'read-from-copies': {
+      title: 'Das cópias',
+      caption: '{n2} se foi. {n7} espera por ele em vão, e depois lê o filme de outras cópias.',
+    },
+    'copies-are-restored': {
+      title: 'Três de novo',
+      caption: '{n7} leu o filme sem {n2}. E {n1} mandou repor as cópias perdidas: há de novo três de cada peça.',
+    },
     'one-too-many': {
       title: 'Uma a mais',
       caption: '{n4} voltou, e guardou suas duas peças. Agora há quatro cópias delas.',
     },
-    'one-is-deleted': { title: 'Uma a menos', caption: '{n1} manda apagar uma cópia de cada, e não mais de uma.' },
+    'one-is-deleted': {
+      title: 'Uma a menos',
+      caption: '{n1} manda apagar uma cópia de cada, e não mais de uma.',
+    },
     'half-as-much-again': {
       title: 'Seis peças',
       caption: 'Seis peças em vez de doze: metade do espaço. Duas são calculadas a partir das outras quatro.',
@@ -107,7 +129,10 @@ export const words: LabTexts = {
       title: 'Outra cópia',
       caption: 'Ele lê outra cópia, e viu o filme. Também avisou {n1}.',
     },
-    replaced: { title: 'Substituída', caption: '{n1} manda apagar a peça danificada, e copiar uma boa.' },
+    replaced: {
+      title: 'Substituída',
+      caption: '{n1} manda apagar a peça danificada, e copiar uma boa.',
+    },
     'knows-no-place': {
       title: 'Onde está?',
       caption: '{n1} tem anotado quais peças o filme tem, e não onde estão. Por ora não apaga nem copia nada.',
@@ -120,14 +145,6 @@ export const words: LabTexts = {
       title: 'Não foi salva',
       caption:
         '{n1} ainda não sabe que {n6} foi embora, e manda uma peça para lá. Por isso {n2} ouve que a canção não foi salva.',
-    },
-    'all-from-one': {
-      title: 'Tudo de um',
-      caption: '{n8} lê o filme de {n2}, como todos. É simples, e não ocupa mais que o filme.',
-    },
-    'nothing-to-copy-from': {
-      title: 'Não resta nada',
-      caption: '{n2} se foi, e o filme com ele. Seis notebooks têm espaço, e não há de onde copiar.',
     },
   },
   evidence: {

@@ -12,6 +12,7 @@ export default defineLab({
   rules,
   mutants,
   requestForms,
+  alternatives: { protocols: ['block-store'], scenario: 'owner-crashes' },
   faultSchedule: {
     ...churnFaultSchedule,
     weights: { ...churnFaultSchedule.weights, byzantine: 1 },

@@ -9,6 +9,7 @@ import type { Files } from './schemas.ts'
 
 const film = 'Class trip'
 const [n1, n2, n3, n4, n5] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4'), peerId('n5')]
+const [n7, n8] = [peerId('n7'), peerId('n8')]
 
 const shareBy = (node: PeerId): ScriptLine<Files> => ({
   atMs: 100,
@@ -241,6 +242,36 @@ export const scenarios: readonly Scenario<Files, FilesOptions>[] = [
         title: 'The end',
         caption: '{n3} has only asked for what it lacked, and sees the end.',
         when: { node: n3, emits: 'completed' },
+      },
+    ],
+  },
+  {
+    name: 'owner-crashes',
+    description:
+      'n2 shares a film, n8 downloads it, and n2 crashes. Then n7 wants it. To be compared with the block store.',
+    nodeCount: 8,
+    durationMs: 20_000,
+    options: { roundMs: 200 },
+    script: [
+      { ...shareBy(n2), atMs: 500 },
+      { ...downloadBy(n8), atMs: 2_000 },
+      faultAt(4_000, { type: 'crash', node: n2, disk: 'synced' }),
+      { ...downloadBy(n7), atMs: 5_000 },
+    ],
+    keyMoments: [
+      {
+        name: 'reader-has-a-copy',
+        title: 'A second copy',
+        caption: '{n8} has downloaded the film from {n2}, and now offers it too. Until then there was only one copy.',
+        when: { node: n8, emits: 'completed' },
+      },
+      {
+        name: 'from-another-reader',
+        title: 'From a reader',
+        caption:
+          '{n2} is gone, and {n7} gets the film from {n8}. It has survived only because somebody wanted it: nobody counts copies.',
+        when: { node: n7, emits: 'completed' },
+        isOpening: true,
       },
     ],
   },

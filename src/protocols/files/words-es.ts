@@ -24,6 +24,7 @@ export const words: LabTexts = {
     'forged-scene': 'Una escena falsa',
     'free-rider': 'Quien solo toma',
     restart: 'Un reinicio',
+    'owner-crashes': 'El dueño se cae',
     'two-films': 'Dos películas',
   },
   scenarios: {
@@ -32,6 +33,8 @@ export const words: LabTexts = {
     'forged-scene': 'Un desconocido ha cortado algo de la película. El hash lo revela.',
     'free-rider': 'n5 pide todo tres veces y no da nada. Después se va a casa Ana, que tenía la película.',
     restart: 'Un portátil se cae en mitad de la película, y sigue con lo que tenía.',
+    'owner-crashes':
+      'n2 comparte una película, n8 la descarga, y n2 se cae. Después la quiere n7. Para comparar con el almacén de bloques.',
     'two-films': 'Tres clientes comparten, descargan y abren dos películas.',
   },
   mutants: {
@@ -116,6 +119,16 @@ export const words: LabTexts = {
     'nothing-asked-twice': {
       title: 'El final',
       caption: '{n3} solo ha pedido lo que le faltaba, y ve el final.',
+    },
+    'reader-has-a-copy': {
+      title: 'Una segunda copia',
+      caption:
+        '{n8} ha descargado la película de {n2}, y ahora también la ofrece. Hasta entonces solo había una copia.',
+    },
+    'from-another-reader': {
+      title: 'De un lector',
+      caption:
+        '{n2} ya no está, y {n7} recibe la película de {n8}. Solo ha sobrevivido porque alguien la quiso: nadie cuenta las copias.',
     },
   },
   evidence: {

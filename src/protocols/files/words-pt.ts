@@ -24,6 +24,7 @@ export const words: LabTexts = {
     'forged-scene': 'Uma cena falsa',
     'free-rider': 'Quem só recebe',
     restart: 'Um reinício',
+    'owner-crashes': 'O dono cai',
     'two-films': 'Dois filmes',
   },
   scenarios: {
@@ -32,6 +33,8 @@ export const words: LabTexts = {
     'forged-scene': 'Um desconhecido cortou algo do filme. O hash revela.',
     'free-rider': 'n5 pede tudo três vezes e não dá nada. Depois Ana, que tinha o filme, vai para casa.',
     restart: 'Um notebook cai no meio do filme, e continua com o que tinha.',
+    'owner-crashes':
+      'n2 compartilha um filme, n8 o baixa, e n2 cai. Depois n7 o quer. Para comparar com o armazenamento em blocos.',
     'two-films': 'Três clientes compartilham, baixam e abrem dois filmes.',
   },
   mutants: {
@@ -113,6 +116,15 @@ export const words: LabTexts = {
     'nothing-asked-twice': {
       title: 'O final',
       caption: '{n3} só pediu o que lhe faltava, e vê o final.',
+    },
+    'reader-has-a-copy': {
+      title: 'Uma segunda cópia',
+      caption: '{n8} baixou o filme de {n2}, e agora também o oferece. Até então só havia uma cópia.',
+    },
+    'from-another-reader': {
+      title: 'De um leitor',
+      caption:
+        '{n2} se foi, e {n7} recebe o filme de {n8}. Ele só sobreviveu porque alguém o quis: ninguém conta as cópias.',
     },
   },
   evidence: {
