@@ -1,7 +1,11 @@
-// The Mandelbrot set, row by row: how long each point stays near the origin. Only sums and products, so that all computers agree.
+// The Mandelbrot set, tile by tile: how long each point stays near the origin. Only sums and products, so that all computers agree.
 
-export const rowCount = 11
+export const rowCount = 12
 export const columnCount = 16
+const tileSide = 4
+const tilesPerRow = columnCount / tileSide
+export const pixelsPerTile = tileSide * tileSide
+export const tileCount = (rowCount * columnCount) / pixelsPerTile
 export const iterationsMax = 60
 
 interface View {
@@ -18,15 +22,23 @@ const views = {
 export type ViewName = keyof typeof views
 export const viewNames = Object.keys(views) as readonly ViewName[]
 
-export function computeRow(view: ViewName, row: number): readonly number[] {
+/** Tiles are numbered row by row, and so are the pixels of a tile. */
+export function computeTile(view: ViewName, tile: number): readonly number[] {
   const { x, y, width } = views[view]
   const step = width / columnCount
-  /** A row is twice as high as a column is wide. */
-  const imaginary = y + 1.25 * step * (row - (rowCount - 1) / 2)
-  return Array.from({ length: columnCount }, (_, column) =>
-    iterationsOf(x + step * (column - (columnCount - 1) / 2), imaginary),
-  )
+  return Array.from({ length: pixelsPerTile }, (_, pixel) => {
+    const row = Math.floor(tile / tilesPerRow) * tileSide + Math.floor(pixel / tileSide)
+    const column = (tile % tilesPerRow) * tileSide + (pixel % tileSide)
+    // A pixel is higher than it is wide.
+    return iterationsOf(x + step * (column - (columnCount - 1) / 2), y + 1.25 * step * (row - rowCount / 2))
+  })
 }
+
+/** The tile that has this pixel of the picture, and its number there. */
+export const placeOf = (row: number, column: number): { readonly tile: number; readonly pixel: number } => ({
+  tile: Math.floor(row / tileSide) * tilesPerRow + Math.floor(column / tileSide),
+  pixel: (row % tileSide) * tileSide + (column % tileSide),
+})
 
 function iterationsOf(real: number, imaginary: number): number {
   let [left, right] = [0, 0]

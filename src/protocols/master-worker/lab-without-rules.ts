@@ -7,7 +7,7 @@ import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({
   name: 'master-worker',
-  title: 'Master and workers: a fractal in rows',
+  title: 'Master and workers: a fractal in tiles',
   description: 'If whoever is free takes the next piece, nobody has to know who is fast.',
   protocol: masterWorker,
   ...options,
@@ -15,9 +15,9 @@ export const labWithoutRules = defineLabWithoutRules({
   scenarios,
   baseScenario: 'many-pictures',
   eventTexts: {
-    drew: '{worker} has drawn row {row}.',
-    tooLate: '{worker} brings row {row}, which another one has drawn.',
-    givenToAnother: '{worker} takes too long, so another one gets row {row}.',
+    drew: '{worker} has drawn tile {tile}.',
+    tooLate: '{worker} brings tile {tile}, which another one has drawn.',
+    givenToAnother: '{worker} takes too long, so another one gets tile {tile}.',
     completed: 'The picture is complete.',
   },
   picture,

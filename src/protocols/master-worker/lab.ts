@@ -10,7 +10,7 @@ export default defineLab({
   rules,
   mutants,
   hasVisibleRequestForm: true,
-  /** Each laptop of a class draws rows, as fast as it is. The first one is the master, and draws as well. */
+  /** Each laptop of a class draws tiles, as fast as it is. The first one is the master, and draws as well. */
   onRealPeers: {
     options: { slowFactor: 1, stepMicroseconds: 1_000 },
     hasNodePerParticipant: true,

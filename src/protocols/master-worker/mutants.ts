@@ -5,15 +5,15 @@ import type { MasterWorkerDecisions, MasterWorkerOptions } from './protocol.ts'
 
 export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions>[] = [
   {
-    name: 'takesAnyRow',
-    description: 'Puts a late row into the next picture.',
+    name: 'takesAnyTile',
+    description: 'Puts a late tile into the next picture.',
     breaks: 'R1',
     scenario: 'next-picture',
     decisions: { isOfPicture: () => true },
   },
   {
     name: 'waitsForever',
-    description: 'Waits for each row, however long it takes.',
+    description: 'Waits for each tile, however long it takes.',
     breaks: 'R2',
     scenario: 'one-lid-closes',
     decisions: { isOverdue: () => false },
@@ -26,22 +26,22 @@ export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions
     decisions: { pictureId: (_random, latest) => latest + 1 },
   },
   {
-    name: 'looksAtTheLastRow',
-    description: 'Takes a picture for complete when its last row is drawn.',
+    name: 'looksAtTheLastTile',
+    description: 'Takes a picture for complete when its last tile is drawn.',
     breaks: 'R1',
-    scenario: 'who-is-free',
+    scenario: 'one-lid-closes',
     decisions: { isComplete: areDrawn => areDrawn.at(-1) === true },
   },
   {
     name: 'deliversOnce',
-    description: 'Delivers a row once, whether the master hears it or not.',
+    description: 'Delivers a tile once, whether the master hears it or not.',
     breaks: 'R4',
-    demonstration: { scenario: 'many-pictures', seed: 2, hasRandomFaults: true },
+    demonstration: { scenario: 'many-pictures', seed: 17, hasRandomFaults: true },
     decisions: { mustDeliverAgain: () => false },
   },
   {
     name: 'hasNoPatience',
-    description: 'Gives each row that is not back yet to somebody else.',
+    description: 'Gives each tile that is not back yet to somebody else.',
     breaks: 'R5',
     scenario: 'who-is-free',
     decisions: { isOverdue: () => true },

@@ -1,18 +1,18 @@
-// The picture of master and workers: the fractal, row by row, in the colours of those who draw it.
+// The picture of master and workers: the fractal, tile by tile, in the colours of those who draw it.
 
 import type { PeerId } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
 import type { CellsPart } from '../../pictures/model/parts.ts'
-import { columnCount } from './fractal.ts'
-import { type MasterWorkerNode, master, type Row, roles } from './protocol.ts'
+import { columnCount, placeOf, rowCount } from './fractal.ts'
+import { type MasterWorkerNode, master, roles } from './protocol.ts'
 import type { MasterWorker } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
-  rows: ['rows drawn', 'filas dibujadas', 'linhas desenhadas'],
-  oneRow: ['row drawn', 'fila dibujada', 'linha desenhada'],
+  tiles: ['tiles drawn', 'teselas dibujadas', 'peças desenhadas'],
+  oneTile: ['tile drawn', 'tesela dibujada', 'peça desenhada'],
   oneSecond: ['second', 'segundo', 'segundo'],
   seconds: ['seconds', 'segundos', 'segundos'],
   drawn: ['drew {count}', 'dibujó {count}', 'desenhou {count}'],
@@ -34,15 +34,15 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
 
   draw({ nodes, memory, atMs, text }) {
     const state = nodes.find(({ id }) => id === master)?.state
-    const rows = (state?.role === 'master' ? state.picture?.rows : null) ?? []
+    const tiles = (state?.role === 'master' ? state.picture?.tiles : null) ?? []
     const workers = roles.in(
       'worker',
       nodes.map(({ id }) => id),
     )
     const hueOf = (worker: PeerId): Hue => hues[workers.indexOf(worker) % hues.length]!
-    const drawnBy = (worker: PeerId) => rows.filter(row => row.worker === worker && row.pixels !== null).length
-    const seconds = rows.length === 0 ? 0 : Math.round(((memory.endedMs ?? atMs) - memory.startedMs) / 1_000)
-    const drawnCount = rows.filter(({ pixels }) => pixels !== null).length
+    const drawnBy = (worker: PeerId) => tiles.filter(tile => tile.worker === worker && tile.pixels !== null).length
+    const seconds = tiles.length === 0 ? 0 : Math.round(((memory.endedMs ?? atMs) - memory.startedMs) / 1_000)
+    const drawnCount = tiles.filter(({ pixels }) => pixels !== null).length
 
     return {
       node: ({ id }) =>
@@ -56,7 +56,7 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
           {
             type: 'row',
             parts: [
-              { type: 'metric', value: drawnCount, text: text(drawnCount === 1 ? 'oneRow' : 'rows') },
+              { type: 'metric', value: drawnCount, text: text(drawnCount === 1 ? 'oneTile' : 'tiles') },
               { type: 'metric', value: seconds, text: text(seconds === 1 ? 'oneSecond' : 'seconds') },
             ],
           },
@@ -67,8 +67,9 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
 
     /** Two rows of pixels share the height of one table row, so that numbers and caption fit on one screen. */
     function fractal(): CellsPart {
-      const lines = rows.map(pixelsOf)
-      if (lines.length % 2 === 1) lines.push([])
+      const lines = Array.from({ length: tiles.length === 0 ? 0 : rowCount }, (_, row) =>
+        Array.from({ length: columnCount }, (_, column) => cellAt(row, column)),
+      )
       return {
         type: 'cells',
         isCompact: true,
@@ -76,10 +77,11 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
       }
     }
 
-    function pixelsOf({ worker, pixels }: Row): readonly (PictureCell | null)[] {
-      const hue = worker === null ? undefined : hueOf(worker)
-      if (pixels === null) return Array.from({ length: columnCount }, () => ({ status: 'missing' }))
-      return pixels.map(iterations => (iterations < nearTheEdge ? null : { hue }))
+    function cellAt(row: number, column: number): PictureCell | null {
+      const { tile, pixel } = placeOf(row, column)
+      const { worker, pixels } = tiles[tile]!
+      if (pixels === null) return { status: 'missing' }
+      return pixels[pixel]! < nearTheEdge ? null : { hue: worker === null ? undefined : hueOf(worker) }
     }
   },
 }

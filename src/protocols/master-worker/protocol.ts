@@ -1,4 +1,4 @@
-// A master gives out the rows of a picture, and workers compute them.
+// A master gives out the tiles of a picture, and workers compute them.
 
 import { type CallContext, type Caller, withCalls } from '../../core/calls.ts'
 import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
@@ -8,10 +8,10 @@ import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'
 import type { Random } from '../../core/seeded-random.ts'
-import { columnCount, computeRow, effortOf, rowCount, type ViewName } from './fractal.ts'
+import { computeTile, effortOf, pixelsPerTile, tileCount, type ViewName } from './fractal.ts'
 import { type MasterWorker, vocabulary } from './schemas.ts'
 
-export interface Row {
+export interface Tile {
   readonly worker: PeerId | null
   readonly givenMs: number
   /** Null until it is drawn. */
@@ -23,16 +23,16 @@ export interface Master {
   picture: {
     readonly id: number
     readonly view: ViewName
-    readonly rows: readonly Row[]
+    readonly tiles: readonly Tile[]
     readonly ticket: Ticket<'draw'> | null
   } | null
-  /** Workers without a row. */
-  readonly waiting: Map<PeerId, Caller<'getRow'>>
+  /** Workers without a tile. */
+  readonly waiting: Map<PeerId, Caller<'getTile'>>
 }
 
 export interface Worker {
   readonly role: 'worker'
-  current: { readonly picture: number; readonly row: number; readonly pixels: readonly number[] } | null
+  current: { readonly picture: number; readonly tile: number; readonly pixels: readonly number[] } | null
 }
 
 export type MasterWorkerNode = Master | Worker
@@ -48,7 +48,7 @@ export const options = protocolOptions({
   stepMicroseconds: [intBetween(1, 1_000_000), 3_000],
   /** The slow worker needs so many times as long. */
   slowFactor: [intBetween(1, 100), 5],
-  /** Then a row is given to another worker as well. */
+  /** Then a tile is given to another worker as well. */
   patienceMs: [intBetween(1, 600_000), 30_000],
   timeoutMs: [intBetween(1, 60_000), 1_000],
 })
@@ -60,10 +60,10 @@ export const masterWorkerDecisions = {
   /** Workers may still be at a picture from before a crash. */
   pictureId: (random: Random, _latest: number): number => random.between(1, 2 ** 40),
 
-  /** A late row may belong to a picture of something else. */
+  /** A late tile may belong to a picture of something else. */
   isOfPicture: (picture: number, latest: number): boolean => picture === latest,
 
-  /** The rows need not be drawn in their order. */
+  /** The tiles need not be drawn in their order. */
   isComplete: (areDrawn: readonly boolean[]): boolean => areDrawn.every(Boolean),
 
   mustDeliverAgain: (isAnswered: boolean): boolean => !isAnswered,
@@ -83,7 +83,7 @@ export function masterWorker(
     ...handlersByRole<MasterWorker, MasterWorkerNode>(vocabulary, roles, {
       master: {
         start(ctx) {
-          ctx.setTimer({ type: 'checkRows' }, timeoutMs)
+          ctx.setTimer({ type: 'checkTiles' }, timeoutMs)
           return { role: 'master', picture: null, waiting: new Map() }
         },
 
@@ -91,36 +91,36 @@ export function masterWorker(
           draw(node, { view }, ticket, ctx) {
             if (node.picture?.ticket) return ctx.refuse(ticket, 'another picture is being drawn')
             const workers = [...ctx.peers].sort(compareMembers)
-            const rows = Array.from({ length: rowCount }, (_, row) => ({
-              worker: distribution === 'equalShares' ? (workers[row % workers.length] ?? null) : null,
+            const tiles = Array.from({ length: tileCount }, (_, tile) => ({
+              worker: distribution === 'equalShares' ? (workers[tile % workers.length] ?? null) : null,
               givenMs: ctx.nowMs,
               pixels: null,
             }))
-            node.picture = { id: decisions.pictureId(ctx.random, node.picture?.id ?? 0), view, rows, ticket }
-            giveOutRows(node, ctx)
+            node.picture = { id: decisions.pictureId(ctx.random, node.picture?.id ?? 0), view, tiles, ticket }
+            giveOutTiles(node, ctx)
           },
         },
 
         onCall: {
-          getRow(node, _ask, caller, ctx) {
+          getTile(node, _ask, caller, ctx) {
             node.waiting.set(caller.peer, caller)
-            giveOutRows(node, ctx)
+            giveOutTiles(node, ctx)
           },
 
-          deliver(node, { picture: id, row, pixels }, caller, ctx) {
+          deliver(node, { picture: id, tile, pixels }, caller, ctx) {
             ctx.reply(caller, undefined)
             const { picture } = node
             const worker = caller.peer
-            if (picture === null || !decisions.isOfPicture(id, picture.id) || pixels.length < columnCount) return
-            const known = picture.rows[row]!
+            if (picture === null || !decisions.isOfPicture(id, picture.id) || pixels.length < pixelsPerTile) return
+            const known = picture.tiles[tile]!
             if (known.pixels !== null) {
-              if (known.worker !== worker) ctx.emit({ type: 'tooLate', worker, row: row + 1 })
+              if (known.worker !== worker) ctx.emit({ type: 'tooLate', worker, tile: tile + 1 })
               return
             }
-            const rows = picture.rows.with(row, { ...known, worker, pixels })
-            node.picture = { ...picture, rows }
-            ctx.emit({ type: 'drew', worker, row: row + 1 })
-            if (picture.ticket === null || !decisions.isComplete(rows.map(({ pixels }) => pixels !== null))) return
+            const tiles = picture.tiles.with(tile, { ...known, worker, pixels })
+            node.picture = { ...picture, tiles }
+            ctx.emit({ type: 'drew', worker, tile: tile + 1 })
+            if (picture.ticket === null || !decisions.isComplete(tiles.map(({ pixels }) => pixels !== null))) return
             ctx.answer(picture.ticket, undefined)
             ctx.emit({ type: 'completed' })
             node.picture = { ...node.picture, ticket: null }
@@ -128,68 +128,68 @@ export function masterWorker(
         },
 
         onTimer: {
-          checkRows(node, _timer, ctx) {
-            ctx.setTimer({ type: 'checkRows' }, timeoutMs)
+          checkTiles(node, _timer, ctx) {
+            ctx.setTimer({ type: 'checkTiles' }, timeoutMs)
             if (node.picture === null) return
-            const rows = node.picture.rows.map((row, index): Row => {
-              const { worker, givenMs, pixels } = row
-              if (worker === null || pixels !== null) return row
-              if (ctx.peers.includes(worker) && !decisions.isOverdue(ctx.nowMs - givenMs, patienceMs)) return row
-              ctx.emit({ type: 'givenToAnother', worker, row: index + 1 })
-              return { ...row, worker: null }
+            const tiles = node.picture.tiles.map((tile, index): Tile => {
+              const { worker, givenMs, pixels } = tile
+              if (worker === null || pixels !== null) return tile
+              if (ctx.peers.includes(worker) && !decisions.isOverdue(ctx.nowMs - givenMs, patienceMs)) return tile
+              ctx.emit({ type: 'givenToAnother', worker, tile: index + 1 })
+              return { ...tile, worker: null }
             })
-            node.picture = { ...node.picture, rows }
-            giveOutRows(node, ctx)
+            node.picture = { ...node.picture, tiles }
+            giveOutTiles(node, ctx)
           },
         },
       },
 
       worker: {
         start(ctx) {
-          ctx.call(master, { type: 'getRow' })
+          ctx.call(master, { type: 'getTile' })
           return { role: 'worker', current: null }
         },
 
         onTimer: {
-          rowDone: ({ current }, _timer, ctx) => ctx.call(master, { type: 'deliver', ...current! }),
+          tileDone: ({ current }, _timer, ctx) => ctx.call(master, { type: 'deliver', ...current! }),
         },
 
         onReply: {
-          getRow(node, answer, _call, ctx) {
+          getTile(node, answer, _call, ctx) {
             if (node.current !== null) return
-            if (answer === null || answer.task === null) return ctx.call(master, { type: 'getRow' })
-            const { picture, row, view } = answer.task
-            const pixels = computeRow(view, row)
-            node.current = { picture, row, pixels }
+            if (answer === null || answer.task === null) return ctx.call(master, { type: 'getTile' })
+            const { picture, tile, view } = answer.task
+            const pixels = computeTile(view, tile)
+            node.current = { picture, tile, pixels }
             const factor = ctx.self === slowWorker ? slowFactor : 1
-            ctx.setTimer({ type: 'rowDone' }, Math.ceil((factor * effortOf(pixels) * stepMicroseconds) / 1_000))
+            ctx.setTimer({ type: 'tileDone' }, Math.ceil((factor * effortOf(pixels) * stepMicroseconds) / 1_000))
           },
 
           deliver(node, answer, { ask }, ctx) {
             if (decisions.mustDeliverAgain(answer !== null)) return ctx.call(master, { ...ask, type: 'deliver' })
             if (answer === null) return
             node.current = null
-            ctx.call(master, { type: 'getRow' })
+            ctx.call(master, { type: 'getTile' })
           },
         },
       },
     }),
   })
 
-  function giveOutRows(node: Master, ctx: WorkContext): void {
+  function giveOutTiles(node: Master, ctx: WorkContext): void {
     for (const [worker, caller] of [...node.waiting].sort(([left], [right]) => compareMembers(left, right))) {
       const { picture } = node
       if (picture?.ticket == null) return
-      const isOwn = ({ worker: owner, pixels }: Row) => pixels === null && owner === worker
-      const isFree = ({ worker: owner, pixels }: Row) => pixels === null && owner === null
-      // Who asks has no row: what it was given before, it has forgotten.
-      const own = picture.rows.findIndex(isOwn)
-      const row = own >= 0 ? own : picture.rows.findIndex(isFree)
-      if (row < 0) continue
+      const isOwn = ({ worker: owner, pixels }: Tile) => pixels === null && owner === worker
+      const isFree = ({ worker: owner, pixels }: Tile) => pixels === null && owner === null
+      // Who asks has no tile: what it was given before, it has forgotten.
+      const own = picture.tiles.findIndex(isOwn)
+      const tile = own >= 0 ? own : picture.tiles.findIndex(isFree)
+      if (tile < 0) continue
       const givenMs = ctx.nowMs
-      node.picture = { ...picture, rows: picture.rows.with(row, { worker, givenMs, pixels: null }) }
+      node.picture = { ...picture, tiles: picture.tiles.with(tile, { worker, givenMs, pixels: null }) }
       node.waiting.delete(worker)
-      ctx.reply(caller, { task: { picture: picture.id, row, view: picture.view } })
+      ctx.reply(caller, { task: { picture: picture.id, tile, view: picture.view } })
     }
   }
 }

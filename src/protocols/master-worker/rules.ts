@@ -12,7 +12,7 @@ import {
 import { emitted, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import { computeRow, type ViewName } from './fractal.ts'
+import { computeTile, type ViewName } from './fractal.ts'
 import { type MasterWorkerNode, type MasterWorkerOptions, master, roles } from './protocol.ts'
 import type { MasterWorker } from './schemas.ts'
 
@@ -25,21 +25,21 @@ const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<
 export const rules = [
   alwaysAfterStep({
     id: 'R1',
-    says: 'Each row is what one laptop alone would draw, and a complete picture has all of them.',
+    says: 'Each tile is what one laptop alone would draw, and a complete picture has all of them.',
     /** `pictures`: by number, who wanted it. */
     memory: () => ({ pictures: new Map<number, Ticket>(), wanted: new Map() as OpenRequests<ViewName> }),
     check({ pictures, wanted }, { node, input, effects }) {
       if (node.role !== 'master' || node.picture === null) return true
-      const { id, view, rows, ticket } = node.picture
+      const { id, view, tiles, ticket } = node.picture
       if (ticket !== null && (pictures.get(id) ?? ticket) !== ticket) return `two pictures have number ${id}`
       if (ticket !== null) pictures.set(id, ticket)
-      for (const { row } of emitted(effects, 'drew'))
-        if (`${rows[row - 1]!.pixels}` !== `${computeRow(view, row - 1)}`)
-          return `row ${row} belongs to another picture`
+      for (const { tile } of emitted(effects, 'drew'))
+        if (`${tiles[tile - 1]!.pixels}` !== `${computeTile(view, tile - 1)}`)
+          return `tile ${tile} belongs to another picture`
       noteRequest(wanted, input, 'draw', request => request.view)
       for (const [wantedView, { type }] of takeSettled(wanted, effects)) {
-        const missing = rows.findIndex(({ pixels }) => pixels === null || view !== wantedView)
-        if (type === 'answer' && missing >= 0) return `row ${missing + 1} is missing`
+        const missing = tiles.findIndex(({ pixels }) => pixels === null || view !== wantedView)
+        if (type === 'answer' && missing >= 0) return `tile ${missing + 1} is missing`
       }
       return true
     },
@@ -58,18 +58,18 @@ export const rules = [
 
   eventually({
     id: 'R4',
-    says: 'Nobody keeps a row for ever that is done: each laptop that is there asks for the next one.',
+    says: 'Nobody keeps a tile for ever that is done: each laptop that is there asks for the next one.',
     memory: ({ timeoutMs }: MasterWorkerOptions) => ({ timeoutMs, askedMs: new Map<PeerId, number>() }),
     observe({ askedMs }, event) {
-      if (event.type === 'step' && sent(event.effects, 'getRow').length > 0) askedMs.set(event.node, event.atMs)
+      if (event.type === 'step' && sent(event.effects, 'getTile').length > 0) askedMs.set(event.node, event.atMs)
     },
     check({ timeoutMs, askedMs }, cluster) {
       const node = cluster.node(master)
       if (node?.role !== 'master' || !cluster.livenessCore.includes(master) || node.picture?.ticket != null) return true
       for (const peer of roles.in('worker', cluster.livenessCore)) {
         const worker = cluster.node(peer)
-        if (worker?.role === 'worker' && worker.current !== null) return `${peer} still has a row`
-        if (cluster.nowMs - (askedMs.get(peer) ?? 0) > 2 * timeoutMs) return `${peer} does not ask for rows any more`
+        if (worker?.role === 'worker' && worker.current !== null) return `${peer} still has a tile`
+        if (cluster.nowMs - (askedMs.get(peer) ?? 0) > 2 * timeoutMs) return `${peer} does not ask for tiles any more`
       }
       return true
     },
@@ -77,23 +77,23 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R5',
-    says: 'A row is given to another laptop only if the first one has had its time, or has left.',
-    /** `givenMs`: by row of the latest picture, on the clock of the master. */
+    says: 'A tile is given to another laptop only if the first one has had its time, or has left.',
+    /** `givenMs`: by tile of the latest picture, on the clock of the master. */
     memory: ({ patienceMs }: MasterWorkerOptions) => ({ patienceMs, givenMs: new Map<number, number>() }),
     check({ patienceMs, givenMs }, { input, effects, clockMs }, { members }) {
       if (input.type === 'request' && !effects.some(({ type }) => type === 'refuse')) givenMs.clear()
-      for (const { worker, row } of emitted(effects, 'givenToAnother'))
-        if (members.includes(worker) && Math.ceil(clockMs - (givenMs.get(row - 1) ?? -Infinity)) < patienceMs)
-          return `${worker} has had too little time for row ${row}`
-      for (const { message } of sent(effects, 'getRowReply'))
-        if (message.answer.task !== null) givenMs.set(message.answer.task.row, clockMs)
+      for (const { worker, tile } of emitted(effects, 'givenToAnother'))
+        if (members.includes(worker) && Math.ceil(clockMs - (givenMs.get(tile - 1) ?? -Infinity)) < patienceMs)
+          return `${worker} has had too little time for tile ${tile}`
+      for (const { message } of sent(effects, 'getTileReply'))
+        if (message.answer.task !== null) givenMs.set(message.answer.task.tile, clockMs)
       return true
     },
   }),
 
   sometimesAfterStep({
     id: 'R3',
-    says: 'A row comes too late, as another laptop has drawn it.',
+    says: 'A tile comes too late, as another laptop has drawn it.',
     check: (_options, { effects }) => emitted(effects, 'tooLate').length > 0,
   }),
 ]

@@ -3,7 +3,7 @@
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario, Workload } from '../../trace/scenario.ts'
-import { rowCount, type ViewName, viewNames } from './fractal.ts'
+import { tileCount, type ViewName, viewNames } from './fractal.ts'
 import { type MasterWorkerOptions, master } from './protocol.ts'
 import type { MasterWorker } from './schemas.ts'
 
@@ -27,23 +27,24 @@ const painters: Workload<MasterWorker, { left: number }> = {
 export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] = [
   {
     name: 'equal-shares',
-    description: 'Four laptops draw a picture, and each gets the same number of rows. One of them is slow.',
+    description: 'Four laptops draw a picture, and each gets the same number of tiles. One of them is slow.',
     ...classRoom,
     options: { distribution: 'equalShares', patienceMs: 60_000 },
     script: [drawAt(500, 'whole')],
     keyMoments: [
       {
-        name: 'first-rows',
-        title: 'A row each',
+        name: 'first-tiles',
+        title: 'A tile each',
         caption:
-          '{n1} has divided the rows of a picture among four laptops. A colour is a laptop, and each computes its own rows.',
+          '{n1} has divided the tiles of a picture among four laptops. A colour is a laptop, and each computes its own tiles.',
         when: { node: master, emits: 'drew' },
         count: 3,
       },
       {
         name: 'three-sit-and-wait',
         title: 'Three wait',
-        caption: 'Three have done their share, and sit there. {n4} is five times slower, and its rows are still white.',
+        caption:
+          'Three have done their share, and sit there. {n4} is five times slower, and its tiles are still white.',
         when: { node: master, emits: 'drew' },
         count: 6,
         isOpening: true,
@@ -58,7 +59,7 @@ export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] =
   },
   {
     name: 'who-is-free',
-    description: 'The same picture. But whoever is free takes the next row.',
+    description: 'The same picture. But whoever is free takes the next tile.',
     ...classRoom,
     script: [drawAt(500, 'whole')],
     keyMoments: [
@@ -66,7 +67,7 @@ export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] =
         name: 'fast-ones-take-more',
         title: 'Who is free',
         caption:
-          'Nobody was told that {n4} is slow. It has drawn two rows, the others took the rest, and all are done much sooner.',
+          'Nobody was told that {n4} is slow. It has drawn two tiles, the others took the rest, and all are done much sooner.',
         when: { node: master, emits: 'completed' },
         isOpening: true,
       },
@@ -74,15 +75,15 @@ export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] =
   },
   {
     name: 'one-lid-closes',
-    description: 'A laptop goes home with a row.',
+    description: 'A laptop goes home with a tile.',
     ...classRoom,
     options: { patienceMs: 8_000 },
     script: [drawAt(500, 'whole'), { atMs: 1_500, fault: { type: 'crash', node: n3, disk: 'synced' } }],
     keyMoments: [
       {
-        name: 'row-is-missing',
-        title: 'A row is missing',
-        caption: '{n3} went home with a row. {n1} has waited for eight seconds, and gives it to somebody else.',
+        name: 'tile-is-missing',
+        title: 'A tile is missing',
+        caption: '{n3} went home with a tile. {n1} has waited for eight seconds, and gives it to somebody else.',
         when: { node: master, emits: 'givenToAnother' },
       },
       {
@@ -96,7 +97,7 @@ export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] =
   },
   {
     name: 'next-picture',
-    description: 'A laptop sleeps with a row, and wakes up when the next picture is being drawn.',
+    description: 'A laptop sleeps with a tile, and wakes up when the next picture is being drawn.',
     ...classRoom,
     options: { patienceMs: 5_000 },
     script: [
@@ -107,12 +108,12 @@ export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] =
     ],
     keyMoments: [
       {
-        name: 'wakes-up-with-an-old-row',
-        title: 'An old row',
+        name: 'wakes-up-with-an-old-tile',
+        title: 'An old tile',
         caption:
-          '{n3} wakes up, and delivers a row of the picture before. {n1} looks at its number, and throws it away.',
+          '{n3} wakes up, and delivers a tile of the picture before. {n1} looks at its number, and throws it away.',
         when: { node: master, receives: 'deliver' },
-        count: rowCount + 1,
+        count: tileCount + 1,
         isOpening: true,
       },
     ],

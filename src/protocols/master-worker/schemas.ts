@@ -2,33 +2,33 @@
 
 import type { Vocabulary } from '../../core/protocol.ts'
 import { empty, enumOf, intBetween, list, nullable, peer, record, uint } from '../../core/schema.ts'
-import { columnCount, iterationsMax, rowCount, viewNames } from './fractal.ts'
+import { iterationsMax, pixelsPerTile, tileCount, viewNames } from './fractal.ts'
 
 const view = enumOf(...viewNames)
-const row = intBetween(0, rowCount - 1)
-/** Pictures have numbers, so that a late row does not get into the next one. */
-const place = { picture: uint, row }
-const pixels = list(intBetween(0, iterationsMax), columnCount)
+const tile = intBetween(0, tileCount - 1)
+/** Pictures have numbers, so that a late tile does not get into the next one. */
+const place = { picture: uint, tile }
+const pixels = list(intBetween(0, iterationsMax), pixelsPerTile)
 
 export const vocabulary = {
   messages: {},
   calls: {
-    /** To the master. Answered when there is a row to draw. */
-    getRow: { ask: {}, answer: record({ task: nullable(record({ ...place, view })) }) },
+    /** To the master. Answered when there is a tile to draw. */
+    getTile: { ask: {}, answer: record({ task: nullable(record({ ...place, view })) }) },
     deliver: { ask: { ...place, pixels }, answer: empty },
   },
   timers: {
-    rowDone: {},
-    checkRows: {},
+    tileDone: {},
+    checkTiles: {},
   },
   requests: {
     /** Answered when the picture is complete. */
     draw: { ask: { view }, answer: empty },
   },
   events: {
-    drew: { worker: peer, row: uint },
-    tooLate: { worker: peer, row: uint },
-    givenToAnother: { worker: peer, row: uint },
+    drew: { worker: peer, tile: uint },
+    tooLate: { worker: peer, tile: uint },
+    givenToAnother: { worker: peer, tile: uint },
     completed: {},
   },
   durable: empty,

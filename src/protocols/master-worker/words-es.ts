@@ -3,14 +3,14 @@
 import type { LabTexts } from '../../lab/texts.ts'
 
 export const words: LabTexts = {
-  title: 'Maestro y trabajadores: un fractal por filas',
+  title: 'Maestro y trabajadores: un fractal por teselas',
   says: 'Si quien está libre toma la siguiente pieza, nadie tiene que saber quién es rápido.',
   rules: {
-    R1: 'Cada fila es la que dibujaría un solo portátil, y a una imagen completa no le falta ninguna.',
+    R1: 'Cada tesela es la que dibujaría un solo portátil, y a una imagen completa no le falta ninguna.',
     R2: 'Quien quiere una imagen acaba recibiéndola, aunque fallen portátiles.',
-    R3: 'Una fila llega demasiado tarde, porque otro portátil la ha dibujado.',
-    R4: 'Nadie se queda para siempre con una fila hecha: cada portátil que está pide la siguiente.',
-    R5: 'Una fila se da a otro portátil solo si el primero ha tenido su tiempo, o se ha ido.',
+    R3: 'Una tesela llega demasiado tarde, porque otro portátil la ha dibujado.',
+    R4: 'Nadie se queda para siempre con una tesela hecha: cada portátil que está pide la siguiente.',
+    R5: 'Una tesela se da a otro portátil solo si el primero ha tenido su tiempo, o se ha ido.',
   },
   scenarioTitles: {
     'equal-shares': 'Partes iguales',
@@ -20,35 +20,36 @@ export const words: LabTexts = {
     'many-pictures': 'Muchas imágenes',
   },
   scenarios: {
-    'equal-shares': 'Cuatro portátiles dibujan una imagen, y cada uno recibe las mismas filas. Uno de ellos es lento.',
-    'who-is-free': 'La misma imagen. Pero quien está libre toma la fila siguiente.',
-    'one-lid-closes': 'Un portátil se va a casa con una fila.',
-    'next-picture': 'Un portátil se duerme con una fila, y despierta cuando ya se dibuja la siguiente imagen.',
+    'equal-shares':
+      'Cuatro portátiles dibujan una imagen, y cada uno recibe las mismas teselas. Uno de ellos es lento.',
+    'who-is-free': 'La misma imagen. Pero quien está libre toma la tesela siguiente.',
+    'one-lid-closes': 'Un portátil se va a casa con una tesela.',
+    'next-picture': 'Un portátil se duerme con una tesela, y despierta cuando ya se dibuja la siguiente imagen.',
     'many-pictures': 'Cuatro portátiles rápidos dibujan una imagen tras otra.',
   },
   mutants: {
-    takesAnyRow: 'Pone una fila atrasada en la siguiente imagen.',
-    waitsForever: 'Espera cada fila, tarde lo que tarde.',
+    takesAnyTile: 'Pone una tesela atrasada en la siguiente imagen.',
+    waitsForever: 'Espera cada tesela, tarde lo que tarde.',
     countsFromOne: 'Tras una caída, vuelve a empezar con la imagen número 1.',
-    looksAtTheLastRow: 'Toma una imagen por completa cuando está dibujada su última fila.',
-    deliversOnce: 'Entrega una fila una sola vez, la oiga o no el maestro.',
-    hasNoPatience: 'Da a otro cada fila que aún no ha vuelto.',
+    looksAtTheLastTile: 'Toma una imagen por completa cuando está dibujada su última tesela.',
+    deliversOnce: 'Entrega una tesela una sola vez, la oiga o no el maestro.',
+    hasNoPatience: 'Da a otro cada tesela que aún no ha vuelto.',
   },
   events: {
-    drew: '{worker} ha dibujado la fila {row}.',
-    tooLate: '{worker} trae la fila {row}, que otro ya ha dibujado.',
-    givenToAnother: '{worker} tarda demasiado, así que otro recibe la fila {row}.',
+    drew: '{worker} ha dibujado la tesela {tile}.',
+    tooLate: '{worker} trae la tesela {tile}, que otro ya ha dibujado.',
+    givenToAnother: '{worker} tarda demasiado, así que otro recibe la tesela {tile}.',
     completed: 'La imagen está completa.',
   },
   keyMoments: {
-    'first-rows': {
-      title: 'Una fila cada uno',
+    'first-tiles': {
+      title: 'Una tesela cada uno',
       caption:
-        '{n1} ha repartido las filas de una imagen entre cuatro portátiles. Un color es un portátil, y cada uno calcula sus filas.',
+        '{n1} ha repartido las teselas de una imagen entre cuatro portátiles. Un color es un portátil, y cada uno calcula sus teselas.',
     },
     'three-sit-and-wait': {
       title: 'Tres esperan',
-      caption: 'Tres han hecho su parte, y esperan. {n4} es cinco veces más lento, y sus filas siguen en blanco.',
+      caption: 'Tres han hecho su parte, y esperan. {n4} es cinco veces más lento, y sus teselas siguen en blanco.',
     },
     'slowest-is-done': {
       title: 'Por fin',
@@ -57,28 +58,28 @@ export const words: LabTexts = {
     'fast-ones-take-more': {
       title: 'Quien esté libre',
       caption:
-        'A nadie se le dijo que {n4} es lento. Ha dibujado dos filas, los demás tomaron el resto, y todos acaban mucho antes.',
+        'A nadie se le dijo que {n4} es lento. Ha dibujado dos teselas, los demás tomaron el resto, y todos acaban mucho antes.',
     },
-    'row-is-missing': {
-      title: 'Falta una fila',
-      caption: '{n3} se fue a casa con una fila. {n1} ha esperado ocho segundos, y se la da a otro.',
+    'tile-is-missing': {
+      title: 'Falta una tesela',
+      caption: '{n3} se fue a casa con una tesela. {n1} ha esperado ocho segundos, y se la da a otro.',
     },
     'complete-without-it': {
       title: 'Completa',
       caption: 'La imagen está completa. Nadie ve que la ha dibujado un portátil menos.',
     },
-    'wakes-up-with-an-old-row': {
-      title: 'Una fila vieja',
-      caption: '{n3} despierta, y entrega una fila de la imagen anterior. {n1} mira su número, y la tira.',
+    'wakes-up-with-an-old-tile': {
+      title: 'Una tesela vieja',
+      caption: '{n3} despierta, y entrega una tesela de la imagen anterior. {n1} mira su número, y la tira.',
     },
   },
   evidence: {
     'two pictures have number {id}': 'dos imágenes tienen el número {id}',
-    'row {row} belongs to another picture': 'la fila {row} es de otra imagen',
-    'row {missing} is missing': 'falta la fila {missing}',
-    '{stuck} still has a row': '{stuck} aún tiene una fila',
+    'tile {tile} belongs to another picture': 'la tesela {tile} es de otra imagen',
+    'tile {missing} is missing': 'falta la tesela {missing}',
+    '{stuck} still has a tile': '{stuck} aún tiene una tesela',
     'somebody does not get a picture': 'alguien no recibe su imagen',
-    '{peer} does not ask for rows any more': '{peer} ya no pide filas',
-    '{worker} has had too little time for row {row}': '{worker} ha tenido muy poco tiempo para la fila {row}',
+    '{peer} does not ask for tiles any more': '{peer} ya no pide teselas',
+    '{worker} has had too little time for tile {tile}': '{worker} ha tenido muy poco tiempo para la tesela {tile}',
   },
 }

@@ -299,12 +299,12 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   'master-worker': {
-    insight: 'with equal shares all wait for the slowest, and not if whoever is free takes the next row',
+    insight: 'with equal shares all wait for the slowest, and not if whoever is free takes the next tile',
     query: 'scenario=equal-shares',
     async follow(page, lab) {
-      await expect(lab.locator('swarm-picture')).toContainText(/9\s*rows drawn/) // the lab opens there
+      await expect(lab.locator('swarm-picture')).toContainText(/9\s*tiles drawn/) // the lab opens there
       await chooseScenario(page, lab, 'Who is free', 'who-is-free')
-      await expect(lab.locator('swarm-picture')).toContainText(/11\s*rows drawn\s*4\s*seconds/)
+      await expect(lab.locator('swarm-picture')).toContainText(/12\s*tiles drawn\s*4\s*seconds/)
     },
   },
   'edge-cache': {
