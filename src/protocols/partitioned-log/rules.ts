@@ -6,7 +6,7 @@ import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { PartitionedLogOptions } from './options.ts'
 import { type Broker, broker, type PartitionedLogNode, type Reader, roles } from './protocol.ts'
-import { replicationRules } from './replication-rules.ts'
+import { replicationRules } from './rules/replication.ts'
 import type { Note, PartitionedLog } from './schemas.ts'
 
 type Place = NonNullable<Reader['current']>

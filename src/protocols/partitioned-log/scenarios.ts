@@ -4,7 +4,7 @@ import { peerId } from '../../core/ids.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
 import type { PartitionedLogOptions } from './options.ts'
 import { broker } from './protocol.ts'
-import { replicationScenarios } from './replication-scenarios.ts'
+import { replicationScenarios } from './scenarios/replication.ts'
 import type { Note, PartitionedLog } from './schemas.ts'
 
 const n4 = peerId('n4')

@@ -1,11 +1,11 @@
 // Scenarios of a replicated partition: what becomes of Mia's note at each acknowledgement level, and a follower that lags.
 
-import { type PeerId, peerId } from '../../core/ids.ts'
-import { networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
-import { controller, replicatedRoles } from './controller.ts'
-import type { PartitionedLogOptions } from './options.ts'
-import type { PartitionedLog } from './schemas.ts'
+import { type PeerId, peerId } from '../../../core/ids.ts'
+import { networkLatency } from '../../../faults/network-conditions.ts'
+import type { Scenario, ScriptLine, Workload } from '../../../trace/scenario.ts'
+import { controller, replicatedRoles } from '../controller.ts'
+import type { PartitionedLogOptions } from '../options.ts'
+import type { PartitionedLog } from '../schemas.ts'
 
 type Line = ScriptLine<PartitionedLog>
 type ReplicationScenario = Scenario<PartitionedLog, PartitionedLogOptions>
@@ -113,7 +113,7 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
         title: 'Kept',
         caption:
           '{n2} has crashed. {n1} chooses among the in-sync replicas, so the new leader {n3} has the note of {Mia}.',
-        when: { emits: 'becameLeader' },
+        when: { node: n3, receives: 'fetch' },
         isOpening: true,
       },
     ],

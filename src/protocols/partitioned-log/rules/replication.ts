@@ -1,13 +1,13 @@
 // Rules of a replicated partition: what each acknowledgement level guarantees, and what the high watermark means.
 
-import { noteRequest, type OpenRequests, takeSettled } from '../../checkers/rules/client-requests.ts'
-import { type CompletedStep, emitted } from '../../checkers/rules/completed-step.ts'
-import { rulesFor } from '../../checkers/rules/rule.ts'
-import type { PeerId } from '../../core/ids.ts'
-import { controller, replicatedRoles } from './controller.ts'
-import type { PartitionedLogOptions } from './options.ts'
-import type { PartitionedLogNode } from './protocol.ts'
-import type { PartitionedLog, ReplicaEntry } from './schemas.ts'
+import { noteRequest, type OpenRequests, takeSettled } from '../../../checkers/rules/client-requests.ts'
+import { type CompletedStep, emitted } from '../../../checkers/rules/completed-step.ts'
+import { rulesFor } from '../../../checkers/rules/rule.ts'
+import type { PeerId } from '../../../core/ids.ts'
+import { controller, replicatedRoles } from '../controller.ts'
+import type { PartitionedLogOptions } from '../options.ts'
+import type { PartitionedLogNode } from '../protocol.ts'
+import type { PartitionedLog, ReplicaEntry } from '../schemas.ts'
 
 type Entries = readonly ReplicaEntry[]
 
@@ -49,7 +49,7 @@ export const replicationRules = [
 
   alwaysAfterStep({
     id: 'R8',
-    says: 'Every later leader has a confirmed note. Only acks=all guarantees this, and only without unclean elections.',
+    says: 'A confirmed note is never lost: every later leader has it. Only acks=all guarantees this, and only without unclean elections.',
     source: 'durability',
     memory: () => ({
       appends: new Map() as OpenRequests<string>,
