@@ -65,7 +65,11 @@ describe.each(chapterNames)('%s', name => {
     for (const { protocol, beside = '', ...attributes } of labs.values()) {
       const lab = findByName(allLabs, 'protocol', protocol!)
       experimentFromAttributes(lab, attributes)
-      for (const scenario of beside.split(' ').filter(Boolean)) experimentFromAttributes(lab, { scenario })
+      for (const compared of beside.split(' ').filter(Boolean)) {
+        // Another protocol must have the same scenario.
+        const other = allLabs.find(({ name }) => name === compared)
+        experimentFromAttributes(other ?? lab, { scenario: other === undefined ? compared : attributes.scenario! })
+      }
     }
     expect(answers.length).toBeGreaterThan(0)
     for (const link of [...links, ...answers]) {

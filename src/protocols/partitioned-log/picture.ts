@@ -12,7 +12,6 @@ import {
 } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
 import type { CellRow } from '../../pictures/model/parts.ts'
-import type { TraceEvent } from '../../trace/event.ts'
 import { controller } from './controller.ts'
 import type { PartitionedLogOptions } from './options.ts'
 import { type Broker, broker, type PartitionedLogNode, roles } from './protocol.ts'
@@ -58,7 +57,7 @@ export const picture: ProtocolPicture<PartitionedLog, PartitionedLogNode, Memory
   memory: () => ({ writes: new Map(), latest: null, readings: new Map(), senders: new Map() }),
 
   observe(memory, event) {
-    observeSenders(memory.senders, event)
+    observeSenders(memory, event)
     for (const effect of event.type === 'step' ? event.effects : []) {
       if (effect.type !== 'emit' || (effect.event.type !== 'did' && effect.event.type !== 'wrote')) continue
       const { partition, offset } = effect.event
@@ -160,7 +159,7 @@ type Senders = Map<Ticket, Sender>
 /** More have no room. */
 const sendersMax = 3
 
-function observeSenders(senders: Senders, event: TraceEvent<PartitionedLog>): void {
+const observeSenders: NonNullable<typeof picture.observe> = ({ senders }, event) => {
   if (event.type === 'fault' && event.fault.type === 'crash')
     for (const [ticket, sender] of senders)
       if (sender.told === 'waits' && sender.peer === event.fault.node)
