@@ -19,8 +19,8 @@ import { LocalizeController } from '../localize-controller.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
-import { Attendance } from './attendance.ts'
 import { classCodeLength, keysFromRecoveryCode, newRecoveryCode, parseCode } from './class-keys.ts'
+import { type ClassRecords, storeRecords, takeRecords } from './class-records.ts'
 import { ClassSession } from './class-session.ts'
 import { ClassJoinedEvent } from './events.ts'
 import { classCodeInUrl } from './join-link.ts'
@@ -41,14 +41,11 @@ interface JoinedClass {
   readonly room: Room
   readonly session: ClassSession
   readonly lab: LabSynchronizer
-  readonly seats: Attendance
+  readonly records: ClassRecords
 }
 
-interface FirstLab {
-  readonly protocol: string
-  readonly scenario?: string
-  readonly options?: string
-}
+type FirstLab = Pick<SwarmClassroom, 'protocol'> &
+  Partial<Pick<SwarmClassroom, 'scenario' | 'seed' | 'nodes' | 'mutant' | 'options' | 'beside'>>
 
 export class SwarmClassroom extends LitElement {
   static override readonly styles = [baseStyles, classroomStyles]
@@ -56,7 +53,11 @@ export class SwarmClassroom extends LitElement {
     code: textAttribute,
     protocol: textAttribute,
     scenario: textAttribute,
+    seed: textAttribute,
+    nodes: textAttribute,
+    mutant: textAttribute,
     options: textAttribute,
+    beside: textAttribute,
     name: textAttribute,
     relays: textAttribute,
     meet: textAttribute,
@@ -72,8 +73,16 @@ export class SwarmClassroom extends LitElement {
   declare protocol: string
   /** Scenario of that lab. */
   declare scenario: string
+  /** Seed of its run. */
+  declare seed: string
+  /** Its number of nodes. */
+  declare nodes: string
+  /** Name of a mutant of its protocol. */
+  declare mutant: string
   /** Options of its protocol, as a JSON object. */
   declare options: string
+  /** Runs to compare it with. */
+  declare beside: string
   declare name: string
   declare relays: string
   declare meet: string
@@ -90,13 +99,15 @@ export class SwarmClassroom extends LitElement {
 
   constructor() {
     super()
-    this.code = this.protocol = this.scenario = this.options = this.name = this.relays = this.meet = ''
+    this.protocol = this.scenario = this.seed = this.nodes = this.mutant = this.options = this.beside = ''
+    this.code = this.name = this.relays = this.meet = ''
     this.joined = this.trouble = null
     this.isJoining = this.isLobbyOpen = false
   }
 
   override connectedCallback(): void {
     super.connectedCallback()
+    addEventListener('pagehide', this.#storeRecords)
     const recoveryCode = remembered('recovery code')
     const classCode = parseCode(this.code || classCodeInUrl() || (remembered('class code') ?? ''), classCodeLength)
     const isLecturer = recoveryCode !== null && [null, keysFromRecoveryCode(recoveryCode).classCode].includes(classCode)
@@ -106,7 +117,12 @@ export class SwarmClassroom extends LitElement {
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
+    removeEventListener('pagehide', this.#storeRecords)
     void this.#leave()
+  }
+
+  readonly #storeRecords = (): void => {
+    if (this.joined?.session.isLecturer) storeRecords(this.joined.classCode, this.joined.records)
   }
 
   #lead(recoveryCode: string): Promise<void> {
@@ -134,12 +150,12 @@ export class SwarmClassroom extends LitElement {
   }
 
   #openClass(room: Room, classCode: string, recoveryCode: string | null): JoinedClass {
-    const seats = new Attendance()
+    const records = takeRecords(classCode)
     const secretKey = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).secretKey
     const changed = () => this.requestUpdate()
-    const session = new ClassSession({ room, classCode, secretKey, changed })
+    const session = new ClassSession({ room, classCode, secretKey, predictions: records.predictions, changed })
     const lab = new LabSynchronizer({ host: this, room, session, trouble: why => this.#showTrouble(why) })
-    return { classCode, recoveryCode, room, session, lab, seats }
+    return { classCode, recoveryCode, room, session, lab, records }
   }
 
   #generatedName(): string {
@@ -180,15 +196,15 @@ export class SwarmClassroom extends LitElement {
   #chooseLab(protocol: string): void {
     this.isLobbyOpen = false
     this.#firstLab ??= { protocol }
-    if (this.#lab !== null) Object.assign(this.#lab, defaultRun, { scenario: null, protocol })
+    if (this.#lab !== null) Object.assign(this.#lab, defaultRun, { scenario: null, beside: null, protocol })
     this.requestUpdate()
   }
 
   protected override willUpdate(): void {
     if (this.joined === null) return
-    const { seats, session, room, lab } = this.joined
+    const { records, session, room, lab } = this.joined
     const { lecturers, shown } = session.lesson
-    if (session.isLecturer) seats.update(room.peers, lecturers, Date.now())
+    if (session.isLecturer) records.attendance.update(room.peers, lecturers, Date.now())
     if (shown !== null) this.#firstLab ??= { protocol: protocolOf(shown) }
     lab.run?.allowMining(mayMine(session.lesson, room))
   }
@@ -206,12 +222,12 @@ export class SwarmClassroom extends LitElement {
 
   #renderEntrance(): TemplateResult {
     const { texts } = this.#language
-    const { isJoining, trouble } = this
+    const { isJoining, trouble, protocol, scenario, seed, nodes, mutant, options, beside } = this
     return renderEntrance({
       ...{ texts, isJoining, trouble },
+      labTitle: protocol === '' ? null : this.#labChoice.titleOf(protocol, this.#language.code),
       start: () => {
-        const { protocol, scenario, options } = this
-        if (protocol !== '') this.#firstLab = { protocol, scenario, options }
+        if (protocol !== '') this.#firstLab = { protocol, scenario, seed, nodes, mutant, options, beside }
         this.isLobbyOpen = true
         void this.#lead(newRecoveryCode())
       },
@@ -235,9 +251,15 @@ export class SwarmClassroom extends LitElement {
   }
 
   #renderLecturer(joined: JoinedClass, recoveryCode: string): TemplateResult {
-    const { classCode, room, session, lab, seats } = joined
+    const {
+      classCode,
+      room,
+      session,
+      lab,
+      records: { attendance },
+    } = joined
     return renderLecturerView({
-      ...{ classCode, recoveryCode, room, session, labSynchronizer: lab, attendance: seats, trouble: this.trouble },
+      ...{ classCode, recoveryCode, room, session, labSynchronizer: lab, attendance, trouble: this.trouble },
       ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen },
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts, language: this.#language.code },
       lab: this.#renderLab(true),
@@ -251,8 +273,9 @@ export class SwarmClassroom extends LitElement {
   /** A lab that only follows has no panels, and does not react to a touch. It can be read with a screen reader. */
   #renderLab(isFree: boolean): TemplateResult | typeof nothing {
     if (this.#firstLab === null) return nothing
-    const { protocol, scenario, options } = this.#firstLab
-    return html`<swarm-lab protocol=${protocol} scenario=${scenario || nothing} options=${options || nothing}
+    const { protocol, scenario, seed, nodes, mutant, options, beside } = this.#firstLab
+    return html`<swarm-lab protocol=${protocol} scenario=${scenario || nothing} seed=${seed || nothing}
+      nodes=${nodes || nothing} mutant=${mutant || nothing} options=${options || nothing} beside=${beside || nothing}
       ?compact=${!isFree} keys=${isFree ? nothing : 'off'}></swarm-lab>`
   }
 }

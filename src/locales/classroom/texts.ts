@@ -6,6 +6,7 @@ export interface ClassroomTexts {
   readonly title: string
   readonly introduction: string
   readonly start: string
+  readonly beginsWith: (labTitle: string) => string
   readonly join: string
   readonly classCode: string
   readonly badClassCode: string
@@ -40,7 +41,9 @@ export interface ClassroomTexts {
   readonly starting: string
   readonly migrating: string
   readonly onDevices: string
+  readonly allArePaused: string
   readonly recordingIsFull: string
+  readonly saveFullRecording: string
   readonly mayExplore: string
   readonly seats: string
   readonly noSeats: string
@@ -91,5 +94,9 @@ export interface ClassroomTexts {
   readonly happened: string
   readonly roleHints: Readonly<Record<StudentRole, string>>
   readonly hostingHint: (nodes: string) => string
+  readonly lidIsClosed: string
+  readonly yourSide: (name: string) => string
+  readonly lecturerHasPaused: string
+  readonly waitingForRestart: string
   readonly onlyLecturer: string
 }
