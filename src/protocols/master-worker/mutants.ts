@@ -36,7 +36,7 @@ export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions
     name: 'deliversOnce',
     description: 'Delivers a tile once, whether the master hears it or not.',
     breaks: 'R4',
-    demonstration: { scenario: 'many-pictures', seed: 17, hasRandomFaults: true },
+    demonstration: { scenario: 'many-pictures', seed: 36, hasRandomFaults: true },
     decisions: { mustDeliverAgain: () => false },
   },
   {
