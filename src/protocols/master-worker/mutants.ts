@@ -1,20 +1,19 @@
 // Mutants of master and workers: each replaces one decision function by a wrong one.
 
 import type { Mutant } from '../../lab/define-lab.ts'
-import { rowCount } from './fractal.ts'
 import type { MasterWorkerDecisions, MasterWorkerOptions } from './protocol.ts'
 
 export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions>[] = [
   {
-    name: 'takesAnyRow',
-    description: 'Puts a late row into the next picture.',
+    name: 'takesAnyTile',
+    description: 'Puts a late tile into the next picture.',
     breaks: 'R1',
     scenario: 'next-picture',
     decisions: { isOfPicture: () => true },
   },
   {
     name: 'waitsForever',
-    description: 'Waits for each row, however long it takes.',
+    description: 'Waits for each tile, however long it takes.',
     breaks: 'R2',
     scenario: 'one-lid-closes',
     decisions: { isOverdue: () => false },
@@ -27,31 +26,31 @@ export const mutants: readonly Mutant<MasterWorkerOptions, MasterWorkerDecisions
     decisions: { pictureId: (_random, latest) => latest + 1 },
   },
   {
-    name: 'looksAtTheLastRow',
-    description: 'Takes a picture for complete when its last row is drawn.',
+    name: 'looksAtTheLastTile',
+    description: 'Takes a picture for complete when its last tile is drawn.',
     breaks: 'R1',
-    scenario: 'who-is-free',
+    scenario: 'one-lid-closes',
     decisions: { isComplete: areDrawn => areDrawn.at(-1) === true },
   },
   {
     name: 'deliversOnce',
-    description: 'Delivers a row once, whether the master hears it or not.',
+    description: 'Delivers a tile once, whether the master hears it or not.',
     breaks: 'R4',
-    demonstration: { scenario: 'many-pictures', seed: 2, hasRandomFaults: true },
+    demonstration: { scenario: 'many-pictures', seed: 36, hasRandomFaults: true },
     decisions: { mustDeliverAgain: () => false },
   },
   {
     name: 'hasNoPatience',
-    description: 'Gives each row that is not back yet to somebody else.',
+    description: 'Gives each tile that is not back yet to somebody else.',
     breaks: 'R5',
     scenario: 'who-is-free',
     decisions: { isOverdue: () => true },
   },
   {
-    name: 'leavesTheRestToTheLast',
-    description: 'Rounds the shares down, and gives all other rows to the last laptop.',
+    name: 'forgetsTheLastLaptop',
+    description: 'Divides the tiles among all laptops but the last.',
     breaks: 'R6',
     scenario: 'equal-shares',
-    decisions: { shareOf: (row, count) => Math.min(count - 1, Math.floor(row / Math.floor(rowCount / count))) },
+    decisions: { shareOf: (tile, count) => tile % Math.max(1, count - 1) },
   },
 ]
