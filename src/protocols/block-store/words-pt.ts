@@ -8,28 +8,36 @@ export const words: LabTexts = {
   rules: {
     R1: 'Quem lê um arquivo recebe o que foi salvo, e nada que tenha sido recusado.',
     R2: 'Quem ouve que um arquivo está salvo tem cada peça em um disco, e nenhuma queda leva o arquivo nem uma peça.',
-    R3: 'As cópias estão em notebooks diferentes, para que uma falha leve só uma.',
+    R3: 'As cópias, e as peças com paridade, estão em notebooks diferentes se houver o bastante, para que uma falha leve só uma.',
     R4: 'Não se apaga nada que deixe menos cópias do que deveria haver, nem uma cópia boa em vez de uma danificada.',
-    R5: 'Depois de uma falha cada peça volta a ter suas cópias, se restarem notebooks e peças suficientes.',
+    R5: 'Depois de uma falha cada peça volta a ter suas cópias, e não mais, se restarem notebooks e peças suficientes.',
     R6: 'Uma peça perdida é calculada a partir de outras.',
     R7: 'Alguém encontra uma peça danificada, e lê outra cópia.',
     R8: 'O que se restaura é o que foi salvo, e não uma cópia de uma peça danificada.',
     R9: 'Depois de uma falha é possível salvar e encontrar arquivos de novo, e ninguém espera para sempre.',
     R10: 'Quem ouve que restam poucas peças perguntou a todos os que têm uma das que faltam.',
+    R11: 'O nó de nomes só sente falta de um notebook depois de um longo silêncio, restaura só o que falta, e depois de reiniciar espera até que todos possam ter informado.',
+    R12: 'O silêncio do nó de nomes não é um “não”: o arquivo pode existir, ou ter sido salvo.',
+    R13: 'Uma cópia danificada que alguém encontra é informada e apagada, para que não conte mais como cópia.',
   },
   scenarioTitles: {
     'a-lid-closes': 'Uma tampa se fecha',
+    'one-server': 'Um só servidor',
+    'owner-crashes': 'O dono cai',
     'the-lid-opens': 'A tampa se abre',
     'compute-instead-of-copy': 'Calcular em vez de copiar',
     'scratched-disk': 'Disco riscado',
     'who-has-what': 'Quem tem o quê?',
     'gone-too-early': 'Foi embora cedo demais',
     'busy-archive': 'Arquivo muito usado',
-    'one-server': 'Um só servidor',
   },
   scenarios: {
     'a-lid-closes':
       'Um filme é salvo em quatro peças, três vezes cada uma. Depois alguém vai para casa com o notebook.',
+    'one-server':
+      'Para comparar: um servidor tem o filme inteiro, e os outros são seus clientes. Depois o servidor falha.',
+    'owner-crashes':
+      'n2 salva um filme, n8 o lê, e n2 cai. Depois n7 o quer. Para comparar com um só servidor, e com o BitTorrent.',
     'the-lid-opens': 'O mesmo, mas o notebook volta, com tudo o que tinha.',
     'compute-instead-of-copy':
       'Sem cópias. Das quatro peças se calculam mais duas, e quaisquer quatro devolvem o filme.',
@@ -37,8 +45,6 @@ export const words: LabTexts = {
     'who-has-what': 'O notebook que sabe onde está tudo cai, e começa de novo.',
     'gone-too-early': 'Uma só cópia de cada peça, e um notebook vai embora antes que a sua chegue.',
     'busy-archive': 'Quatro pessoas salvam e leem os mesmos arquivos, e os discos se riscam.',
-    'one-server':
-      'Para comparar: um servidor tem o filme inteiro, e os outros são seus clientes. Depois o servidor falha.',
   },
   mutants: {
     trustsTheDisk: 'Lê o que há em um disco, diga o que disser a soma de verificação.',
@@ -50,6 +56,9 @@ export const words: LabTexts = {
     copiesDamage: 'Copia uma peça sem olhar sua soma de verificação.',
     asksOnlyOne: 'Pede cada peça a um só notebook, e a nenhum outro se falhar.',
     needsTwoCopies: 'Só considera um arquivo salvo se cada peça tem duas cópias, mesmo onde deveria ter uma.',
+    hasNoSafeMode: 'Depois de reiniciar, manda copiar peças cujos notebooks ainda não informaram.',
+    takesSilenceForNo: 'Diz que um arquivo não está salvo se o nó de nomes não responde.',
+    keepsDamagedCopies: 'Não apaga uma cópia que alguém achou danificada.',
   },
   events: {
     saved: '{node} salvou {name}.',
@@ -81,11 +90,30 @@ export const words: LabTexts = {
       title: 'Três de novo',
       caption: '{n1} manda copiar as duas peças, de notebooks que ainda as têm. Ninguém precisou pedir.',
     },
+    'all-from-one': {
+      title: 'Tudo de um',
+      caption: '{n8} lê o filme de {n2}, como todos. É simples, e não ocupa mais que o filme.',
+    },
+    'nothing-to-copy-from': {
+      title: 'Não resta nada',
+      caption: '{n2} se foi, e o filme com ele. Seis notebooks têm espaço, e não há de onde copiar.',
+    },
+    'read-from-copies': {
+      title: 'Das cópias',
+      caption: '{n2} se foi. {n7} espera por ele em vão, e depois lê o filme de outras cópias.',
+    },
+    'copies-are-restored': {
+      title: 'Três de novo',
+      caption: '{n7} leu o filme sem {n2}. E {n1} mandou repor as cópias perdidas: há de novo três de cada peça.',
+    },
     'one-too-many': {
       title: 'Uma a mais',
       caption: '{n4} voltou, e guardou suas duas peças. Agora há quatro cópias delas.',
     },
-    'one-is-deleted': { title: 'Uma a menos', caption: '{n1} manda apagar uma cópia de cada, e não mais de uma.' },
+    'one-is-deleted': {
+      title: 'Uma a menos',
+      caption: '{n1} manda apagar uma cópia de cada, e não mais de uma.',
+    },
     'half-as-much-again': {
       title: 'Seis peças',
       caption: 'Seis peças em vez de doze: metade do espaço. Duas são calculadas a partir das outras quatro.',
@@ -107,7 +135,10 @@ export const words: LabTexts = {
       title: 'Outra cópia',
       caption: 'Ele lê outra cópia, e viu o filme. Também avisou {n1}.',
     },
-    replaced: { title: 'Substituída', caption: '{n1} manda apagar a peça danificada, e copiar uma boa.' },
+    replaced: {
+      title: 'Substituída',
+      caption: '{n1} manda apagar a peça danificada, e copiar uma boa.',
+    },
     'knows-no-place': {
       title: 'Onde está?',
       caption: '{n1} tem anotado quais peças o filme tem, e não onde estão. Por ora não apaga nem copia nada.',
@@ -121,26 +152,25 @@ export const words: LabTexts = {
       caption:
         '{n1} ainda não sabe que {n6} foi embora, e manda uma peça para lá. Por isso {n2} ouve que a canção não foi salva.',
     },
-    'all-from-one': {
-      title: 'Tudo de um',
-      caption: '{n8} lê o filme de {n2}, como todos. É simples, e não ocupa mais que o filme.',
-    },
-    'nothing-to-copy-from': {
-      title: 'Não resta nada',
-      caption: '{n2} se foi, e o filme com ele. Seis notebooks têm espaço, e não há de onde copiar.',
-    },
   },
   evidence: {
     '{peer} deletes a good copy': '{peer} apaga uma cópia boa',
     '{peer} restores a piece that is damaged': '{peer} restaura uma peça que está danificada',
     '“{name}” is not what was saved': '“{name}” não é o que foi salvo',
     'a piece of “{name}” is nowhere': 'uma peça de “{name}” não está em lugar nenhum',
-    'two copies are put on one laptop': 'duas cópias são postas em um notebook',
     'too many copies are deleted': 'cópias demais são apagadas',
     'a piece of “{name}” has too few copies': 'uma peça de “{name}” tem poucas cópias',
     '{peer} has forgotten “{name}”': '{peer} esqueceu “{name}”',
     '{peer} has lost a piece': '{peer} perdeu uma peça',
     '{peer} does not serve its user': '{peer} não atende o seu usuário',
     '{peer} gives up before it has asked everybody': '{peer} desiste antes de ter perguntado a todos',
+    'a file is put on too few laptops': 'um arquivo é posto em poucos notebooks',
+    '{peer} is missed too early': 'sente-se falta de {peer} cedo demais',
+    '{peer} reports, and is still missed': '{peer} informa, e ainda é dado como ausente',
+    '{peer} acts before all have reported': '{peer} age antes de todos terem informado',
+    '{peer} has a piece restored that is not missing': '{peer} manda restaurar uma peça que não falta',
+    'a piece of “{name}” has too many copies': 'uma peça de “{name}” tem cópias demais',
+    '{peer} says “no”, and the name node has not': '{peer} diz “não”, e o nó de nomes não disse',
+    '{peer} keeps a damaged copy': '{peer} mantém uma cópia danificada',
   },
 }

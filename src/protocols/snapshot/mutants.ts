@@ -1,7 +1,7 @@
 // Mutants of global snapshots: each replaces one decision function by a wrong one.
 
 import type { Mutant } from '../../lab/define-lab.ts'
-import type { SnapshotDecisions, SnapshotOptions } from './protocol.ts'
+import type { SnapshotDecisions, SnapshotOptions } from './node-state.ts'
 
 export const mutants: readonly Mutant<SnapshotOptions, SnapshotDecisions>[] = [
   {
@@ -30,7 +30,7 @@ export const mutants: readonly Mutant<SnapshotOptions, SnapshotDecisions>[] = [
     name: 'stopsTooEarly',
     description: 'Stops writing down what arrives as soon as all have called.',
     breaks: 'R1',
-    demonstration: { scenario: 'busy-market', seed: 7, hasRandomFaults: true },
+    demonstration: { scenario: 'busy-market', seed: 25, hasRandomFaults: true },
     options: { method: 'laiYang' },
     decisions: { isChannelDone: marker => marker !== undefined },
   },

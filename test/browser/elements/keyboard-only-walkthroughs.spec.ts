@@ -175,7 +175,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await expect(lab.locator('swarm-picture')).toContainText(/31\s*of 48 move/)
       await chooseScenario(page, lab, 'By the ring', 'by-the-ring')
-      await expect(lab.locator('swarm-picture')).toContainText(/10\s*of 48 move/)
+      await expect(lab.locator('swarm-picture')).toContainText(/10\s*move on the ring\s*31\s*without a ring/)
     },
   },
   'failure-models': {
@@ -285,6 +285,9 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=the-network-is-reliable',
     async follow(page, lab) {
       await expect(lab.locator('swarm-picture')).toContainText(/4\s*photos on the wall/) // the lab opens there
+      await tabTo(page, lab.getByRole('switch', { name: 'With the fault' }), 'Shift+Tab')
+      await page.keyboard.press('Space')
+      await expect(lab.locator('swarm-picture')).toContainText(/5\s*photos on the wall/)
       await chooseScenario(page, lab, 'Latency is zero', 'latency-is-zero')
       await expect(lab.locator('swarm-picture')).toContainText(/2\s*photos on the wall/)
     },
@@ -300,12 +303,12 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   'master-worker': {
-    insight: 'with equal shares all wait for the slowest, and not if whoever is free takes the next row',
+    insight: 'with equal shares all wait for the slowest, and not if whoever is free takes the next tile',
     query: 'scenario=equal-shares',
     async follow(page, lab) {
-      await expect(lab.locator('swarm-picture')).toContainText(/9\s*rows drawn/) // the lab opens there
+      await expect(lab.locator('swarm-picture')).toContainText(/9\s*tiles drawn/) // the lab opens there
       await chooseScenario(page, lab, 'Who is free', 'who-is-free')
-      await expect(lab.locator('swarm-picture')).toContainText(/11\s*rows drawn\s*4\s*seconds/)
+      await expect(lab.locator('swarm-picture')).toContainText(/12\s*tiles drawn\s*4\s*seconds/)
     },
   },
   'edge-cache': {
@@ -356,11 +359,11 @@ const scripts: Readonly<Record<string, Script>> = {
     },
   },
   snapshot: {
-    insight: 'the coins on their way belong to the count, and then its sum is right',
-    query: 'scenario=when-they-hear-the-call',
+    insight: 'coins that overtake the call are counted twice, and the sum is right if none can',
+    query: 'scenario=coins-overtake-the-call',
     async follow(page, lab) {
       const sum = lab.locator('swarm-picture .metric b')
-      await expect(sum).toHaveText('31') // the lab opens there
+      await expect(sum).toHaveText('34') // the lab opens there
       await chooseScenario(page, lab, 'Call goes the way of coins', 'call-goes-the-way-of-coins')
       await expect(sum).toHaveText('30')
     },
