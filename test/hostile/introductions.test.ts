@@ -23,7 +23,7 @@ function joinWithIntroductions(network: InMemoryNetwork, name: string) {
     get peers() {
       return new Map([...room.peers].filter(([id]) => isConnected(id)))
     },
-  } as typeof room)
+  } as unknown as typeof room)
   return { room, adapter, senders }
 }
 
