@@ -111,13 +111,16 @@ it('a room of thirteen never loads gossipsub', async () => {
 })
 
 it('a flooding member is banned by its neighbours, which forward no more than the limit', async () => {
-  const all = await enterLarge(new PartialMeshNetwork(), {
-    limits: { messagesPerSecondMax: 100, messageBurstMax: 500 },
+  // Everybody verifies each broadcast within the limit.
+  const size = fullMeshNeighboursMax + 2
+  const all = await enter(new PartialMeshNetwork(), size, {
+    limits: { messagesPerSecondMax: 10, messageBurstMax: 200 },
   })
+  await eventually(() => seen(all)).toEqual(all.map(() => size - 1))
   const [first, ...rest] = all as [Guest, ...Guest[]]
   const cutBy = new Set<PeerId>()
   for (const { room } of rest) room.on('cutOff', ({ peer }) => peer === first.room.self && cutBy.add(room.self))
   for (let number = 0; number < 1000; number++) void first.room.broadcast(new Uint8Array(1))
   await eventually(() => linksOf(first).every(id => cutBy.has(id))).toBe(true)
-  for (const { broadcasts } of rest) expect(broadcasts.length).toBeLessThan(700)
+  for (const { broadcasts } of rest) expect(broadcasts.length).toBeLessThan(400)
 })
