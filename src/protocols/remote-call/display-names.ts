@@ -16,6 +16,7 @@ export const displayNames: DisplayNames = {
   pay: ['buy a ticket', 'comprar una entrada', 'comprar um ingresso'],
   order: ['number of the order', 'número del pedido', 'número do pedido'],
   seatsLeft: ['seats left', 'asientos libres', 'lugares livres'],
+  latestQuestionId: ['number of the latest question', 'número de la última pregunta', 'número da última pergunta'],
   isCurrent: ['as the server says now', 'según el servidor ahora', 'segundo o servidor agora'],
   paid: ['paid', 'pagado', 'pago'],
   recognised: ['knows the order', 'conoce el pedido', 'conhece o pedido'],

@@ -1,5 +1,6 @@
 // The remote-call lab.
 
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -10,6 +11,8 @@ export default defineLab({
   rules,
   mutants,
   hasVisibleRequestForm: true,
+  /** A late answer matters only if a client crashes, restarts and asks again while it is on its way. */
+  faultSchedule: { ...quickRestartFaultSchedule, everyMs: [5, 60] },
   variedOptions: {
     semantics: ['atMostOnce', 'exactlyOnce', 'exactlyOnce', 'atLeastOnce'],
     seatCount: [30, 1_000],

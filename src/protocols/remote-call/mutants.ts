@@ -41,6 +41,13 @@ export const mutants: readonly Mutant<RemoteCallOptions, RemoteCallDecisions>[] 
     decisions: { isFailedAfterTimeout: () => true },
   },
   {
+    name: 'countsFromOne',
+    description: 'After a crash, a client begins again with question number 1, and takes a late answer for a new one.',
+    breaks: 'R2',
+    demonstration: { scenario: 'three-clients', seed: 146, hasRandomFaults: true },
+    decisions: { questionId: (_random, latest) => latest + 1 },
+  },
+  {
     name: 'testsWithAllCalls',
     description: 'After the pause all calls go out at once, instead of one.',
     breaks: 'R3',

@@ -15,6 +15,7 @@ import type { Context, Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { bool, enumOf, intBetween, uint } from '../../core/schema.ts'
+import type { Random } from '../../core/seeded-random.ts'
 import { afterAnswer, afterCall, afterTimeout, type CircuitBreaker, closed } from './circuit-breaker.ts'
 import { payment, price, type RemoteCall, seatsMax, vocabulary, wireText } from './schemas.ts'
 
@@ -44,6 +45,7 @@ export interface Client {
   breaker: CircuitBreaker
   /** As the server said last. */
   seatsLeft: number | null
+  latestQuestionId: number
 }
 
 export type RemoteCallNode = Server | Client
@@ -81,6 +83,9 @@ export const remoteCallDecisions = {
 
   /** A payment and its key are saved together. */
   seatsAfterRestart: (seats: readonly Seat[]): readonly Seat[] => seats,
+
+  /** Random, so that an answer to a question from before a crash matches none of the new ones. */
+  questionId: (random: Random, _latest: number): number => random.between(0, 2 ** 32),
 
   /** Without an answer nobody knows whether the order was paid. */
   isFailedAfterTimeout: (): boolean => false,
@@ -130,7 +135,14 @@ export function remoteCall(
       },
 
       client: {
-        start: () => ({ role: 'client', orders: new Map(), calls: new Map(), breaker: closed, seatsLeft: null }),
+        start: () => ({
+          role: 'client',
+          orders: new Map(),
+          calls: new Map(),
+          breaker: closed,
+          seatsLeft: null,
+          latestQuestionId: 0,
+        }),
 
         onRequest: {
           /** Whoever asks again while an order is open sends it again at once. */
@@ -145,8 +157,8 @@ export function remoteCall(
           seatsLeft(node, _ask, ticket, ctx) {
             if (node.calls.size >= openCallsMax || !decisions.canCall(node.breaker))
               return answerWithoutServer(node, ticket, ctx)
-            // Random, so that an answer to a question from before a crash matches none of the new ones.
-            const id = `seats.${ctx.random.between(0, 2 ** 32)}`
+            node.latestQuestionId = decisions.questionId(ctx.random, node.latestQuestionId)
+            const id = `seats.${node.latestQuestionId}`
             call(node, { id, method: 'seatsLeft' }, { type: 'seatsLeft', ticket }, ctx)
           },
         },

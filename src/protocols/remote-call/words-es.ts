@@ -45,6 +45,8 @@ export const words: LabTexts = {
     sharesKeys: 'El servidor mira la clave, y no quién la envió.',
     checksSeatsFirst: 'El servidor dice «agotado» antes de mirar si el pedido ya tiene asiento.',
     takesSilenceForNo: 'Un cliente que no recibe respuesta dice que el pedido ha fallado.',
+    countsFromOne:
+      'Tras una caída, un cliente vuelve a empezar por la pregunta número 1, y toma una respuesta tardía por una nueva.',
     testsWithAllCalls: 'Después de la pausa salen todas las llamadas a la vez, en lugar de una.',
     staysOpen: 'El cortacircuitos nunca vuelve a dejar pasar una llamada.',
     waitsNoLonger: 'Un cliente no espera más tras el tercer fallo que tras el primero.',

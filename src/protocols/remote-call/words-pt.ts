@@ -45,6 +45,8 @@ export const words: LabTexts = {
     sharesKeys: 'O servidor olha a chave, e não quem a enviou.',
     checksSeatsFirst: 'O servidor diz “esgotado” antes de olhar se o pedido já tem lugar.',
     takesSilenceForNo: 'Um cliente que não recebe resposta diz que o pedido falhou.',
+    countsFromOne:
+      'Depois de uma queda, um cliente recomeça pela pergunta número 1, e toma uma resposta atrasada por uma nova.',
     testsWithAllCalls: 'Depois da pausa saem todas as chamadas de uma vez, em vez de uma.',
     staysOpen: 'O disjuntor nunca mais deixa passar uma chamada.',
     waitsNoLonger: 'Um cliente não espera mais depois da terceira falha do que depois da primeira.',
