@@ -33,8 +33,14 @@ export const partitionedLogDecisions = {
 
   isLagging: (lagMs: number, timeoutMs: number): boolean => lagMs > timeoutMs,
 
-  /** `neededOffset`: what is before it may have been acknowledged, by this leader or an earlier one. */
-  mayJoin: (endOffset: number, neededOffset: number): boolean => endOffset >= neededOffset,
+  /** An earlier leader may have acknowledged more than the high watermark of this one shows (KAFKA-7128). */
+  mayJoin: (
+    endOffset: number,
+    leader: { readonly highWatermark: number; readonly epochStartOffset: number },
+  ): boolean => endOffset >= Math.max(leader.highWatermark, leader.epochStartOffset),
+
+  /** Under another leader, followers may have truncated their logs. */
+  endOffsetsInNewEpoch: (_known: Map<PeerId, number>): Map<PeerId, number> => new Map(),
 
   mayLead: (replica: PeerId, inSync: readonly PeerId[]): boolean => inSync.includes(replica),
 

@@ -1,6 +1,6 @@
 // The lab of the partitioned log.
 
-import { defaultFaultSchedule } from '../../faults/fault-schedule.ts'
+import { quickRestartFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
@@ -10,7 +10,7 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
-  faultSchedule: defaultFaultSchedule,
+  faultSchedule: quickRestartFaultSchedule,
   variedOptions: {
     delivery: ['atLeastOnce', 'exactlyOnce', 'atMostOnce'],
     readBy: ['group', 'group', 'group', 'everybody'],

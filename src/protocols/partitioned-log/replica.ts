@@ -13,7 +13,7 @@ export interface Replica {
   readonly role: 'replica'
   saved: SavedByRole<'replica'>
   /** At the leader: how many of its entries each follower has. */
-  readonly endOffsets: Map<PeerId, number>
+  endOffsets: Map<PeerId, number>
   /** At the leader: when each follower last had all of them. */
   readonly caughtUpMs: Map<PeerId, number>
   /** At the leader: the senders that wait for the high watermark, by offset. */
@@ -92,7 +92,7 @@ export function replicaHandlers(
         const isNewEpoch = state.epoch !== node.saved.state.epoch
         save(node, { state, proposal: null }, ctx)
         if (isNewEpoch) {
-          node.endOffsets.clear()
+          node.endOffsets = decisions.endOffsetsInNewEpoch(node.endOffsets)
           node.caughtUpMs.clear()
           abandonWaiting(node, notLeader, ctx)
           if (isLeader(node, ctx)) ctx.emit({ type: 'becameLeader', epoch: state.epoch })
@@ -153,8 +153,7 @@ export function replicaHandlers(
     const { state, entries, highWatermark } = node.saved
     node.endOffsets.set(follower, Math.max(offset, node.endOffsets.get(follower) ?? 0))
     const epochStartOffset = entriesUpToEpoch(entries, state.epoch - 1).length
-    const isJoining =
-      !state.inSync.includes(follower) && decisions.mayJoin(offset, Math.max(highWatermark, epochStartOffset))
+    const isJoining = !state.inSync.includes(follower) && decisions.mayJoin(offset, { highWatermark, epochStartOffset })
     if (isJoining || offset === entries.length) node.caughtUpMs.set(follower, ctx.nowMs)
     if (isJoining) propose(node, [...state.inSync, follower], ctx)
     advanceHighWatermark(node, ctx)

@@ -30,6 +30,7 @@ export const words: LabTexts = {
     'all-confirm': 'Todos confirman',
     'nobody-confirms': 'Nadie confirma',
     'followers-lag': 'Seguidores atrasados',
+    'laggard-returns': 'Vuelve un rezagado',
     'unclean-election': 'Elección sucia',
     'busy-replicas': 'Réplicas ocupadas',
   },
@@ -51,6 +52,8 @@ export const words: LabTexts = {
     'nobody-confirms':
       'Los remitentes no esperan respuesta (acks=0), y por eso no se enteran de que el líder ha cambiado.',
     'followers-lag': 'Un seguidor se duerme, y después el otro. Al menos dos réplicas deben estar al día.',
+    'laggard-returns':
+      'Un seguidor rezagado vuelve con un líder nuevo, que aún no sabe que la última nota está confirmada.',
     'unclean-election': 'Todas las réplicas al día se caen, y una que no está al día puede llegar a líder.',
     'busy-replicas': 'Tres personas envían notas a una cola con tres réplicas, y la leen.',
   },
@@ -67,6 +70,9 @@ export const words: LabTexts = {
     electsAnybody: 'El controlador elige también una réplica que no está al día.',
     shrinksAlone: 'El líder deja de esperar a un seguidor antes de que el controlador lo acepte.',
     rejoinsAtOnce: 'Un seguidor vuelve a contar como al día en cuanto pide notas.',
+    rejoinsAtTheWatermark:
+      'Un seguidor vuelve a contar como al día en la marca de agua de un líder nuevo, aunque el anterior confirmó más.',
+    trustsOldOffsets: 'Un líder elegido de nuevo cree que sus seguidores aún tienen lo que tenían antes.',
     comparesLengths:
       'Un seguidor conserva las notas de un líder anterior, salvo que su registro sea más largo que el del nuevo.',
     showsEverything: 'Los lectores reciben también las notas que están más allá de la marca de agua.',
@@ -177,6 +183,11 @@ export const words: LabTexts = {
     'returns-to-the-set': {
       title: 'Al día',
       caption: '{n4} despierta, y recoge lo que le falta. Solo entonces vuelve a estar al día, y puede ser elegido.',
+    },
+    'watermark-is-behind': {
+      title: 'No basta',
+      caption:
+        '{n4} tiene todas las notas hasta la marca de agua de {n3}, pero no la nota confirmada de {Mia}. Por eso aún no está al día.',
     },
     'laggard-leads': {
       title: 'Al final, perdida',

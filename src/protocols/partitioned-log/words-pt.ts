@@ -30,6 +30,7 @@ export const words: LabTexts = {
     'all-confirm': 'Todos confirmam',
     'nobody-confirms': 'Ninguém confirma',
     'followers-lag': 'Seguidores atrasados',
+    'laggard-returns': 'Um atrasado volta',
     'unclean-election': 'Eleição suja',
     'busy-replicas': 'Réplicas ocupadas',
   },
@@ -47,6 +48,8 @@ export const words: LabTexts = {
     'all-confirm': 'O mesmo, mas o líder só confirma um bilhete quando todas as réplicas em dia o têm (acks=all).',
     'nobody-confirms': 'Os remetentes não esperam resposta (acks=0), e por isso não ficam sabendo que o líder mudou.',
     'followers-lag': 'Um seguidor adormece, e depois o outro. Ao menos duas réplicas precisam estar em dia.',
+    'laggard-returns':
+      'Um seguidor atrasado volta para um novo líder, que ainda não sabe que o último bilhete está confirmado.',
     'unclean-election': 'Todas as réplicas em dia caem, e uma que não está em dia pode virar líder.',
     'busy-replicas': 'Três pessoas enviam bilhetes a uma fila com três réplicas, e a leem.',
   },
@@ -63,6 +66,9 @@ export const words: LabTexts = {
     electsAnybody: 'O controlador elege também uma réplica que não está em dia.',
     shrinksAlone: 'O líder deixa de esperar por um seguidor antes de o controlador concordar.',
     rejoinsAtOnce: 'Um seguidor volta a contar como em dia assim que pede bilhetes.',
+    rejoinsAtTheWatermark:
+      'Um seguidor volta a contar como em dia na marca d’água de um novo líder, embora o anterior tenha confirmado mais.',
+    trustsOldOffsets: 'Um líder eleito de novo acredita que seus seguidores ainda têm o que tinham antes.',
     comparesLengths:
       'Um seguidor mantém os bilhetes de um líder anterior, a não ser que seu log seja mais longo que o do novo.',
     showsEverything: 'Os leitores recebem também os bilhetes que estão além da marca d’água.',
@@ -168,6 +174,11 @@ export const words: LabTexts = {
     'returns-to-the-set': {
       title: 'Em dia',
       caption: '{n4} acorda, e busca o que lhe falta. Só então volta a estar em dia, e pode ser eleito.',
+    },
+    'watermark-is-behind': {
+      title: 'Não basta',
+      caption:
+        '{n4} tem todos os bilhetes até a marca d’água de {n3}, mas não o bilhete confirmado de {Mia}. Por isso ainda não está em dia.',
     },
     'laggard-leads': {
       title: 'Perdido, afinal',

@@ -171,6 +171,28 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
     ],
   },
   {
+    name: 'laggard-returns',
+    description:
+      'A follower that lags returns to a new leader, which does not know yet that the latest note is confirmed.',
+    ...threeReplicas,
+    options: replicated,
+    script: [...n4FallsBehind, fault(7_200, 'resume', n4), fault(9_200, 'resume', n4)],
+    triggeredFaults: [
+      { when: confirmsMia, afterMs: 100, fault: crash },
+      { when: { node: n3, receives: 'fetch' }, afterMs: 1, fault: () => ({ type: 'pause', node: n4 }) },
+    ],
+    keyMoments: [
+      {
+        name: 'watermark-is-behind',
+        title: 'Not enough',
+        caption:
+          '{n4} has all notes up to the high watermark of {n3}, but not the confirmed note of {Mia}. So it is not in sync yet.',
+        when: { node: n3, receives: 'fetch' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
     name: 'unclean-election',
     description: 'All in-sync replicas crash, and a replica that is not in sync may become the leader.',
     ...threeReplicas,
