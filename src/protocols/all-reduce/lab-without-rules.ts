@@ -7,7 +7,7 @@ import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({
   name: 'all-reduce',
-  title: 'All-reduce: learning together',
+  title: 'All-reduce: ring or star?',
   description: 'On a ring everybody carries the same, however many they are. In a star one carries all.',
   protocol: allReduce,
   ...options,

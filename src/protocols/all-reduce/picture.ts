@@ -1,118 +1,143 @@
-// The picture of all-reduce: how many laptops have added theirs to each part, and who carries how much.
+// The picture of all-reduce: the laptops on their ring or in their star, what each sends, and the figures of both topologies.
 
-import type { PeerId } from '../../core/ids.ts'
+import type { Message } from '../../core/protocol.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
-import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
-import type { PictureCell } from '../../pictures/model/marks.ts'
+import type { NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
+import type { DiagramNode, PictureMessage } from '../../pictures/model/marks.ts'
+import type { MetricPart, NetworkPart, SwarmPart } from '../../pictures/model/parts.ts'
 import { modelSize, recognise } from './perceptron.ts'
-import { type AllReduceNode, type AllReduceOptions, partAt } from './protocol.ts'
+import type { AllReduceNode, AllReduceOptions } from './protocol.ts'
 import type { AllReduce } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
-  recognised: ['of {count} digits recognised', 'de {count} cifras reconocidas', 'de {count} algarismos reconhecidos'],
-  carried: [
-    'models sent by the busiest laptop, in each round',
-    'modelos que envía el portátil más ocupado, por ronda',
-    'modelos que o notebook mais ocupado envia, por rodada',
+  recognised: [
+    'of {count} digits recognised so far',
+    'de {count} cifras reconocidas hasta ahora',
+    'de {count} algarismos reconhecidos até agora',
   ],
-  knows: ['recognises {count}', 'reconoce {count}', 'reconhece {count}'],
+  busiest: [
+    'Models sent by the busiest laptop',
+    'Modelos que envía el más ocupado',
+    'Modelos que o mais ocupado envia',
+  ],
+  onRing: ['on a ring', 'en anillo', 'em anel'],
+  inStar: ['in a star', 'en estrella', 'em estrela'],
+  sends: ['sends {models}', 'envía {models}', 'envia {models}'],
   drew: ['drew {digits}', 'dibujó {digits}', 'desenhou {digits}'],
-  modelPart: ['part {number}', 'parte {number}', 'parte {number}'],
-  wholeModel: ['whole model', 'modelo entero', 'modelo inteiro'],
   added: ['{added} of {count}', '{added} de {count}', '{added} de {count}'],
 }
 
-interface Memory {
-  /** Numbers that each laptop has sent. */
-  readonly sent: Map<string, number>
+/** More do not fit into a network part. */
+const placedNodesMax = 20
+
+interface Traffic {
+  numbersSent: number
   rounds: number
-  /** Laptops between two rounds. They show the complete sum, although their state is that of the next round already. */
-  readonly pausing: Set<string>
+  /** The average at the end of its latest round. */
+  modelsPerRound: number | null
 }
 
-export const picture: ProtocolPicture<AllReduce, AllReduceNode, Memory> = {
-  memory: () => ({ sent: new Map(), rounds: 0, pausing: new Set() }),
+export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Traffic>> = {
+  memory: () => new Map(),
 
   observe(memory, event) {
     if (event.type !== 'step') return
-    if (event.input.type === 'timer') memory.pausing.delete(event.node)
-    for (const effect of event.effects) {
-      if (effect.type === 'emit' && effect.event.type === 'learned') {
-        memory.rounds = Math.max(memory.rounds, effect.event.round)
-        memory.pausing.add(event.node)
-      }
-      if (effect.type !== 'send') continue
-      const { message } = effect
-      const values =
-        message.type === 'addUp'
-          ? message.values
-          : message.type === 'getPartReply' || message.type === 'addUpReply'
-            ? message.answer.values
-            : null
-      memory.sent.set(event.node, (memory.sent.get(event.node) ?? 0) + (values?.length ?? 0))
-    }
+    const traffic = memory.get(event.node) ?? { numbersSent: 0, rounds: 0, modelsPerRound: null }
+    memory.set(event.node, traffic)
+    for (const effect of event.effects) if (effect.type === 'send') traffic.numbersSent += numbersIn(effect.message)
+    if (!event.effects.some(effect => effect.type === 'emit' && effect.event.type === 'learned')) return
+    traffic.rounds++
+    traffic.modelsPerRound = traffic.numbersSent / modelSize / traffic.rounds
   },
 
   draw({ nodes, messages, memory, text, ...moment }) {
     const { topology } = moment.options as AllReduceOptions
+    const count = nodes.length
     const drawings = nodes.flatMap(({ state }) => state?.saved.drawings ?? [])
-    const knownTo = ({ saved: { weights } }: AllReduceNode) =>
-      drawings.filter(({ pixels, digit }) => recognise(weights, pixels) === digit).length
-    const known = nodes.map(({ state }) => (state === undefined ? 0 : knownTo(state)))
-    const models = Math.max(0, ...memory.sent.values()) / modelSize / Math.max(1, memory.rounds)
-    const stateOf = new Map(nodes.map(({ id, state }) => [id as string, state]))
-    const partCount = Math.max(0, ...nodes.map(({ state }) => state?.current.members.length ?? 0))
-    const columns =
-      topology === 'star'
-        ? [text('wholeModel')]
-        : Array.from({ length: partCount }, (_, index) => text('modelPart', { number: index + 1 }))
+    const knownTo = ({ state }: NodeMoment<AllReduceNode>) =>
+      drawings.filter(({ pixels, digit }) => state && recognise(state.saved.weights, pixels) === digit).length
 
     return {
-      node({ state }) {
-        if (state === undefined) return {}
-        const digits = [...new Set(state.saved.drawings.map(({ digit }) => digit))].sort().join(', ')
-        const caption = text('knows', { count: knownTo(state) })
-        return digits === '' ? { caption } : { caption: `${text('drew', { digits })}; ${caption}` }
+      node({ id, state }) {
+        const digits = [...new Set(state?.saved.drawings.map(({ digit }) => digit))].sort().join(', ')
+        const models = memory.get(id)?.modelsPerRound ?? null
+        return {
+          hue: topology === 'star' && id === nodes[0]!.id ? 'vermillion' : 'blue',
+          ...(models !== null && { caption: text('sends', { models: toTenths(models) }) }),
+          ...(digits !== '' && { detail: text('drew', { digits }) }),
+        }
       },
 
       cluster: signs => ({
-        type: 'column',
+        type: 'row',
         parts: [
+          networkOf(signs),
           {
-            type: 'row',
+            type: 'column',
+            title: text('busiest'),
             parts: [
-              { type: 'metric', value: Math.max(...known), text: text('recognised', { count: drawings.length }) },
-              { type: 'metric', value: Math.round(10 * models) / 10, text: text('carried') },
+              { type: 'row', parts: [busiestIn('ring'), busiestIn('star')] },
+              {
+                type: 'metric',
+                text: `${Math.max(0, ...nodes.map(knownTo))} ${text('recognised', { count: drawings.length })}`,
+              },
             ],
-          },
-          {
-            type: 'cells',
-            columns,
-            rows: signs.map(sign => ({ header: sign, cells: partsOf(stateOf.get(sign.id), sign.id) })),
-            messages: messages.map(({ id, from, to, progress, isLost }) => ({ id, from, to, progress, isLost })),
           },
         ],
       }),
     }
 
-    /** So many laptops have added theirs. */
-    function cellOf(added: number, count: number): PictureCell {
-      const shown = text('added', { added, count })
-      if (added === count) return { text: shown, hue: 'green' }
-      return added > 1 ? { text: shown, hue: 'blue' } : { text: shown, status: 'pending' }
+    /** Measured for the topology of this run once a round is complete; else by the formulas of the README. */
+    function busiestIn(shown: AllReduceOptions['topology']): MetricPart {
+      const measured = shown === topology ? nodes.flatMap(({ id }) => memory.get(id)?.modelsPerRound ?? []) : []
+      const expected = shown === 'ring' ? (2 * (count - 1)) / count : count - 1
+      const value = toTenths(measured.length > 0 ? Math.max(...measured) : expected)
+      return shown === 'ring'
+        ? { type: 'metric', value, text: text('onRing'), hue: 'blue' }
+        : { type: 'metric', value, text: text('inStar'), hue: 'vermillion' }
     }
 
-    function partsOf(node: AllReduceNode | undefined, id: string): readonly PictureCell[] {
-      if (node === undefined) return []
-      const { members, step } = node.current
-      const count = members.length
-      if (memory.pausing.has(id) && node.previous !== null) return columns.map(() => cellOf(count, count))
-      if (topology === 'star') return [cellOf(node.collected.size + 1, count)]
-      const added = Array<number>(count).fill(1)
-      const place = members.indexOf(id as PeerId)
-      for (let taken = 0; taken < step; taken++) added[partAt(place, taken, count)] = Math.min(count, taken + 2)
-      return added.map(number => cellOf(number, count))
+    function networkOf(signs: readonly DiagramNode[]): NetworkPart | SwarmPart {
+      const inFlight = messages
+        .filter(({ body }) => numbersIn(body) > 0)
+        .map(({ body: _, ...message }): PictureMessage => ({ ...message, hue: 'blue' }))
+      if (count > placedNodesMax) return { type: 'swarm', nodes: signs, messages: inFlight }
+      return {
+        type: 'network',
+        nodes: signs.map((sign, index) => ({ ...sign, ...placeOf(index) })),
+        messages: [...nodes.flatMap(linksOf), ...inFlight],
+        aspectRatio: 1.25,
+      }
+    }
+
+    /** No spoke of a star of five crosses the caption below its middle. */
+    function placeOf(index: number): { readonly x: number; readonly y: number; readonly isCaptionAbove?: boolean } {
+      if (topology === 'star' && index === 0) return { x: 50, y: 50 }
+      const angle = 2 * Math.PI * (topology === 'star' ? (index - 0.5) / (count - 1) : index / count)
+      return {
+        x: 50 + 40 * Math.sin(angle),
+        y: (topology === 'star' ? 50 : 54) - 33 * Math.cos(angle),
+        isCaptionAbove: Math.cos(angle) > 0,
+      }
+    }
+
+    /** On a ring, a link says how many laptops have added theirs to the part that is passed on next. */
+    function linksOf(node: NodeMoment<AllReduceNode>, index: number): readonly PictureMessage[] {
+      const next = nodes[topology === 'star' ? 0 : (index + 1) % count]!
+      if (next === node || node.status === 'down' || next.status === 'down') return []
+      const link = { id: `link ${node.id}`, from: node.id, to: next.id }
+      if (topology === 'star')
+        return [link, { id: `link to ${node.id}`, from: next.id, to: node.id, hue: 'vermillion' }]
+      const step = node.state?.current.step ?? 0
+      return [step === 0 ? link : { ...link, text: text('added', { added: Math.min(count, step + 1), count }) }]
     }
   },
 }
+
+function numbersIn(message: Message<AllReduce>): number {
+  if (message.type === 'addUp') return message.values.length
+  return message.type === 'getPartReply' || message.type === 'addUpReply' ? (message.answer.values?.length ?? 0) : 0
+}
+
+const toTenths = (value: number): number => Math.round(10 * value) / 10

@@ -256,6 +256,6 @@ function roundFor({ round, weights, drawings }: Durable<AllReduce>, ctx: AllRedu
 }
 
 /** On a ring, the part that a laptop receives in a step. */
-export const partAt = (place: number, step: number, count: number): number => (place - 1 - step + 2 * count) % count
+const partAt = (place: number, step: number, count: number): number => (place - 1 - step + 2 * count) % count
 
 const modelOf = ({ saved: { round, weights } }: AllReduceNode): Model => ({ round, weights })

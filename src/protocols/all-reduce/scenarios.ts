@@ -68,16 +68,17 @@ export const scenarios: readonly Scenario<AllReduce, AllReduceOptions>[] = [
         title: 'Round and round',
         caption:
           'Each laptop splits its corrections to the model into five parts, which go around the ring. “3 of 5”: three laptops have added theirs to that part.',
-        when: { receives: 'getPart' },
-        count: 31,
+        when: { receives: 'getPart', fields: { step: 2 } },
+        isAboutAll: true,
       },
       {
         name: 'all-add-up-the-same',
-        title: 'The same for all',
+        title: 'Ring or star',
         caption:
-          'Once around to add up, and once more to copy: all have the same sum. Each has sent less than two models, as it would on any ring.',
+          'The laptops share a model: 250 numbers that recognise digits. On a ring, each sends under two models per round, however many join. In a star, one sends to everybody.',
         when: { emits: 'learned' },
-        count: 10,
+        count: 5,
+        isOpening: true,
       },
       {
         name: 'all-ten',
@@ -85,7 +86,6 @@ export const scenarios: readonly Scenario<AllReduce, AllReduceOptions>[] = [
         caption: 'After some rounds each laptop recognises all ten digits. Eight of them it has never seen.',
         when: { emits: 'learned', fields: { round: 15 } },
         count: 5,
-        isOpening: true,
       },
     ],
   },

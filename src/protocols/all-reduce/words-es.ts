@@ -3,7 +3,7 @@
 import type { LabTexts } from '../../lab/texts.ts'
 
 export const words: LabTexts = {
-  title: 'All-reduce: aprender juntos',
+  title: 'All-reduce: ¿anillo o estrella?',
   says: 'En un anillo todos cargan lo mismo, por muchos que sean. En una estrella uno carga con todo.',
   rules: {
     R1: 'Tras cada ronda todos han aprendido lo que un solo portátil aprendería de todos los dibujos.',
@@ -50,9 +50,9 @@ export const words: LabTexts = {
         'Cada portátil divide sus correcciones al modelo en cinco partes, que recorren el anillo. «3 de 5»: tres portátiles han sumado las suyas a esa parte.',
     },
     'all-add-up-the-same': {
-      title: 'Lo mismo para todos',
+      title: 'Anillo o estrella',
       caption:
-        'Una vuelta para sumar, y otra para copiar: todos tienen la misma suma. Cada uno envió menos de dos modelos, como en cualquier anillo.',
+        'Comparten un modelo: 250 números que reconocen cifras. En anillo, cada portátil envía menos de dos modelos por ronda, sean cuantos sean. En estrella, uno envía a todos.',
     },
     'all-ten': {
       title: 'Las diez',

@@ -3,7 +3,7 @@
 import type { LabTexts } from '../../lab/texts.ts'
 
 export const words: LabTexts = {
-  title: 'All-reduce: aprender juntos',
+  title: 'All-reduce: anel ou estrela?',
   says: 'Em um anel todos carregam o mesmo, por mais que sejam. Em uma estrela um carrega tudo.',
   rules: {
     R1: 'Depois de cada rodada todos aprenderam o que um só notebook aprenderia com todos os desenhos.',
@@ -50,9 +50,9 @@ export const words: LabTexts = {
         'Cada notebook divide suas correções do modelo em cinco partes, que percorrem o anel. “3 de 5”: três notebooks somaram as suas a essa parte.',
     },
     'all-add-up-the-same': {
-      title: 'O mesmo para todos',
+      title: 'Anel ou estrela',
       caption:
-        'Uma volta para somar, e outra para copiar: todos têm a mesma soma. Cada um enviou menos de dois modelos, como em qualquer anel.',
+        'Eles compartilham um modelo: 250 números que reconhecem algarismos. Em anel, cada notebook envia menos de dois modelos por rodada, sejam quantos forem. Em estrela, um envia a todos.',
     },
     'all-ten': {
       title: 'Todos os dez',

@@ -275,9 +275,9 @@ const scripts: Readonly<Record<string, Script>> = {
     insight: 'on a ring nobody carries more than others, and in a star one carries all',
     query: 'scenario=around-the-ring',
     async follow(page, lab) {
-      await expect(lab.locator('swarm-picture')).toContainText(/1\.6\s*models sent by the busiest laptop/) // the lab opens there
+      await expect(lab.locator('swarm-picture')).toContainText(/1\.6\s*on a ring\s*4\s*in a star/) // the lab opens there
       await chooseScenario(page, lab, 'All to one', 'all-to-one')
-      await expect(lab.locator('swarm-picture')).toContainText(/4\s*models sent by the busiest laptop/)
+      await expect(lab.locator('swarm-picture')).toContainText(/sends 4/)
     },
   },
   fallacies: {
