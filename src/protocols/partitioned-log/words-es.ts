@@ -143,7 +143,8 @@ export const words: LabTexts = {
     },
     'confirmed-and-lost': {
       title: 'Perdida',
-      caption: '{n2} se ha caído, y {n1} ha hecho líder a {n3}. La nota de {Mia} estaba confirmada, y se ha perdido.',
+      caption:
+        '{n2} cayó; {n3} abre otra época: el mandato de un líder. La nota de {Mia} estaba confirmada, y se pierde. Esperar a todas las réplicas (acks=all) lo evita.',
     },
     'old-leader-truncates': {
       title: 'Borrada',
@@ -163,12 +164,12 @@ export const words: LabTexts = {
     'confirmed-and-kept': {
       title: 'Conservada',
       caption:
-        '{n2} se ha caído. {n1} elige entre las réplicas al día, así que el nuevo líder {n3} tiene la nota de {Mia}.',
+        '{n2} solo confirmó lo que tenían todas las réplicas al día (acks=all), y se cayó. Así {n3} tiene la nota de {Mia}. Cada líder nuevo abre una época nueva.',
     },
     'sent-to-a-follower': {
       title: 'Nunca guardada',
       caption:
-        '{Mia} sigue enviando a {n2}, que ya no lidera. Todas las réplicas funcionan, ninguna tiene su nota, y ella no se entera.',
+        '{Mia} toma «enviada» por «confirmada» (acks=0), sin esperar a todas las réplicas (acks=all). Pero {n2} ya no lidera: nadie tiene su nota, y ella no se entera.',
     },
     'leaves-the-set': {
       title: 'Atrasado',

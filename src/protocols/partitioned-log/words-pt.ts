@@ -137,7 +137,8 @@ export const words: LabTexts = {
     },
     'confirmed-and-lost': {
       title: 'Perdido',
-      caption: '{n2} caiu, e {n1} fez de {n3} o líder. O bilhete de {Mia} estava confirmado, e se perdeu.',
+      caption:
+        '{n2} caiu; {n3} abre outra época: o mandato de um líder. O bilhete de {Mia} estava confirmado, e se perdeu. Esperar todas as réplicas (acks=all) evita isso.',
     },
     'old-leader-truncates': {
       title: 'Apagado',
@@ -155,12 +156,13 @@ export const words: LabTexts = {
     },
     'confirmed-and-kept': {
       title: 'Mantido',
-      caption: '{n2} caiu. {n1} escolhe entre as réplicas em dia, então o novo líder {n3} tem o bilhete de {Mia}.',
+      caption:
+        '{n2} só confirmou o que todas as réplicas em dia tinham (acks=all), e caiu. Assim {n3} tem o bilhete de {Mia}. Cada novo líder abre uma nova época.',
     },
     'sent-to-a-follower': {
       title: 'Nunca guardado',
       caption:
-        '{Mia} ainda envia a {n2}, que não lidera mais. Todas as réplicas funcionam, nenhuma tem seu bilhete, e ela não fica sabendo.',
+        '{Mia} toma “enviado” por “confirmado” (acks=0), sem esperar todas as réplicas (acks=all). Mas {n2} não lidera mais: ninguém tem seu bilhete, e ela não fica sabendo.',
     },
     'leaves-the-set': {
       title: 'Atrasado',

@@ -75,8 +75,10 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
       {
         name: 'confirmed-and-lost',
         title: 'Lost',
-        caption: '{n2} has crashed, and {n1} has made {n3} the leader. The note of {Mia} was confirmed, and is lost.',
+        caption:
+          '{n2} crashed; {n3} begins a new epoch: a leader’s time in office. The note of {Mia} was confirmed, and is lost. Waiting for all replicas (acks=all) prevents that.',
         when: { emits: 'becameLeader' },
+        brokenRule: 'R8',
         isOpening: true,
       },
       {
@@ -112,8 +114,9 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
         name: 'confirmed-and-kept',
         title: 'Kept',
         caption:
-          '{n2} has crashed. {n1} chooses among the in-sync replicas, so the new leader {n3} has the note of {Mia}.',
-        when: { node: n3, receives: 'fetch' },
+          '{n2} confirmed only what all in-sync replicas had (acks=all), and crashed. So {n3} has the note of {Mia}. Each new leader begins a new epoch.',
+        // The offset in this answer shows that the note of Mia is in the log before it.
+        when: { node: n3, emits: 'acknowledged', fields: { name: 'Ben' } },
         isOpening: true,
       },
     ],
@@ -135,7 +138,7 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
         name: 'sent-to-a-follower',
         title: 'Never stored',
         caption:
-          '{Mia} still sends to {n2}, which no longer leads. All replicas run, none has her note, and she does not learn it.',
+          '{Mia} takes “sent” for “confirmed” (acks=0), instead of waiting for all replicas (acks=all). But {n2} no longer leads: nobody has her note, and she never learns it.',
         when: { emits: 'discarded' },
         isOpening: true,
       },
@@ -154,6 +157,7 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
         caption:
           '{n4} has lagged for too long, and is no longer in sync. Now two copies are enough to confirm the note of {Mia}.',
         when: confirmsMia,
+        isAboutAll: true,
         isOpening: true,
       },
       {
@@ -211,6 +215,7 @@ export const replicationScenarios: readonly ReplicationScenario[] = [
         caption:
           'Only {n4} is left, and leads without the confirmed note of {Mia}. A clean election would wait for {n2} or {n3}, however long.',
         when: { emits: 'becameLeader' },
+        brokenRule: 'R8',
         isOpening: true,
       },
     ],
