@@ -3,7 +3,8 @@
 import type { Ticket } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
-import type { CellStatus, Hue, PictureCell } from '../../pictures/model/marks.ts'
+import type { CellStatus, DiagramNode, Hue, PictureCell } from '../../pictures/model/marks.ts'
+import type { CellsPart, MetricPart } from '../../pictures/model/parts.ts'
 import type { Letter } from './mailbox.ts'
 import { type ActorNode, type Cook, roles } from './node-state.ts'
 import type { ActorOptions } from './protocol.ts'
@@ -82,7 +83,11 @@ export const picture: ProtocolPicture<Actors, ActorNode, { readonly guests: Gues
         }
       },
 
-      cluster: signs => ({
+      cluster: signs => ({ type: 'column', parts: [tableOf(signs), legend()] }),
+    }
+
+    function tableOf(signs: readonly DiagramNode[]): CellsPart {
+      return {
         type: 'cells',
         rows: [
           {
@@ -99,7 +104,16 @@ export const picture: ProtocolPicture<Actors, ActorNode, { readonly guests: Gues
           isLost,
           ...(body.type === 'failed' && { hue: 'vermillion' as const }),
         })),
-      }),
+      }
+    }
+
+    /** A phone has no room for the roles beside the nodes. */
+    function legend(): MetricPart {
+      const ids = nodes.map(({ id }) => id)
+      const entries = [...new Set(ids.map(id => roles.of(id)))].map(
+        role => `${roles.in(role, ids).join(', ')}: ${text(role)}`,
+      )
+      return { type: 'metric', text: entries.join(' · ') }
     }
 
     function cellOfGuest({ dish, plate }: Guest): PictureCell {

@@ -4,7 +4,7 @@ import type { PeerId } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
-import type { CellRow } from '../../pictures/model/parts.ts'
+import type { CellRow, CellsPart } from '../../pictures/model/parts.ts'
 import type { MapReduceNode } from './node-state.ts'
 import { coordinator, roles } from './protocol.ts'
 import type { MapReduce } from './schemas.ts'
@@ -36,7 +36,10 @@ export const picture: ProtocolPicture<MapReduce, MapReduceNode> = {
         return {
           type: 'column',
           parts: [
-            { type: 'nodes', nodes: signs.filter(({ id }) => !shown.has(id)) },
+            {
+              type: 'row',
+              parts: [{ type: 'nodes', nodes: signs.filter(({ id }) => !shown.has(id)) }, tableOfText(job.lines)],
+            },
             { type: 'cells', columns: job.words, rows },
           ],
         }
@@ -74,3 +77,12 @@ export const picture: ProtocolPicture<MapReduce, MapReduceNode> = {
     }
   },
 }
+
+/** A phone has no room for the lines beside their rows. */
+const tableOfText = (lines: readonly string[]): CellsPart => ({
+  type: 'cells',
+  rows: lines.map((line, index) => {
+    const cells = [{ detail: line, status: 'plain' } as const]
+    return index === 0 ? { header: '', cells } : { header: null, cells }
+  }),
+})
