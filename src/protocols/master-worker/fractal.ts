@@ -2,7 +2,7 @@
 
 export const rowCount = 12
 export const columnCount = 16
-const tileSide = 4
+export const tileSide = 4
 const tilesPerRow = columnCount / tileSide
 export const pixelsPerTile = tileSide * tileSide
 export const tileCount = (rowCount * columnCount) / pixelsPerTile

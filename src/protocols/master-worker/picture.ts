@@ -5,7 +5,7 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
 import type { CellsPart } from '../../pictures/model/parts.ts'
-import { columnCount, placeOf, rowCount } from './fractal.ts'
+import { columnCount, placeOf, rowCount, tileSide } from './fractal.ts'
 import { type MasterWorkerNode, master, roles } from './protocol.ts'
 import type { MasterWorker } from './schemas.ts'
 
@@ -19,7 +19,7 @@ export const names: DisplayNames = {
   master: ['master', 'maestro', 'mestre'],
 }
 
-/** Points that stay for so long are in the set or near its edge, and are drawn. */
+/** Points that stay for so long are in the set or near its edge, and are coloured. */
 const nearTheEdge = 6
 
 export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedMs: number; endedMs: number | null }> = {
@@ -65,23 +65,30 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
       }),
     }
 
-    /** Two rows of pixels share the height of one table row, so that numbers and caption fit on one screen. */
+    /** Two rows of pixels share the height of one table row, so that numbers and caption fit on one screen. Gaps separate the tiles. */
     function fractal(): CellsPart {
       const lines = Array.from({ length: tiles.length === 0 ? 0 : rowCount }, (_, row) =>
-        Array.from({ length: columnCount }, (_, column) => cellAt(row, column)),
+        Array.from({ length: columnCount }, (_, column) => cellAt(row, column)).flatMap((cell, column) =>
+          beginsLaterTile(column) ? [null, cell] : [cell],
+        ),
       )
       return {
         type: 'cells',
         isCompact: true,
-        rows: lines.map((cells, index) => (index % 2 === 0 ? { header: '', cells } : { header: null, cells })),
+        rows: lines.flatMap((cells, row) => [
+          ...(beginsLaterTile(row) ? [{ partition: null }] : []),
+          row % 2 === 0 ? { header: '', cells } : { header: null, cells },
+        ]),
       }
     }
 
-    function cellAt(row: number, column: number): PictureCell | null {
+    function cellAt(row: number, column: number): PictureCell {
       const { tile, pixel } = placeOf(row, column)
       const { worker, pixels } = tiles[tile]!
-      if (pixels === null) return { status: 'missing' }
-      return pixels[pixel]! < nearTheEdge ? null : { hue: worker === null ? undefined : hueOf(worker) }
+      if (pixels === null) return { status: 'unavailable' }
+      return pixels[pixel]! < nearTheEdge || worker === null ? {} : { hue: hueOf(worker) }
     }
   },
 }
+
+const beginsLaterTile = (index: number): boolean => index > 0 && index % tileSide === 0

@@ -67,7 +67,7 @@ export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] =
         name: 'fast-ones-take-more',
         title: 'Who is free',
         caption:
-          'Nobody was told that {n4} is slow. It has drawn two tiles, the others took the rest, and all are done much sooner.',
+          'Whoever is free takes the next tile. So the slow {n4} has drawn only two, the others took the rest, and all are done much sooner.',
         when: { node: master, emits: 'completed' },
         isOpening: true,
       },

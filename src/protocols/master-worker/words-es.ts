@@ -60,7 +60,7 @@ export const words: LabTexts = {
     'fast-ones-take-more': {
       title: 'Quien esté libre',
       caption:
-        'A nadie se le dijo que {n4} es lento. Ha dibujado dos teselas, los demás tomaron el resto, y todos acaban mucho antes.',
+        'Quien está libre toma la siguiente tesela. Así {n4}, que es lento, solo ha dibujado dos, los demás tomaron el resto, y todos acaban mucho antes.',
     },
     'tile-is-missing': {
       title: 'Falta una tesela',

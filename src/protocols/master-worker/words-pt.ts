@@ -59,7 +59,7 @@ export const words: LabTexts = {
     'fast-ones-take-more': {
       title: 'Quem estiver livre',
       caption:
-        'Ninguém foi avisado de que {n4} é lento. Ele desenhou duas peças, os outros pegaram o resto, e todos terminam muito antes.',
+        'Quem está livre pega a próxima peça. Assim {n4}, que é lento, desenhou só duas, os outros pegaram o resto, e todos terminam muito antes.',
     },
     'tile-is-missing': {
       title: 'Falta uma peça',
