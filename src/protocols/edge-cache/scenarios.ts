@@ -67,7 +67,8 @@ export const scenarios: readonly Scenario<EdgeCache, EdgeCacheOptions>[] = [
         name: 'still-fish',
         title: 'Still fish',
         caption: 'The kitchen makes pizza now, and the canteens still promise fish: their copies have not expired yet.',
-        when: { emits: 'published', fields: { text: 'pizza' } },
+        when: { emits: 'served', fields: { text: 'fish' } },
+        count: 13, // by then each canteen has served one wrong menu
         isOpening: true,
       },
       {

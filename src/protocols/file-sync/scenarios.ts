@@ -58,7 +58,7 @@ export const scenarios: readonly Scenario<FileSync, FileSyncOptions>[] = [
         name: 'nothing-is-the-same',
         title: 'One note more',
         caption:
-          'One note more at the front moves all others. No block is what it was, so the whole song is sent again.',
+          'One more note at the front, three letters with its space, moves all others. No block is what it was, so all 27 letters are sent.',
         when: { node: n2, emits: 'compared' },
         isOpening: true,
       },
@@ -79,7 +79,8 @@ export const scenarios: readonly Scenario<FileSync, FileSyncOptions>[] = [
       {
         name: 'all-found',
         title: 'All found',
-        caption: '{n2} finds all four, one note further on. It sends the new note, and says which blocks follow.',
+        caption:
+          '{n2} finds all four blocks, one note further on. It sends only the new note, three letters with its space, and says which blocks follow.',
         when: { node: n2, emits: 'compared' },
         isOpening: true,
       },

@@ -48,7 +48,7 @@ export const words: LabTexts = {
     'nothing-is-the-same': {
       title: 'Una nota más',
       caption:
-        'Una nota más al principio mueve todas las demás. Ningún bloque es el que era, y se envía otra vez toda la canción.',
+        'Una nota más al principio, tres letras con su espacio, desplaza las demás. Ningún bloque es el que era, así que se envían las 27 letras.',
     },
     'asks-for-checksums': {
       title: 'Sumas',
@@ -56,7 +56,8 @@ export const words: LabTexts = {
     },
     'all-found': {
       title: 'Todos están',
-      caption: '{n2} encuentra los cuatro, una nota más allá. Envía la nota nueva, y dice qué bloques siguen.',
+      caption:
+        '{n2} encuentra los cuatro bloques, una nota más allá. Solo envía la nota nueva, tres letras con su espacio, y dice qué bloques siguen.',
     },
     'second-look': {
       title: 'Mirar dos veces',

@@ -45,7 +45,7 @@ export const words: LabTexts = {
     'nothing-is-the-same': {
       title: 'Uma nota a mais',
       caption:
-        'Uma nota a mais no começo desloca todas as outras. Nenhum bloco é o que era, e a canção inteira é enviada de novo.',
+        'Uma nota a mais no início, três letras com o espaço, desloca as outras. Nenhum bloco é o que era, então as 27 letras são enviadas.',
     },
     'asks-for-checksums': {
       title: 'Somas',
@@ -53,7 +53,8 @@ export const words: LabTexts = {
     },
     'all-found': {
       title: 'Estão todos aí',
-      caption: '{n2} encontra os quatro, uma nota adiante. Envia a nota nova, e diz quais blocos vêm depois.',
+      caption:
+        '{n2} encontra os quatro blocos, uma nota adiante. Envia só a nota nova, três letras com o espaço, e diz quais blocos vêm depois.',
     },
     'second-look': {
       title: 'Olhar duas vezes',
