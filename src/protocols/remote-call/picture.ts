@@ -32,6 +32,9 @@ export const names: DisplayNames = {
 /** A shorter pause has no room for its name on a phone. */
 const labelledSeconds = 2.5
 
+/** Where the cross of a cut link is drawn, so that a message lost there adds no second one. */
+const lostAt = 0.5
+
 const [pausesMax, attemptsShownMax] = [10, 4]
 
 interface Memory extends ObservedCalls {
@@ -113,7 +116,7 @@ function draw({
       const inFlight = messages.find(
         message => message.from === from && message.to === to && message.body.text === body,
       )
-      return { id: `${from} ${id}`, from, to, progress: inFlight?.progress ?? 0.6, isLost: inFlight?.isLost ?? true }
+      return { id: `${from} ${id}`, from, to, progress: inFlight?.progress ?? lostAt, isLost: inFlight?.isLost ?? true }
     }
     const call: PictureMessage = {
       ...travelled(client, server, request, isReceived),
@@ -158,8 +161,10 @@ function draw({
     }
   }
 
+  /** The JSON has the number of the order in its id, so it is shown only where orders have numbers. */
   function tableOfWire(): CellsPart {
-    if (latestMessage === null) return { type: 'cells', rows: [{ header: '', cells: [''] }] }
+    if (latestMessage === null || attempts.every(({ key }) => key === null))
+      return { type: 'cells', rows: [{ header: '', cells: [''] }] }
     const { from, to, text } = latestMessage
     return { type: 'cells', rows: [{ header: `${from}→${to}`, cells: [{ detail: text, status: 'plain' }] }] }
   }

@@ -17,7 +17,7 @@ function drawnAt(scenario: string, moment: string) {
   return {
     messages: network.messages!.map(({ text, isLost }) => `${text}${isLost ? ' lost' : ''}`),
     attempts: rowsOf(attempts),
-    wire: rowsOf(wire).flat(),
+    wire: rowsOf(wire).flat().filter(Boolean),
   }
 }
 
@@ -25,12 +25,13 @@ test('a lost order and a lost answer look alike to the buyers', () => {
   expect(drawnAt('order-or-answer', 'both-hear-nothing')).toEqual({
     messages: ['pay 40 lost', 'pay 40', 'seat 1 lost'],
     attempts: [['nothing'], ['nothing'], ['nothing'], ['40']],
-    wire: ['{"jsonrpc":"2.0","result":1,"id":"7.1"}'],
+    wire: [],
   })
 })
 
 test('a known order is answered again, and nothing is taken', () => {
-  const { messages, attempts } = drawnAt('order-with-a-number', 'known-order')
+  const { messages, attempts, wire } = drawnAt('order-with-a-number', 'known-order')
+  expect(wire).toEqual(['{"jsonrpc":"2.0","result":1,"id":"7.2"}'])
   expect(messages).toEqual(['7: pay 40', '7: seat 2', '7: pay 40', '7: seat 1'])
   expect(attempts.slice(2)).toEqual([
     ['nothing', 'seat 1'],
