@@ -21,6 +21,7 @@ export interface Experiment {
   readonly scenario?: string
   readonly mutant?: string
   readonly nodeCount?: number
+  /** By default that of the scenario, with the time to recover from random faults. */
   readonly durationMs?: number
   readonly options?: Readonly<Record<string, unknown>>
   /** Random faults, drawn from the seed. */
@@ -81,7 +82,7 @@ export function runExperiment(experiment: Experiment): ExperimentReport {
     monitor.observe(event)
     experiment.onTraceEvent?.(event)
   })
-  const endMs = experiment.durationMs ?? scenario.durationMs
+  const endMs = durationMsOf(experiment, scenario)
   simulator.runUntil(() => experiment.stopsAtFirstViolation === true && monitor.firstBrokenRule !== null, endMs)
   const known = [...(scenario.script ?? []), ...triggeredFaults, ...(experiment.manualActions ?? []).flatMap(faultsIn)]
   return {
@@ -92,13 +93,17 @@ export function runExperiment(experiment: Experiment): ExperimentReport {
   }
 }
 
+export const durationMsOf = ({ durationMs, faultSchedule = null }: Experiment, scenario: Scenario): number =>
+  durationMs ?? plannedDurationMs(scenario, faultSchedule)
+
 /** The same run with the faults of its report as a list, instead of the random schedule from which they were drawn. */
 export function withListedFaults(experiment: Experiment, { faults }: ExperimentReport): Experiment {
   const { faultSchedule } = experiment
   if (faultSchedule == null) return experiment
   const { saveMs = faultSchedule.saveMs } = experiment
-  const plannedEndMs = prepareExperiment(experiment).simulator.endMs
-  return { ...experiment, faultSchedule: null, faults, saveMs, plannedEndMs }
+  const { simulator, scenario } = prepareExperiment(experiment)
+  const durationMs = durationMsOf(experiment, scenario)
+  return { ...experiment, faultSchedule: null, faults, saveMs, durationMs, plannedEndMs: simulator.endMs }
 }
 
 const faultsIn = ({ atMs, action }: TimedManualAction): readonly TimedFault[] =>

@@ -6,8 +6,8 @@ import type { PendingEvent } from '../simulator/pending-events.ts'
 import type { OverruledFault, Simulator } from '../simulator/simulator.ts'
 import type { ManualAction, TimedManualAction } from '../trace/manual-actions.ts'
 import type { TraceHeader } from '../trace/trace.ts'
-import { type Lab, plannedDurationMs, recoveryTimeMs } from './define-lab.ts'
-import { type Experiment, prepareExperiment } from './experiment.ts'
+import { type Lab, recoveryTimeMs } from './define-lab.ts'
+import { durationMsOf, type Experiment, prepareExperiment } from './experiment.ts'
 import { RunHistory } from './recording/run-history.ts'
 import { RuleVerdicts } from './rule-verdicts.ts'
 import type { PerformedAction, Run } from './run-interface.ts'
@@ -40,7 +40,7 @@ export class SimulatedRun<V extends Vocabulary = any, Node = any> implements Run
     this.#experiment = experiment
     this.#simulator = simulator
     this.#manualActions = [...(experiment.manualActions ?? [])]
-    this.#durationMs = experiment.durationMs ?? plannedDurationMs(scenario, experiment.faultSchedule ?? null)
+    this.#durationMs = durationMsOf(experiment, scenario)
     const saveMs = scenario.saveMs ?? experiment.saveMs ?? faultSchedule?.saveMs ?? [0, 0]
     this.history = new RunHistory({
       protocol: simulator.protocol,

@@ -2,7 +2,7 @@
 
 import type { WireValue } from '../core/wire-value.ts'
 import { type TraceHeader, traceFormatVersion } from '../trace/trace.ts'
-import { type Experiment, prepareExperiment } from './experiment.ts'
+import { durationMsOf, type Experiment, prepareExperiment } from './experiment.ts'
 
 export function traceHeaderOf(
   experiment: Experiment,
@@ -22,7 +22,7 @@ export function traceHeaderOf(
     manualActions: experiment.manualActions ?? [],
     saveMs: experiment.saveMs ?? null,
     isWithoutClients: experiment.isWithoutClients ?? false,
-    durationMs: experiment.durationMs ?? scenario.durationMs,
+    durationMs: durationMsOf(experiment, scenario),
     ...(experiment.plannedEndMs === undefined ? {} : { plannedEndMs: experiment.plannedEndMs }),
     backend: 'simulated',
   }

@@ -11,7 +11,7 @@ import { deriveSeed, SeededRandom } from '../../src/core/seeded-random.ts'
 import { digest, RunningDigest } from '../../src/core/state-digest.ts'
 import { wireValue } from '../../src/core/wire-value.ts'
 import { defaultFaultSchedule } from '../../src/faults/fault-schedule.ts'
-import type { Lab } from '../../src/lab/define-lab.ts'
+import { baseScenarioOf, type Lab } from '../../src/lab/define-lab.ts'
 import { runExperiment } from '../../src/lab/experiment.ts'
 import { worstFaultScheduleOf } from '../../src/lab/full-lab.ts'
 import { randomFaults } from '../../src/simulator/nemesis.ts'
@@ -110,7 +110,8 @@ function countingStorm(seed: number): string {
 function everyRun(labWithRules: Lab): string[] {
   const lab = { ...labWithRules, rules: [] }
   const scripted = lab.scenarios.map(({ name }) => runExperiment({ lab, seed: 7, scenario: name }).digest)
-  return [...scripted, runExperiment({ lab, seed: 7, faultSchedule: worstFaultScheduleOf(lab) }).digest]
+  const { durationMs } = baseScenarioOf(lab)
+  return [...scripted, runExperiment({ lab, seed: 7, faultSchedule: worstFaultScheduleOf(lab), durationMs }).digest]
 }
 
 const numbers = (count: number): number[] => Array.from({ length: count }, (_, index) => index)

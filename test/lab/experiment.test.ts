@@ -5,8 +5,10 @@ import { peerId } from '../../src/core/ids.ts'
 import { type StepFunction, step } from '../../src/core/step.ts'
 import { defaultFaultSchedule } from '../../src/faults/fault-schedule.ts'
 import { baseScenarioOf, NotInLab } from '../../src/lab/define-lab.ts'
-import { type Experiment, prepareExperiment, runExperiment } from '../../src/lab/experiment.ts'
+import { type Experiment, prepareExperiment, runExperiment, withListedFaults } from '../../src/lab/experiment.ts'
 import { worstFaultScheduleOf } from '../../src/lab/full-lab.ts'
+import { SimulatedRun } from '../../src/lab/simulated-run.ts'
+import { traceHeaderOf } from '../../src/lab/trace-header-from-experiment.ts'
 import ping from '../../src/protocols/ping/lab.ts'
 import raft from '../../src/protocols/raft/lab.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
@@ -36,6 +38,15 @@ describe('an experiment', () => {
     const endOf = (change: Partial<Experiment>) => prepareExperiment({ ...base, ...change }).simulator.endMs
     expect([endOf({}), endOf({ durationMs: 1_000 })]).toEqual([12_000, 12_000])
     expect(endOf({ faultSchedule: defaultFaultSchedule })).toBe(13_000)
+  })
+
+  test('with random faults lasts as long as in the player: until the cluster has had time to recover', () => {
+    const experiment = { ...base, faultSchedule: defaultFaultSchedule }
+    const report = runExperiment(experiment)
+    expect(report.counts.simulatedMs).toBe(13_000)
+    expect(new SimulatedRun(experiment).endMs).toBe(13_000)
+    expect(traceHeaderOf(experiment).durationMs).toBe(13_000)
+    expect(runExperiment(withListedFaults(experiment, report)).digest).toBe(report.digest)
   })
 
   test('uses the first scenario by default', () => {
