@@ -2,7 +2,7 @@
 // time.
 
 import { memberIds, type PeerId } from '../core/ids.ts'
-import type { TimedFault } from '../faults/fault.ts'
+import type { Fault, TimedFault } from '../faults/fault.ts'
 import { restrictToMembers } from '../faults/target-peers.ts'
 import { minimizeList } from '../simulator/delta-debugging.ts'
 import {
@@ -44,6 +44,8 @@ export class NotBroken extends Error {
 class CounterexampleMinimizer {
   readonly #ruleId: string
   readonly #options: MinimizerOptions
+  /** When the fault schedule repairs the cluster; null if there is none, or the rule does not depend on it. */
+  readonly #repairMs: number | null
   #experiment: Experiment
   #report: ExperimentReport | null
   #runs = 0
@@ -51,6 +53,8 @@ class CounterexampleMinimizer {
   constructor(experiment: Experiment, rule: string, options: MinimizerOptions) {
     this.#ruleId = rule
     this.#options = options
+    const isLiveness = experiment.lab.rules.some(({ id, type }) => id === rule && type === 'eventually')
+    this.#repairMs = isLiveness ? (experiment.faultSchedule?.untilMs ?? null) : null
     this.#experiment = experiment
     this.#report = this.#run(experiment)
     if (this.#report !== null && !isRuleBroken(this.#report, rule))
@@ -89,9 +93,20 @@ class CounterexampleMinimizer {
     const faults = this.#experiment.faults ?? []
     minimizeList(
       faults,
-      rest => this.#tryExperiment({ ...this.#experiment, faults: rest }),
+      rest => this.#keepsRepair(faults, rest) && this.#tryExperiment({ ...this.#experiment, faults: rest }),
       () => this.#isCancelled(),
     )
+  }
+
+  /**
+   * A correct protocol, too, breaks an `eventually` rule on a network that stays slow. So a step of the final repair is
+   * dropped only together with the faults that it undoes, or after them.
+   */
+  #keepsRepair(faults: readonly TimedFault[], rest: readonly TimedFault[]): boolean {
+    const repairMs = this.#repairMs
+    if (repairMs === null) return true
+    const earlier = rest.filter(({ atMs }) => atMs < repairMs).map(({ fault }) => fault)
+    return faults.every(timed => timed.atMs !== repairMs || rest.includes(timed) || !isNeeded(timed.fault, earlier))
   }
 
   /**
@@ -180,6 +195,21 @@ function verdictOf(
 }
 
 const isRuleBroken = (report: ExperimentReport, id: string): boolean => verdictOf(report, id).isBroken
+
+/** Whether a step of `recoverMajority` has something to repair after these faults. */
+function isNeeded(repair: Fault, earlier: readonly Fault[]): boolean {
+  if (!('node' in repair)) return repair.type === 'heal' && earlier.some(fault => !('node' in fault))
+  const undone = undoneBy[repair.type] ?? [repair.type]
+  return earlier.some(fault => 'node' in fault && fault.node === repair.node && undone.includes(fault.type))
+}
+
+/** Other steps undo faults of their own type. */
+const undoneBy: Readonly<Partial<Record<Fault['type'], readonly Fault['type'][]>>> = {
+  crash: ['disk'],
+  restart: ['crash', 'disk'],
+  resume: ['pause'],
+  leave: ['crash', 'disk', 'pause', 'slow', 'drift'],
+}
 
 function restrictFaultTo({ atMs, fault }: TimedFault, members: readonly PeerId[]): readonly TimedFault[] {
   const rest = restrictToMembers(members, fault)

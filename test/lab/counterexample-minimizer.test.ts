@@ -1,10 +1,11 @@
-// Goal: a failing run with random faults is reduced to a few events that break the same rule. Method: mutants of ping.
+// Goal: a failing run with random faults is reduced to a few events that break the same rule. Method: mutants, mostly of ping.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { defaultFaultSchedule } from '../../src/faults/fault-schedule.ts'
 import { minimizeCounterexample, NotBroken } from '../../src/lab/counterexample-minimizer.ts'
 import { type Experiment, prepareExperiment, runExperiment } from '../../src/lab/experiment.ts'
+import masterWorker from '../../src/protocols/master-worker/lab.ts'
 import lab from '../../src/protocols/ping/lab.ts'
 import { minimizeList } from '../../src/simulator/delta-debugging.ts'
 import type { TimedManualAction } from '../../src/trace/manual-actions.ts'
@@ -77,6 +78,15 @@ describe('a fault schedule under which a mutant of ping breaks a rule', () => {
     expect(told.length).toBeLessThan(runs)
     expect([told[0], told.at(-1)]).toEqual([37, experiment.faults!.length])
   })
+})
+
+test('an eventually rule keeps the final repair of the faults that remain, so it holds without the bug', () => {
+  const faultSchedule = { ...defaultFaultSchedule, weights: { delay: 1 }, untilMs: 1_000 }
+  const correct: Experiment = { lab: masterWorker, seed: 5, faultSchedule }
+  const { experiment } = minimizeCounterexample({ ...correct, mutant: 'deliversOnce' }, 'R4')
+  expect(experiment.faults!.map(({ fault }) => fault.type)).toEqual(['delay', 'heal'])
+  const { mutant: _, ...withoutMutant } = experiment
+  expect(runExperiment(withoutMutant).rules.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
 })
 
 test('members go that are not needed, also where a node that joins is', () => {
