@@ -39,6 +39,9 @@ export const displayNames: DisplayNames = {
   distribution: ['a tile goes to', 'una tesela va a', 'uma peça vai para'],
   'distribution.whoIsFree': ['whoever is free', 'quien esté libre', 'quem estiver livre'],
   'distribution.equalShares': ['each in turn', 'cada uno por turno', 'cada um por vez'],
+  tileSize: ['tiles', 'teselas', 'peças'],
+  'tileSize.large': ['12 large ones', '12 grandes', '12 grandes'],
+  'tileSize.small': ['48 small ones', '48 pequeñas', '48 pequenas'],
   stepMicroseconds: ['time for a step (µs)', 'tiempo por paso (µs)', 'tempo por passo (µs)'],
   slowFactor: [
     'the slow laptop takes so many times as long',

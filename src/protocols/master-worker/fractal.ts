@@ -2,10 +2,11 @@
 
 export const rowCount = 12
 export const columnCount = 16
-const tileSide = 4
-const tilesPerRow = columnCount / tileSide
-export const pixelsPerTile = tileSide * tileSide
-export const tileCount = (rowCount * columnCount) / pixelsPerTile
+/** In pixels: the picture has 12 large tiles, or 48 small ones. */
+const tileSides = { large: 4, small: 2 } as const
+export type TileSize = keyof typeof tileSides
+export const pixelsPerTile = (size: TileSize): number => tileSides[size] * tileSides[size]
+export const tileCount = (size: TileSize): number => (rowCount * columnCount) / pixelsPerTile(size)
 export const iterationsMax = 60
 
 interface View {
@@ -23,10 +24,12 @@ export type ViewName = keyof typeof views
 export const viewNames = Object.keys(views) as readonly ViewName[]
 
 /** Tiles are numbered row by row, and so are the pixels of a tile. */
-export function computeTile(view: ViewName, tile: number): readonly number[] {
+export function computeTile(view: ViewName, tile: number, size: TileSize): readonly number[] {
+  const tileSide = tileSides[size]
+  const tilesPerRow = columnCount / tileSide
   const { x, y, width } = views[view]
   const step = width / columnCount
-  return Array.from({ length: pixelsPerTile }, (_, pixel) => {
+  return Array.from({ length: pixelsPerTile(size) }, (_, pixel) => {
     const row = Math.floor(tile / tilesPerRow) * tileSide + Math.floor(pixel / tileSide)
     const column = (tile % tilesPerRow) * tileSide + (pixel % tileSide)
     // A pixel is higher than it is wide.
@@ -35,10 +38,17 @@ export function computeTile(view: ViewName, tile: number): readonly number[] {
 }
 
 /** The tile that has this pixel of the picture, and its number there. */
-export const placeOf = (row: number, column: number): { readonly tile: number; readonly pixel: number } => ({
-  tile: Math.floor(row / tileSide) * tilesPerRow + Math.floor(column / tileSide),
-  pixel: (row % tileSide) * tileSide + (column % tileSide),
-})
+export function placeOf(
+  row: number,
+  column: number,
+  size: TileSize,
+): { readonly tile: number; readonly pixel: number } {
+  const tileSide = tileSides[size]
+  return {
+    tile: Math.floor(row / tileSide) * (columnCount / tileSide) + Math.floor(column / tileSide),
+    pixel: (row % tileSide) * tileSide + (column % tileSide),
+  }
+}
 
 function iterationsOf(real: number, imaginary: number): number {
   let [left, right] = [0, 0]

@@ -10,9 +10,12 @@ export default defineLab({
   rules,
   mutants,
   hasVisibleRequestForm: true,
-  /** Each laptop of a class draws tiles, as fast as it is. The first one is the master, and draws as well. */
+  /**
+   * Each laptop of a class draws tiles, as fast as it is. The first one is the master, and draws as well. A closed tab stays a
+   * member, and holds up each picture with equal shares for `patienceMs`.
+   */
   onRealPeers: {
-    options: { slowFactor: 1, stepMicroseconds: 1_000 },
+    options: { tileSize: 'small', slowFactor: 1, stepMicroseconds: 1_000, patienceMs: 5_000 },
     hasNodePerParticipant: true,
     initialNodes: 2,
   },

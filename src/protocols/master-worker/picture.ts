@@ -6,7 +6,7 @@ import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
 import type { CellsPart } from '../../pictures/model/parts.ts'
 import { columnCount, placeOf, rowCount } from './fractal.ts'
-import { type MasterWorkerNode, master, roles } from './protocol.ts'
+import { type MasterWorkerNode, type MasterWorkerOptions, master, roles } from './protocol.ts'
 import type { MasterWorker } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
@@ -32,7 +32,8 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
     if (isComplete) memory.endedMs = event.atMs
   },
 
-  draw({ nodes, memory, atMs, text }) {
+  draw({ nodes, memory, atMs, text, options }) {
+    const { tileSize } = options as MasterWorkerOptions
     const state = nodes.find(({ id }) => id === master)?.state
     const tiles = (state?.role === 'master' ? state.picture?.tiles : null) ?? []
     const workers = roles.in(
@@ -78,7 +79,7 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
     }
 
     function cellAt(row: number, column: number): PictureCell | null {
-      const { tile, pixel } = placeOf(row, column)
+      const { tile, pixel } = placeOf(row, column, tileSize)
       const { worker, pixels } = tiles[tile]!
       if (pixels === null) return { status: 'missing' }
       return pixels[pixel]! < nearTheEdge ? null : { hue: worker === null ? undefined : hueOf(worker) }

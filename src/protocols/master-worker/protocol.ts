@@ -44,6 +44,7 @@ export const roles = assignRoles({ master: 1, worker: 'rest' })
 
 export const options = protocolOptions({
   distribution: [enumOf('whoIsFree', 'equalShares'), 'whoIsFree'],
+  tileSize: [enumOf('large', 'small'), 'large'],
   /** For each time that a point is moved. */
   stepMicroseconds: [intBetween(1, 1_000_000), 3_000],
   /** The slow worker needs so many times as long. */
@@ -77,7 +78,10 @@ export function masterWorker(
   given: Partial<MasterWorkerOptions> = {},
   decisions = masterWorkerDecisions,
 ): Protocol<MasterWorker, MasterWorkerNode> {
-  const { distribution, stepMicroseconds, slowFactor, patienceMs, timeoutMs } = { ...options.defaultOptions, ...given }
+  const { distribution, tileSize, stepMicroseconds, slowFactor, patienceMs, timeoutMs } = {
+    ...options.defaultOptions,
+    ...given,
+  }
 
   return withCalls<MasterWorker, MasterWorkerNode>({
     name: 'master-worker',
@@ -94,7 +98,7 @@ export function masterWorker(
           draw(node, { view }, ticket, ctx) {
             if (node.picture?.ticket) return ctx.refuse(ticket, 'another picture is being drawn')
             const workers = [...ctx.peers].sort(compareMembers)
-            const tiles = Array.from({ length: tileCount }, (_, tile) => ({
+            const tiles = Array.from({ length: tileCount(tileSize) }, (_, tile) => ({
               worker:
                 distribution === 'equalShares' ? (workers[decisions.shareOf(tile, workers.length)] ?? null) : null,
               givenMs: ctx.nowMs,
@@ -115,8 +119,9 @@ export function masterWorker(
             ctx.reply(caller, undefined)
             const { picture } = node
             const worker = caller.peer
-            if (picture === null || !decisions.isOfPicture(id, picture.id) || pixels.length < pixelsPerTile) return
-            const known = picture.tiles[tile]!
+            if (picture === null || !decisions.isOfPicture(id, picture.id)) return
+            const known = picture.tiles[tile]
+            if (known === undefined || pixels.length !== pixelsPerTile(tileSize)) return // a tile of another size
             if (known.pixels !== null) {
               if (known.worker !== worker) ctx.emit({ type: 'tooLate', worker, tile: tile + 1 })
               return
@@ -163,7 +168,7 @@ export function masterWorker(
             if (node.current !== null) return
             if (answer === null || answer.task === null) return ctx.call(master, { type: 'getTile' })
             const { picture, tile, view } = answer.task
-            const pixels = computeTile(view, tile)
+            const pixels = computeTile(view, tile, tileSize)
             node.current = { picture, tile, pixels }
             const factor = ctx.self === slowWorker ? slowFactor : 1
             ctx.setTimer({ type: 'tileDone' }, Math.ceil((factor * effortOf(pixels) * stepMicroseconds) / 1_000))

@@ -27,14 +27,18 @@ export const rules = [
     id: 'R1',
     says: 'Each tile is what one laptop alone would draw, and a complete picture has all of them.',
     /** `pictures`: by number, who wanted it. */
-    memory: () => ({ pictures: new Map<number, Ticket>(), wanted: new Map() as OpenRequests<ViewName> }),
-    check({ pictures, wanted }, { node, input, effects }) {
+    memory: ({ tileSize }: MasterWorkerOptions) => ({
+      tileSize,
+      pictures: new Map<number, Ticket>(),
+      wanted: new Map() as OpenRequests<ViewName>,
+    }),
+    check({ tileSize, pictures, wanted }, { node, input, effects }) {
       if (node.role !== 'master' || node.picture === null) return true
       const { id, view, tiles, ticket } = node.picture
       if (ticket !== null && (pictures.get(id) ?? ticket) !== ticket) return `two pictures have number ${id}`
       if (ticket !== null) pictures.set(id, ticket)
       for (const { tile } of emitted(effects, 'drew'))
-        if (`${tiles[tile - 1]!.pixels}` !== `${computeTile(view, tile - 1)}`)
+        if (`${tiles[tile - 1]!.pixels}` !== `${computeTile(view, tile - 1, tileSize)}`)
           return `tile ${tile} belongs to another picture`
       noteRequest(wanted, input, 'draw', request => request.view)
       for (const [wantedView, { type }] of takeSettled(wanted, effects)) {

@@ -113,7 +113,7 @@ export const scenarios: readonly Scenario<MasterWorker, MasterWorkerOptions>[] =
         caption:
           '{n3} wakes up, and delivers a tile of the picture before. {n1} looks at its number, and throws it away.',
         when: { node: master, receives: 'deliver' },
-        count: tileCount + 1,
+        count: tileCount('large') + 1,
         isOpening: true,
       },
     ],

@@ -5,10 +5,10 @@ import { empty, enumOf, intBetween, list, nullable, peer, record, uint } from '.
 import { iterationsMax, pixelsPerTile, tileCount, viewNames } from './fractal.ts'
 
 const view = enumOf(...viewNames)
-const tile = intBetween(0, tileCount - 1)
+const tile = intBetween(0, tileCount('small') - 1)
 /** Pictures have numbers, so that a late tile does not get into the next one. */
 const place = { picture: uint, tile }
-const pixels = list(intBetween(0, iterationsMax), pixelsPerTile)
+const pixels = list(intBetween(0, iterationsMax), pixelsPerTile('large'))
 
 export const vocabulary = {
   messages: {},
