@@ -1,25 +1,26 @@
 // What a reader can ask for: how often the most frequent words are in a text of their own.
 
-import { textOf } from '../../core/schema.ts'
+import { accepts } from '../../core/codec.ts'
 import type { RequestForm, RequestForms } from '../../lab/request-forms.ts'
 import type { MapReduceNode } from './node-state.ts'
-import type { MapReduce } from './schemas.ts'
+import { line, linesMax, type MapReduce, word as wordSchema } from './schemas.ts'
 
-const [lineCount, wordCount] = [5, 5]
-const text = textOf(900)
+const [linesMin, wordCount] = [5, 5]
+/** About as many fit into a row of the picture. */
+const wordsPerLine = 15
 
-const countText: RequestForm<MapReduce, MapReduceNode, { text: typeof text }> = {
-  fields: { text },
-  requestsFor({ text }) {
-    const all = text.split(/\s+/).filter(word => word !== '')
-    const perLine = Math.ceil(all.length / lineCount)
-    const lines = Array.from({ length: lineCount }, (_, line) =>
-      all
-        .slice(line * perLine, (line + 1) * perLine)
-        .join(' ')
-        .slice(0, 200),
+const countText: RequestForm<MapReduce, MapReduceNode, { text: typeof line }> = {
+  fields: { text: line },
+  requestsFor({ text }, node) {
+    const all = text.split(/\s+/).filter(part => part !== '')
+    const workerCount = node?.role === 'coordinator' ? node.workers.size : 0
+    const wanted = Math.max(linesMin, workerCount, Math.ceil(all.length / wordsPerLine))
+    const lineCount = Math.min(wanted, linesMax, all.length)
+    const startOf = (index: number) => Math.ceil((index * all.length) / lineCount)
+    const lines = Array.from({ length: lineCount }, (_, index) =>
+      all.slice(startOf(index), startOf(index + 1)).join(' '),
     )
-    return [{ type: 'count', lines: lines.filter(line => line !== ''), words: mostFrequentWords(text) }]
+    return [{ type: 'count', lines, words: mostFrequentWords(text) }]
   },
 }
 
@@ -30,5 +31,8 @@ function mostFrequentWords(text: string): readonly string[] {
   for (const word of text.toLowerCase().match(/\p{L}+/gu) ?? []) counts.set(word, (counts.get(word) ?? 0) + 1)
   // Of two words that are equally frequent the longer one says more.
   const byCount = [...counts].sort(([one, left], [other, right]) => right - left || other.length - one.length)
-  return byCount.slice(0, wordCount).map(([word]) => word.slice(0, 40))
+  return byCount
+    .map(([word]) => word)
+    .filter(word => accepts(wordSchema, word))
+    .slice(0, wordCount)
 }

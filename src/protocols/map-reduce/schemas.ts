@@ -3,10 +3,13 @@
 import type { Vocabulary } from '../../core/protocol.ts'
 import { bool, empty, intBetween, list, nullable, peer, record, textOf, uint, variantOf } from '../../core/schema.ts'
 
-const linesMax = 20
+/** One for each laptop of a class. With the sums, the picture has room for 40 rows. */
+export const linesMax = 39
 const wordsMax = 12
-const line = textOf(200)
-const words = list(textOf(40), wordsMax)
+/** As long as the whole text of a reader, which may have no space at which to divide it. */
+export const line = textOf(3_000)
+export const word = textOf(40)
+const words = list(word, wordsMax)
 const task = { job: uint, index: intBetween(0, linesMax - 1) } as const
 
 export const vocabulary = {
@@ -51,7 +54,7 @@ export const vocabulary = {
     counted: { worker: peer, line: uint },
     tooLate: { worker: peer, line: uint },
     lost: { worker: peer, lineCount: uint },
-    addedUp: { worker: peer, word: textOf(40), count: uint },
+    addedUp: { worker: peer, word, count: uint },
   },
   durable: empty,
 } as const satisfies Vocabulary
