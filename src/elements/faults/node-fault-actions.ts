@@ -32,6 +32,7 @@ export function nodeFaultActions(session: LabSession, node: PeerId, texts: Inspe
   return [
     common(texts.crash, { type: 'crash', node, disk: 'synced' }),
     status === 'paused' ? common(texts.resume, { type: 'resume', node }) : common(texts.pause, { type: 'pause', node }),
+    ...removalActions(session, node, texts),
     isolationAction(session, node, texts),
     common(texts.slowClock, { type: 'drift', node, perMillion: slowClockPerMillion }),
     ...traitorActions(session, node, texts),
@@ -45,6 +46,13 @@ export function nodeFaultActions(session: LabSession, node: PeerId, texts: Inspe
 
 const common = (label: string, ...faults: readonly Fault[]): NodeFaultAction => ({ label, faults, isCommon: true })
 const rare = (label: string, ...faults: readonly Fault[]): NodeFaultAction => ({ label, faults })
+
+/** The node of a closed tab is paused, and stays a member: a protocol that needs all members waits until it is removed. */
+function removalActions(session: LabSession, node: PeerId, texts: InspectorTexts): readonly NodeFaultAction[] {
+  const belongsToParticipant = session.isLive && session.lab.onRealPeers?.hasNodePerParticipant === true
+  const isAway = belongsToParticipant && session.replayedNode(node).status === 'paused'
+  return isAway ? [common(texts.remove, { type: 'leave', node })] : []
+}
 
 /** A node that a partition isolates returns with the whole network. */
 function isolationAction(

@@ -43,6 +43,7 @@ export const en: InspectorTexts = {
   otherEvent: { synced: node => `${node} finishes writing to disk`, done: node => `${node} finishes a computation` },
   node: 'Node',
   crash: 'Crash it',
+  remove: 'Go on without it',
   crashLosingDisk: 'Crash it and lose its disk',
   restart: 'Start it again',
   pause: 'Put it to sleep',

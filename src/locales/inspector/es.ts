@@ -44,6 +44,7 @@ export const es: InspectorTexts = {
   otherEvent: { synced: node => `${node} termina de escribir en el disco`, done: node => `${node} termina un cálculo` },
   node: 'Nodo',
   crash: 'Derribarlo',
+  remove: 'Seguir sin él',
   crashLosingDisk: 'Derribarlo y perder su disco',
   restart: 'Arrancarlo de nuevo',
   pause: 'Dormirlo',

@@ -44,6 +44,7 @@ export const pt: InspectorTexts = {
   otherEvent: { synced: node => `${node} termina de gravar no disco`, done: node => `${node} termina um cálculo` },
   node: 'Nó',
   crash: 'Derrubar',
+  remove: 'Continuar sem ele',
   crashLosingDisk: 'Derrubar e perder o disco',
   restart: 'Ligar de novo',
   pause: 'Pôr para dormir',

@@ -41,6 +41,7 @@ export interface InspectorTexts {
   // Node faults
   readonly node: string
   readonly crash: string
+  readonly remove: string
   readonly crashLosingDisk: string
   readonly restart: string
   readonly pause: string
