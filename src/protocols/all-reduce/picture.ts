@@ -18,6 +18,11 @@ export const names: DisplayNames = {
   ],
   knows: ['recognises {count}', 'reconoce {count}', 'reconhece {count}'],
   drew: ['drew {digits}', 'dibujó {digits}', 'desenhou {digits}'],
+  latestGuess: [
+    'takes the drawing for a {digit}',
+    'cree que el dibujo es un {digit}',
+    'acha que o desenho é um {digit}',
+  ],
   modelPart: ['part {number}', 'parte {number}', 'parte {number}'],
   wholeModel: ['whole model', 'modelo entero', 'modelo inteiro'],
   added: ['{added} of {count}', '{added} de {count}', '{added} de {count}'],
@@ -29,10 +34,12 @@ interface Memory {
   rounds: number
   /** Laptops between two rounds. They show the complete sum, although their state is that of the next round already. */
   readonly pausing: Set<string>
+  /** The latest one of each laptop. In the caption of a live run, the next round replaces it before anybody has read it. */
+  readonly guesses: Map<string, number>
 }
 
 export const picture: ProtocolPicture<AllReduce, AllReduceNode, Memory> = {
-  memory: () => ({ sent: new Map(), rounds: 0, pausing: new Set() }),
+  memory: () => ({ sent: new Map(), rounds: 0, pausing: new Set(), guesses: new Map() }),
 
   observe(memory, event) {
     if (event.type !== 'step') return
@@ -42,6 +49,7 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Memory> = {
         memory.rounds = Math.max(memory.rounds, effect.event.round)
         memory.pausing.add(event.node)
       }
+      if (effect.type === 'emit' && effect.event.type === 'guessed') memory.guesses.set(event.node, effect.event.digit)
       if (effect.type !== 'send') continue
       const { message } = effect
       const values =
@@ -69,11 +77,16 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Memory> = {
         : Array.from({ length: partCount }, (_, index) => text('modelPart', { number: index + 1 }))
 
     return {
-      node({ state }) {
+      node({ id, state }) {
         if (state === undefined) return {}
         const digits = [...new Set(state.saved.drawings.map(({ digit }) => digit))].sort().join(', ')
-        const caption = text('knows', { count: knownTo(state) })
-        return digits === '' ? { caption } : { caption: `${text('drew', { digits })}; ${caption}` }
+        const digit = memory.guesses.get(id)
+        const phrases = [
+          ...(digits === '' ? [] : [text('drew', { digits })]),
+          text('knows', { count: knownTo(state) }),
+          ...(digit === undefined ? [] : [text('latestGuess', { digit })]),
+        ]
+        return { caption: phrases.join('; ') }
       },
 
       cluster: signs => ({
