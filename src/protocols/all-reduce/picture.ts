@@ -25,30 +25,41 @@ export const names: DisplayNames = {
   inStar: ['in a star', 'en estrella', 'em estrela'],
   sends: ['sends {models}', 'envía {models}', 'envia {models}'],
   drew: ['drew {digits}', 'dibujó {digits}', 'desenhou {digits}'],
+  knows: ['recognises {count}', 'reconoce {count}', 'reconhece {count}'],
+  latestGuess: [
+    'takes the drawing for a {digit}',
+    'cree que el dibujo es un {digit}',
+    'acha que o desenho é um {digit}',
+  ],
   added: ['{added} of {count}', '{added} de {count}', '{added} de {count}'],
 }
 
 /** More do not fit into a network part. */
 const placedNodesMax = 20
 
-interface Traffic {
+interface Laptop {
   numbersSent: number
   rounds: number
   /** The average at the end of its latest round. */
   modelsPerRound: number | null
+  /** The latest one. In the caption of a live run, the next round replaces it before anybody has read it. */
+  guess: number | null
 }
 
-export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Traffic>> = {
+export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Laptop>> = {
   memory: () => new Map(),
 
   observe(memory, event) {
     if (event.type !== 'step') return
-    const traffic = memory.get(event.node) ?? { numbersSent: 0, rounds: 0, modelsPerRound: null }
-    memory.set(event.node, traffic)
-    for (const effect of event.effects) if (effect.type === 'send') traffic.numbersSent += numbersIn(effect.message)
+    const laptop = memory.get(event.node) ?? { numbersSent: 0, rounds: 0, modelsPerRound: null, guess: null }
+    memory.set(event.node, laptop)
+    for (const effect of event.effects) {
+      if (effect.type === 'send') laptop.numbersSent += numbersIn(effect.message)
+      if (effect.type === 'emit' && effect.event.type === 'guessed') laptop.guess = effect.event.digit
+    }
     if (!event.effects.some(effect => effect.type === 'emit' && effect.event.type === 'learned')) return
-    traffic.rounds++
-    traffic.modelsPerRound = traffic.numbersSent / modelSize / traffic.rounds
+    laptop.rounds++
+    laptop.modelsPerRound = laptop.numbersSent / modelSize / laptop.rounds
   },
 
   draw({ nodes, messages, memory, text, ...moment }) {
@@ -59,13 +70,20 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Traf
       drawings.filter(({ pixels, digit }) => state && recognise(state.saved.weights, pixels) === digit).length
 
     return {
-      node({ id, state }) {
+      node(node) {
+        const { id, state } = node
         const digits = [...new Set(state?.saved.drawings.map(({ digit }) => digit))].sort().join(', ')
         const models = memory.get(id)?.modelsPerRound ?? null
+        const digit = memory.get(id)?.guess ?? null
+        const phrases = [
+          ...(digits === '' ? [] : [text('drew', { digits })]),
+          text('knows', { count: knownTo(node) }),
+          ...(digit === null ? [] : [text('latestGuess', { digit })]),
+        ]
         return {
           hue: topology === 'star' && id === nodes[0]!.id ? 'vermillion' : 'blue',
           ...(models !== null && { caption: text('sends', { models: toTenths(models) }) }),
-          ...(digits !== '' && { detail: text('drew', { digits }) }),
+          detail: phrases.join('; '),
         }
       },
 
@@ -116,7 +134,7 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Traf
       if (topology === 'star' && index === 0) return { x: 50, y: 50 }
       const angle = 2 * Math.PI * (topology === 'star' ? (index - 0.5) / (count - 1) : index / count)
       return {
-        x: 50 + 40 * Math.sin(angle),
+        x: 50 + 33 * Math.sin(angle),
         y: (topology === 'star' ? 50 : 54) - 33 * Math.cos(angle),
         isCaptionAbove: Math.cos(angle) > 0,
       }

@@ -5,8 +5,8 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
 import type { CellsPart } from '../../pictures/model/parts.ts'
-import { columnCount, placeOf, rowCount, tileSide } from './fractal.ts'
-import { type MasterWorkerNode, master, roles } from './protocol.ts'
+import { columnCount, placeOf, rowCount, tileSides } from './fractal.ts'
+import { type MasterWorkerNode, type MasterWorkerOptions, master, roles } from './protocol.ts'
 import type { MasterWorker } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
@@ -32,7 +32,9 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
     if (isComplete) memory.endedMs = event.atMs
   },
 
-  draw({ nodes, memory, atMs, text }) {
+  draw({ nodes, memory, atMs, text, options }) {
+    const { tileSize } = options as MasterWorkerOptions
+    const beginsLaterTile = (index: number) => index > 0 && index % tileSides[tileSize] === 0
     const state = nodes.find(({ id }) => id === master)?.state
     const tiles = (state?.role === 'master' ? state.picture?.tiles : null) ?? []
     const workers = roles.in(
@@ -83,12 +85,10 @@ export const picture: ProtocolPicture<MasterWorker, MasterWorkerNode, { startedM
     }
 
     function cellAt(row: number, column: number): PictureCell {
-      const { tile, pixel } = placeOf(row, column)
+      const { tile, pixel } = placeOf(row, column, tileSize)
       const { worker, pixels } = tiles[tile]!
       if (pixels === null) return { status: 'unavailable' }
       return pixels[pixel]! < nearTheEdge || worker === null ? {} : { hue: hueOf(worker) }
     }
   },
 }
-
-const beginsLaterTile = (index: number): boolean => index > 0 && index % tileSide === 0
