@@ -71,19 +71,11 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Lapt
 
     return {
       node(node) {
-        const { id, state } = node
-        const digits = [...new Set(state?.saved.drawings.map(({ digit }) => digit))].sort().join(', ')
-        const models = memory.get(id)?.modelsPerRound ?? null
-        const digit = memory.get(id)?.guess ?? null
-        const phrases = [
-          ...(digits === '' ? [] : [text('drew', { digits })]),
-          text('knows', { count: knownTo(node) }),
-          ...(digit === null ? [] : [text('latestGuess', { digit })]),
-        ]
+        const models = memory.get(node.id)?.modelsPerRound ?? null
         return {
-          hue: topology === 'star' && id === nodes[0]!.id ? 'vermillion' : 'blue',
+          hue: topology === 'star' && node.id === nodes[0]!.id ? 'vermillion' : 'blue',
           ...(models !== null && { caption: text('sends', { models: toTenths(models) }) }),
-          detail: phrases.join('; '),
+          detail: detailOf(node),
         }
       },
 
@@ -104,6 +96,16 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Lapt
           },
         ],
       }),
+    }
+
+    /** There is room for one phrase: its own digits, until it recognises more than these or is asked about a drawing. */
+    function detailOf(node: NodeMoment<AllReduceNode>): string {
+      const digit = memory.get(node.id)?.guess ?? null
+      if (digit !== null) return text('latestGuess', { digit })
+      const own = node.state?.saved.drawings ?? []
+      const known = knownTo(node)
+      if (own.length === 0 || known > own.length) return text('knows', { count: known })
+      return text('drew', { digits: [...new Set(own.map(({ digit }) => digit))].sort().join(', ') })
     }
 
     /** Measured for the topology of this run once a round is complete; else by the formulas of the README. */
@@ -134,7 +136,7 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Lapt
       if (topology === 'star' && index === 0) return { x: 50, y: 50 }
       const angle = 2 * Math.PI * (topology === 'star' ? (index - 0.5) / (count - 1) : index / count)
       return {
-        x: 50 + 33 * Math.sin(angle),
+        x: 50 + 42 * Math.sin(angle),
         y: (topology === 'star' ? 50 : 54) - 33 * Math.cos(angle),
         isCaptionAbove: Math.cos(angle) > 0,
       }
