@@ -4,9 +4,12 @@ import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { PeerId } from '../../core/ids.ts'
 import type { Piece } from '../../protocols/files/schemas.ts'
 import type { FileKey } from './messages.ts'
+import { pieceBytesOf } from './pieces.ts'
 
 /** Of all rooms of this site. The oldest files are deleted when there are more. */
 export const storedBytesMax = 8_589_934_592
+/** The stored bytes are counted when a page saves its first piece, and again after this part of the limit. */
+const uncountedShareMax = 1 / 64
 
 export interface FileDescription extends FileKey {
   readonly name: string
@@ -41,7 +44,8 @@ export const noFileStore: FileStore = {
 }
 
 /** Store in IndexedDB. `owner` is the member, as several tabs can be in the same room. */
-export function browserFileStore(owner: string): FileStore {
+export function browserFileStore(owner: string, bytesMax = storedBytesMax): FileStore {
+  let uncountedBytes = Number.POSITIVE_INFINITY
   let opening: Promise<Database> | null = null
   const opened = () => {
     opening ??= openDatabase()
@@ -59,7 +63,6 @@ export function browserFileStore(owner: string): FileStore {
     async saveFile(file) {
       const database = await opened()
       await database.put('files', { file, savedMs: Date.now() }, keyOf(file))
-      await deleteOldest(database)
     },
     async savePieces(file, pieces) {
       const key = keyOf(file)
@@ -70,6 +73,10 @@ export function browserFileStore(owner: string): FileStore {
         ...[...(isListed ? pieces : [])].map(([number, piece]) => store.put(piece, [...key, number])),
         transaction.done,
       ])
+      for (const { bytes } of pieces.values()) uncountedBytes += bytes.size
+      if (uncountedBytes < uncountedShareMax * bytesMax) return
+      uncountedBytes = 0
+      await deleteOldest(await opened(), bytesMax)
     },
     deleteFile: async file => deleteStoredFile(await opened(), keyOf(file)),
   }
@@ -100,15 +107,16 @@ async function loadPieces(database: Database, file: StoredFileKey): Promise<Map<
   return new Map(keys.map(([, , , number], index) => [number, pieces[index]!]))
 }
 
-async function deleteOldest(database: Database): Promise<void> {
+/** Counts the pieces that are stored: a member can claim any size for a file that it never sends. */
+async function deleteOldest(database: Database, bytesMax: number): Promise<void> {
   const [keys, records] = await Promise.all([database.getAllKeys('files'), database.getAll('files')])
   const newestFirst = records
     .map(({ file, savedMs }, index) => ({ key: keys[index]!, size: file.size, savedMs }))
     .sort((left, right) => right.savedMs - left.savedMs)
   let bytes = 0
   for (const { key, size } of newestFirst) {
-    bytes += size
-    if (bytes > storedBytesMax) await deleteStoredFile(database, key)
+    bytes += Math.min(size, (await database.count('pieces', rangeBelow(key))) * pieceBytesOf(size))
+    if (bytes > bytesMax) await deleteStoredFile(database, key)
   }
 }
 

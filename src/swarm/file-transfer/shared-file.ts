@@ -235,8 +235,12 @@ export class SharedFile {
 
   /** The digest is that of the bytes, whatever the sender claims. */
   async #receivePiece(from: PeerId, number: number, { proof, bytes }: PieceAnswer): Promise<void> {
-    const isWhole = bytes.length === pieceLengthOf(this.file.size, number)
-    const piece = { content: isWhole ? await digestOf(bytes) : '', proof }
+    // Not left to the node: whoever made the hash tree can have put anything into it.
+    if (bytes.length !== pieceLengthOf(this.file.size, number)) {
+      this.forgers.add(from)
+      return this.#options.changed()
+    }
+    const piece = { content: await digestOf(bytes), proof }
     if (this.#closed.signal.aborted) return
     const effects = this.#receive(from, { type: 'piece', root: this.file.root, number, ...piece })
     const events = effects.flatMap(effect => (effect.type === 'emit' ? [effect.event.type] : []))
