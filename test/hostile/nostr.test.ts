@@ -5,8 +5,9 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import { type Envelope, EnvelopeCodec } from '../../src/swarm/nostr/envelope.ts'
+import * as events from '../../src/swarm/nostr/events.ts'
 import { EventAuthor, eventIdOf, type NostrEvent } from '../../src/swarm/nostr/events.ts'
-import { answerDelayMs, nostrAdapter } from '../../src/swarm/nostr/network-adapter.ts'
+import { answerDelayMs, nostrAdapter, verificationRate } from '../../src/swarm/nostr/network-adapter.ts'
 import { signPage } from '../../src/swarm/nostr/page-signature.ts'
 import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
 
@@ -145,4 +146,21 @@ it('a relay that sends events without end has only the latest remembered, also w
   decode.mockClear()
   send(seenEventsMax - 1)
   expect(decode).toHaveBeenCalledOnce()
+})
+
+it('a flood of events does not keep a page busy with their signatures', async () => {
+  const { adapter, codec, from, receive, announcement, announce } = await joinOverRelay()
+  announce()
+  await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
+  await vi.advanceTimersByTimeAsync(1000) // the announcement no longer counts
+  const isSignedByAuthor = vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(false)
+  const flood = (envelope: Envelope) => {
+    const forged = { ...announcement, content: codec.encode(envelope) }
+    const id = eventIdOf(forged)
+    for (let number = 0; number < 1000; number++) receive({ ...forged, id, sig: `${number}` })
+  }
+  flood({ type: 'messages', from, signature: new Uint8Array(0), page: 'of another peer', number: 0, messages: [] })
+  expect(isSignedByAuthor).not.toHaveBeenCalled()
+  flood({ type: 'leaving', from })
+  expect(isSignedByAuthor).toHaveBeenCalledTimes(verificationRate.capacity)
 })

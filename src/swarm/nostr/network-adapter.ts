@@ -33,6 +33,8 @@ export const answerDelayMs = 300
 /** Relays block those that publish too much. One answer serves all newcomers, so that few are enough. */
 export const announcementsPerMinuteMax = 30
 export const messageEventsPerMinuteMax = 90
+/** Of received events: a signature takes three milliseconds, and a host gets about four events of each newcomer. */
+export const verificationRate = { perSecond: 30, capacity: 500 } as const
 const pagesMax = 2 * adapterPeersMax
 /** Time for a member to connect with everybody before it leaves the relays. */
 export const lingerMs = 20_000
@@ -84,6 +86,7 @@ class NostrSession {
   readonly #author = new EventAuthor()
   readonly #announcementRate = perMinute(announcementsPerMinuteMax)
   readonly #messageRate = perMinute(messageEventsPerMinuteMax)
+  readonly #verificationRate = new TokenBucket({ ...verificationRate, nowMs: 0 })
   /** By public key, the latest heard last. */
   readonly #pages = new Map<string, RemotePage>()
   /** Public keys of pages that left. Their announcements can arrive later, as relays reorder events. */
@@ -231,13 +234,15 @@ class NostrSession {
     const { pubkey } = event
     const message = this.#codec.decode(event.content)
     if (message === null || message.from === this.#options.self) return
+    if (message.type === 'messages' && message.page !== this.#author.publicKey) return
     const isRepeatedAnnouncement = message.type === 'announcement' && this.#pages.has(pubkey)
-    if (!isRepeatedAnnouncement && !isSignedByAuthor(event)) return
+    if (!isRepeatedAnnouncement && !(this.#verificationRate.take(1, performance.now()) && isSignedByAuthor(event)))
+      return
     if (message.type === 'leaving') return this.#pageLeft(pubkey)
     if (!this.#pages.has(pubkey) && !(await isPageOf(message.from, this.#pageWith(pubkey), message.signature))) return
     if (this.#pool === null || this.#leftPages.has(pubkey)) return // possibly since the signature was checked
     if (message.type === 'announcement') this.#handleAnnouncement(pubkey, message)
-    else if (message.page === this.#author.publicKey) this.#heardPage(pubkey, message.from)?.receive(message)
+    else this.#heardPage(pubkey, message.from)?.receive(message)
   }
 
   #pageWith(publicKey: string): SignedPage {
