@@ -3,7 +3,9 @@
 
 import { expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
 import type { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { BallotBox, VoterCommands } from '../../src/swarm/voting/ballot-box.ts'
 import {
   acceptElection,
   createVoter,
@@ -20,6 +22,7 @@ import {
   voteChannelSchemas,
 } from '../../src/swarm/voting/messages.ts'
 import { invitationRate } from '../../src/swarm/voting/roll-call.ts'
+import { SavedVote } from '../../src/swarm/voting/saved-vote.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { openPage, openPages, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
@@ -168,4 +171,30 @@ it('a chair cannot try one lot after the other: a draw is revealed for one roll,
   await expect(signWith(createVoter(eve, 'Eve'))).rejects.toThrow('this is another vote')
   for (let count = 1; count < invitationRate.capacity; count++) await invite()
   await expect(invite()).rejects.toThrow('too many invitations')
+})
+
+it('a voter that hands a page many ballots at once does not make the ballot of that page wait for them', async () => {
+  const { network, pages } = await openPages('ann')
+  const { session, room: annsRoom } = pages[0]!
+  await session.start(zooOrSea, [])
+  const vote = session.vote!
+  const { room, channel } = joinRoom(network, eve)
+  await eventually(() => room.peers.size).toBe(1)
+  await vote.admit(hers.voter)
+  await eventually(() => vote.voters.length).toBe(2)
+  const command = new VoterCommands(new BallotBox(vote.election), eve, hers.secretKey).vote(0)
+  await Promise.allSettled(Array.from({ length: 20 }, () => channel.ask(annsRoom.self, { type: 'execute', command })))
+  await vote.vote(1)
+  await eventually(() => vote.phase).toBe('closed')
+  expect(vote.certified!.stable.checkpoint.sequenceNumber).toBe(3) // the admission and two ballots
+})
+
+it('the time that a chair claims decides neither that a vote is continued for ever, nor that it is lost in a reload', async () => {
+  vi.useFakeTimers({ toFake: ['Date'] })
+  const saved = new SavedVote(memoryClusterStore(), 'vote', eve)
+  await saved.save({ signed: electionOf(1, 8_640_000_000_000_000), own: hers })
+  vi.advanceTimersByTime(24 * 3_600_000)
+  expect(await saved.load()).toBe(null)
+  await saved.save({ signed: electionOf(1, 0), own: hers })
+  expect(await saved.load()).not.toBe(null)
 })

@@ -10,7 +10,7 @@ import type { ClusterStore } from '../cluster/durable-store.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { electionIdOf, ownVoter, type SignedElection, signedElection } from './election.ts'
 
-/** A vote of yesterday is not continued. */
+/** A vote of yesterday is not continued. By the clock of this page, since a chair can claim any time. */
 const lifetimeMs = 12 * 3_600_000
 const savedBytesMax = 1_048_576
 
@@ -31,9 +31,8 @@ export class SavedVote {
 
   /** Replaces the vote before. */
   async save({ signed, own }: VotePart): Promise<void> {
-    const { startedMs } = signed.election
     await this.#store.reset(this.#name, {
-      epoch: { generation: 0, startedMs, id: epochIdOf(signed) },
+      epoch: { generation: 0, startedMs: Date.now(), id: epochIdOf(signed) },
       config: toBase64Url(encode(votePart, { signed, own })),
       members: [],
       disks: new Map(),

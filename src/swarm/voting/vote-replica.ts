@@ -48,6 +48,8 @@ export interface Replica {
 export class VoteReplica implements Replica {
   readonly #options: VoteReplicaOptions
   readonly #environment: LiveHostEnvironment<Pbft, PbftNode>
+  /** By the step that they take. */
+  readonly #pendingCommands = new Map<string, Promise<void>>()
 
   constructor(options: VoteReplicaOptions) {
     const { signed, self, secretKey, durable, save, send } = options
@@ -80,7 +82,16 @@ export class VoteReplica implements Replica {
     this.#reportCertifiedState()
   }
 
-  async execute(command: VoteCommand): Promise<void> {
+  /** Requests are executed one after the other: a voter that hands over hundreds of ballots would delay that of this page. */
+  execute(command: VoteCommand): Promise<void> {
+    const step = stepOf(command)
+    const pending =
+      this.#pendingCommands.get(step) ?? this.#request(command).finally(() => this.#pendingCommands.delete(step))
+    this.#pendingCommands.set(step, pending)
+    return pending
+  }
+
+  async #request(command: VoteCommand): Promise<void> {
     const { self } = this.#options
     const outcome = await new Promise<Outcome>(resolve =>
       this.#environment.ask(self, { type: 'execute', command }, resolve, null),
@@ -101,6 +112,12 @@ export class VoteReplica implements Replica {
     if (durable !== undefined && durable.stable.checkpoint.sequenceNumber > 0)
       this.#options.certified({ stable: durable.stable, state: durable.state })
   }
+}
+
+/** The ballot box accepts only one of the commands that take the same step. */
+function stepOf(command: VoteCommand): string {
+  if (command.type === 'end') return `end ${command.phase} ${command.by}`
+  return `${command.type} ${command.type === 'admit' ? command.voter.id : command.voter}`
 }
 
 /** The room's connections add their own delays. */
