@@ -66,12 +66,13 @@ export class RoomRegistry {
     return room
   }
 
-  /** Rather one in which a member waits alone; of the newcomer's own network, only such a one. */
+  /** The smallest, and of these the latest; of the newcomer's own network, only one in which a member waits alone. */
   #closeRoomFor(newcomerNetwork: string): boolean {
     const isWaiting = ({ members }: Room) => members.size === 1
     const rooms = evictable(this.#rooms.values(), networkOf, newcomerNetwork)
     const ownRooms = [...this.#rooms.values()].filter(({ network }) => network === newcomerNetwork)
-    const room = rooms.findLast(isWaiting) ?? rooms.at(-1) ?? ownRooms.find(isWaiting)
+    const smallest = rooms.toSorted((left, right) => right.members.size - left.members.size).at(-1)
+    const room = smallest ?? ownRooms.find(isWaiting)
     for (const member of room?.members.values() ?? []) this.#expel(room!, member, 'the relay is full')
     return room !== undefined
   }
