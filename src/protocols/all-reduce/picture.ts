@@ -1,6 +1,7 @@
 // The picture of all-reduce: the laptops on their ring or in their star, what each sends, and the figures of both topologies.
 
 import type { Message } from '../../core/protocol.ts'
+import { pointOnUnitCircle } from '../../lab/layout/unit-circle.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { DiagramNode, PictureMessage } from '../../pictures/model/marks.ts'
@@ -134,11 +135,11 @@ export const picture: ProtocolPicture<AllReduce, AllReduceNode, Map<string, Lapt
     /** No spoke of a star of five crosses the caption below its middle. */
     function placeOf(index: number): { readonly x: number; readonly y: number; readonly isCaptionAbove?: boolean } {
       if (topology === 'star' && index === 0) return { x: 50, y: 50 }
-      const angle = 2 * Math.PI * (topology === 'star' ? (index - 0.5) / (count - 1) : index / count)
+      const { x, y } = pointOnUnitCircle(topology === 'star' ? (index - 0.5) / (count - 1) : index / count)
       return {
-        x: 50 + 42 * Math.sin(angle),
-        y: (topology === 'star' ? 50 : 54) - 33 * Math.cos(angle),
-        isCaptionAbove: Math.cos(angle) > 0,
+        x: 50 + 42 * x,
+        y: (topology === 'star' ? 50 : 54) + 33 * y,
+        isCaptionAbove: y < 0,
       }
     }
 
