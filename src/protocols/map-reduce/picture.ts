@@ -78,10 +78,13 @@ export const picture: ProtocolPicture<MapReduce, MapReduceNode> = {
   },
 }
 
+/** Of a longer text, the beginning is shown. */
+const linesShownMax = 5
+
 /** A phone has no room for the lines beside their rows. */
 const tableOfText = (lines: readonly string[]): CellsPart => ({
   type: 'cells',
-  rows: lines.map((line, index) => {
+  rows: [...lines.slice(0, linesShownMax), ...(lines.length > linesShownMax ? ['…'] : [])].map((line, index) => {
     const cells = [{ detail: line, status: 'plain' } as const]
     return index === 0 ? { header: '', cells } : { header: null, cells }
   }),
