@@ -7,7 +7,8 @@ import { languageCodes } from './texts.ts'
 
 /**
  * The display names of identifiers. A text that stands for one of a few choices is listed with its field, such as
- * `role.leader`: other texts belong to the reader.
+ * `role.leader`: other texts belong to the reader. A field that says nothing while it is zero has an empty text for that, such as
+ * `epoch.0`, and is then left out.
  */
 export type DisplayNames = { readonly [identifier: string]: readonly [en: string, es: string, pt: string] }
 
@@ -72,11 +73,14 @@ export class LocalizedFormatter {
   }
 
   #fields(fields: object): string {
-    return listed(Object.entries(fields), ([field, value]) => `${this.name(field)}: ${this.value(value, field)}`)
+    const shown = Object.entries(fields).filter(([field, value]) => value !== 0 || this.#entry(`${field}.0`) !== '')
+    return listed(shown, ([field, value]) => `${this.name(field)}: ${this.value(value, field)}`)
   }
 
+  /** A phrase of a picture with a placeholder, such as `bike {bike}`, is no name, even if its key is an identifier. */
   #entry(key: string): string | undefined {
-    return Object.hasOwn(this.#displayNames, key) ? this.#displayNames[key]![this.#column] : undefined
+    const text = Object.hasOwn(this.#displayNames, key) ? this.#displayNames[key]![this.#column] : undefined
+    return text !== undefined && /\{\w+\}/.test(text) ? undefined : text
   }
 }
 

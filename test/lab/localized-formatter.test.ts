@@ -85,6 +85,15 @@ describe('a formatter', () => {
     expect(spanish.value('<img src=x>')).toBe('“<img src=x>”')
   })
 
+  test('takes no phrase with a placeholder for a name', () =>
+    expect(new LocalizedFormatter({ bike: ['bike {bike}', '', ''] }, 'en').value({ bike: 1 })).toBe('(bike: 1)'))
+
+  test('leaves out a field that says nothing while it is zero', () => {
+    const { value } = new LocalizedFormatter({ 'epoch.0': ['', '', ''] }, 'en')
+    expect(value({ round: 0, epoch: 0 })).toBe('(round: 0)')
+    expect(value({ round: 0, epoch: 1 })).toBe('(round: 0, epoch: 1)')
+  })
+
   test('writes the words of an identifier without a display name', () =>
     expect(english.name('lastLogIndex')).toBe('last log index'))
 })

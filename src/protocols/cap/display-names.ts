@@ -12,6 +12,7 @@ export const displayNames: DisplayNames = {
   rented: ['rented', 'alquilada', 'alugada'],
   turnedAway: ['told to try later', 'debe volver más tarde', 'deve voltar mais tarde'],
   overruled: ['crossed out', 'tachado', 'riscado'],
+  bike: ['bike', 'bici', 'bicicleta'],
   rider: ['rider', 'ciclista', 'ciclista'],
   before: ['before', 'antes', 'antes'],
   'reason.try later': ['try later', 'más tarde', 'mais tarde'],

@@ -4,6 +4,8 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 
 export const displayNames: DisplayNames = {
   // Messages and timers
+  write: ['write', 'escribir', 'escrever'],
+  merge: ['merge', 'fusionar', 'mesclar'],
   readReply: ['counter', 'contador', 'contador'],
   writeReply: ['written', 'escrito', 'escrito'],
   mergeReply: ['noted', 'anotado', 'anotado'],

@@ -14,6 +14,7 @@ export const displayNames: DisplayNames = {
   number: ['number', 'número', 'número'],
   reason: ['reason', 'motivo', 'motivo'],
   sound: ['sound the alarm', 'dar la alarma', 'dar o alarme'],
+  hears: ['hears', 'oye', 'ouve'],
   // State of a node
   saved: ['saved', 'guardado', 'salvo'],
   laterNumbers: [

@@ -15,6 +15,7 @@ export const displayNames: DisplayNames = {
   // Requests and events
   pay: ['buy a ticket', 'comprar una entrada', 'comprar um ingresso'],
   order: ['number of the order', 'número del pedido', 'número do pedido'],
+  seat: ['seat', 'asiento', 'lugar'],
   seatsLeft: ['seats left', 'asientos libres', 'lugares livres'],
   isCurrent: ['as the server says now', 'según el servidor ahora', 'segundo o servidor agora'],
   paid: ['paid', 'pagado', 'pago'],
