@@ -78,7 +78,7 @@ export const scenarios: readonly Scenario<Cap, CapOptions>[] = [
         name: 'try-later',
         title: 'Try later',
         caption:
-          '{n1} reaches two of five. The others may be renting it out right now, so it says “try later”. {n3} reaches three: yes.',
+          'Ana and Emil want one bike. {n1} reaches two nodes of five: the others may be renting it out, so Ana must try later. {n3} reaches three: yes.',
         when: { node: n1, emits: 'turnedAway' },
         isOpening: true,
       },
@@ -105,7 +105,7 @@ export const scenarios: readonly Scenario<Cap, CapOptions>[] = [
         name: 'two-times-yes',
         title: 'Two times yes',
         caption:
-          'Nobody has heard of the other side, so both say yes at once. The bike has two riders, and neither side can know it.',
+          'Ana and Emil want to rent the same bike, and the network is cut between them. Both sides say yes: two riders, and neither side can know it.',
         when: { node: n3, receives: 'rent' },
         isOpening: true,
       },

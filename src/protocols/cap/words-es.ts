@@ -49,7 +49,7 @@ export const words: LabTexts = {
     'try-later': {
       title: 'Más tarde',
       caption:
-        '{n1} alcanza a dos de cinco. Quizá los demás la estén alquilando, así que dice «más tarde». {n3} alcanza a tres: sí.',
+        'Ana y Emil quieren una misma bici. {n1} alcanza a dos nodos de cinco: quizá los demás la estén alquilando, así que dice «más tarde». {n3} alcanza a tres: sí.',
     },
     'one-rider': {
       title: 'Un ciclista',
@@ -58,7 +58,7 @@ export const words: LabTexts = {
     'two-times-yes': {
       title: 'Dos veces sí',
       caption:
-        'Nadie sabe nada del otro lado, así que ambos dicen que sí. La bici está alquilada dos veces, y nadie puede saberlo.',
+        'Ana y Emil quieren alquilar la misma bici, y la red está cortada entre ellos. Ambos lados dicen que sí: dos ciclistas, y nadie puede saberlo.',
     },
     'two-riders': {
       title: 'Dos ciclistas',

@@ -49,7 +49,7 @@ export const words: LabTexts = {
     'try-later': {
       title: 'Mais tarde',
       caption:
-        '{n1} alcança dois de cinco. Talvez os outros a estejam alugando, então diz “mais tarde”. {n3} alcança três: sim.',
+        'Ana e Emil querem a mesma bicicleta. {n1} alcança dois nós de cinco: talvez os outros a estejam alugando, então diz “mais tarde”. {n3} alcança três: sim.',
     },
     'one-rider': {
       title: 'Um ciclista',
@@ -58,7 +58,7 @@ export const words: LabTexts = {
     'two-times-yes': {
       title: 'Duas vezes sim',
       caption:
-        'Ninguém sabe nada do outro lado, então ambos dizem sim. A bicicleta foi alugada duas vezes, e ninguém tem como saber.',
+        'Ana e Emil querem alugar a mesma bicicleta, e a rede está cortada entre eles. Os dois lados dizem sim: dois ciclistas, e ninguém tem como saber.',
     },
     'two-riders': {
       title: 'Dois ciclistas',
