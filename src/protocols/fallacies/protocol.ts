@@ -39,7 +39,8 @@ export const options = protocolOptions({
 })
 export type PhotoWallOptions = typeof options.defaultOptions
 
-const subjects: readonly Subject[] = ['cat', 'dog', 'sea', 'cake', 'bus']
+/** The first photos of the laptops after the wall, in order. Any further laptop has one of them. */
+export const subjects: readonly Subject[] = ['cat', 'sea', 'cake', 'bus', 'dog']
 const visitorsMax = 50
 
 export function photoWall(
@@ -117,7 +118,8 @@ export function photoWall(
 
       owner: {
         start(ctx, saved) {
-          const first = saved ?? { type: 'owner', subject: ctx.random.pick(subjects), version: 1, isPrivate: false }
+          const subject = subjects[ctx.initialMembers.indexOf(ctx.self) - 1] ?? ctx.random.pick(subjects)
+          const first = saved ?? { type: 'owner', subject, version: 1, isPrivate: false }
           if (saved === undefined) ctx.save(first)
           return { role: 'owner', saved: first }
         },

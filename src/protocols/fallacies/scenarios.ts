@@ -4,7 +4,7 @@ import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
 import { captionsAtHome } from './at-home.ts'
-import { type PhotoWallOptions, wall } from './protocol.ts'
+import { type PhotoWallOptions, subjects, wall } from './protocol.ts'
 import type { PhotoWall, Subject } from './schemas.ts'
 
 const [n2, n3, n4, n5, n7] = [peerId('n2'), peerId('n3'), peerId('n4'), peerId('n5'), peerId('n7')]
@@ -15,13 +15,7 @@ const takeAt = (atMs: number, index: number, subject: Subject): ScriptLine<Photo
 })
 const lookAt = (atMs: number): ScriptLine<PhotoWall> => ({ atMs, ask: { node: wall, request: { type: 'look' } } })
 
-const photos = [
-  takeAt(50, 2, 'cat'),
-  takeAt(50, 3, 'sea'),
-  takeAt(50, 4, 'cake'),
-  takeAt(50, 5, 'bus'),
-  takeAt(50, 6, 'dog'),
-]
+const photos = subjects.map((subject, index) => takeAt(50, index + 2, subject))
 
 /** Sends its photo in the name of another one. */
 const liarAt = (atMs: number): ScriptLine<PhotoWall> => ({
