@@ -195,7 +195,7 @@ function placeText(message: PictureMessage, points: readonly Point[], taken: Box
   if (!message.text) return null
   const [width, height] = [(Array.from(message.text).length * 8.2 + 20) * scene.scale, 24 * scene.scale]
   const travelled = progressOf(message)
-  for (const at of [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74]) {
+  for (const at of [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82]) {
     const { x, y } = points[Math.round(at * travelled * steps)]!
     const box = { x: x - width / 2, y: y - height / 2, width, height }
     const isInside = box.x > -width / 4 && box.x + width < scene.width + width / 4

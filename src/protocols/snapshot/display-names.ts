@@ -37,6 +37,7 @@ export const displayNames: DisplayNames = {
   copy: ['copy', 'copia', 'cópia'],
   coinsBefore: ['coins before', 'monedas antes', 'moedas antes'],
   epoch: ['number of the rollback', 'número de la vuelta atrás', 'número da reversão'],
+  'epoch.0': ['', '', ''],
   purses: ['coins after the rollback', 'monedas tras la vuelta atrás', 'moedas após a reversão'],
   askCopies: ['which copies?', '¿qué copias?', 'quais cópias?'],
   tellCopies: ['these copies', 'estas copias', 'estas cópias'],

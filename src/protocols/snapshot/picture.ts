@@ -1,11 +1,21 @@
 // The picture of a snapshot: every purse over time, before its count in one colour and after it in another, and the coins between them.
 
-import type { PeerId } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MessageMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { DiagramNode, Hue, PictureMessage } from '../../pictures/model/marks.ts'
 import type { LanesPart, Picture } from '../../pictures/model/parts.ts'
 import type { SnapshotNode, SnapshotOptions } from './node-state.ts'
+import {
+  countId,
+  emptyHistory,
+  type MessageContent,
+  observe,
+  type PurseEvent,
+  type PurseHistory,
+  paymentId,
+  rollbackId,
+  timeOfCopy,
+} from './purse-history.ts'
 import type { Snapshot } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
@@ -18,6 +28,7 @@ export const names: DisplayNames = {
   ],
   wrongSum: ['{found}, but there are {all}', '{found}, pero hay {all}', '{found}, mas há {all}'],
   overtaking: ['{coins}, overtaking', '{coins}, adelantando', '{coins}, ultrapassando'],
+  tooEarly: ['{coins}, must wait', '{coins}, deben esperar', '{coins}, devem esperar'],
   soFar: ['{found} so far', '{found} hasta ahora', '{found} até agora'],
   beforeCount: ['purse before its count', 'bolsa antes de contarla', 'bolsa antes da contagem'],
   afterCount: ['purse after its count', 'bolsa después de contarla', 'bolsa depois da contagem'],
@@ -28,136 +39,12 @@ export const names: DisplayNames = {
 /** Before the first count, and after it; the second one changes the colour again. */
 const hueIn = (round: number): Hue => (round % 2 === 0 ? 'blue' : 'vermillion')
 
-/** So many coins, or a call. */
-type MessageContent = number | 'marker' | 'rollBack'
-
-interface PurseEvent {
-  readonly id: string
-  readonly node: PeerId
-  readonly atMs: number
-  /** How many coins more. */
-  readonly change: number
-  /** The number of counts so far, with this event. */
-  readonly round: number
-  /** The number of rollbacks so far, with this event. */
-  readonly epoch: number
-  /** If this is a rollback: the time of the copy. */
-  readonly undoesFromMs: number | null
-  readonly isNoted: boolean
-  /** Its number, if this is a copy. */
-  readonly copy: number | null
-  /** What was in the purse, if this is a count. */
-  readonly counted: number | null
-  /** The node has crashed, and has not restarted. */
-  readonly isDown: boolean
-  /** The event that caused it, and its message. */
-  readonly cause: { readonly id: string; readonly says: MessageContent } | null
-}
-
-const nothing = {
-  change: 0,
-  isNoted: false,
-  copy: null,
-  counted: null,
-  isDown: false,
-  cause: null,
-  undoesFromMs: null,
-} as const
-
-/** Earlier ones have no room. */
-const eventsMax = 24
-
-interface Memory {
-  readonly events: PurseEvent[]
-  readonly rounds: Map<PeerId, number>
-  startMs: number
-  /** Payments that got lost on the way, by id. They are sent again. */
-  readonly lost: Map<string, { readonly to: PeerId; readonly atMs: number }>
-  readonly epochs: Map<PeerId, number>
-  /** The copies to which those must go back who have not done so yet. */
-  line: Map<PeerId, number>
-}
-
-const paymentId = (from: PeerId, to: PeerId, number: number, epoch: number): string =>
-  `${from} pays ${to} ${number} ${epoch}`
-const countId = (node: PeerId, round: number, epoch: number): string => `${node} counts ${round} ${epoch}`
-const rollbackId = (node: PeerId, epoch: number): string => `${node} goes back ${epoch}`
-
-/** Copy 0 is the beginning, or the latest rollback. */
-const timeOfCopy = ({ events, startMs }: Memory, node: PeerId, copy: number): number =>
-  events.findLast(event => event.node === node && (event.copy === copy || event.undoesFromMs !== null))?.atMs ?? startMs
-
-export const picture: ProtocolPicture<Snapshot, SnapshotNode, Memory> = {
-  memory: () => ({ events: [], rounds: new Map(), startMs: 0, lost: new Map(), epochs: new Map(), line: new Map() }),
-  observe(memory, event) {
-    if (event.type === 'lost' && event.message.type === 'payment') {
-      const { from, to, message, atMs } = event
-      memory.lost.set(paymentId(from, to, message.number, message.epoch), { to, atMs })
-    }
-    if (event.type === 'fault' && (event.fault.type === 'crash' || event.fault.type === 'restart')) {
-      const [{ atMs }, { node, type }] = [event, event.fault]
-      const round = memory.rounds.get(node) ?? 0
-      const epoch = memory.epochs.get(node) ?? 0
-      memory.events.push({
-        ...nothing,
-        id: `${node} ${type} ${atMs}`,
-        node,
-        atMs,
-        round,
-        epoch,
-        isDown: type === 'crash',
-      })
-    }
-    if (event.type !== 'step') return
-    const { node, atMs, input, effects } = event
-    for (const effect of effects) {
-      if (effect.type !== 'emit' || effect.event.type === 'summedUp') continue
-      const { event } = effect
-      if (event.type === 'foundLine') {
-        memory.line = new Map(event.line)
-        continue
-      }
-      const isRollback = event.type === 'wentBack'
-      const round = isRollback ? 0 : (memory.rounds.get(node) ?? 0) + (event.type === 'counted' ? 1 : 0)
-      const epoch = isRollback ? event.epoch : (memory.epochs.get(node) ?? 0)
-      memory.rounds.set(node, round)
-      memory.epochs.set(node, epoch)
-      const common = { ...nothing, node, atMs, round, epoch }
-      if (event.type === 'paid') {
-        memory.events.push({ ...common, id: paymentId(node, event.to, event.number, epoch), change: -event.coins })
-      } else if (event.type === 'wentBack') {
-        const [change, undoesFromMs] = [event.coins - event.coinsBefore, timeOfCopy(memory, node, event.copy)]
-        const cause =
-          input.type === 'message' && input.message.type === 'rollBack'
-            ? { id: rollbackId(input.from, epoch), says: 'rollBack' as const }
-            : null
-        memory.line.delete(node)
-        memory.events.push({ ...common, id: rollbackId(node, epoch), change, undoesFromMs, cause })
-      } else if (event.type === 'savedCopy') {
-        memory.events.push({ ...common, id: `${node} copy ${event.number} ${epoch}`, copy: event.number })
-      } else if (event.type === 'gotCoins') {
-        const { coins, isNoted, peer, number } = event
-        const cause = { id: paymentId(peer, node, number, epoch), says: coins }
-        memory.lost.delete(cause.id)
-        memory.events.push({ ...common, id: `${cause.id} got`, change: coins, isNoted, cause })
-      } else {
-        const isCalled = input.type === 'message' && input.message.type === 'marker'
-        const cause = isCalled ? { id: countId(input.from, round, epoch), says: 'marker' as const } : null
-        memory.events.push({ ...common, id: countId(node, round, epoch), counted: event.coins, cause })
-      }
-    }
-    if (memory.events.length <= eventsMax) return
-    memory.events.splice(0, memory.events.length - eventsMax)
-    memory.startMs = memory.events[0]!.atMs
-    for (const id of memory.lost.keys()) if (!memory.events.some(event => event.id === id)) memory.lost.delete(id)
-  },
-  draw,
-}
+export const picture: ProtocolPicture<Snapshot, SnapshotNode, PurseHistory> = { memory: emptyHistory, observe, draw }
 
 type Lane = LanesPart['lanes'][number]
 type Span = NonNullable<Lane['spans']>[number]
 
-function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPicture<SnapshotNode> {
+function draw(moment: ClusterMoment<Snapshot, SnapshotNode, PurseHistory>): MomentPicture<SnapshotNode> {
   const { nodes, memory, atMs, endMs, text } = moment
   const { events, startMs } = memory
   const onTheWay = moment.messages.flatMap(arrivalOf)
@@ -177,12 +64,14 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, Memory>): MomentPict
           now: atMs - startMs,
           lanes: signs.map(({ caption: _, ...sign }, index) => laneOf(nodes[index]!, sign)), // words would move all bars
           messages: [
+            ...[...memory.lost].flatMap(([id, { isEarly }]) => {
+              const source = events.find(event => event.id === id)
+              if (source === undefined) return []
+              const message = { ...messageOf(source, `${id} lost`, -source.change), isLost: true }
+              return [isEarly ? { ...message, text: text('tooEarly', { coins: -source.change }) } : message]
+            }),
             ...events.flatMap(receivedAt),
             ...onTheWay.map(({ message }) => message),
-            ...[...memory.lost.keys()].flatMap(id => {
-              const source = events.find(event => event.id === id)
-              return source ? [{ ...messageOf(source, `${id} lost`, -source.change), isLost: true }] : []
-            }),
           ],
         },
         ...(latestRound === 0 ? [] : [legend()]),

@@ -105,6 +105,17 @@ export const rules = [
     says: 'Coins are on their way during a count, and are written down when they arrive.',
     check: (_options, { effects }) => emitted(effects, 'gotCoins').some(({ isNoted }) => isNoted),
   }),
+
+  sometimesAfterStep({
+    id: 'R7',
+    says: 'Coins that overtake an earlier message are not accepted. They must wait until they are sent again, after it.',
+    check: (_memory, { node, input, effects }) =>
+      input.type === 'message' &&
+      input.message.type === 'payment' &&
+      input.message.epoch === epochOf(node) &&
+      input.message.number > channelOf(node, input.from).receivedCount + 1 &&
+      effects.length === 0,
+  }),
 ]
 
 /** The result of the count of this node, from the moment at which all have recorded their parts; null before. */

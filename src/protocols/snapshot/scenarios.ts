@@ -87,6 +87,7 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         caption:
           '{n2} pays {n1} four of the coins that it has counted. They overtake the call, which is still on its way.',
         when: { node: n1, emits: 'gotCoins' },
+        brokenRule: 'R2',
       },
       {
         name: 'counted-twice',
@@ -150,6 +151,29 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
           'No coin has overtaken the call “count!”. Ten, ten and seven, and three written down as they arrived: thirty, and nobody had to stop.',
         when: { node: n2, emits: 'summedUp' },
         isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'coins-must-wait',
+    description: 'Coins overtake the call on the network, but their receiver takes messages only in order.',
+    ...market(5_000),
+    options: { method: 'chandyLamport', repeatMs: 6_000 },
+    script: [countAt(2_000, n2), becomesFaster, payAt(3_000, n2, n1, 4)],
+    keyMoments: [
+      {
+        name: 'too-early',
+        title: 'Too early',
+        caption:
+          'Four coins reach {n1} before the call. Messages are numbered, so {n1} sees that one is missing, and does not accept the coins.',
+        when: { node: n1, receives: 'payment' },
+        isOpening: true,
+      },
+      {
+        name: 'sent-again',
+        title: 'Sent again',
+        caption: '{n2} has sent the coins again. Now they arrive after the call, and are not counted twice.',
+        when: { node: n1, emits: 'gotCoins' },
       },
     ],
   },

@@ -12,11 +12,13 @@ export const words: LabTexts = {
     R4: 'Todos vuelven a sus copias solo lo necesario para que nadie tenga una moneda que nadie haya pagado.',
     R5: 'Si todos están despiertos, quien pregunta recibe una respuesta.',
     R6: 'Hay monedas en camino durante un recuento, y se anotan cuando llegan.',
+    R7: 'Las monedas que adelantan a un mensaje anterior no se aceptan. Deben esperar a que se envíen de nuevo, después de él.',
   },
   scenarioTitles: {
     'coins-overtake-the-call': 'Las monedas adelantan a la llamada',
     'all-at-once': 'Todos a la vez',
     'call-goes-the-way-of-coins': 'La llamada va por donde las monedas',
+    'coins-must-wait': 'Las monedas deben esperar',
     'coins-say-it-too': 'Las monedas también lo dicen',
     'copies-without-a-plan': 'Copias sin plan',
     'busy-market': 'Un mercado ajetreado',
@@ -27,6 +29,8 @@ export const words: LabTexts = {
     'all-at-once': 'Sin llamada, nada puede adelantarla: todos cuentan en el mismo instante.',
     'call-goes-the-way-of-coins':
       'Nada adelanta a la llamada, y lo que llega de antes de ella se anota (Chandy y Lamport).',
+    'coins-must-wait':
+      'Las monedas adelantan a la llamada en la red, pero quien las recibe solo toma los mensajes en orden.',
     'coins-say-it-too':
       'Las monedas pueden adelantar a la llamada, pero cada pago dice si se hizo después del recuento (Lai y Yang).',
     'copies-without-a-plan':
@@ -86,6 +90,15 @@ export const words: LabTexts = {
       title: 'Treinta',
       caption:
         'Ninguna moneda ha adelantado a la llamada «¡contad!». Diez, diez y siete, y tres anotadas al llegar: treinta, y nadie tuvo que pararse.',
+    },
+    'too-early': {
+      title: 'Demasiado pronto',
+      caption:
+        'Cuatro monedas llegan a {n1} antes que la llamada. Los mensajes van numerados: {n1} ve que falta uno, y no acepta las monedas.',
+    },
+    'sent-again': {
+      title: 'Reenviadas',
+      caption: '{n2} ha enviado las monedas de nuevo. Ahora llegan después de la llamada, y no se cuentan dos veces.',
     },
     'coins-bring-the-call': {
       title: 'Las monedas lo dicen',

@@ -12,11 +12,13 @@ export const words: LabTexts = {
     R4: 'Todos voltam às suas cópias só o necessário para que ninguém tenha uma moeda que ninguém pagou.',
     R5: 'Se todos estão acordados, quem pergunta recebe uma resposta.',
     R6: 'Há moedas a caminho durante uma contagem, e elas são anotadas quando chegam.',
+    R7: 'Moedas que ultrapassam uma mensagem anterior não são aceitas. Devem esperar até serem enviadas de novo, depois dela.',
   },
   scenarioTitles: {
     'coins-overtake-the-call': 'As moedas ultrapassam a chamada',
     'all-at-once': 'Todos ao mesmo tempo',
     'call-goes-the-way-of-coins': 'A chamada vai pelo caminho das moedas',
+    'coins-must-wait': 'As moedas devem esperar',
     'coins-say-it-too': 'As moedas também dizem',
     'copies-without-a-plan': 'Cópias sem plano',
     'busy-market': 'Um mercado agitado',
@@ -27,6 +29,7 @@ export const words: LabTexts = {
     'all-at-once': 'Sem chamada, nada pode ultrapassá-la: todos contam no mesmo instante.',
     'call-goes-the-way-of-coins':
       'Nada ultrapassa a chamada, e o que chega de antes dela é anotado (Chandy e Lamport).',
+    'coins-must-wait': 'As moedas ultrapassam a chamada na rede, mas quem as recebe só aceita as mensagens em ordem.',
     'coins-say-it-too':
       'As moedas podem ultrapassar a chamada, mas cada pagamento diz se foi feito depois da contagem (Lai e Yang).',
     'copies-without-a-plan':
@@ -86,6 +89,15 @@ export const words: LabTexts = {
       title: 'Trinta',
       caption:
         'Nenhuma moeda ultrapassou a chamada “contem!”. Dez, dez e sete, e três anotadas ao chegar: trinta, e ninguém precisou parar.',
+    },
+    'too-early': {
+      title: 'Cedo demais',
+      caption:
+        'Quatro moedas chegam a {n1} antes da chamada. As mensagens são numeradas: {n1} vê que falta uma, e não aceita as moedas.',
+    },
+    'sent-again': {
+      title: 'Reenviadas',
+      caption: '{n2} enviou as moedas de novo. Agora elas chegam depois da chamada, e não são contadas duas vezes.',
     },
     'coins-bring-the-call': {
       title: 'As moedas dizem',
