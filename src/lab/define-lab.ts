@@ -99,6 +99,8 @@ export interface Lab<V extends Vocabulary = any, Node = any, Options = any, Deci
   readonly requestForms?: RequestForms
   /** The form for requests is in view from the start: to ask something is how a reader tries this protocol. */
   readonly hasVisibleRequestForm?: true
+  /** A button at the picture lets a node join, up to so many members. `label` is one of `names`. */
+  readonly addNode?: { readonly label: string; readonly membersMax: number }
   /** Attacks that a reader can mount. */
   attacksOn?(peer: PeerId, node: Node): Attacks
   /** The kinds of traitors among which a reader can choose. */

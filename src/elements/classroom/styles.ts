@@ -49,6 +49,7 @@ export const classroomStyles = css`
   .lesson { gap: var(--space-5); }
   .class { gap: var(--space-4); }
   swarm-lab[compact] { pointer-events: none; }
+  swarm-lab[compact]::part(action) { display: none; }
   .seat-map { position: relative; touch-action: none; user-select: none; }
   .seat-map ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 8.5rem), 1fr)); gap: var(--space-3); }
   .seat { display: grid; align-content: start; inline-size: 100%; block-size: 100%; min-block-size: 4rem; padding: var(--space-2); border-width: 2px; text-align: start; line-height: 1.3; overflow-wrap: anywhere; }

@@ -1,7 +1,7 @@
 // The caption under the picture: what the current moment shows, with the names of nodes marked in their colours. Between
 // two moments it is that of the last one; a run that left its scenario is told by its latest event.
 
-import type { nothing, TemplateResult } from 'lit'
+import type { TemplateResult } from 'lit'
 import type { Fault } from '../../faults/fault.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../lab/key-moments.ts'
@@ -13,7 +13,7 @@ import type { DiagramNode } from '../../pictures/model/marks.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ManualAction } from '../../trace/manual-actions.ts'
 import { formatValue } from '../../trace/value-formatter.ts'
-import type { LabAttributes } from './session/experiment-from-attributes.ts'
+import type { OverviewOptions } from './picture-and-player.ts'
 
 export interface Caption {
   /** Names are in braces. */
@@ -33,13 +33,10 @@ export interface CaptionTexts {
 
 /** Sentences about faults, and about what the reader did or can do. */
 export interface FaultCaptions {
-  nodeHint(): string
-  /** At the end of a story: a button for the next one of the lab, after the last the first. */
-  nextScenario(
-    session: LabSession,
-    labTexts: LabTexts,
-    open: (change: LabAttributes) => void,
-  ): TemplateResult | typeof nothing
+  /** Above the caption: what the reader can do now. */
+  renderActions(options: OverviewOptions): TemplateResult
+  /** The state of the cluster, for a screen reader. */
+  summary(session: LabSession): string
   /** On the line between two partitions. */
   reconnect(): string
   ofFault(fault: Fault): string
@@ -52,8 +49,6 @@ export interface FaultCaptions {
   ofReachedRule(sentence: string): { readonly title: string; readonly text: string }
   /** How a scenario ended that did not go as planned; null before its end. One that did ends with its last key moment. */
   ofOutcome(session: LabSession, labTexts: LabTexts): Caption | null
-  /** Why another scenario was opened: it shows the chosen bug. */
-  ofDemonstration(session: LabSession, scenarioBefore: string, labTexts: LabTexts): string | null
   /** Instead of the time of a key moment. */
   notAsPlanned(): string
 }

@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../core/ids.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { momentsOf } from '../../lab/player-moments.ts'
-import type { LabShellTexts } from '../../locales/lab/texts.ts'
 import type { OptionChanged } from '../../pictures/chart.ts'
 import { renderInlineMarkup } from '../../pictures/inline-markup.ts'
 import type { NodeSelected } from '../../pictures/swarm-picture.ts'
@@ -18,7 +17,7 @@ import { renderPlayer, secondsText } from './playback/play-button-and-track.ts'
 import type { LabAttributes } from './session/experiment-from-attributes.ts'
 import { optionsWith } from './session/options-attribute.ts'
 
-interface OverviewOptions {
+export interface OverviewOptions {
   readonly session: LabSession
   readonly texts: CaptionTexts
   readonly language: string
@@ -41,22 +40,12 @@ export class LabOverview {
   render(options: OverviewOptions): TemplateResult {
     const { session, texts, language, playback } = options
     return html`${this.renderMoment(options)} ${renderPlayer({ session, texts, language, playback })}
-      <p class="unseen">${playback.isPlaying ? nothing : summaryOf(session, texts.shellTexts)}</p>`
+      <p class="unseen">${playback.isPlaying ? nothing : texts.faultTexts?.summary(session)}</p>`
   }
 
   /** The picture and its caption. */
-  renderMoment({
-    session,
-    texts,
-    language,
-    playback,
-    openNodeMenu,
-    changeOption,
-    mutant,
-    scenarioBeforeMutant,
-    undo,
-    openScenario,
-  }: OverviewOptions): TemplateResult {
+  renderMoment(options: OverviewOptions): TemplateResult {
+    const { session, texts, language, playback, openNodeMenu, changeOption } = options
     const { labTexts, shellTexts } = texts
     const caption = captionOf(session, texts)
     const selected = selectionOf(session).peer
@@ -71,9 +60,7 @@ export class LabOverview {
         }}></swarm-picture>
       <div class=${caption.isCurrent ? 'caption' : 'caption past'} part="caption">
         <p class="about"><time class="clock">${secondsText(session.atMs, language)}</time>
-          ${undo === null ? renderNodeHint(session, texts) : html`<button type="button" class="quiet-button undo" @click=${undo}>${shellTexts.undo}</button>`}
-          ${openScenario !== null && playback.isAtEnd ? texts.faultTexts?.nextScenario(session, labTexts, openScenario) : nothing}
-          ${mutant ? html`<span>${shellTexts.mutant}: ${labTexts.mutants[mutant]} ${scenarioBeforeMutant === null ? nothing : texts.faultTexts?.ofDemonstration(session, scenarioBeforeMutant, labTexts)}</span>` : nothing}
+          ${texts.faultTexts?.renderActions(options)}
         </p>
         <div class="sentences">
           <p aria-live=${playback.isPlaying ? 'off' : 'polite'}>${renderInlineMarkup(withHues(caption.text, nodes, labTexts))}${renderEvidence(caption.evidence)}</p>
@@ -82,10 +69,6 @@ export class LabOverview {
       </div>`
   }
 }
-
-/** Nothing else tells that nodes have a menu. */
-const renderNodeHint = ({ run }: LabSession, { faultTexts }: CaptionTexts): TemplateResult | typeof nothing =>
-  run.isEnded || faultTexts === null ? nothing : html`<span class="node-hint">${faultTexts.nodeHint()}</span>`
 
 const renderEvidence = (evidence: string | undefined): TemplateResult | typeof nothing =>
   evidence === undefined ? nothing : html`<small>${evidence}</small>`
@@ -103,14 +86,4 @@ function selectNode(
   if (peer === undefined) return
   selectionOf(session).select({ peer })
   openNodeMenu(peer, place)
-}
-
-function summaryOf(session: LabSession, texts: LabShellTexts): string {
-  const { members, history, position } = session
-  return texts.summary({
-    nodes: members.length,
-    up: members.filter(peer => session.replayedNode(peer).status === 'up').length,
-    inFlight: history.messagesInFlightAt(position).length,
-    broken: session.brokenRuleCount,
-  })
 }

@@ -30,7 +30,6 @@ export const labStyles = css`
   .caption { font-size: var(--large); line-height: 1.4; text-wrap: pretty; }
   .about { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--space-3); color: var(--quiet); font-size: var(--small); }
   .about time { font-variant-numeric: tabular-nums; }
-  .undo { margin-block: calc((1lh - 2.75rem) / 2); color: var(--ink); font-weight: 700; text-decoration: underline; text-underline-offset: 0.25em; }
   .sentences { display: grid; max-inline-size: 34em; min-block-size: 2lh; }
   .sentences > p { grid-area: 1 / 1; }
   .reserved { visibility: hidden; }
@@ -126,12 +125,11 @@ export const labStyles = css`
   .player-track .now button { color: var(--ink); font-weight: 700; }
   .player-track time { display: block; min-block-size: 1lh; color: var(--quiet); font-weight: 400; font-variant-numeric: tabular-nums; }
   .below { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-4); min-block-size: 2.75rem; }
-  :host([compact]) :is(header, slot, .below, .node-hint, .next) { display: none; }
+  :host([compact]) :is(header, slot, .below) { display: none; }
   :host([compact]) .caption { font-size: var(--text); }
   @container (inline-size < 32rem) {
     .lab { --picture-height: clamp(16rem, 50svh - 8rem, 24rem); }
     .caption { font-size: var(--text); }
-    .about:has(.next) .node-hint { display: none; }
     .player-track ol:has(:nth-child(5)) li:not(.now) > button { block-size: 0; opacity: 0; overflow: clip; }
     .player-track ol:has(:nth-child(5)) .now > button { justify-content: center; white-space: nowrap; }
     .player-track ol:has(:nth-child(5)) .now span { display: block; max-inline-size: 55cqi; text-overflow: ellipsis; }

@@ -2,6 +2,8 @@
 
 import type { LabPanelsTexts } from './texts.ts'
 
+const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
+
 export const en: LabPanelsTexts = {
   sections: { break: 'Break something', inside: 'Look inside', messages: 'Every message', share: 'Share' },
   verdict: (broken, areDecided) =>
@@ -16,6 +18,15 @@ export const en: LabPanelsTexts = {
   decidedAtEnd: 'This rule sets no deadline, so it breaks only if the run ends like this.',
   readerActions: {
     nodeHint: 'Select a node to crash it or cut it off.',
+    summary: ({ nodes, up, inFlight, broken }) =>
+      [
+        `${plural(nodes, 'node', 'nodes')}, ${up} up. ${plural(inFlight, 'message', 'messages')} in flight.`,
+        broken === null
+          ? ''
+          : broken === 0
+            ? 'No rule is broken.'
+            : `${plural(broken, 'rule is', 'rules are')} broken.`,
+      ].join(' '),
     next: 'Next',
     reconnect: 'Reconnect the network',
     fault: {

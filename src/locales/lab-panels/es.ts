@@ -2,6 +2,8 @@
 
 import type { LabPanelsTexts } from './texts.ts'
 
+const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
+
 export const es: LabPanelsTexts = {
   sections: { break: 'Romper algo', inside: 'Mirar dentro', messages: 'Cada mensaje', share: 'Compartir' },
   verdict: (broken, areDecided) =>
@@ -16,6 +18,15 @@ export const es: LabPanelsTexts = {
   decidedAtEnd: 'Esta regla no fija un plazo, así que solo se rompe si la ejecución termina así.',
   readerActions: {
     nodeHint: 'Elige un nodo para derribarlo o aislarlo.',
+    summary: ({ nodes, up, inFlight, broken }) =>
+      [
+        `${plural(nodes, 'nodo', 'nodos')}, ${plural(up, 'activo', 'activos')}. ${plural(inFlight, 'mensaje', 'mensajes')} en tránsito.`,
+        broken === null
+          ? ''
+          : broken === 0
+            ? 'Ninguna regla se incumple.'
+            : `${plural(broken, 'regla incumplida', 'reglas incumplidas')}.`,
+      ].join(' '),
     next: 'Siguiente',
     reconnect: 'Reconectar la red',
     fault: {

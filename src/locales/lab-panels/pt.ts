@@ -2,6 +2,8 @@
 
 import type { LabPanelsTexts } from './texts.ts'
 
+const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
+
 export const pt: LabPanelsTexts = {
   sections: { break: 'Quebrar algo', inside: 'Olhar por dentro', messages: 'Cada mensagem', share: 'Compartilhar' },
   verdict: (broken, areDecided) =>
@@ -16,6 +18,15 @@ export const pt: LabPanelsTexts = {
   decidedAtEnd: 'Esta regra não tem prazo, então só é violada se a execução terminar assim.',
   readerActions: {
     nodeHint: 'Escolha um nó para derrubá-lo ou isolá-lo.',
+    summary: ({ nodes, up, inFlight, broken }) =>
+      [
+        `${plural(nodes, 'nó', 'nós')}, ${plural(up, 'ativo', 'ativos')}. ${plural(inFlight, 'mensagem', 'mensagens')} em trânsito.`,
+        broken === null
+          ? ''
+          : broken === 0
+            ? 'Nenhuma regra foi violada.'
+            : `${plural(broken, 'regra violada', 'regras violadas')}.`,
+      ].join(' '),
     next: 'Seguinte',
     reconnect: 'Reconectar a rede',
     fault: {

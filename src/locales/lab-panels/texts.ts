@@ -6,6 +6,14 @@ import type { EventLogTexts, FaultTexts } from '../event-log/texts.ts'
 export interface ReaderActionTexts {
   /** That nodes have a menu: one line, on phones too. */
   readonly nodeHint: string
+  /** For a screen reader. */
+  readonly summary: (parts: {
+    readonly nodes: number
+    readonly up: number
+    readonly inFlight: number
+    /** Null until the rules are loaded. */
+    readonly broken: number | null
+  }) => string
   /** Before the title of another scenario. */
   readonly next: string
   readonly reconnect: string

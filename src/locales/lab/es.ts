@@ -3,8 +3,6 @@
 import { numberFormat } from '../../pictures/texts.ts'
 import type { LabShellTexts } from './texts.ts'
 
-const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
-
 export const es: LabShellTexts = {
   lab: title => `Laboratorio: ${title}`,
   loading: 'Cargando…',
@@ -41,15 +39,6 @@ export const es: LabShellTexts = {
     laptops: 'varios dispositivos',
     recorded: 'grabación',
   },
-  summary: ({ nodes, up, inFlight, broken }) =>
-    [
-      `${plural(nodes, 'nodo', 'nodos')}, ${plural(up, 'activo', 'activos')}. ${plural(inFlight, 'mensaje', 'mensajes')} en tránsito.`,
-      broken === null
-        ? ''
-        : broken === 0
-          ? 'Ninguna regla se incumple.'
-          : `${plural(broken, 'regla incumplida', 'reglas incumplidas')}.`,
-    ].join(' '),
   playback: 'Reproducción',
   position: 'Posición en la ejecución',
   play: 'Reproducir',

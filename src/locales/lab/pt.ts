@@ -3,8 +3,6 @@
 import { numberFormat } from '../../pictures/texts.ts'
 import type { LabShellTexts } from './texts.ts'
 
-const plural = (count: number, one: string, many: string): string => `${count} ${count === 1 ? one : many}`
-
 export const pt: LabShellTexts = {
   lab: title => `Laboratório: ${title}`,
   loading: 'Carregando…',
@@ -41,15 +39,6 @@ export const pt: LabShellTexts = {
     laptops: 'vários dispositivos',
     recorded: 'gravação',
   },
-  summary: ({ nodes, up, inFlight, broken }) =>
-    [
-      `${plural(nodes, 'nó', 'nós')}, ${plural(up, 'ativo', 'ativos')}. ${plural(inFlight, 'mensagem', 'mensagens')} em trânsito.`,
-      broken === null
-        ? ''
-        : broken === 0
-          ? 'Nenhuma regra foi violada.'
-          : `${plural(broken, 'regra violada', 'regras violadas')}.`,
-    ].join(' '),
   playback: 'Reprodução',
   position: 'Posição na execução',
   play: 'Reproduzir',

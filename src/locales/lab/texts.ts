@@ -9,13 +9,6 @@ export interface LabShellTexts {
   readonly scenario: string
   readonly picture: PictureWords
   readonly backend: Readonly<Record<'simulated' | 'tabs' | 'laptops' | 'recorded', string>>
-  readonly summary: (parts: {
-    readonly nodes: number
-    readonly up: number
-    readonly inFlight: number
-    /** Null until the rules are loaded. */
-    readonly broken: number | null
-  }) => string
   // Playback
   readonly playback: string
   readonly position: string

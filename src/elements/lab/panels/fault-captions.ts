@@ -1,6 +1,5 @@
 // Captions for faults, for the actions of the reader and for how a run ended, in the language of the lab.
 
-import { html, nothing } from 'lit'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import type { Fault } from '../../../faults/fault.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
@@ -12,20 +11,21 @@ import type { ReaderActionTexts } from '../../../locales/lab-panels/texts.ts'
 import type { ManualAction } from '../../../trace/manual-actions.ts'
 import { faultSentence } from '../../event-log/trace-event-sentences.ts'
 import type { Caption, FaultCaptions } from '../caption.ts'
-import { defaultRun } from '../scenario-choice.ts'
+import { renderCaptionActions } from './caption-actions.ts'
 
 export const createFaultCaptions = (
   eventLogTexts: () => EventLogTexts,
   readerActionTexts: () => ReaderActionTexts,
 ): FaultCaptions => ({
-  nodeHint: () => readerActionTexts().nodeHint,
-  nextScenario({ lab, run }, { scenarioTitles }, open) {
-    const stories = lab.scenarios.filter(({ keyMoments }) => keyMoments !== undefined)
-    const current = stories.findIndex(({ name }) => name === keyMomentsOf(run).scenario?.name)
-    const next = stories[(current + 1) % stories.length]
-    if (next === undefined || stories.length === 1) return nothing
-    const change = { ...defaultRun, scenario: next.name }
-    return html`<button type="button" class="quiet-button undo next" @click=${() => open(change)}>${readerActionTexts().next}: ${scenarioTitles[next.name]}</button>`
+  renderActions: options => renderCaptionActions(options, readerActionTexts()),
+  summary(session) {
+    const { members, history, position } = session
+    return readerActionTexts().summary({
+      nodes: members.length,
+      up: members.filter(peer => session.replayedNode(peer).status === 'up').length,
+      inFlight: history.messagesInFlightAt(position).length,
+      broken: session.brokenRuleCount,
+    })
   },
   reconnect: () => readerActionTexts().reconnect,
   ofFault: fault => faultSentence(fault, eventLogTexts()),
@@ -36,11 +36,6 @@ export const createFaultCaptions = (
     text: `${readerActionTexts().reachedRule}: ${sentence}`,
   }),
   ofOutcome: (session, labTexts) => outcomeCaption(session, labTexts, readerActionTexts()),
-  ofDemonstration({ run, members }, scenarioBefore, { scenarioTitles }) {
-    const scenario = keyMomentsOf(run).scenario?.name
-    if (scenario === undefined || scenario === scenarioBefore) return null
-    return readerActionTexts().demonstration(scenarioTitles[scenario]!, members.length)
-  },
   notAsPlanned: () => readerActionTexts().notAsPlanned,
   ofOverruledFault: fault => overruledFaultSentence(fault, readerActionTexts()),
 })

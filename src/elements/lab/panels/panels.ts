@@ -32,6 +32,7 @@ import { listenForShortcuts, type PlaybackCommand } from '../playback/keyboard-s
 import { attributesForChallenge, type LabAttributes } from '../session/experiment-from-attributes.ts'
 import type { OpenedSession } from '../session/open-from-attributes.ts'
 import type { UrlHashController } from '../url-hash-controller.ts'
+import { ActionFocusController } from './action-focus-controller.ts'
 import { renderBranchTree } from './branch-tree.ts'
 import { BrokenRuleEvents } from './broken-rule-events.ts'
 import { renderChallengeList, renderCurrentChallenge } from './challenge-list.ts'
@@ -108,6 +109,7 @@ export class LabPanels {
       () => this.#language.texts.readerActions,
     )
     this.#brokenRuleEvents = new BrokenRuleEvents(host)
+    host.addController(new ActionFocusController(host))
     adoptStyles(host, panelsStyles)
     listenForShortcuts(host, (command, session) => this.runCommand(command, session))
     host.addEventListener('swarm-live', ({ detail }) => void this.#followLiveSession(detail.session, {}))
@@ -272,13 +274,11 @@ export class LabPanels {
   }
 
   #renderShare(session: LabSession): TemplateResult {
-    const { texts } = this.#language
     const { openSession } = this.#actions
-    // What an exported image shows.
-    const hasNetwork = this.#openSections.has('messages')
+    const hasNetwork = this.#openSections.has('messages') // what an exported image shows
     return html`<div class="surface">${this.#share.value?.renderShareAndExport({
       session,
-      texts,
+      texts: this.#language.texts,
       urlHash: this.#urlHash,
       isCopied: this.#copiedAt === session.position,
       onCopied: () => {

@@ -2,7 +2,20 @@
 
 import { css } from 'lit'
 
+const pinned = css`:host(:not(:fullscreen)) .lab:has(#section-break[aria-expanded='true']):not(:has(.compared))`
+
 export const panelsStyles = css`
+  .about button { margin-block: calc((1lh - 2.75rem) / 2); color: var(--ink); font-weight: 700; text-decoration: underline; text-underline-offset: 0.25em; }
+  .about .add-node { font-size: var(--text); }
+  :host([compact]) :is(.node-hint, .next) { display: none; }
+  @container (inline-size < 32rem) {
+    .about:has(.next, .add-node) .node-hint { display: none; }
+    .about:has(.add-node) button { margin-block: 0; } /* on two lines they would cover each other */
+  }
+  /* A frame around the whole track would strike through the titles of the moments. */
+  .player-track input:focus-visible { outline: none; }
+  .player-track input:focus-visible::-webkit-slider-thumb { outline: 3px solid var(--accent); outline-offset: 1px; }
+  .player-track input:focus-visible::-moz-range-thumb { outline: 3px solid var(--accent); outline-offset: 1px; }
   /* On a wall everything grows, and only picture, caption and player are left. */
   :host(:fullscreen) { --swarm-scale: 1.25; overflow: auto; padding: 2vh 4vw; background: var(--ground); }
   :host(:fullscreen) .lab { --picture-height: calc(100svh - 15rem * var(--scale)); align-content: center; min-block-size: 96vh; }
@@ -42,12 +55,16 @@ export const panelsStyles = css`
     align-items: start;
     scroll-margin-block: 17rem var(--space-3); /* with the caption and the player above it */
   }
-  /* Who breaks something sees and reads what it does. A small window has no room for both, nor have runs beside each other. */
+  /* Who breaks something sees and reads what it does, and can play on: the player stands beside the caption, to leave room
+     below. A small window has no room for all this, nor have runs beside each other. */
   @media (min-width: 60rem) and (min-height: 45rem) {
-    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) { display: flex; flex-direction: column; }
-    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > :is(swarm-picture, .caption) { position: sticky; inset-block-start: 0; z-index: 3; background: var(--ground); }
-    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) > .caption { inset-block-start: var(--picture-block-size); z-index: 2; box-shadow: 0 var(--space-2) var(--ground); }
-    .lab:has(#section-break[aria-expanded='true']):not(:has(.compared)) .opened { scroll-margin-block-start: min(var(--picture-block-size) + 19rem, 100vh - 10rem); } /* player and verdict, too, if they fit */
+    ${pinned} { display: flex; flex-wrap: wrap; column-gap: 0; }
+    ${pinned} > *, ${pinned} ::slotted(*) { flex: 0 0 100%; min-inline-size: 0; }
+    ${pinned} > :is(swarm-picture, .caption, .player) { position: sticky; inset-block-start: 0; z-index: 3; background: var(--ground); }
+    ${pinned} > :is(.caption, .player) { inset-block-start: var(--picture-block-size); z-index: 2; box-shadow: 0 var(--space-2) var(--ground); }
+    ${pinned} > .caption { flex-basis: 58%; box-sizing: border-box; padding-inline-end: var(--space-3); }
+    ${pinned} > .player { flex-basis: 42%; container-type: inline-size; }
+    ${pinned} .opened { scroll-margin-block-start: min(var(--picture-block-size) + 13rem, 100vh - 10rem); } /* the verdict, too, if it fits */
   }
   .surface { min-inline-size: 0; padding: var(--space-4); border-radius: var(--radius-surface); background: var(--raised); }
   @container (inline-size < 30rem) {

@@ -1,0 +1,66 @@
+// The line above the caption: what the reader can do at this moment, and the deliberate bug of the run.
+
+import { html, nothing, type TemplateResult } from 'lit'
+import { type PeerId, peerId } from '../../../core/ids.ts'
+import type { LabSession } from '../../../lab/interactive/session.ts'
+import { keyMomentsOf } from '../../../lab/key-moments.ts'
+import { displayName } from '../../../lab/texts.ts'
+import type { ReaderActionTexts } from '../../../locales/lab-panels/texts.ts'
+import type { OverviewOptions } from '../picture-and-player.ts'
+import { defaultRun } from '../scenario-choice.ts'
+
+type Rendered = TemplateResult | typeof nothing
+
+export function renderCaptionActions(options: OverviewOptions, texts: ReaderActionTexts): TemplateResult {
+  const { session, undo } = options
+  return html`${renderAddNode(options)}
+    ${undo === null ? renderNodeHint(session, texts) : renderButton(options.texts.shellTexts.undo, undo)}
+    ${renderNextScenario(options, texts)} ${renderMutant(options, texts)}`
+}
+
+const renderButton = (label: string, act: () => void, kind = ''): TemplateResult =>
+  html`<button type="button" class="quiet-button ${kind}" part="action" @click=${act}>${label}</button>`
+
+/** The run then plays, to show what follows from it. */
+function renderAddNode({ session, texts, playback, openScenario }: OverviewOptions): Rendered {
+  const { lab, run, members } = session
+  const isOffered = run.backend === 'simulated' && !run.isEnded && openScenario !== null
+  if (!isOffered || lab.addNode === undefined || members.length >= lab.addNode.membersMax) return nothing
+  const add = () => {
+    if (session.perform({ type: 'fault', fault: { type: 'join', node: unusedName(members) } })) playback.play()
+  }
+  return renderButton(displayName(texts.labTexts, lab.addNode.label), add, 'add-node')
+}
+
+function unusedName(members: readonly PeerId[]): PeerId {
+  let number = members.length + 1
+  while (members.includes(peerId(`n${number}`))) number++
+  return peerId(`n${number}`)
+}
+
+/** Nothing else tells that nodes have a menu. */
+const renderNodeHint = ({ run }: LabSession, texts: ReaderActionTexts): Rendered =>
+  run.isEnded ? nothing : html`<span class="node-hint">${texts.nodeHint}</span>`
+
+/** At the end of a story: the next one of the lab, after the last the first. */
+function renderNextScenario(options: OverviewOptions, texts: ReaderActionTexts): Rendered {
+  const { session, playback, openScenario } = options
+  if (openScenario === null || !playback.isAtEnd) return nothing
+  const stories = session.lab.scenarios.filter(({ keyMoments }) => keyMoments !== undefined)
+  const current = stories.findIndex(({ name }) => name === keyMomentsOf(session.run).scenario?.name)
+  const next = stories[(current + 1) % stories.length]
+  if (next === undefined || stories.length === 1) return nothing
+  const label = `${texts.next}: ${options.texts.labTexts.scenarioTitles[next.name]}`
+  return renderButton(label, () => openScenario({ ...defaultRun, scenario: next.name }), 'next')
+}
+
+/** Also why another scenario was opened: it shows the chosen bug. */
+function renderMutant(options: OverviewOptions, texts: ReaderActionTexts): Rendered {
+  const { session, mutant, scenarioBeforeMutant } = options
+  if (!mutant) return nothing
+  const { labTexts, shellTexts } = options.texts
+  const scenario = keyMomentsOf(session.run).scenario?.name
+  const isOther = scenarioBeforeMutant !== null && scenario !== undefined && scenario !== scenarioBeforeMutant
+  const reason = isOther ? texts.demonstration(labTexts.scenarioTitles[scenario]!, session.members.length) : nothing
+  return html`<span>${shellTexts.mutant}: ${labTexts.mutants[mutant]} ${reason}</span>`
+}
