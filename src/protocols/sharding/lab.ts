@@ -11,6 +11,7 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  addNode: { label: 'addLaptop', membersMax: 7 },
   faultSchedule: {
     ...quickRestartFaultSchedule,
     weights: { ...quickRestartFaultSchedule.weights, join: 2 },

@@ -14,6 +14,7 @@ import type { Sharding } from './schemas.ts'
 
 /** Phrases of the picture, and names that all views share with it. */
 export const names: DisplayNames = {
+  addLaptop: ['Add a laptop', 'Añadir un portátil', 'Adicionar um laptop'],
   photos: ['photos', 'fotos', 'fotos'],
   onePhoto: ['1 photo', '1 foto', '1 foto'],
   photoCount: ['{count} photos', '{count} fotos', '{count} fotos'],
@@ -22,7 +23,7 @@ export const names: DisplayNames = {
   byRemainder: ['without a ring (hash mod n)', 'sin anillo (mod n)', 'sem anel (mod n)'],
   photoVersion: ['{photo}: version {version}', '{photo}: versión {version}', '{photo}: versão {version}'],
   outOfReach: ['out of reach', 'sin acceso', 'sem acesso'],
-  lost: ['lost', 'sin copia', 'sem cópia'],
+  lost: ['lost', 'perdidas', 'perdidas'],
   askedFor: ['asked', 'consultados', 'consultados'],
   work: [
     'How often each laptop has shown a photo',
@@ -32,12 +33,14 @@ export const names: DisplayNames = {
 }
 
 interface Memory {
-  /** The latest laptop. */
-  joined: PeerId | null
-  /** Since it joined. */
+  /** In order. The script may name a laptop that the reader has added already. */
+  joined: readonly PeerId[]
+  /** Since the latest one joined. */
   moved: Set<string>
   /** The latest of them that was updated. */
   updated: string | null
+  /** Laptops that are down and have lost their disk. */
+  readonly withoutDisk: Set<PeerId>
   /** By laptop and photo. */
   readonly shown: Map<PeerId, Map<string, number>>
   /** Of the latest reader who browsed: the laptops that were asked. */
@@ -50,12 +53,23 @@ interface Memory {
 const popularFactor = 5
 
 export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
-  memory: () => ({ joined: null, moved: new Set(), updated: null, shown: new Map(), asked: new Set(), browsed: null }),
+  memory: () => ({
+    joined: [],
+    moved: new Set(),
+    updated: null,
+    withoutDisk: new Set(),
+    shown: new Map(),
+    asked: new Set(),
+    browsed: null,
+  }),
 
   observe(memory, event) {
-    if (event.type === 'fault' && event.fault.type === 'join')
-      Object.assign(memory, { joined: event.fault.node, moved: new Set(), updated: null })
+    if (event.type === 'fault' && event.fault.type === 'join' && !memory.joined.includes(event.fault.node))
+      Object.assign(memory, { joined: [...memory.joined, event.fault.node], moved: new Set(), updated: null })
+    if (event.type === 'fault' && event.fault.type === 'crash' && event.fault.disk === 'lost')
+      memory.withoutDisk.add(event.fault.node)
     if (event.type !== 'step') return
+    memory.withoutDisk.delete(event.node)
     const { node, input, effects } = event
     if (input.type === 'request' && input.request.type === 'browse') {
       memory.asked.clear()
@@ -87,9 +101,16 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
     /** On its way, a photo counts once. */
     const photoCountOf = ({ id, state }: NodeMoment<ShardingNode>): number =>
       copies === 1 ? [...holders.values()].filter(holder => holder === id).length : (state?.saved.photos.size ?? 0)
+    const latest = memory.joined.at(-1)
+    const before = members.filter(member => member !== latest)
+    // Laptops hear of a new one in turn, within one instant: what the later ones are about to give away counts already.
+    const unaware = nodes.filter(
+      ({ status, state }) => status === 'up' && latest && state?.members.includes(latest) === false,
+    )
+    const moved = new Set([...memory.moved, ...withNewOwner(new Map(unaware.flatMap(photosOf)).keys(), partitioning)])
     const total = [...memory.shown.values()].flatMap(photos => [...photos.values()])
-    const isWorkShown = total.length > 0 && memory.moved.size === 0
-    const isCompared = partitioning === 'ring' && memory.moved.size > 0 && memory.updated === null
+    const isWorkShown = total.length > 0 && moved.size === 0
+    const isCompared = partitioning === 'ring' && moved.size > 0 && memory.updated === null
 
     return {
       node(moment) {
@@ -110,18 +131,20 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
 
     /** What the latest laptop has caused on the ring, and what it would have caused by the remainder. */
     function comparison(): RowPart {
-      const ownersOf = partitionerOf({ partitioning: 'remainder', virtualNodes, copies })
-      const before = members.filter(member => member !== memory.joined)
-      const moved = [...holders.keys()].filter(photo =>
-        ownersOf(photo, members).some(owner => !ownersOf(photo, before).includes(owner)),
-      )
       return {
         type: 'row',
         parts: [
-          { type: 'metric', value: memory.moved.size, text: text('onRing') },
-          { type: 'metric', value: moved.length, text: text('byRemainder') },
+          { type: 'metric', value: moved.size, text: text('onRing') },
+          { type: 'metric', value: withNewOwner(holders.keys(), 'remainder').length, text: text('byRemainder') },
         ],
       }
+    }
+
+    function withNewOwner(photos: Iterable<string>, partitioning: ShardingOptions['partitioning']): readonly string[] {
+      const ownersOf = partitionerOf({ partitioning, virtualNodes, copies })
+      return [...photos].filter(photo =>
+        ownersOf(photo, members).some(owner => !ownersOf(photo, before).includes(owner)),
+      )
     }
 
     function isBrowsed(photo: string): boolean {
@@ -143,15 +166,16 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
         keys: [...holders].map(([photo, holder]) => ({
           position: positionOf(photo),
           ...(reachable.has(photo) && { hue: hueOf(holder) }),
-          isChanged: memory.moved.has(photo) || isBrowsed(photo),
+          isChanged: moved.has(photo) || isBrowsed(photo),
         })),
         metric: metric(),
       }
     }
 
     function metric(): NonNullable<RingPart['metric']> {
-      const { asked, moved } = memory
-      const lost = [...moved].filter(photo => !holders.has(photo))
+      const { asked, withoutDisk } = memory
+      const kept = new Map(nodes.filter(({ id }) => !withoutDisk.has(id)).flatMap(photosOf))
+      const lost = [...new Set([...moved, ...holders.keys()])].filter(photo => !kept.has(photo))
       if (lost.length > 0) return { value: `${lost.length}`, text: text('lost') }
       if (reachable.size < holders.size) return { value: `${holders.size - reachable.size}`, text: text('outOfReach') }
       if (asked.size > 0) return { value: `${asked.size}`, text: text('askedFor') }

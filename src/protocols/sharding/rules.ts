@@ -165,7 +165,7 @@ export const rules = [
 
   sometimes({
     id: 'R8',
-    says: 'Photos without a copy are out of reach until their laptop is back. Sharding divides photos, and only copies protect them.',
+    says: 'Photos without a copy are out of reach while their laptop is down, and gone for good if it loses its disk. Only copies protect them.',
     check(_memory, event, cluster) {
       if (event.type !== 'fault' || event.fault.type !== 'crash') return false
       const { node: crashed } = event.fault

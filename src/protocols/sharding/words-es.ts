@@ -13,7 +13,7 @@ export const words: LabTexts = {
     R5: 'Una foto solo cuenta como guardada cuando ha llegado a todos los portátiles que la guardan.',
     R6: 'Todo lo que se muestra se subió antes, y es lo que se pidió.',
     R7: 'Una actualización no se pierde, tampoco si su foto se está mudando.',
-    R8: 'Las fotos sin copia son inaccesibles hasta que vuelve su portátil. El sharding reparte las fotos, y solo las copias las protegen.',
+    R8: 'Las fotos sin copia son inaccesibles mientras su portátil está caído, y se pierden para siempre si pierde su disco. Solo las copias las protegen.',
   },
   scenarioTitles: {
     'by-the-remainder': 'Por el resto',

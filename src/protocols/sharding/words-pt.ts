@@ -13,7 +13,7 @@ export const words: LabTexts = {
     R5: 'Uma foto só conta como salva quando chegou a todos os laptops que a guardam.',
     R6: 'Tudo o que é mostrado foi enviado antes, e é o que foi pedido.',
     R7: 'Uma atualização não se perde, nem se a sua foto estiver se mudando.',
-    R8: 'Fotos sem cópia ficam inacessíveis até o seu laptop voltar. O sharding divide as fotos, e só as cópias as protegem.',
+    R8: 'Fotos sem cópia ficam inacessíveis enquanto o seu laptop está fora do ar, e somem para sempre se ele perde o disco. Só as cópias as protegem.',
   },
   scenarioTitles: {
     'by-the-remainder': 'Pelo resto',

@@ -236,8 +236,25 @@ test('a mutant leads to the rule that it breaks, the page hears of it, and the r
   await lab.getByRole('button', { name: 'Step forward' }).click()
   await lab.getByRole('button', { name: '1 rule is broken' }).click()
   await expect(caption).toContainText('A rule is broken')
-  await lab.getByRole('button', { name: 'Undo' }).click()
+  await lab.getByRole('button', { name: 'Undo' }).press('Enter')
   await expect(caption).toHaveText(before!)
+  await expect(lab.locator('.play')).toBeFocused()
+})
+
+test('a laptop is added at the picture, and the player can be used while the picture is pinned', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 800 })
+  await openLab(page, 'protocol=sharding')
+  const lab = page.locator('swarm-lab')
+  await lab.getByRole('button', { name: 'Add a laptop' }).click()
+  await expect(lab.locator('.player')).toContainText('You added n5')
+  await openSection(lab, 'Break something')
+  await lab.getByRole('button', { name: 'Keyboard shortcuts' }).scrollIntoViewIfNeeded()
+  await expect(lab.locator('.play')).toBeInViewport({ ratio: 1 })
+  const isOnTop = (button: Element) => {
+    const { x, y, width, height } = button.getBoundingClientRect()
+    return button.contains((button.getRootNode() as ShadowRoot).elementFromPoint(x + width / 2, y + height / 2))
+  }
+  expect(await lab.locator('.play').evaluate(isOnTop)).toBe(true)
 })
 
 test('each broken rule is named, and leads to where it broke', async ({ page }) => {
