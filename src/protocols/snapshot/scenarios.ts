@@ -158,6 +158,7 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
     name: 'coins-must-wait',
     description: 'Coins overtake the call on the network, but their receiver takes messages only in order.',
     ...market(5_000),
+    durationMs: 13_000,
     options: { method: 'chandyLamport', repeatMs: 6_000 },
     script: [countAt(2_000, n2), becomesFaster, payAt(3_000, n2, n1, 4)],
     keyMoments: [
