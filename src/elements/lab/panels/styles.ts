@@ -55,15 +55,14 @@ export const panelsStyles = css`
     align-items: start;
     scroll-margin-block: 17rem var(--space-3); /* with the caption and the player above it */
   }
-  /* Who breaks something sees and reads what it does, and can play on: the player stands beside the caption, to leave room
-     below. A small window has no room for all this, nor have runs beside each other. */
+  /* Who breaks something sees and reads what it does, and can play on: the player slides up beside the caption, to leave
+     room below. A small window has no room for all this, nor have runs beside each other. */
   @media (min-width: 60rem) and (min-height: 45rem) {
-    ${pinned} { display: flex; flex-wrap: wrap; column-gap: 0; }
-    ${pinned} > *, ${pinned} ::slotted(*) { flex: 0 0 100%; min-inline-size: 0; }
+    ${pinned} { display: flex; flex-direction: column; }
     ${pinned} > :is(swarm-picture, .caption, .player) { position: sticky; inset-block-start: 0; z-index: 3; background: var(--ground); }
     ${pinned} > :is(.caption, .player) { inset-block-start: var(--picture-block-size); z-index: 2; box-shadow: 0 var(--space-2) var(--ground); }
-    ${pinned} > .caption { flex-basis: 58%; box-sizing: border-box; padding-inline-end: var(--space-3); }
-    ${pinned} > .player { flex-basis: 42%; container-type: inline-size; }
+    ${pinned} > .caption { padding-inline-end: 43%; }
+    ${pinned} > .player { align-self: end; inline-size: 42%; container-type: inline-size; }
     ${pinned} .opened { scroll-margin-block-start: min(var(--picture-block-size) + 13rem, 100vh - 10rem); } /* the verdict, too, if it fits */
   }
   .surface { min-inline-size: 0; padding: var(--space-4); border-radius: var(--radius-surface); background: var(--raised); }
