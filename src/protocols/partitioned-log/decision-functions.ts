@@ -44,6 +44,9 @@ export const partitionedLogDecisions = {
 
   mayLead: (replica: PeerId, inSync: readonly PeerId[]): boolean => inSync.includes(replica),
 
+  /** A follower that has missed elections may still hear of a leader in between, and truncate what it has fetched (KIP-320). */
+  mayFetch: (followerEpoch: number, leaderEpoch: number): boolean => followerEpoch === leaderEpoch,
+
   /** Logs of the same length can differ, if their last entries are of different leaders (KIP-101). */
   isPrefix: (entries: readonly ReplicaEntry[], offset: number, lastEpoch: number): boolean =>
     offset === 0 || entries[offset - 1]?.epoch === lastEpoch,

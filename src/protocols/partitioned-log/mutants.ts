@@ -139,4 +139,12 @@ export const mutants: readonly Mutant<PartitionedLogOptions, PartitionedLogDecis
     options: safeReplication,
     decisions: { isLagging: () => false },
   },
+  {
+    name: 'ignoresTheEpoch',
+    description: 'A leader that is elected again also serves a follower that has missed the elections in between.',
+    breaks: 'R12',
+    demonstration: { scenario: 'busy-replicas', seed: 5, hasRandomFaults: true },
+    options: safeReplication,
+    decisions: { mayFetch: () => true },
+  },
 ]

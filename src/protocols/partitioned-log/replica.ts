@@ -74,7 +74,7 @@ export function replicaHandlers(
     onCall: {
       fetch(node, { epoch, offset, lastEpoch }, caller, ctx) {
         const { state, entries } = node.saved
-        if (!isLeader(node, ctx) || epoch !== state.epoch) return // one of the two has missed an election
+        if (!isLeader(node, ctx) || !decisions.mayFetch(epoch, state.epoch)) return // one has missed an election
         if (!decisions.isPrefix(entries, offset, lastEpoch)) {
           const common = entriesUpToEpoch(entries, lastEpoch)
           const divergence = { epoch: lastEpochOf(common), offset: common.length }

@@ -16,6 +16,7 @@ export const words: LabTexts = {
     R8: 'Una nota confirmada nunca se pierde: todo líder posterior la tiene. Solo acks=all lo garantiza, y solo sin elecciones sucias.',
     R9: 'Todas las réplicas al día tienen lo que está antes de una marca de agua o se ha leído, y ninguna réplica tiene ahí otra cosa. Una elección sucia renuncia a esto.',
     R10: 'Si el controlador alcanza una réplica al día, al final están al día justo las réplicas que alcanza. Si son suficientes, todas las notas se pueden leer.',
+    R12: 'Un líder solo atiende a los seguidores que conocen la misma elección. Uno que va atrasado aún puede borrar notas por un líder anterior.',
     R11: 'Una réplica borra notas que el nuevo líder no tiene.',
   },
   scenarioTitles: {
@@ -77,6 +78,8 @@ export const words: LabTexts = {
       'Un seguidor conserva las notas de un líder anterior, salvo que su registro sea más largo que el del nuevo.',
     showsEverything: 'Los lectores reciben también las notas que están más allá de la marca de agua.',
     waitsForLaggards: 'Un seguidor cuenta como al día por mucho que se retrase.',
+    ignoresTheEpoch:
+      'Un líder elegido de nuevo atiende también a un seguidor que se ha perdido las elecciones intermedias.',
   },
   events: {
     did: '{node} ha hecho la nota {offset} de la cola {partition}.',

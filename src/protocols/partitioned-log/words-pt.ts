@@ -16,6 +16,7 @@ export const words: LabTexts = {
     R8: 'Um bilhete confirmado nunca se perde: todo líder posterior o tem. Só acks=all garante isso, e só sem eleições sujas.',
     R9: 'Todas as réplicas em dia têm o que está antes de uma marca d’água ou foi lido, e nenhuma réplica tem outra coisa ali. Uma eleição suja abre mão disso.',
     R10: 'Se o controlador alcança uma réplica em dia, no fim estão em dia exatamente as réplicas que ele alcança. Se forem suficientes, todos os bilhetes podem ser lidos.',
+    R12: 'Um líder só atende os seguidores que conhecem a mesma eleição. Um que está atrasado ainda pode apagar bilhetes por causa de um líder anterior.',
     R11: 'Uma réplica apaga bilhetes que o novo líder não tem.',
   },
   scenarioTitles: {
@@ -73,6 +74,7 @@ export const words: LabTexts = {
       'Um seguidor mantém os bilhetes de um líder anterior, a não ser que seu log seja mais longo que o do novo.',
     showsEverything: 'Os leitores recebem também os bilhetes que estão além da marca d’água.',
     waitsForLaggards: 'Um seguidor conta como em dia por mais que se atrase.',
+    ignoresTheEpoch: 'Um líder eleito de novo atende também um seguidor que perdeu as eleições intermediárias.',
   },
   events: {
     did: '{node} fez o bilhete {offset} da fila {partition}.',

@@ -1,7 +1,7 @@
 // Rules of a replicated partition: what each acknowledgement level guarantees, and what the high watermark means.
 
 import { noteRequest, type OpenRequests, takeSettled } from '../../../checkers/rules/client-requests.ts'
-import { type CompletedStep, emitted } from '../../../checkers/rules/completed-step.ts'
+import { type CompletedStep, emitted, received, sent } from '../../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../../checkers/rules/rule.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import { controller, replicatedRoles } from '../controller.ts'
@@ -114,6 +114,19 @@ export const replicationRules = [
         return inSync.length >= inSyncMin && replica.saved.highWatermark !== endOffset
       })
       return behind === undefined || `${behind} has not caught up`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R12',
+    says: 'A leader serves only followers that know of the same election. One that is behind may still delete notes for an earlier leader.',
+    source: 'fencing by leader epoch',
+    check(_options, { peer, node, input, effects }) {
+      const fetch = received(input, 'fetch')
+      if (node.role !== 'replica' || fetch === undefined || sent(effects, 'fetchReply').length === 0) return true
+      const { epoch } = node.saved.state
+      const { from, message } = fetch
+      return message.epoch === epoch || `${peer} leads in epoch ${epoch}, and serves ${from} in epoch ${message.epoch}`
     },
   }),
 
