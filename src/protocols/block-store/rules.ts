@@ -111,9 +111,12 @@ export const rules = [
         return !isGood || `${peer} deletes a good copy`
       }
       if (node.role !== 'nameNode' || input.type !== 'timer') return true
-      for (const { message } of sent(effects, 'remove')) {
+      const removals = sent(effects, 'remove').map(({ to, message }) => ({ to, key: keyOf(message) }))
+      for (const { key } of removals) {
+        // A name node may still count a copy that it has just told its holder to delete.
+        const isRemovedAt = (peer: PeerId) => removals.some(removal => removal.to === peer && removal.key === key)
         const holders = [...node.reports].filter(
-          ([peer, { pieces }]) => !node.missed.has(peer) && pieces.has(keyOf(message)),
+          ([peer, { pieces }]) => !node.missed.has(peer) && pieces.has(key) && !isRemovedAt(peer),
         )
         if (holders.length < copiesOfEach(options)) return 'too many copies are deleted'
       }
