@@ -13,7 +13,7 @@ export const words: LabTexts = {
     R6: 'Una nota sigue en el lugar que se le dijo a su remitente. Solo con «como máximo una vez» puede saltarse, o marcarse antes de estar hecha.',
     R5: 'Una nota se hace otra vez, porque su empleado se fue antes de poder decirlo.',
     R7: 'Una nota confirmada ha llegado al disco del líder con acks=1, y al mínimo de réplicas al día con acks=all. Con acks=0 no se promete nada.',
-    R8: 'Una nota confirmada nunca se pierde: todo líder posterior la tiene. Solo acks=all lo garantiza, y solo sin elecciones sucias.',
+    R8: 'Una nota confirmada nunca se pierde: todo líder posterior la tiene. Solo acks=all lo garantiza, y solo sin elecciones sucias. Con acks=0, lo enviado cuenta como confirmado.',
     R9: 'Todas las réplicas al día tienen lo que está antes de una marca de agua o se ha leído, y ninguna réplica tiene ahí otra cosa. Una elección sucia renuncia a esto.',
     R10: 'Si el controlador alcanza una réplica al día, al final están al día justo las réplicas que alcanza. Si son suficientes, todas las notas se pueden leer.',
     R12: 'Un líder solo atiende a los seguidores que conocen la misma elección. Uno que va atrasado aún puede borrar notas por un líder anterior.',

@@ -13,7 +13,7 @@ export const words: LabTexts = {
     R6: 'Um bilhete fica no lugar informado ao remetente. Só com “no máximo uma vez” ele pode ser pulado, ou marcado antes de estar feito.',
     R5: 'Um bilhete é feito de novo, porque seu funcionário saiu antes de poder dizer isso.',
     R7: 'Um bilhete confirmado chegou ao disco do líder com acks=1, e ao mínimo de réplicas em dia com acks=all. Com acks=0 nada é prometido.',
-    R8: 'Um bilhete confirmado nunca se perde: todo líder posterior o tem. Só acks=all garante isso, e só sem eleições sujas.',
+    R8: 'Um bilhete confirmado nunca se perde: todo líder posterior o tem. Só acks=all garante isso, e só sem eleições sujas. Com acks=0, o que foi enviado conta como confirmado.',
     R9: 'Todas as réplicas em dia têm o que está antes de uma marca d’água ou foi lido, e nenhuma réplica tem outra coisa ali. Uma eleição suja abre mão disso.',
     R10: 'Se o controlador alcança uma réplica em dia, no fim estão em dia exatamente as réplicas que ele alcança. Se forem suficientes, todos os bilhetes podem ser lidos.',
     R12: 'Um líder só atende os seguidores que conhecem a mesma eleição. Um que está atrasado ainda pode apagar bilhetes por causa de um líder anterior.',

@@ -49,7 +49,7 @@ export const replicationRules = [
 
   alwaysAfterStep({
     id: 'R8',
-    says: 'A confirmed note is never lost: every later leader has it. Only acks=all guarantees this, and only without unclean elections.',
+    says: 'A confirmed note is never lost: every later leader has it. Only acks=all guarantees this, and only without unclean elections. With acks=0, sent counts as confirmed.',
     source: 'durability',
     memory: () => ({
       appends: new Map() as OpenRequests<string>,
