@@ -48,20 +48,19 @@ function connect(left: Member, right: Member): void {
 }
 
 it('a neighbour that forwards forged messages is ignored soon, and the others are heard', async () => {
-  let isForging = false
-  const marker = 77
+  const [signed, forged] = ['x'.repeat(30), 'y'.repeat(30)]
   const ann = await join()
   const bob = await join()
-  const eve = await join(bytes => (isForging && bytes.includes(marker) ? bytes.with(bytes.indexOf(marker), 78) : bytes))
+  const eve = await join(bytes =>
+    Buffer.from(Buffer.from(bytes).toString('latin1').replaceAll(signed, forged), 'latin1'),
+  )
   connect(ann, bob)
   connect(ann, eve)
   await eventually(() => ann.gossip.subscribers().size).toBe(2)
-  isForging = true
   for (let number = 0; number < 50; number++) {
-    for (let count = 0; count < 10; count++) await eve.gossip.publish(new Uint8Array(30).fill(marker))
+    for (let count = 0; count < 10; count++) await eve.gossip.publish(Buffer.from(signed))
     await new Promise(resolve => setTimeout(resolve, 50)) // the score of a neighbour is computed once a second
   }
-  isForging = false
   await eve.gossip.publish(new Uint8Array(31))
   await bob.gossip.publish(new Uint8Array(32))
   await eventually(() => ann.received).toEqual([`${bob.self} 32`])

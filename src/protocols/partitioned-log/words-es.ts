@@ -217,5 +217,7 @@ export const words: LabTexts = {
     '{replica} is in sync without the note of {name}': '{replica} cuenta como al día sin la nota de {name}',
     'the others still wait for {absent}': 'los demás siguen esperando a {absent}',
     '{behind} has not caught up': '{behind} no se ha puesto al día',
+    '{peer} leads in epoch {epoch}, and serves {from} in epoch {other}':
+      '{peer} lidera en la época {epoch}, y atiende a {from} en la época {other}',
   },
 }

@@ -208,5 +208,7 @@ export const words: LabTexts = {
     '{replica} is in sync without the note of {name}': '{replica} conta como em dia sem o bilhete de {name}',
     'the others still wait for {absent}': 'os outros ainda esperam por {absent}',
     '{behind} has not caught up': '{behind} não ficou em dia',
+    '{peer} leads in epoch {epoch}, and serves {from} in epoch {other}':
+      '{peer} lidera na época {epoch}, e atende {from} na época {other}',
   },
 }

@@ -19,8 +19,8 @@ export const refutationIntervalMs = 1000
  * much sooner.
  */
 export const failureTimeoutMs = 20_000
-/** Time for a refutation to arrive from the far side of the room, on a busy machine. */
-export const suspicionTimeoutMs = 1800
+/** Time for a refutation to arrive from the far side of the room, on a busy machine: it may wait for a second, and at each hop. */
+export const suspicionTimeoutMs = 2500
 /**
  * Suspicions of one member: all of its eight neighbours can fail at once. It can hide a false one from the suspected member, which
  * then does not refute it.

@@ -6,7 +6,7 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { streamChunkBytesMax } from '../messaging/messages.ts'
 
 /** The first write is sent at once, and all others within this time at its end. */
-export const coalescingMs = 50
+export const coalescingMs = 20
 
 export class WriteCoalescer {
   readonly #send: (bytes: Uint8Array) => void

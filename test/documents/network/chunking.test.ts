@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest'
 import { type ChunkMessage, ChunkReassembler, transfersPerPeerMax } from '../../../src/documents/network/chunking.ts'
+import { arrayOverheadBytes } from '../../../src/swarm/limits/shared-memory-limit.ts'
 
 const chunk = (transfer: number, at: number): ChunkMessage => ({
   type: 'chunk',
@@ -23,5 +24,5 @@ it('a transfer that misses a chunk is dropped, and a later one is complete', () 
 it('a peer that begins a hundred transfers occupies the memory of two', () => {
   const reassembler = new ChunkReassembler()
   for (let transfer = 0; transfer < 100; transfer++) reassembler.add(chunk(transfer, 0))
-  expect(reassembler.bufferedBytes).toBe(transfersPerPeerMax * 10)
+  expect(reassembler.bufferedBytes).toBe(transfersPerPeerMax * (10 + arrayOverheadBytes))
 })

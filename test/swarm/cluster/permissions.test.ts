@@ -43,8 +43,7 @@ it('the leader founds it, the others host its nodes, and only the leader injects
   expect(bob.troubles).toEqual(['fault: this participant may not inject it'])
   leader.cluster.injectFault({ type: 'pause', node: n1 })
   leader.cluster.injectFault({ type: 'heal' })
-  await eventually(() => faultsIn(bob)).toEqual(['heal'])
-  expect(faultsIn(leader)).toEqual(['heal'])
+  await eventually(() => [faultsIn(bob), faultsIn(leader)]).toEqual([['heal'], ['heal']])
   expect(bob.cluster.livenessCore).not.toContain(n1)
 })
 
