@@ -133,7 +133,7 @@ class BroadcastChannelSession {
   }
 
   #post(channel: BroadcastChannel, message: TabMessage): void {
-    channel.postMessage(encodeWithSchema(tabMessage, message))
+    if (this.#isOpen) channel.postMessage(encodeWithSchema(tabMessage, message))
   }
 
   #handleSharedMessage(message: TabMessage): void {

@@ -22,3 +22,11 @@ it('ends when the stream closes instead', async () => {
   await writable
   expect(stream.writableNeedsDrain).toBe(true)
 })
+
+it('goes on waiting while what was buffered fills the stream again', async () => {
+  const [stream] = await streamPair({ capacity: 1, delay: 5 })
+  Object.assign(stream, { maxMessageSize: 1 })
+  stream.send(new Uint8Array(10))
+  await whenWritable(stream)
+  expect(stream.writeBufferLength).toBe(0)
+})
