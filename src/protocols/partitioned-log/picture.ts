@@ -2,6 +2,7 @@
 // With replicas: the log and high watermark of each, and what senders were told. There a colour is an epoch.
 
 import type { PeerId, Ticket } from '../../core/ids.ts'
+import type { Effect } from '../../core/protocol.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import {
   type ClusterMoment,
@@ -174,16 +175,14 @@ const observeSenders: NonNullable<typeof picture.observe> = ({ senders }, event)
   }
   for (const effect of effects) {
     if (!('ticket' in effect) || !senders.has(effect.ticket)) continue
-    const told =
-      effect.type === 'answer'
-        ? (effect.answer as { readonly offset: number | null }).offset === null
-          ? 'isSent'
-          : 'isConfirmed'
-        : effect.type === 'refuse'
-          ? 'isRefused'
-          : 'isUnknown'
-    senders.set(effect.ticket, { ...senders.get(effect.ticket)!, told })
+    senders.set(effect.ticket, { ...senders.get(effect.ticket)!, told: toldBy(effect) })
   }
+}
+
+function toldBy(effect: Effect<PartitionedLog>): Sender['told'] {
+  if (effect.type === 'refuse') return 'isRefused'
+  if (effect.type !== 'answer') return 'isUnknown'
+  return (effect.answer as { readonly offset: number | null }).offset === null ? 'isSent' : 'isConfirmed'
 }
 
 function drawReplicas(

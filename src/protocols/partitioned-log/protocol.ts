@@ -58,166 +58,163 @@ export function partitionedLog(
 ): Protocol<PartitionedLog, PartitionedLogNode> {
   const chosen = { ...options.defaultOptions, ...given }
   const { partitionCount, partitionedBy, readBy, delivery, workMs, pollMs, commitMs, sessionMs, timeoutMs } = chosen
+  const activeRoles = chosen.brokers === 'single' ? roles : replicatedRoles
 
   return withCalls<PartitionedLog, PartitionedLogNode>({
     name: 'partitioned-log',
     vocabulary,
     timeoutMs,
-    ...handlersByRole<PartitionedLog, PartitionedLogNode>(
-      vocabulary,
-      chosen.brokers === 'single' ? roles : replicatedRoles,
-      {
-        controller: controllerHandlers(chosen, decisions),
-        replica: replicaHandlers(chosen, decisions),
+    ...handlersByRole<PartitionedLog, PartitionedLogNode>(vocabulary, activeRoles, {
+      controller: controllerHandlers(chosen, decisions),
+      replica: replicaHandlers(chosen, decisions),
 
-        broker: {
-          start(ctx, durable) {
-            ctx.setTimer({ type: 'checkReaders' }, sessionMs)
-            const partitions = Array.from({ length: partitionCount }, () => ({ entries: [], committedOffset: 0 }))
-            return {
-              role: 'broker',
-              saved: durable ?? { type: 'broker', generation: 0, partitions, addressBook: new Map() },
-              readers: new Map(),
-              assignment: new Map(),
-            }
-          },
+      broker: {
+        start(ctx, durable) {
+          ctx.setTimer({ type: 'checkReaders' }, sessionMs)
+          const partitions = Array.from({ length: partitionCount }, () => ({ entries: [], committedOffset: 0 }))
+          return {
+            role: 'broker',
+            saved: durable ?? { type: 'broker', generation: 0, partitions, addressBook: new Map() },
+            readers: new Map(),
+            assignment: new Map(),
+          }
+        },
 
-          onRequest: {
-            post(node, { type: _, ...note }, ticket, ctx) {
-              const { partitions } = node.saved
-              const noteCount = partitions.reduce((sum, { entries }) => sum + entries.length, 0)
-              const partition =
-                partitionedBy === 'turn' ? noteCount % partitionCount : partitionOf(note.name, partitionCount)
-              const { entries } = partitions[partition]!
-              if (entries.length === notesMax) return ctx.refuse(ticket, 'the partition is full')
-              savePartition(node, partition, { entries: [...entries, { ...note, number: noteCount, done: null }] }, ctx)
-              ctx.answer(ticket, { partition, offset: entries.length })
-            },
-          },
-
-          onCall: {
-            poll(node, { generation, places }, caller, ctx) {
-              node.readers.set(caller.peer, ctx.nowMs)
-              const hasPlaces = decisions.isReader(generation, node.saved.generation)
-              const partitions = (node.assignment.get(caller.peer) ?? []).map(({ partition }) => {
-                const log = node.saved.partitions[partition]!
-                const known = hasPlaces ? places.find(place => place.partition === partition) : undefined
-                const offset = known?.offset ?? decisions.firstOffset(log)
-                const notes = log.entries.slice(offset, offset + notesPerPollMax)
-                return { partition, offset, notes: notes.map(({ number: _, done: __, ...note }) => note) }
-              })
-              ctx.reply(caller, { generation: node.saved.generation, partitions })
-            },
-
-            write(node, { generation, partition, offset }, caller, ctx) {
-              const log = node.saved.partitions[partition]
-              const entry = log?.entries[offset]
-              if (log === undefined || entry === undefined) return
-              const done = { reader: caller.peer, generation }
-              const isAccepted = {
-                atMostOnce: decisions.isReader(generation, node.saved.generation), // others may have done later notes
-                atLeastOnce: true,
-                exactlyOnce: decisions.isNext(offset, log.committedOffset),
-              }[delivery]
-              if (isAccepted && !deepEqual(entry.done, done)) {
-                const { name, address, number } = entry
-                const addressBook = new Map(node.saved.addressBook).set(name, { address, number })
-                node.saved = { ...node.saved, addressBook }
-                const committedOffset = delivery === 'exactlyOnce' ? offset + 1 : log.committedOffset
-                savePartition(
-                  node,
-                  partition,
-                  { entries: log.entries.with(offset, { ...entry, done }), committedOffset },
-                  ctx,
-                )
-                ctx.emit({ type: 'wrote', name, address, reader: caller.peer, partition, offset })
-              }
-              ctx.reply(caller, isAccepted)
-            },
-
-            commit(node, { generation, partition, offset }, caller, ctx) {
-              const isReader = decisions.isReader(generation, node.saved.generation)
-              const log = node.saved.partitions[partition]
-              const isNew = log !== undefined && decisions.isProgress(offset, log.committedOffset)
-              if (isReader && isNew && offset <= log.entries.length)
-                savePartition(node, partition, { committedOffset: offset }, ctx)
-              ctx.reply(caller, isReader)
-            },
-          },
-
-          onTimer: {
-            checkReaders(node, _timer, ctx) {
-              ctx.setTimer({ type: 'checkReaders' }, sessionMs)
-              for (const [reader, latestMs] of node.readers)
-                if (decisions.isSilent(ctx.nowMs - latestMs, sessionMs)) node.readers.delete(reader)
-              const isSame =
-                node.readers.size === node.assignment.size &&
-                [...node.readers.keys()].every(reader => node.assignment.has(reader))
-              if (!isSame) rebalance(node, ctx)
-            },
+        onRequest: {
+          post(node, { type: _, ...note }, ticket, ctx) {
+            const { partitions } = node.saved
+            const noteCount = partitions.reduce((sum, { entries }) => sum + entries.length, 0)
+            const partition =
+              partitionedBy === 'turn' ? noteCount % partitionCount : partitionOf(note.name, partitionCount)
+            const { entries } = partitions[partition]!
+            if (entries.length === notesMax) return ctx.refuse(ticket, 'the partition is full')
+            savePartition(node, partition, { entries: [...entries, { ...note, number: noteCount, done: null }] }, ctx)
+            ctx.answer(ticket, { partition, offset: entries.length })
           },
         },
 
-        reader: {
-          start(ctx) {
-            ctx.setTimer({ type: 'poll' }, ctx.random.between(1, pollMs))
-            if (readBy === 'group' && delivery === 'atLeastOnce') ctx.setTimer({ type: 'commit' }, commitMs)
-            return { role: 'reader', generation: 0, partitions: new Map(), current: null }
+        onCall: {
+          poll(node, { generation, places }, caller, ctx) {
+            node.readers.set(caller.peer, ctx.nowMs)
+            const hasPlaces = decisions.isReader(generation, node.saved.generation)
+            const partitions = (node.assignment.get(caller.peer) ?? []).map(({ partition }) => {
+              const log = node.saved.partitions[partition]!
+              const known = hasPlaces ? places.find(place => place.partition === partition) : undefined
+              const offset = known?.offset ?? decisions.firstOffset(log)
+              const notes = log.entries.slice(offset, offset + notesPerPollMax)
+              return { partition, offset, notes: notes.map(({ number: _, done: __, ...note }) => note) }
+            })
+            ctx.reply(caller, { generation: node.saved.generation, partitions })
           },
 
-          onTimer: {
-            poll(node, _timer, ctx) {
-              ctx.setTimer({ type: 'poll' }, pollMs)
-              const places = Array.from(node.partitions, ([partition, { offset }]) => ({ partition, offset }))
-              ctx.call(broker, { type: 'poll', generation: node.generation, places })
-            },
-
-            commit(node, _timer, ctx) {
-              ctx.setTimer({ type: 'commit' }, commitMs)
-              for (const [partition, read] of node.partitions) {
-                const offset = decisions.offsetToCommit(read)
-                if (offset > read.committedOffset) commit(node, { partition, offset }, ctx)
-              }
-            },
-
-            done(node, _timer, ctx) {
-              ctx.emit({ type: 'did', ...node.current! })
-              if (readBy === 'everybody') return finishNote(node, node.current!, ctx)
-              ctx.call(broker, { type: 'write', generation: node.generation, ...node.current! })
-            },
+          write(node, { generation, partition, offset }, caller, ctx) {
+            const log = node.saved.partitions[partition]
+            const entry = log?.entries[offset]
+            if (log === undefined || entry === undefined) return
+            const done = { reader: caller.peer, generation }
+            const isAccepted = {
+              atMostOnce: decisions.isReader(generation, node.saved.generation), // others may have done later notes
+              atLeastOnce: true,
+              exactlyOnce: decisions.isNext(offset, log.committedOffset),
+            }[delivery]
+            if (isAccepted && !deepEqual(entry.done, done)) {
+              const { name, address, number } = entry
+              const addressBook = new Map(node.saved.addressBook).set(name, { address, number })
+              node.saved = { ...node.saved, addressBook }
+              const committedOffset = delivery === 'exactlyOnce' ? offset + 1 : log.committedOffset
+              savePartition(
+                node,
+                partition,
+                { entries: log.entries.with(offset, { ...entry, done }), committedOffset },
+                ctx,
+              )
+              ctx.emit({ type: 'wrote', name, address, reader: caller.peer, partition, offset })
+            }
+            ctx.reply(caller, isAccepted)
           },
 
-          onReply: {
-            poll(node, answer, _call, ctx) {
-              if (answer === null) return
-              if (answer.generation !== node.generation) node.partitions.clear()
-              node.generation = answer.generation
-              for (const { partition, offset, notes } of answer.partitions) {
-                const read = node.partitions.get(partition)
-                if (read === undefined) node.partitions.set(partition, { offset, notes, committedOffset: offset })
-                else if (read.offset === offset) read.notes = notes // else it has done one since
-              }
-              beginNext(node, ctx)
-            },
+          commit(node, { generation, partition, offset }, caller, ctx) {
+            const isReader = decisions.isReader(generation, node.saved.generation)
+            const log = node.saved.partitions[partition]
+            const isNew = log !== undefined && decisions.isProgress(offset, log.committedOffset)
+            if (isReader && isNew && offset <= log.entries.length)
+              savePartition(node, partition, { committedOffset: offset }, ctx)
+            ctx.reply(caller, isReader)
+          },
+        },
 
-            write(node, isWritten, { ask: { generation, partition, offset } }, ctx) {
-              if (isWritten === null) return ctx.call(broker, { type: 'write', generation, partition, offset })
-              finishNote(node, generation === node.generation ? { partition, offset } : null, ctx)
-            },
-
-            commit(node, isReader, { ask: { partition, offset } }, ctx) {
-              const read = node.partitions.get(partition)
-              if (isReader && read !== undefined) read.committedOffset = Math.max(read.committedOffset, offset)
-              const { current } = node
-              if (delivery !== 'atMostOnce' || current?.partition !== partition || current.offset !== offset - 1) return
-              if (isReader && read?.offset === current.offset) return work(read.notes[0]!, ctx)
-              node.current = null // nobody knows whether it was committed, so the note is left out
-              if (read?.offset === current.offset) node.partitions.delete(partition)
-            },
+        onTimer: {
+          checkReaders(node, _timer, ctx) {
+            ctx.setTimer({ type: 'checkReaders' }, sessionMs)
+            for (const [reader, latestMs] of node.readers)
+              if (decisions.isSilent(ctx.nowMs - latestMs, sessionMs)) node.readers.delete(reader)
+            const isSame =
+              node.readers.size === node.assignment.size &&
+              [...node.readers.keys()].every(reader => node.assignment.has(reader))
+            if (!isSame) rebalance(node, ctx)
           },
         },
       },
-    ),
+
+      reader: {
+        start(ctx) {
+          ctx.setTimer({ type: 'poll' }, ctx.random.between(1, pollMs))
+          if (readBy === 'group' && delivery === 'atLeastOnce') ctx.setTimer({ type: 'commit' }, commitMs)
+          return { role: 'reader', generation: 0, partitions: new Map(), current: null }
+        },
+
+        onTimer: {
+          poll(node, _timer, ctx) {
+            ctx.setTimer({ type: 'poll' }, pollMs)
+            const places = Array.from(node.partitions, ([partition, { offset }]) => ({ partition, offset }))
+            ctx.call(broker, { type: 'poll', generation: node.generation, places })
+          },
+
+          commit(node, _timer, ctx) {
+            ctx.setTimer({ type: 'commit' }, commitMs)
+            for (const [partition, read] of node.partitions) {
+              const offset = decisions.offsetToCommit(read)
+              if (offset > read.committedOffset) commit(node, { partition, offset }, ctx)
+            }
+          },
+
+          done(node, _timer, ctx) {
+            ctx.emit({ type: 'did', ...node.current! })
+            if (readBy === 'everybody') return finishNote(node, node.current!, ctx)
+            ctx.call(broker, { type: 'write', generation: node.generation, ...node.current! })
+          },
+        },
+
+        onReply: {
+          poll(node, answer, _call, ctx) {
+            if (answer === null) return
+            if (answer.generation !== node.generation) node.partitions.clear()
+            node.generation = answer.generation
+            for (const { partition, offset, notes } of answer.partitions) {
+              const read = node.partitions.get(partition)
+              if (read === undefined) node.partitions.set(partition, { offset, notes, committedOffset: offset })
+              else if (read.offset === offset) read.notes = notes // else it has done one since
+            }
+            beginNext(node, ctx)
+          },
+
+          write(node, isWritten, { ask: { generation, partition, offset } }, ctx) {
+            if (isWritten === null) return ctx.call(broker, { type: 'write', generation, partition, offset })
+            finishNote(node, generation === node.generation ? { partition, offset } : null, ctx)
+          },
+
+          commit(node, isReader, { ask: { partition, offset } }, ctx) {
+            const read = node.partitions.get(partition)
+            if (isReader && read !== undefined) read.committedOffset = Math.max(read.committedOffset, offset)
+            const { current } = node
+            if (delivery !== 'atMostOnce' || current?.partition !== partition || current.offset !== offset - 1) return
+            if (isReader && read?.offset === current.offset) return work(read.notes[0]!, ctx)
+            node.current = null // nobody knows whether it was committed, so the note is left out
+            if (read?.offset === current.offset) node.partitions.delete(partition)
+          },
+        },
+      },
+    }),
   })
 
   function savePartition(node: Broker, partition: number, change: Partial<PartitionLog>, ctx: LogContext): void {
