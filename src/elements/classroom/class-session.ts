@@ -11,6 +11,7 @@ import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { AskError } from '../../swarm/messaging/request-response.ts'
 import type { RoomPeer } from '../../swarm/messaging/room-peer.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
+import { viaOtherPeers } from '../../swarm/network-adapters/peer-route.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import {
   currentQuestionOf,
@@ -78,7 +79,7 @@ export class ClassSession {
       }),
       this.#channel.answer((question, { from }) => this.#answer(from, question)),
       // Others are asked over the members in between.
-      room.on('peer', ({ id, route }) => void (route !== 'others' && this.#fetchLesson(id))),
+      room.on('peer', ({ id, route }) => void (route !== viaOtherPeers && this.#fetchLesson(id))),
       ...(['peer', 'left', 'changed'] as const).map(event => room.on(event, changed)),
       startInterval(repeatIntervalMs, () => this.#repeat()),
       startInterval(keepAliveIntervalMs, () => this.#keepLecturerConnected()),
@@ -196,7 +197,7 @@ export class ClassSession {
   }
 
   get #neighbours(): readonly RoomPeer[] {
-    return [...this.#options.room.peers.values()].filter(({ route }) => route !== 'others')
+    return [...this.#options.room.peers.values()].filter(({ route }) => route !== viaOtherPeers)
   }
 
   #repeat(): void {

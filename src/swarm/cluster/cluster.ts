@@ -14,6 +14,7 @@ import type { Workload } from '../../trace/scenario.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import { randomId } from '../identity/random-id.ts'
+import { viaOtherPeers } from '../network-adapters/peer-route.ts'
 import { ClusterBootstrap } from './bootstrap.ts'
 import type { LocalReplica } from './local-replica.ts'
 import { MessageRouter } from './message-routing.ts'
@@ -68,7 +69,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
       replica: () => this.#replica,
       store: options.store,
       name,
-      isConnected: peer => room.peers.get(peer)?.route !== 'others',
+      isConnected: peer => room.peers.get(peer)?.route !== viaOtherPeers,
       placementChanged: () => void this.#emitter.emit('homes', undefined),
       reportProblem: (subject, reason) => this.#reportProblem(subject, reason),
       statusReceived: (from, status) => this.#bootstrap.handleStatus(from, status),
