@@ -174,7 +174,7 @@ export class Broadcaster {
     const [before, nowMs] = [this.#unconnectedPeers, this.#options.now()]
     this.#unconnectedPeers = new Set(peers)
     for (const peer of before)
-      if (!peers.includes(peer) && !connected.includes(peer)) this.#suspectDisconnected(peer, nowMs)
+      if (!this.#unconnectedPeers.has(peer) && !connected.includes(peer)) this.#suspectDisconnected(peer, nowMs)
     if (peers.some(peer => !before.has(peer) && !this.#connectedPeers.has(peer))) this.#heartbeat.peerJoined(nowMs)
     if (peers.length === 0) return
     this.#startGossip()
