@@ -17,7 +17,7 @@ import { type BlockStoreNode, type DataNode, keyOf, nameNode, type Piece, roles 
 import type { BlockStoreOptions } from './options.ts'
 import { isIntact } from './pieces.ts'
 import { damageRule, refusalRule } from './rules/data-node.ts'
-import { copiesOfEach, patienceRule, placementRule } from './rules/name-node.ts'
+import { copiesOfEach, placementRule, safeModeRule } from './rules/name-node.ts'
 import { type BlockStore, dataCount } from './schemas.ts'
 
 interface Save {
@@ -219,7 +219,7 @@ export const rules = [
     },
   }),
 
-  patienceRule,
+  safeModeRule,
 
   refusalRule,
 

@@ -1,6 +1,6 @@
 // Rules of the photo wall: each fallacy breaks one.
 
-import { type CompletedStep, completedStep, received, sent } from '../../checkers/rules/completed-step.ts'
+import { type CompletedStep, completedStep, expiredTimer, received, sent } from '../../checkers/rules/completed-step.ts'
 import { type Finding, rulesFor } from '../../checkers/rules/rule.ts'
 import { type PhotoWallNode, type PhotoWallOptions, roles } from './protocol.ts'
 import type { PhotoWall } from './schemas.ts'
@@ -8,7 +8,11 @@ import type { PhotoWall } from './schemas.ts'
 const { always, alwaysAfterStep, sometimesAfterStep } = rulesFor<PhotoWall, PhotoWallNode, PhotoWallOptions>()
 
 /** Waste does no harm until the bandwidth is limited. From then on each step is checked. */
-const onLimitedLine = (id: string, says: string, check: (step: CompletedStep<PhotoWall, PhotoWallNode>) => Finding) =>
+const withLimitedBandwidth = (
+  id: string,
+  says: string,
+  check: (step: CompletedStep<PhotoWall, PhotoWallNode>) => Finding,
+) =>
   always({
     id,
     says,
@@ -25,7 +29,7 @@ export const rules = [
     id: 'R1',
     says: 'Whoever is there is asked again, until the photo is on the wall.',
     check(_options, { node, input, effects }, cluster) {
-      if (node.role !== 'wall' || input.type !== 'timer' || input.timer.type !== 'ask') return true
+      if (node.role !== 'wall' || !expiredTimer(input, 'ask')) return true
       const asked = new Set([...sent(effects, 'getPhoto').map(({ to }) => to), ...node.unasked, ...node.forbidden])
       const forgotten = roles.in('owner', cluster.members).find(peer => !node.photos.has(peer) && !asked.has(peer))
       return forgotten === undefined || `nobody asks ${forgotten} for its photo`
@@ -45,7 +49,7 @@ export const rules = [
     },
   }),
 
-  onLimitedLine(
+  withLimitedBandwidth(
     'R3',
     'On a slow or metered line, the wall asks for photos that are as small as it shows them.',
     ({ effects }) =>
@@ -82,13 +86,17 @@ export const rules = [
     },
   }),
 
-  onLimitedLine('R6', 'On a slow or metered line, no photo is sent again that the wall has.', ({ node, effects }) => {
-    if (node.role !== 'wall') return true
-    const again = sent(effects, 'getPhoto').find(
-      ({ to, message }) => message.knownVersion < (node.photos.get(to)?.version ?? 0),
-    )
-    return again === undefined || `${again.to} has to send the same photo again`
-  }),
+  withLimitedBandwidth(
+    'R6',
+    'On a slow or metered line, no photo is sent again that the wall has.',
+    ({ node, effects }) => {
+      if (node.role !== 'wall') return true
+      const again = sent(effects, 'getPhoto').find(
+        ({ to, message }) => message.knownVersion < (node.photos.get(to)?.version ?? 0),
+      )
+      return again === undefined || `${again.to} has to send the same photo again`
+    },
+  ),
 
   alwaysAfterStep({
     id: 'R7',

@@ -30,7 +30,7 @@ const liarAt = (atMs: number): ScriptLine<PhotoWall> => ({
   },
 })
 
-const limitLineAt = (atMs: number, bytesPerMs: number): ScriptLine<PhotoWall> => ({
+const limitBandwidthAt = (atMs: number, bytesPerMs: number): ScriptLine<PhotoWall> => ({
   atMs,
   fault: { type: 'bandwidth', bytesPerMs },
 })
@@ -108,7 +108,7 @@ const withFaults: readonly WallScenario[] = [
     description: 'The wall gets all photos in full size, over a slow line.',
     ...classRoom,
     options: { fallacy: 'endlessBandwidth' },
-    script: [limitLineAt(10, 1), ...photos, lookAt(600)],
+    script: [limitBandwidthAt(10, 1), ...photos, lookAt(600)],
     breaks: ['R3'],
     keyMoments: [
       {
@@ -180,7 +180,7 @@ const withFaults: readonly WallScenario[] = [
     description: 'The wall gets all photos every second and a half, and somebody pays for it.',
     ...classRoom,
     options: { fallacy: 'noCost' },
-    script: [limitLineAt(10, 100), ...photos],
+    script: [limitBandwidthAt(10, 100), ...photos],
     breaks: ['R6'],
     keyMoments: [
       {
@@ -241,7 +241,7 @@ export const scenarios: readonly WallScenario[] = [
       { atMs: 300, fault: { type: 'pause', node: n5 } },
       { atMs: 400, fault: { type: 'cut', from: wall, to: n2 } },
       { atMs: 1_000, fault: { type: 'heal' } },
-      limitLineAt(1_100, 100),
+      limitBandwidthAt(1_100, 100),
       { atMs: 3_000, fault: { type: 'join', node: n7 } },
       lookAt(4_000),
     ],
@@ -262,7 +262,7 @@ export const scenarios: readonly WallScenario[] = [
     nodeCount: 5,
     durationMs: 4_000,
     options: { askMs: 100, patienceMs: 200 },
-    script: [limitLineAt(0, 100)],
+    script: [limitBandwidthAt(0, 100)],
     workload: visitors,
   },
 ]

@@ -48,7 +48,7 @@ export interface Replica {
 export class VoteReplica implements Replica {
   readonly #options: VoteReplicaOptions
   readonly #environment: LiveHostEnvironment<Pbft, PbftNode>
-  /** By the step that they take. */
+  /** By deduplication key. */
   readonly #pendingCommands = new Map<string, Promise<void>>()
 
   constructor(options: VoteReplicaOptions) {
@@ -84,10 +84,10 @@ export class VoteReplica implements Replica {
 
   /** Requests are executed one after the other: a voter that hands over hundreds of ballots would delay that of this page. */
   execute(command: VoteCommand): Promise<void> {
-    const step = stepOf(command)
+    const key = deduplicationKey(command)
     const pending =
-      this.#pendingCommands.get(step) ?? this.#request(command).finally(() => this.#pendingCommands.delete(step))
-    this.#pendingCommands.set(step, pending)
+      this.#pendingCommands.get(key) ?? this.#request(command).finally(() => this.#pendingCommands.delete(key))
+    this.#pendingCommands.set(key, pending)
     return pending
   }
 
@@ -114,8 +114,8 @@ export class VoteReplica implements Replica {
   }
 }
 
-/** The ballot box accepts only one of the commands that take the same step. */
-function stepOf(command: VoteCommand): string {
+/** The ballot box accepts only one of the commands that have the same key. */
+function deduplicationKey(command: VoteCommand): string {
   if (command.type === 'end') return `end ${command.phase} ${command.by}`
   return `${command.type} ${command.type === 'admit' ? command.voter.id : command.voter}`
 }

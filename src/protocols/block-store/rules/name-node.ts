@@ -37,7 +37,7 @@ export const placementRule = alwaysAfterStep({
   },
 })
 
-export const patienceRule = alwaysAfterStep({
+export const safeModeRule = alwaysAfterStep({
   id: 'R11',
   says: 'The name node misses a laptop only after a long silence, restores only what is missing, and after a restart waits until all can have reported.',
   source: 'safe mode',
