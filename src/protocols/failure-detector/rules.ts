@@ -1,6 +1,6 @@
 // Rules of the failure detectors: what nodes say of each other, how soon they notice a crash, and how a mistake is corrected.
 
-import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
+import { emitted, expiredTimer, received, sent } from '../../checkers/rules/completed-step.ts'
 import { findMisjudgment } from '../../checkers/rules/failure-detection.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
@@ -78,8 +78,7 @@ export const rules = [
       const origin = received(input, 'ack')?.message.origin ?? by
       if (members.has(origin) && sent(effects, 'ack').every(({ to }) => to !== origin))
         return `${by} does not pass on an answer to ${origin}`
-      if (input.type !== 'timer' || input.timer.type !== 'pingTimeout' || probe === null || probe.isAnswered)
-        return true
+      if (!expiredTimer(input, 'pingTimeout') || probe === null || probe.isAnswered) return true
       const others = [...members].filter(([peer, { status }]) => peer !== probe.target && status === 'alive')
       const asked = sent(effects, 'pingRequest').filter(({ to }) => to !== probe.target).length
       return (
@@ -95,7 +94,7 @@ export const rules = [
     memory: () => ({ periodsWithoutPing: new Map<PeerId, Map<PeerId, number>>() }),
     check({ periodsWithoutPing }, { peer: by, node: { members, probe }, input }) {
       if (input.type === 'start' || input.type === 'peers') periodsWithoutPing.delete(by)
-      if (input.type !== 'timer' || input.timer.type !== 'period' || probe === null) return true
+      if (!expiredTimer(input, 'period') || probe === null) return true
       const known = periodsWithoutPing.get(by)
       const counts = new Map([...members.keys()].map(peer => [peer, (known?.get(peer) ?? 0) + 1]))
       const [forgotten] = [...counts].find(([, count]) => count > 2 * members.size - 1) ?? []
@@ -113,7 +112,7 @@ export const rules = [
       const ping = pings.get(by)
       const answer = received(input, 'ack')?.message
       if (ping !== undefined && answer?.origin === by && answer.period === ping.period) ping.isAnswered = true
-      if (input.type !== 'timer' || input.timer.type !== 'period') return true
+      if (!expiredTimer(input, 'period')) return true
       for (const { to, message } of sent(effects, 'ping'))
         pings.set(by, { target: to, period: message.period, isAnswered: false })
       const silent = ping?.isAnswered === false ? ping.target : null

@@ -1,6 +1,6 @@
 // What gossip guarantees: updates are neither lost nor invented, and anti-entropy brings them to every node.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { emitted, expiredTimer, timersSet } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Effect, Message } from '../../core/protocol.ts'
@@ -104,7 +104,7 @@ export const rules = [
       if (event.type !== 'step') return true
       const { input, node: peer, effects } = event
       const { rumors } = cluster.node(peer)!
-      if (input.type === 'start' || (input.type === 'timer' && input.timer.type === 'cycle')) {
+      if (input.type === 'start' || expiredTimer(input, 'cycle')) {
         atCycleStart.set(peer, new Map([...rumors.values()].map(({ update }) => [update.key, update.version])))
       }
       for (const effect of effects) {
@@ -220,7 +220,7 @@ function sentUpdateCount(effect: Effect<Gossip>): number {
 
 function observeAntiEntropy(memory: { hasAntiEntropy: boolean }, event: TraceEvent<Gossip>): void {
   if (event.type !== 'step' || memory.hasAntiEntropy) return
-  memory.hasAntiEntropy = event.effects.some(effect => effect.type === 'set' && effect.timer.type === 'antiEntropy')
+  memory.hasAntiEntropy = timersSet(event.effects, 'antiEntropy').length > 0
 }
 
 interface HeldUpdate {

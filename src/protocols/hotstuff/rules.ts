@@ -1,6 +1,6 @@
 // Rules of HotStuff, for honest replicas: those of PBFT, and how few messages it takes.
 
-import { emitted, sent } from '../../checkers/rules/completed-step.ts'
+import { emitted, expiredTimer, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { primaryOf } from '../../protocol-families/byzantine-replicas/replica-node.ts'
 import {
@@ -80,7 +80,7 @@ export const rules = [
     id: 'R15',
     says: 'A replica gives up its leader only when its own patience ends, or together with f + 1 others.',
     check(_options, { peer, node, input, effects }) {
-      if (input.type === 'timer' && input.timer.type === 'viewChange') return true
+      if (expiredTimer(input, 'viewChange')) return true
       for (const { view } of emitted(effects, 'leftView')) {
         const others = [...node.newViews].flatMap(([by, wanted]) => (by !== peer && wanted >= view ? by : []))
         if (!includesHonest(others, node.replicas)) return `${peer} gives up its leader too soon`

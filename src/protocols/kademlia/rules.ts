@@ -1,6 +1,6 @@
 // Rules of Kademlia: lookups approach their target and end, buckets stay small and fresh, and values follow the nodes.
 
-import { received, sent } from '../../checkers/rules/completed-step.ts'
+import { expiredTimer, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { idOf } from '../../protocol-families/distributed-hash-tables/hashed-id.ts'
@@ -77,7 +77,7 @@ export const rules = [
     says: 'A node leaves a bucket only if it has not answered five times in a row, never for a newer one (§4.1).',
     before: contactsOf,
     check(_memory, { peer, node, input }, _cluster, before = []) {
-      const isTimeout = input.type === 'timer' && input.timer.type === 'callTimeout'
+      const isTimeout = expiredTimer(input, 'callTimeout') !== undefined
       const now = new Set(contactsOf(node).map(({ peer }) => peer))
       const lost = before.find(
         ({ peer, failures }) => !now.has(peer) && failures + (isTimeout ? 1 : 0) < staleAfterFailures,

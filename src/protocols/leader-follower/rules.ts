@@ -1,6 +1,6 @@
 // Rules of leader and followers: what each way to save an essay promises to its author, and to readers.
 
-import { type CompletedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
+import { type CompletedStep, emitted, expiredTimer, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { isFullyConnected, withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
@@ -184,7 +184,8 @@ export const rules = [
       const answers = elections.get(peer)
       const reply = received(input, 'getProgressReply')?.message
       if (reply !== undefined && answers?.get(reply.callId) === null) answers.set(reply.callId, reply.answer)
-      if (input.type === 'timer' && input.timer.type === 'callTimeout') answers?.delete(input.timer.callId)
+      const timeout = expiredTimer(input, 'callTimeout')
+      if (timeout !== undefined) answers?.delete(timeout.callId)
       if (input.type === 'request' || emitted(effects, 'leads').length === 0) return true
       const isAhead = (other: Progress | null) =>
         other !== null && (compareEpochs(other.epoch, epoch) || other.count - node.saved.essays.length) > 0

@@ -1,6 +1,6 @@
 // Rules of PBFT, for honest replicas: they agree, execute only what clients ask for, and make progress.
 
-import { completedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
+import { completedStep, emitted, expiredTimer, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
@@ -170,7 +170,7 @@ export const rules = [
     says: 'A replica gives up its leader only when its own patience ends, or together with f + 1 others.',
     source: '§4.5.2',
     check(_options, { peer, node, input, effects }) {
-      const isOutOfPatience = input.type === 'timer' && input.timer.type === 'viewChange'
+      const isOutOfPatience = expiredTimer(input, 'viewChange') !== undefined
       if (isOutOfPatience || node.newView !== null) return true // or a quorum already follows the next leader
       for (const { view } of emitted(effects, 'leftView')) {
         const others = [...node.viewChanges].flatMap(([by, { signed }]) =>

@@ -109,12 +109,11 @@ export const rules = [
   sometimesAfterStep({
     id: 'R7',
     says: 'Coins that overtake an earlier message are not accepted. They must wait until they are sent again, after it.',
-    check: (_memory, { node, input, effects }) =>
-      input.type === 'message' &&
-      input.message.type === 'payment' &&
-      input.message.epoch === epochOf(node) &&
-      input.message.number > channelOf(node, input.from).receivedCount + 1 &&
-      effects.length === 0,
+    check(_memory, { node, input, effects }) {
+      const payment = received(input, 'payment')
+      if (payment?.message.epoch !== epochOf(node)) return false
+      return payment.message.number > channelOf(node, payment.from).receivedCount + 1 && effects.length === 0
+    },
   }),
 ]
 

@@ -1,6 +1,6 @@
 // Rules for blocks: who may write them, which branch counts, and where money goes.
 
-import { emitted } from '../../../checkers/rules/completed-step.ts'
+import { emitted, expiredTimer } from '../../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../../checkers/rules/rule.ts'
 import { type BlockHash, blockHashBytes } from '../../../core/blockchain/block-hash.ts'
 import { hashOfBlock, isSignedVote } from '../block-validation.ts'
@@ -118,7 +118,7 @@ export const blockRules = [
     source: 'LMD-GHOST, Gasper §3.2',
     memory: knownBlocks,
     check(memory, { peer, node, input }) {
-      if (input.type !== 'timer' || input.timer.type !== 'vote') return true
+      if (!expiredTimer(input, 'vote')) return true
       return node.head === heaviestBranch(node, parametersOf(memory)) || `${peer} follows a branch with fewer votes`
     },
   }),

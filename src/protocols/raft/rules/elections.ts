@@ -1,6 +1,6 @@
 // Rules on terms, votes, elections and leadership transfer (§5.1, §5.2, §5.4; thesis §3.10, §4.2.3, §9.6).
 
-import { type CompletedStep, emitted } from '../../../checkers/rules/completed-step.ts'
+import { type CompletedStep, emitted, expiredTimer } from '../../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../../checkers/rules/evict-oldest.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Message } from '../../../core/protocol.ts'
@@ -147,7 +147,7 @@ export const electionRules = [
       const isProposal = input.type === 'request' && input.request.type === 'propose'
       if (isProposal && heartbeats.has(peer) && !effects.some(({ type }) => type === 'refuse'))
         return `${peer} accepted a command during the leadership transfer to ${node.role.leadershipTransfer.transferee}`
-      const isHeartbeat = input.type === 'timer' && input.timer.type === 'heartbeat'
+      const isHeartbeat = expiredTimer(input, 'heartbeat') !== undefined
       const count = (heartbeats.get(peer) ?? 0) + (isHeartbeat ? 1 : 0)
       heartbeats.set(peer, count)
       return (
@@ -204,7 +204,7 @@ function updateHeardLeader(
   leaders: Map<PeerId, PeerId>,
   { peer, node: { role }, input }: CompletedStep<Raft, RaftNode>,
 ): void {
-  const isOver = input.type === 'timer' && input.timer.type === 'minElectionTimeout'
+  const isOver = expiredTimer(input, 'minElectionTimeout') !== undefined
   if (role.type === 'leader') leaders.set(peer, peer)
   else if (isOver || role.type !== 'follower' || leaders.get(peer) === peer) leaders.delete(peer)
   if (role.type === 'follower' && role.leader !== null) leaders.set(peer, role.leader)
