@@ -177,6 +177,7 @@ export class SharedFile {
   }
 
   #announce(): void {
+    if (this.#closed.signal.aborted) return // after `withdraw`, others would list this member again
     const pieces = new Set(this.#bytes.keys())
     for (const peer of this.#awaitingAnnouncement) this.#options.announce(peer, pieces)
     this.#awaitingAnnouncement.clear()

@@ -82,6 +82,20 @@ describe('a shared file', () => {
     await eventually(list).toEqual([])
     await expect(to.files.download(id)).rejects.toThrow('no member shares this file')
   })
+  it('disappears when the last receiver has removed it at once, while its pieces were still to be announced', async () => {
+    const network = new InMemoryNetwork()
+    const [from, to] = [join(network, ann), join(network, bob)]
+    const list = watchFiles(from)
+    const id = await from.files.share(testFile(1000))
+    await offerIn(to)
+    await to.files.download(id)
+    await to.files.remove(id)
+    const later = await to.files.share(testFile(2000), { name: 'later' })
+    await eventually(() => list().length).toBe(2)
+    await from.files.download(later) // needs an announcement, which follows all earlier ones
+    await from.files.remove(id)
+    await eventually(() => list().map(({ name }) => name)).toEqual(['later'])
+  })
   it('whose download is removed can be downloaded again', async () => {
     const network = new InMemoryNetwork()
     const [from, to] = [join(network, ann), join(network, bob)]
