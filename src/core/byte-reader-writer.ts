@@ -60,6 +60,10 @@ export class ByteWriter {
     return this.#length
   }
 
+  clear(): void {
+    this.#length = 0
+  }
+
   /** Not copied if the buffer is full: the next write would allocate a new one. */
   finish(): Uint8Array {
     return this.#length === this.#bytes.length ? this.#bytes : this.#bytes.slice(0, this.#length)

@@ -65,6 +65,15 @@ export function encode<T>(schema: Schema<T>, value: T): Uint8Array {
   return to.finish()
 }
 
+const scratchWriter = new ByteWriter()
+
+/** The length of `encode`, without allocating a buffer. */
+export function encodedLength<T>(schema: Schema<T>, value: T): number {
+  scratchWriter.clear()
+  schema.write(value, scratchWriter)
+  return scratchWriter.length
+}
+
 /** Reads one value, which must use all of the bytes. Throws `MalformedError`. */
 export function decode<T>(schema: Schema<T>, bytes: Uint8Array, name: string, bytesMax = messageBytesMax): T {
   if (bytes.length > bytesMax)

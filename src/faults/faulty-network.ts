@@ -1,6 +1,6 @@
 // A network with faults, between simulated nodes or real ones: decides whether and when each message arrives.
 
-import { encode, schemasOf } from '../core/codec.ts'
+import { encodedLength, schemasOf } from '../core/codec.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Message, Vocabulary } from '../core/protocol.ts'
 import type { Random } from '../core/seeded-random.ts'
@@ -74,7 +74,7 @@ export class FaultyNetwork<V extends Vocabulary> {
 
   /** How long until the last byte is sent: messages on a link of limited bandwidth are sent one after another. */
   #transmissionUs(link: string, message: Message<V>, nowUs: number): number {
-    const bytes = encode(schemasOf(this.#vocabulary).message, message).length
+    const bytes = encodedLength(schemasOf(this.#vocabulary).message, message)
     const startUs = Math.max(nowUs, this.#linksBusyUntilUs.get(link) ?? 0)
     const endUs = startUs + Math.ceil((bytes * 1000) / this.#conditions.bytesPerMs)
     this.#linksBusyUntilUs.set(link, endUs)

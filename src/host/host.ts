@@ -12,6 +12,7 @@ import { StepContext } from '../core/step.ts'
 import type { ByzantineAction } from '../faults/byzantine-action.ts'
 import { type ByzantineTransform, byzantineTransform, signatureOf } from '../faults/byzantine-node.ts'
 import type { Fault } from '../faults/fault.ts'
+import type { StepTraceEvent, UntimedTraceEvent } from '../trace/event.ts'
 import { Disk } from './disk.ts'
 import type { HostEnvironment } from './environment.ts'
 import { FifoQueue } from './fifo-queue.ts'
@@ -206,11 +207,10 @@ export class Host<V extends Vocabulary, Node, Alarm> {
     this.node = environment.step(environment.protocol, this.node, input, context)
     const effects = this.#byzantineTransform?.(context.effects, this.#sentMessages) ?? context.effects
     // No message or answer may depend on state that a crash could still lose.
-    const save = effects.findLast(effect => effect.type === 'save')
-    const isSaving = save !== undefined && !this.#save(save.durable)
-    const ownClock = context.nowMs === Math.floor(nowUs / 1000) ? {} : { clockMs: context.nowMs }
-    const saving = isSaving ? { isSaving } : {}
-    const event = { type: 'step', cause, node: this.peer, input, effects, ...ownClock, ...saving } as const
+    const isSaving = !this.#save(effects)
+    let event: UntimedTraceEvent<StepTraceEvent<V>> = { type: 'step', cause, node: this.peer, input, effects }
+    if (context.nowMs !== Math.floor(nowUs / 1000)) event = { ...event, clockMs: context.nowMs }
+    if (isSaving) event = { ...event, isSaving }
     const incarnation = this.#incarnation
     const index = environment.recordTraceEvent(event, nowUs)
     if (this.#incarnation !== incarnation) return // a reader of the trace crashed the node
@@ -224,8 +224,10 @@ export class Host<V extends Vocabulary, Node, Alarm> {
       this.#runStep({ type: 'timer', timer: timer.timer }, timer.cause)
   }
 
-  #save(durable: Durable<V>): boolean {
-    this.disk.beginSave(durable)
+  /** Begins the last save among the effects. False while it is in flight. */
+  #save(effects: readonly Effect<V>[]): boolean {
+    for (const effect of effects) if (effect.type === 'save') this.disk.beginSave(effect.durable)
+    if (!this.disk.isSaving) return true
     const isSynced = this.#environment.save(this)
     if (isSynced) this.disk.sync()
     return isSynced

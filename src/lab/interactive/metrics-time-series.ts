@@ -1,7 +1,7 @@
 // Metrics over time: messages, bytes, losses and numeric state fields of a run, computed in slices that keep a page
 // responsive.
 
-import { encode, schemasOf } from '../../core/codec.ts'
+import { encodedLength, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
 import { isRecord } from '../../core/schema.ts'
@@ -95,7 +95,7 @@ const encodedSizes = new WeakMap<Message<any>, number>()
 function encodedSizeOf({ protocol }: RunHistory, message: RecordedMessage['body']): number {
   let size = encodedSizes.get(message)
   if (size === undefined) {
-    size = encode(schemasOf(protocol.vocabulary).message, message).length
+    size = encodedLength(schemasOf(protocol.vocabulary).message, message)
     encodedSizes.set(message, size)
   }
   return size

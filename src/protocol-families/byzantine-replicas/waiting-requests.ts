@@ -1,6 +1,6 @@
 // The requests that a replica knows and that are not executed yet, and its patience with whoever leads.
 
-import { encode } from '../../core/codec.ts'
+import { encodedLength } from '../../core/codec.ts'
 import { type WireValue, wireValue } from '../../core/wire-value.ts'
 import { commandError } from '../replicated-logs/command-error.ts'
 import type { CommandResult } from '../replicated-logs/exactly-once.ts'
@@ -16,7 +16,7 @@ export const isValidRequest = (request: SignedRequest, variant: ReplicaVariant):
 
 /** Replicas check the size too: with the large commands of a faulty client, no new view could be sent. */
 export const problemWithCommand = (command: WireValue, { machine }: ReplicaVariant): string | null =>
-  encode(wireValue, command).length > commandBytesMax ? 'the command is too large' : commandError(command, machine)
+  encodedLength(wireValue, command) > commandBytesMax ? 'the command is too large' : commandError(command, machine)
 
 /** If there is no room, its client will send it again. */
 export function awaitExecution(node: ReplicaNode, request: SignedRequest, variant: ReplicaVariant): void {

@@ -1,7 +1,7 @@
 // Applies each command of a client once, however often it is in the log, and answers a repeated one as before
 // (Ongaro's thesis §6.3; Castro & Liskov §4.1).
 
-import { encode } from '../../core/codec.ts'
+import { encodedLength } from '../../core/codec.ts'
 import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import { type Infer, list, record, uint } from '../../core/schema.ts'
 import { type WireValue, wireValue, wireValueBytesMax } from '../../core/wire-value.ts'
@@ -54,12 +54,13 @@ export const findCachedAnswer = (
 export function applyOnce(
   state: WireValue,
   client: ClientRecord,
-  { sequenceNumber, command, ...asked }: ClientCommand,
+  asked: ClientCommand,
   { machine, answersPerClientMax, cachedAnswer }: ApplyOnceOptions,
 ): {
   readonly result: CommandResult
   readonly applied: { readonly state: WireValue; readonly client: ClientRecord } | null
 } {
+  const { sequenceNumber, command } = asked
   const earlier = cachedAnswer(client, sequenceNumber)
   if (earlier !== undefined) return { result: { type: 'answered', answer: earlier.answer }, applied: null }
   if (sequenceNumber < client.lowestOutstanding) return { result: { type: 'forgotten' }, applied: null }
@@ -80,7 +81,7 @@ const withAnswer = (
 ): ClientRecord['answers'] => (answers.length === 0 ? [fresh] : [...answers, fresh])
 
 function sizeOf(answers: ClientRecord['answers']): number {
-  return answers.reduce((bytes, { answer }) => bytes + encode(wireValue, answer).length, 0)
+  return answers.reduce((bytes, { answer }) => bytes + encodedLength(wireValue, answer), 0)
 }
 
 /** Only a faulty leader appends invalid commands. Those that the machine cannot apply change nothing on any replica. */

@@ -4,7 +4,7 @@
 // `applyOperation` applies an operation once, after all that its author knew. `mergeDelta` merges another state or a part
 // of one, in any order and any number of times.
 
-import { encode, messageBytesMax } from '../../core/codec.ts'
+import { encodedLength, messageBytesMax } from '../../core/codec.ts'
 import {
   adjustPnCounter,
   emptyGCounter,
@@ -68,7 +68,7 @@ export const replicaBytesMax = 8_192
 /** Four sides of a partition may fill their replicas before they merge. The other half of a message is for its overhead. */
 export const sendableReplicaBytesMax = messageBytesMax / 2
 
-export const encodedSizeOf = (replica: ReplicaState): number => encode(replicaState, replica).length
+export const encodedSizeOf = (replica: ReplicaState): number => encodedLength(replicaState, replica)
 
 export const emptyReplicaState: ReplicaState = {
   causalContext: emptyVersionVector,

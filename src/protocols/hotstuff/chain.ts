@@ -1,6 +1,6 @@
 // The chain of blocks: each certificate locks one block and commits another (§5), and proves a state to those who are behind.
 
-import { encode } from '../../core/codec.ts'
+import { encode, encodedLength } from '../../core/codec.ts'
 import { sha256Hex } from '../../core/crypto/hash.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { checkSnapshotLimits } from '../../core/replicated-state-machine.ts'
@@ -117,7 +117,7 @@ function discardBlocks(node: HotStuffNode, { decisions }: HotStuffVariant): void
 export function sendChain(node: HotStuffNode, certificate: Certificate, to: PeerId, ctx: HotStuffContext): void {
   const { state } = node.durable.snapshot
   const blocks = chainTo(node, certificate)
-  if (blocks.length === 0 || encode(replicatedState, state).length > stateBytesMax) return
+  if (blocks.length === 0 || encodedLength(replicatedState, state) > stateBytesMax) return
   ctx.send(to, { type: 'chain', certificate, blocks, state })
 }
 

@@ -83,7 +83,8 @@ function sendRejection(
 ): void {
   const { prevLogIndex } = message
   const round = decisions.answeredRound(message.round, message.term, term)
-  ctx.send(from, { type: 'appendEntriesRejected', term, round, prevLogIndex, ...conflictHint(log, prevLogIndex) })
+  const { conflictTerm, conflictIndex } = conflictHint(log, prevLogIndex)
+  ctx.send(from, { type: 'appendEntriesRejected', term, round, prevLogIndex, conflictTerm, conflictIndex })
 }
 
 /** A leader's log contains no entries of later terms than its own. */

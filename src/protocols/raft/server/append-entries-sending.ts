@@ -1,8 +1,9 @@
 // AppendEntries on the leader: sends each follower the entries that it lacks, or a snapshot, and heartbeats (§5.3, §7).
 
+import { encodedLength } from '../../../core/codec.ts'
 import type { Context } from '../../../core/protocol.ts'
-import type { AppendEntries, LogEntry, Raft } from '../schemas.ts'
-import { encodedSizeOf } from './encoded-size.ts'
+import { wireValue } from '../../../core/wire-value.ts'
+import { type AppendEntries, type LogEntry, logEntry, type Raft } from '../schemas.ts'
 import type { RaftVariant } from './handler-dependencies.ts'
 import { entriesFrom, entryAt, lastIndex, termAt } from './log.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
@@ -70,12 +71,21 @@ function nextEntriesFor({ log }: RaftNode, progress: FollowerProgress, { options
   if (most <= 0) return noEntries
   let count = 1
   if (most > 1) {
-    let bytes = encodedSizeOf(entryAt(log, nextIndex))
+    let bytes = sizeBoundOf(entryAt(log, nextIndex))
     while (count < most) {
-      bytes += encodedSizeOf(entryAt(log, nextIndex + count))
+      bytes += sizeBoundOf(entryAt(log, nextIndex + count))
       if (bytes > options.appendBytesMax) break
       count++
     }
   }
   return entriesFrom(log, nextIndex, count)
 }
+
+/** A tag, and four numbers of up to eight bytes. */
+const commandHeaderBytesMax = 33
+
+/** At least the encoded size. Commands are measured again for each follower, so their headers are not encoded for it. */
+const sizeBoundOf = (entry: LogEntry): number =>
+  entry.content.type === 'command'
+    ? commandHeaderBytesMax + encodedLength(wireValue, entry.content.command)
+    : encodedLength(logEntry, entry)

@@ -64,6 +64,7 @@ function applyCommand(node: RaftNode, asked: Command, index: number, variant: Ra
   })
   if (applied === null) return result
   node.machine = applied.state
-  node.sessions[place] = { id: session.id, lastUsedIndex: index, ...applied.client }
+  const { lowestOutstanding, answers } = applied.client
+  node.sessions[place] = { id: session.id, lastUsedIndex: index, lowestOutstanding, answers }
   return result
 }

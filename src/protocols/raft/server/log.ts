@@ -47,9 +47,13 @@ export function entriesFrom(
   return entries.slice(start, start + count)
 }
 
-export const appendToLog = (log: RaftLog, fresh: readonly LogEntry[]): RaftLog => ({
-  ...log,
-  entries: log.entries.concat(fresh),
+export const appendToLog = (
+  { compactedIndex, compactedTerm, entries }: RaftLog,
+  fresh: readonly LogEntry[],
+): RaftLog => ({
+  compactedIndex,
+  compactedTerm,
+  entries: entries.toSpliced(entries.length, 0, ...fresh),
 })
 
 /** Deletes the entry at `index` and all that follow it. */

@@ -1,6 +1,6 @@
 // Membership changes: new servers catch up first, then the voters change by joint consensus (§6; thesis §4).
 
-import { encode } from '../../../core/codec.ts'
+import { encodedLength } from '../../../core/codec.ts'
 import type { Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import { type MembershipConfiguration, membershipConfiguration, type Raft } from '../schemas.ts'
@@ -104,7 +104,7 @@ function membershipChangeError(
   if (role.leadershipTransfer !== null) return failureReasons.transferring
   if (target.incoming.length === 0) return failureReasons.noVoters
   const transition = jointConfiguration(node.configuration, target)
-  if (encode(membershipConfiguration, transition).length > options.commandBytesMax) return failureReasons.tooManyMembers
+  if (encodedLength(membershipConfiguration, transition) > options.commandBytesMax) return failureReasons.tooManyMembers
   // Otherwise two leaders could start different changes from the same configuration (thesis §4.1, corrected in 2015).
   if (node.commitIndex < role.noOpIndex) return failureReasons.newTerm
   return decisions.canChangeMembership(isMembershipChanging(node, role)) ? null : failureReasons.changeUnderWay

@@ -9,10 +9,10 @@ import type { Leader, PendingLeaderRead, RaftNode } from './node-state.ts'
 
 /** Answers confirmed reads of clients, and sends the read index for those of followers. */
 export function answerLeaderReads(node: RaftNode, role: Leader, variant: RaftVariant, ctx: Context<Raft>): void {
+  if (role.pendingReads.length === 0) return
   const isFresh = ({ index, round }: PendingLeaderRead): boolean =>
     index <= node.commitIndex && variant.decisions.isReadConfirmed(round, role.confirmedRound)
   const fresh = role.pendingReads.filter(isFresh)
-  if (fresh.length === 0) return
   const waiting = role.pendingReads.filter(read => !isFresh(read))
   role.pendingReads.splice(0, role.pendingReads.length, ...waiting)
   for (const { requester, index } of fresh) {

@@ -1,6 +1,6 @@
 // Validates client commands and appends them to the log (§5.3, §8).
 
-import { encode } from '../../../core/codec.ts'
+import { encodedLength } from '../../../core/codec.ts'
 import type { Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import { wireValue } from '../../../core/wire-value.ts'
@@ -34,6 +34,6 @@ function leaderBusyReason(node: RaftNode, role: Leader, { options }: RaftVariant
 
 function contentError(content: EntryContent, variant: RaftVariant): string | null {
   if (content.type !== 'command') return null
-  if (encode(wireValue, content.command).length > variant.options.commandBytesMax) return failureReasons.tooLarge
+  if (encodedLength(wireValue, content.command) > variant.options.commandBytesMax) return failureReasons.tooLarge
   return commandError(content.command, variant.machine)
 }
