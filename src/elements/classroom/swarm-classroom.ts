@@ -276,7 +276,7 @@ export class SwarmClassroom extends LitElement {
     const { protocol, scenario, seed, nodes, mutant, options, beside } = this.#firstLab
     return html`<swarm-lab protocol=${protocol} scenario=${scenario || nothing} seed=${seed || nothing}
       nodes=${nodes || nothing} mutant=${mutant || nothing} options=${options || nothing} beside=${beside || nothing}
-      ?compact=${!isFree} keys=${isFree ? nothing : 'off'}></swarm-lab>`
+      ?compact=${!isFree} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'}></swarm-lab>`
   }
 }
 

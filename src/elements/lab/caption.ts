@@ -28,11 +28,11 @@ export interface CaptionTexts {
   readonly labTexts: LabTexts
   readonly shellTexts: LabShellTexts
   /** Loaded after the first paint, and before a reader can act. */
-  readonly faultTexts: FaultCaptions | null
+  readonly runCaptions: RunCaptions | null
 }
 
-/** Sentences about faults, and about what the reader did or can do. */
-export interface FaultCaptions {
+/** Sentences about faults, about what the reader did or can do, and about how a run ended. */
+export interface RunCaptions {
   /** Above the caption: what the reader can do now. */
   renderActions(options: OverviewOptions): TemplateResult
   /** The state of the cluster, for a screen reader. */
@@ -55,7 +55,7 @@ export interface FaultCaptions {
 
 export function captionOf(session: LabSession, texts: CaptionTexts): Caption {
   const { run, position } = session
-  const outcome = texts.faultTexts?.ofOutcome(session, texts.labTexts)
+  const outcome = texts.runCaptions?.ofOutcome(session, texts.labTexts)
   if (outcome) return outcome
   const last = momentsOf(run).findLast(moment => moment.position <= position)
   const violation = last?.position === position ? undefined : violationAt(session)
@@ -79,7 +79,7 @@ export function textsOfMoment(
   { run }: Pick<LabSession, 'run'>,
   texts: CaptionTexts,
 ): Omit<Caption, 'isCurrent'> & { readonly title: string } {
-  const { labTexts, shellTexts, faultTexts } = texts
+  const { labTexts, shellTexts, runCaptions } = texts
   switch (moment.type) {
     case 'missing':
     case 'keyMoment': {
@@ -91,13 +91,13 @@ export function textsOfMoment(
       return { title, text: `${title}.`, ...(fact ? { evidence: fact } : {}) }
     }
     case 'action': {
-      const text = faultTexts?.ofActions(moment.actions) ?? ''
+      const text = runCaptions?.ofActions(moment.actions) ?? ''
       return { title: text.replace(/[{}]|\.$/g, ''), text }
     }
     case 'overruled':
-      return faultTexts?.ofOverruledFault(moment.fault) ?? { title: '', text: '' }
+      return runCaptions?.ofOverruledFault(moment.fault) ?? { title: '', text: '' }
     case 'reached':
-      return faultTexts?.ofReachedRule(labTexts.rules[moment.rule]!) ?? { title: '', text: '' }
+      return runCaptions?.ofReachedRule(labTexts.rules[moment.rule]!) ?? { title: '', text: '' }
     case 'violation': {
       const text = `${shellTexts.brokenRule}: “${labTexts.rules[moment.rule]}”`
       return { title: text, text, evidence: translatedEvidence(labTexts, moment.evidence) }
@@ -140,12 +140,12 @@ function isNews(event: TraceEvent, history: RunHistory): boolean {
 function textOfEvent(
   event: TraceEvent,
   isScenarioChanged: boolean,
-  { labTexts, faultTexts }: CaptionTexts,
+  { labTexts, runCaptions }: CaptionTexts,
 ): string | null {
   if (event.type === 'fault') {
     const { fault } = event
     const isDetail = (fault.type === 'delay' || fault.type === 'loss') && fault.to !== null
-    return isDetail ? null : (faultTexts?.[isScenarioChanged ? 'ofScenarioFault' : 'ofFault'](fault) ?? null)
+    return isDetail ? null : (runCaptions?.[isScenarioChanged ? 'ofScenarioFault' : 'ofFault'](fault) ?? null)
   }
   if (event.type !== 'step') return null
   const textOf = (value: unknown) => declaredName(labTexts, `${value}`) ?? formatValue(value)

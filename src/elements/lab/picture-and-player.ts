@@ -40,7 +40,7 @@ export class LabOverview {
   render(options: OverviewOptions): TemplateResult {
     const { session, texts, language, playback } = options
     return html`${this.renderMoment(options)} ${renderPlayer({ session, texts, language, playback })}
-      <p class="unseen">${playback.isPlaying ? nothing : texts.faultTexts?.summary(session)}</p>`
+      <p class="unseen">${playback.isPlaying ? nothing : texts.runCaptions?.summary(session)}</p>`
   }
 
   /** The picture and its caption. */
@@ -52,7 +52,7 @@ export class LabOverview {
     const [mentioned, arrivalTimes] = [mentionedIn(caption), this.#arrivalTimes]
     const moment = clusterMomentOf({ session, labTexts, language, selected, mentioned, arrivalTimes })
     const { nodes, picture } = drawMoment(moment, session.lab.picture, shellTexts.picture.badge)
-    return html`<swarm-picture part="picture" .picture=${picture} .selected=${selected} .words=${{ ...shellTexts.picture, reconnect: session.run.isEnded ? undefined : texts.faultTexts?.reconnect() }}
+    return html`<swarm-picture part="picture" .picture=${picture} .selected=${selected} .words=${{ ...shellTexts.picture, reconnect: session.run.isEnded ? undefined : texts.runCaptions?.reconnect() }}
         @swarm-node=${(event: NodeSelected) => selectNode(session, event, openNodeMenu)}
         @swarm-option=${({ detail: { name, value, isFinal } }: OptionChanged) => {
           // A live run is restarted for all participants, so not while the pointer moves.
@@ -60,7 +60,7 @@ export class LabOverview {
         }}></swarm-picture>
       <div class=${caption.isCurrent ? 'caption' : 'caption past'} part="caption">
         <p class="about"><time class="clock">${secondsText(session.atMs, language)}</time>
-          ${texts.faultTexts?.renderActions(options)}
+          ${texts.runCaptions?.renderActions(options)}
         </p>
         <div class="sentences">
           <p aria-live=${playback.isPlaying ? 'off' : 'polite'}>${renderInlineMarkup(withHues(caption.text, nodes, labTexts))}${renderEvidence(caption.evidence)}</p>

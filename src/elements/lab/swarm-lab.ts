@@ -89,6 +89,8 @@ export class SwarmLab extends LitElement {
   /** The session that is shown; null until the lab is loaded. */
   declare session: LabSession | null
   declare private trouble: string | null
+  /** Set by a class: the actions in the run are those of the lecturer. */
+  isFollowing = false
   readonly #language = new LocalizeController<LabShellTexts>(this, en, loadLabShellTexts)
   readonly #labTexts = new LabTextsController(this, () => ({ lab: this.session?.lab, language: this.#language.code }))
   readonly #intersection = new IntersectionController(this)
@@ -279,7 +281,7 @@ export class SwarmLab extends LitElement {
     const shown = { ...run, attributes: this.#attributes, challenge: this.#challenge, room, relays, meet }
     const overview: Parameters<LabOverview['render']>[0] = {
       session,
-      texts: { labTexts, shellTexts: texts, faultTexts: panels?.faultCaptions ?? null },
+      texts: { labTexts, shellTexts: texts, runCaptions: panels?.runCaptions ?? null },
       language: this.#language.code,
       playback: this.playback,
       openNodeMenu: (peer, place) => panels?.openNodeMenu(peer, place),

@@ -58,6 +58,13 @@ export const en: LabPanelsTexts = {
     addFalseNodes: 'You added false nodes.',
     request: 'You sent {node} a request.',
     byScenario: 'That is part of the scenario.',
+    lecturer: {
+      acted: 'The lecturer has intervened.',
+      overruled: {
+        title: 'The change stays',
+        text: 'The scenario would have undone what the lecturer did, but that stays.',
+      },
+    },
     message: {
       deliver: 'You triggered an event.',
       drop: 'You dropped a message.',

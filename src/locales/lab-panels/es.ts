@@ -58,6 +58,13 @@ export const es: LabPanelsTexts = {
     addFalseNodes: 'Has añadido nodos falsos.',
     request: 'Has enviado una petición a {node}.',
     byScenario: 'Es parte del escenario.',
+    lecturer: {
+      acted: 'El docente ha intervenido.',
+      overruled: {
+        title: 'El cambio se mantiene',
+        text: 'El escenario habría deshecho lo que hizo el docente, pero se mantiene.',
+      },
+    },
     message: {
       deliver: 'Has activado un evento.',
       drop: 'Has descartado un mensaje.',

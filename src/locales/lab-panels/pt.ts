@@ -58,6 +58,13 @@ export const pt: LabPanelsTexts = {
     addFalseNodes: 'Você adicionou nós falsos.',
     request: 'Você enviou uma requisição a {node}.',
     byScenario: 'Isso faz parte do cenário.',
+    lecturer: {
+      acted: 'O professor interveio.',
+      overruled: {
+        title: 'A mudança permanece',
+        text: 'O cenário teria desfeito o que o professor fez, mas isso permanece.',
+      },
+    },
     message: {
       deliver: 'Você acionou um evento.',
       drop: 'Você descartou uma mensagem.',

@@ -8,7 +8,7 @@ import {
   textsOfMoment,
   withHues,
 } from '../../../src/elements/lab/caption.ts'
-import { createFaultCaptions } from '../../../src/elements/lab/panels/fault-captions.ts'
+import { createRunCaptions } from '../../../src/elements/lab/panels/run-captions.ts'
 import type { ByzantineAction } from '../../../src/faults/byzantine-action.ts'
 import { isLinkCut } from '../../../src/faults/network-conditions.ts'
 import { baseScenarioOf, type Lab } from '../../../src/lab/define-lab.ts'
@@ -28,13 +28,14 @@ import paxos from '../../../src/protocols/paxos/lab.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
 
-const textsOf = (lab: Lab): CaptionTexts => ({
+const textsOf = (lab: Lab, isFollowing = false): CaptionTexts => ({
   labTexts: englishLabTexts(lab),
   shellTexts: en,
-  faultTexts: createFaultCaptions(
-    () => eventLogTexts,
-    () => panelsTexts.readerActions,
-  ),
+  runCaptions: createRunCaptions({
+    eventLog: { texts: eventLogTexts },
+    panels: { texts: panelsTexts },
+    lab: { isFollowing },
+  }),
 })
 
 function atTwoLeaders(): LabSession {
@@ -117,6 +118,14 @@ test('the scenario is not said to repair a network that the reader has repaired'
   session.play(2_600 - session.atMs)
   expect(session.history.keyEventIndices.some(index => index > session.run.actions[0]!.position)).toBe(true)
   expect(captionOf(session, textsOf(lostWrites)).text).toBe(before)
+})
+
+test('a student who follows a class is told that the lecturer has acted', () => {
+  const session = atTwoLeaders()
+  session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[3]!, disk: 'synced' } })
+  expect(captionOf(session, textsOf(raft, true)).text).toBe(
+    'The lecturer has intervened. n4 crashes. Its saved state remains.',
+  )
 })
 
 test('what a traitor announces is no news', () => {

@@ -23,7 +23,7 @@ import { adoptStyles, Lazy } from '../../lazy-loading.ts'
 import type { SwarmLiveCluster } from '../../live-cluster/swarm-live-cluster.ts'
 import { LocalizeController } from '../../localize-controller.ts'
 import type { ContextMenu } from '../../network/interaction/context-menu.ts'
-import type { FaultCaptions } from '../caption.ts'
+import type { RunCaptions } from '../caption.ts'
 import { PictureHeight } from '../picture-height.ts'
 import { runPlaybackCommand } from '../playback/commands.ts'
 import { renderControlBar } from '../playback/control-bar.ts'
@@ -36,11 +36,11 @@ import { ActionFocusController } from './action-focus-controller.ts'
 import { renderBranchTree } from './branch-tree.ts'
 import { BrokenRuleEvents } from './broken-rule-events.ts'
 import { renderChallengeList, renderCurrentChallenge } from './challenge-list.ts'
-import { createFaultCaptions } from './fault-captions.ts'
 import { renderFaultSwitch } from './fault-switch.ts'
 import { renderKeyboardShortcutsDialog } from './keyboard-shortcuts-dialog.ts'
 import { renderPredictionQuiz } from './prediction-quiz.ts'
 import { reconnectNetwork } from './reconnect-network.ts'
+import { createRunCaptions } from './run-captions.ts'
 import { renderExperimentForm } from './run-settings-form.ts'
 import { renderRequestForm, type SectionName, sectionNames, showSection, viewsOf } from './sections.ts'
 import { panelsStyles } from './styles.ts'
@@ -50,6 +50,7 @@ interface PanelsHost extends LitElement {
   /** `off` disables the keyboard shortcuts. */
   keys: string | null
   beside: string | null
+  readonly isFollowing: boolean
   readonly session: LabSession | null
 }
 
@@ -86,7 +87,7 @@ export class LabPanels {
   readonly #share = new Lazy(() => import('./share-and-export.ts'))
   readonly #sessionOpeners = new Lazy(() => import('../session/open-from-share-link-or-trace.ts'))
   readonly #contextMenu: Lazy<ContextMenu>
-  readonly faultCaptions: FaultCaptions
+  readonly runCaptions: RunCaptions
   readonly #pictureHeight = new PictureHeight()
   readonly #brokenRuleEvents: BrokenRuleEvents
   readonly #openSections = new Set<SectionName>() // the latest one stands first, next to its button
@@ -104,10 +105,7 @@ export class LabPanels {
     this.#eventLogLanguage = new LocalizeController(host, eventLogTexts, loadEventLogTexts)
     this.#inspectorLanguage = new LocalizeController(host, inspectorTexts, loadInspectorTexts)
     this.#formatter = new FormatterController(host)
-    this.faultCaptions = createFaultCaptions(
-      () => this.#eventLogLanguage.texts,
-      () => this.#language.texts.readerActions,
-    )
+    this.runCaptions = createRunCaptions({ eventLog: this.#eventLogLanguage, panels: this.#language, lab: host })
     this.#brokenRuleEvents = new BrokenRuleEvents(host)
     host.addController(new ActionFocusController(host))
     adoptStyles(host, panelsStyles)

@@ -62,7 +62,7 @@ function renderTick(
   const time = type === 'missing' ? nothing : secondsText(atMs, language)
   const state = distance === 0 ? 'now' : distance < 0 ? 'past' : ''
   return html`<li class="${type} ${state}"><button type="button" aria-current=${distance === 0 ? 'step' : 'false'} @click=${goTo}>
-    <span title=${title}>${title}</span> <time>${isMissed ? texts.faultTexts?.notAsPlanned() : time}</time></button></li>`
+    <span title=${title}>${title}</span> <time>${isMissed ? texts.runCaptions?.notAsPlanned() : time}</time></button></li>`
 }
 
 const icons = {

@@ -10,34 +10,44 @@ import type { EventLogTexts } from '../../../locales/event-log/texts.ts'
 import type { ReaderActionTexts } from '../../../locales/lab-panels/texts.ts'
 import type { ManualAction } from '../../../trace/manual-actions.ts'
 import { faultSentence } from '../../event-log/trace-event-sentences.ts'
-import type { Caption, FaultCaptions } from '../caption.ts'
+import type { Caption, RunCaptions } from '../caption.ts'
 import { renderCaptionActions } from './caption-actions.ts'
 
-export const createFaultCaptions = (
-  eventLogTexts: () => EventLogTexts,
-  readerActionTexts: () => ReaderActionTexts,
-): FaultCaptions => ({
-  renderActions: options => renderCaptionActions(options, readerActionTexts()),
+/** Read for each caption, as the language can change. */
+export interface CaptionSources {
+  readonly eventLog: { readonly texts: EventLogTexts }
+  readonly panels: { readonly texts: { readonly readerActions: ReaderActionTexts } }
+  readonly lab: { readonly isFollowing: boolean }
+}
+
+export const createRunCaptions = ({ eventLog, panels, lab }: CaptionSources): RunCaptions => ({
+  renderActions: options => renderCaptionActions(options, panels.texts.readerActions),
   summary(session) {
     const { members, history, position } = session
-    return readerActionTexts().summary({
+    return panels.texts.readerActions.summary({
       nodes: members.length,
       up: members.filter(peer => session.replayedNode(peer).status === 'up').length,
       inFlight: history.messagesInFlightAt(position).length,
       broken: session.brokenRuleCount,
     })
   },
-  reconnect: () => readerActionTexts().reconnect,
-  ofFault: fault => faultSentence(fault, eventLogTexts()),
-  ofScenarioFault: fault => `${faultSentence(fault, eventLogTexts())} ${readerActionTexts().byScenario}`,
-  ofActions: actions => readerActionSentence(actions, readerActionTexts()),
+  reconnect: () => panels.texts.readerActions.reconnect,
+  ofFault: fault => faultSentence(fault, eventLog.texts),
+  ofScenarioFault: fault => `${faultSentence(fault, eventLog.texts)} ${panels.texts.readerActions.byScenario}`,
+  ofActions: actions =>
+    lab.isFollowing
+      ? lecturerActionSentence(actions, panels.texts.readerActions, eventLog.texts)
+      : readerActionSentence(actions, panels.texts.readerActions),
   ofReachedRule: sentence => ({
     title: sentence.replace(/( \(§.*\))?\.$/, ''),
-    text: `${readerActionTexts().reachedRule}: ${sentence}`,
+    text: `${panels.texts.readerActions.reachedRule}: ${sentence}`,
   }),
-  ofOutcome: (session, labTexts) => outcomeCaption(session, labTexts, readerActionTexts()),
-  notAsPlanned: () => readerActionTexts().notAsPlanned,
-  ofOverruledFault: fault => overruledFaultSentence(fault, readerActionTexts()),
+  ofOutcome: (session, labTexts) => outcomeCaption(session, labTexts, panels.texts.readerActions),
+  notAsPlanned: () => panels.texts.readerActions.notAsPlanned,
+  ofOverruledFault: fault =>
+    lab.isFollowing
+      ? panels.texts.readerActions.lecturer.overruled
+      : overruledFaultSentence(fault, panels.texts.readerActions),
 })
 
 function outcomeCaption(session: LabSession, labTexts: LabTexts, texts: ReaderActionTexts): Caption | null {
@@ -72,6 +82,15 @@ function readerActionSentence(actions: readonly ManualAction<any>[], texts: Read
   if (actions.length > 1 && fault.type === 'join') return texts.addFalseNodes
   const isolated = actions.length > 1 && fault.type === 'cut' ? (fault.from ?? fault.to) : null
   return isolated === null ? ofFault(fault, texts) : withNode(texts.isolate, isolated)
+}
+
+function lecturerActionSentence(
+  [action, ...others]: readonly ManualAction<any>[],
+  { lecturer }: ReaderActionTexts,
+  eventLogTexts: EventLogTexts,
+): string {
+  const isOneFault = action?.type === 'fault' && others.length === 0
+  return isOneFault ? `${lecturer.acted} ${faultSentence(action.fault, eventLogTexts)}` : lecturer.acted
 }
 
 function ofFault(fault: Fault, texts: ReaderActionTexts): string {
