@@ -32,7 +32,7 @@ it('a piece of a wrong length is forged, whatever the hash tree of the file cont
   await vi.dynamicImportSettled()
   await vi.advanceTimersByTimeAsync(1000)
   const channel = eve.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
-  channel.answer(() => ({ proof: [], bytes: new Uint8Array(pieceBytesMax) }))
+  channel.answer(() => ({ proof: [], bytes: new Uint8Array(pieceBytesMax), isPrivate: false }))
   const key = { root: fileOf(['']).metainfo.root, size: 1 }
   await channel.send(ann.self, { type: 'offer', ...key, name: 'a', mimeType: '', isComplete: true, isPrivate: false })
   await vi.advanceTimersByTimeAsync(1000)

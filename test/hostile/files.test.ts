@@ -66,7 +66,7 @@ it('a forged piece is rejected, its sender is named and asked for no more, and t
   let requestCount = 0
   eve.answer(() => {
     requestCount++
-    return { proof: [new Uint8Array(32)], bytes: new Uint8Array(pieceBytesOf(1)) }
+    return { proof: [new Uint8Array(32)], bytes: new Uint8Array(pieceBytesOf(1)), isPrivate: false }
   })
   const { list, download } = await downloadFrom(eve, network)
   await eventually(() => list()[0]!.forgers).toEqual(['eve'])
@@ -82,7 +82,7 @@ it('a member that has sent a forged piece is not asked again after it withdraws 
   const network = new InMemoryNetwork()
   const [room, eve] = [join(network, ann), joinAsAttacker(network)]
   const list = watchFiles(room)
-  const answer = vi.fn(() => ({ proof: [], bytes: new Uint8Array(1) }))
+  const answer = vi.fn(() => ({ proof: [], bytes: new Uint8Array(1), isPrivate: false }))
   eve.answer(answer)
   await vi.waitFor(async () => {
     await eve.broadcast(offer(root))
@@ -217,6 +217,7 @@ it('half-sent files of members that have left leave their places to the files of
     eve.answer(({ root }) => ({
       bytes,
       proof: files.find(({ metainfo }) => metainfo.root === root)!.pieces.get(1)!.proof,
+      isPrivate: false,
     }))
     const count = list().length + files.length
     await eventually(() => victim.peers.has(room.self) && room.peers.has(ann)).toBe(true)

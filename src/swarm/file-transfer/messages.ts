@@ -30,8 +30,13 @@ export type FileKey = Pick<Extract<FilesMessage, { type: 'offer' }>, 'root' | 's
 export const pieceRequest = record({ ...fileKey, number })
 export type PieceRequest = Infer<typeof pieceRequest>
 
-/** `proof` has the hashes that lead from the digest of the piece to the root of the file. */
-export const pieceAnswer = record({ proof: list(bytesOf(32), Math.log2(piecesMax)), bytes: bytesOf(pieceBytesMax) })
+export const pieceAnswer = record({
+  /** The hashes that lead from the digest of the piece to the root of the file. */
+  proof: list(bytesOf(32), Math.log2(piecesMax)),
+  bytes: bytesOf(pieceBytesMax),
+  /** As in an offer, but proven to come from a member that has the piece. */
+  isPrivate: bool,
+})
 export type PieceAnswer = Infer<typeof pieceAnswer>
 
 export function bitfieldOf(pieces: ReadonlySet<number>): Uint8Array {

@@ -22,11 +22,12 @@ export function placeForOffer(
     return incomplete.sort((left, right) => left.byteCount - right.byteCount)[0] ?? 'none'
   }
   if (offered.length < offersMax) return 'free'
-  // One that nobody here has; or, of the member with the most offers, one that nothing has arrived of.
+  // One that nobody here has; or, of the member with the most offers, one that nothing has arrived of, or nothing for the longest time.
   const replaceable = evictable(offered, ({ offeredBy }) => offeredBy, offerer)
   return (
     offered.find(({ members }) => members.size === 0) ??
     replaceable.findLast(({ byteCount }) => byteCount === 0) ??
+    replaceable.toSorted((left, right) => left.latestPieceMs - right.latestPieceMs)[0] ??
     'none'
   )
 }

@@ -45,11 +45,13 @@ export interface SharedFileOptions {
 }
 
 export class SharedFile {
-  readonly file: FileDescription
+  file: FileDescription
   readonly offeredBy: PeerId | null
   readonly members: Map<PeerId, boolean>
   /** They have sent forged pieces. */
   readonly forgers = new Set<PeerId>()
+  /** When the latest verified piece arrived. */
+  latestPieceMs = 0
   readonly #options: SharedFileOptions
   readonly #protocol = files(
     {},
@@ -161,7 +163,8 @@ export class SharedFile {
   async answer(from: PeerId, number: number): Promise<PieceAnswer> {
     const answer = sentIn(this.#receive(from, { type: 'request', root: this.file.root, number }), 'piece')
     if (answer === undefined) throw new AskError('refused', 'this piece is not here')
-    return { proof: answer.proof, bytes: new Uint8Array(await this.#bytes.get(number)!.arrayBuffer()) }
+    const bytes = new Uint8Array(await this.#bytes.get(number)!.arrayBuffer())
+    return { proof: answer.proof, bytes, isPrivate: this.file.readers !== null }
   }
 
   #receive(from: PeerId, message: Message<Files>): readonly Effect<Files>[] {
@@ -235,7 +238,7 @@ export class SharedFile {
   }
 
   /** The digest is that of the bytes, whatever the sender claims. */
-  async #receivePiece(from: PeerId, number: number, { proof, bytes }: PieceAnswer): Promise<void> {
+  async #receivePiece(from: PeerId, number: number, { proof, bytes, isPrivate }: PieceAnswer): Promise<void> {
     // Not left to the node: whoever made the hash tree can have put anything into it.
     if (bytes.length !== pieceLengthOf(this.file.size, number)) {
       this.forgers.add(from)
@@ -247,6 +250,8 @@ export class SharedFile {
     const events = effects.flatMap(effect => (effect.type === 'emit' ? [effect.event.type] : []))
     if (events.includes('rejected')) this.forgers.add(from)
     if (events.includes('received')) {
+      this.latestPieceMs = performance.now()
+      this.#updateReaders(from, isPrivate)
       const blob = new Blob([bytes as Uint8Array<ArrayBuffer>])
       this.#bytes.set(number, blob)
       this.save(new Map([[number, { ...piece, bytes: blob }]]))
@@ -256,6 +261,20 @@ export class SharedFile {
       this.#options.completed()
     }
     this.#options.changed()
+  }
+
+  /**
+   * Anybody who knows the id can have listed the file, so its first piece decides whether it is private. A public piece undoes
+   * that, or a member could keep others from passing on a public file.
+   */
+  #updateReaders(sender: PeerId, isPrivate: boolean): void {
+    const before = this.file
+    if (!isPrivate) this.file = this.#options.file
+    else if (this.#bytes.size === 0) this.file = { ...before, readers: [sender] }
+    if (this.file === before) return
+    this.#saving = this.#saving.then(async () => {
+      if (!this.#closed.signal.aborted) await this.#options.store.saveFile(this.file)
+    })
   }
 }
 

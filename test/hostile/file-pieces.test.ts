@@ -1,0 +1,84 @@
+// Goal: a member that sends some pieces of files can neither fill the list of another, nor decide who may read a file there.
+// Method: members that offer and answer by messages of their own.
+
+import { afterEach, expect, it } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { fileOf } from '../../src/protocols/files/hash-tree.ts'
+import { type FileDescription, noFileStore } from '../../src/swarm/file-transfer/file-store.ts'
+import {
+  bitfieldOf,
+  type FileKey,
+  filesChannelName,
+  filesMessage,
+  pieceAnswer,
+  pieceRequest,
+} from '../../src/swarm/file-transfer/messages.ts'
+import { offersMax, offersPerMemberMax, placeForOffer } from '../../src/swarm/file-transfer/offer-limits.ts'
+import { pieceBytesOf, pieceDigestsOf } from '../../src/swarm/file-transfer/pieces.ts'
+import type { SharedFile } from '../../src/swarm/file-transfer/shared-file.ts'
+import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { eventually } from '../swarm/eventually.ts'
+import { testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
+import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
+
+afterEach(leaveRooms)
+
+const [ann, bob] = [peerId('ann'), peerId('bob')]
+const file = testFile(pieceBytesOf(1) + 1)
+const { metainfo, pieces } = fileOf(await pieceDigestsOf(file, () => {}))
+const key: FileKey = { root: metainfo.root, size: file.size }
+
+/** Bob begins to download the file because of a public offer by Eve, who has announced no piece. */
+async function downloadOffered() {
+  const network = new InMemoryNetwork()
+  const saved: FileDescription[] = []
+  const store = { ...noFileStore, saveFile: async (description: FileDescription) => void saved.push(description) }
+  const [room, attacker] = [join(network, bob, { openFileStore: async () => store }), join(network, peerId('eve'))]
+  const eve = attacker.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
+  const list = watchFiles(room)
+  await eventually(async () => {
+    await eve.broadcast({ type: 'offer', ...key, name: 'a', mimeType: '', isComplete: true, isPrivate: false })
+    return list().length
+  }).toBe(1)
+  const download = room.files.download(list()[0]!.id)
+  await eventually(() => list()[0]!.status).toBe('downloading')
+  return { network, eve, list, download, saved }
+}
+
+it('who offers a private file publicly before its sender does cannot get it from its receiver', async () => {
+  const { network, eve, download, saved } = await downloadOffered()
+  await join(network, ann).files.share(file, { to: bob })
+  await download
+  await expect(eve.ask(bob, { ...key, number: 1 })).rejects.toThrow('this file is not here')
+  await eventually(() => saved.at(-1)?.readers).toEqual([ann]) // for the time after a reload
+})
+
+it('a private piece of a public file does not keep a member from passing it on', async () => {
+  const { network, eve, list, download, saved } = await downloadOffered()
+  eve.answer(async () => ({
+    proof: pieces.get(2)!.proof,
+    bytes: new Uint8Array(await file.slice(-1).arrayBuffer()),
+    isPrivate: true,
+  }))
+  await eve.send(bob, { type: 'have', ...key, bitfield: bitfieldOf(new Set([2])) })
+  await eventually(() => list()[0]!.bytes).toBeGreaterThan(0)
+  const sharer = join(network, ann)
+  await sharer.files.share(file)
+  await download
+  await sharer.leave()
+  const newcomer = join(network, peerId('carol'))
+  const offered = watchFiles(newcomer)
+  await eventually(() => offered().length).toBe(1)
+  expect((await newcomer.files.download(offered()[0]!.id)).size).toBe(file.size)
+  expect(saved.at(-1)!.readers).toBeNull()
+})
+
+it('in a list full of half-sent files, an offer replaces the one of the largest offerer that has stalled longest', () => {
+  const halfSent = (offerer: string, latestPieceMs: number) =>
+    ({ offeredBy: peerId(offerer), members: new Map([[offerer, true]]), byteCount: 1, latestPieceMs }) as SharedFile
+  const stalled = halfSent('eve 0', 10)
+  const others = Array.from({ length: offersMax - 2 }, (_, index) =>
+    halfSent(`eve ${Math.floor((index + 1) / offersPerMemberMax)}`, 20),
+  )
+  expect(placeForOffer([halfSent('ann', 0), ...others.toSpliced(5, 0, stalled)], bob, true)).toBe(stalled)
+})
