@@ -2,9 +2,10 @@
 // everyone; in a larger one, the neighbours that the topology selects and the peers that messages are exchanged with. A
 // connection is closed only when those that replace it are open.
 
+import type { Connection } from '@libp2p/interface'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
-import { isPeerAddress } from '../libp2p/dialer-transport.ts'
+import { isPeerAddress, routeOf } from '../libp2p/dialer-transport.ts'
 import { concurrentDialsMax, type Libp2pNode, largeRoomConcurrentDialsMax } from '../libp2p/node.ts'
 import { adapterPeersMax, type NetworkAdapterListener } from '../network-adapters/network-adapter.ts'
 import { directRoute } from '../network-adapters/peer-route.ts'
@@ -12,6 +13,7 @@ import { NeighbourSelection } from './neighbour-selection.ts'
 import { OnDemandConnections } from './on-demand-connections.ts'
 import { ConnectError, PeerConnector, peerStreamProtocol } from './peer-connector.ts'
 import { fullMeshNeighboursMax } from './topology.ts'
+import { UnusedConnections } from './unused-connections.ts'
 
 /** Peers can disagree about the membership for a moment, so a new connection is kept at least this long. */
 export const connectionLifetimeMsMin = 10_000
@@ -37,6 +39,7 @@ export class ConnectionManager {
   readonly #bannedPeers = new Set<PeerId>()
   readonly #metPeers = new Set<PeerId>()
   readonly #onDemand = new OnDemandConnections()
+  readonly #unused = new UnusedConnections()
   readonly #connectedSinceMs = new Map<PeerId, number>()
   readonly #selection = new NeighbourSelection()
   #cancelJoinBurstDelay: (() => void) | null = null
@@ -57,16 +60,18 @@ export class ConnectionManager {
       (stream, connection) => {
         // A relay has a connection with this peer as well, but has not proven that it knows the room's password.
         if (!isPeerAddress(connection.remoteAddr)) return stream.abort(new Error('a relay is not a member'))
-        const connector = this.#connectorFor(peerId(connection.remotePeer.toString()))
+        const connector = this.#connectorFor(peerOf(connection))
         if (connector === null) connection.abort(new Error('the room is full, or closed'))
         else connector.acceptStream(stream, connection)
       },
       limits,
     )
+    node.libp2p.addEventListener('connection:open', this.#closeUnusedConnections)
     this.#closeDialer = node.dialer.open({
       peersChanged: peers => this.#peersChanged(peers),
       dialRequested: peer => this.#dialRequested(peer),
-      accepted: (peer, route, port) => void node.transport.accept(peer, route, port),
+      accepted: (peer, route, port) =>
+        this.#bannedPeers.has(peer) ? port.close() : void node.transport.accept(peer, route, port),
       notReached: (peer, error) => {
         const isStillSought = node.dialer.peers().includes(peer) && this.connectors.get(peer)?.route !== directRoute
         if (isStillSought) onConnectError(peer, new ConnectError(error.message, [error]))
@@ -121,6 +126,7 @@ export class ConnectionManager {
     for (const connector of this.connectors.values()) connector.disconnect()
     this.connectors.clear()
     this.#closeDialer()
+    this.#node.libp2p.removeEventListener('connection:open', this.#closeUnusedConnections)
     void this.#node.libp2p.unhandle(peerStreamProtocol)
   }
 
@@ -178,9 +184,17 @@ export class ConnectionManager {
   /** Repeats unanswered dial requests, and closes connections that are no longer needed. */
   #maintain(): void {
     this.#onDemand.deleteIdle(performance.now())
+    this.#closeUnusedConnections()
     if (this.#knownPeers().length <= fullMeshNeighboursMax) return // a full mesh needs every connection
     this.#selectNeighbours()
     for (const peer of [...this.#neighbours, ...this.#onDemand.peers]) this.#connectOrRequestDial(peer)
+  }
+
+  /** The dialer limits tunnels, of which a replaced one may need long to deliver its rest. */
+  readonly #closeUnusedConnections = (): void => {
+    const isUnused = (connection: Connection) =>
+      routeOf(connection.remoteAddr) === directRoute && !this.connectors.get(peerOf(connection))?.uses(connection)
+    this.#unused.enforce(this.#node.libp2p.getConnections().filter(isUnused), performance.now())
   }
 
   #isNeeded(peer: PeerId): boolean {
@@ -240,3 +254,5 @@ export class ConnectionManager {
     this.#disconnect(peer, connector)
   }
 }
+
+const peerOf = ({ remotePeer }: Connection): PeerId => peerId(remotePeer.toString())

@@ -70,6 +70,10 @@ export class PeerConnector {
     return this.#stream?.route ?? null
   }
 
+  uses(connection: Connection): boolean {
+    return this.#stream?.connection === connection
+  }
+
   send(bytes: Uint8Array): Promise<void> | undefined {
     return this.#stream?.send(bytes)
   }

@@ -28,7 +28,7 @@ export interface PeerStreamListener {
 
 export class PeerStream {
   readonly route: PeerRoute
-  readonly #connection: Connection
+  readonly connection: Connection
   readonly #stream: Stream
   readonly #decoder = new LengthPrefixDecoder(adapterMessageBytesMax)
   readonly #listener: PeerStreamListener
@@ -38,7 +38,7 @@ export class PeerStream {
   constructor(stream: Stream, connection: Connection, listener: PeerStreamListener) {
     this.route = routeOf(connection.remoteAddr)
     this.#stream = stream
-    this.#connection = connection
+    this.connection = connection
     this.#listener = listener
     stream.addEventListener('remoteCloseWrite', () => this.#handleRemoteEnd())
     stream.addEventListener('close', () => {
@@ -52,7 +52,7 @@ export class PeerStream {
   send(bytes: Uint8Array): Promise<void> | undefined {
     if (this.#stream.writeStatus !== 'writable') return // the stream is closing: the message is lost, as on any network
     if (this.#stream.writeBufferLength > peerUnsentBytesMax) {
-      this.abort(`${this.#connection.remotePeer} does not read: ${peerUnsentBytesMax} bytes are unsent`)
+      this.abort(`${this.connection.remotePeer} does not read: ${peerUnsentBytesMax} bytes are unsent`)
       return
     }
     if (this.#stream.send(withLengthPrefix(bytes))) return
@@ -83,11 +83,11 @@ export class PeerStream {
 
   /** Closes the stream and its connection, which has no other stream. */
   closeConnection(): void {
-    this.#connection.close().catch(error => this.abort(error.message))
+    this.connection.close().catch(error => this.abort(error.message))
   }
 
   abort(reason: string): void {
-    this.#connection.abort(new Error(reason))
+    this.connection.abort(new Error(reason))
   }
 
   #receive(bytes: Uint8Array | Uint8ArrayList): void {

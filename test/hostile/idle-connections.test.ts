@@ -1,0 +1,111 @@
+// Goal: nobody can use up the peer connections of a page. Method: ports that stand in for direct connections, which are handed to
+// the connection manager as the dialer does it, and simulated time.
+
+import { afterEach, expect, it, vi } from 'vitest'
+import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
+import type { PeerId } from '../../src/core/ids.ts'
+import { ConnectionManager, maintenanceIntervalMs } from '../../src/swarm/connections/connection-manager.ts'
+import { peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
+import { unusedConnectionsMax, unusedLifetimeMs } from '../../src/swarm/connections/unused-connections.ts'
+import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
+import { frameHeaderBytes, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
+import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
+import { BufferedPortListener, type Port, type PortListener } from '../../src/swarm/message-ports/message-port.ts'
+import { directRoute } from '../../src/swarm/network-adapters/peer-route.ts'
+
+const newPeer = async () => peerIdOfKey(await generateKeyPair())
+const [bob, eve] = [await newPeer(), await newPeer()]
+
+let leave: () => void
+afterEach(() => {
+  leave()
+  vi.useRealTimers()
+})
+
+class DirectPort implements Port {
+  readonly bufferedBytes = 0
+  isOpen = true
+  readonly #listener = new BufferedPortListener()
+
+  send(): void {}
+
+  listen(listener: PortListener): void {
+    this.#listener.listen(listener)
+  }
+
+  close(): void {
+    this.isOpen = false
+    this.#listener.closed()
+  }
+
+  openStream(protocol: string): void {
+    const [header, body] = [new Uint8Array(frameHeaderBytes), utf8Encode(protocol)]
+    writeFrameHeader(new DataView(header.buffer), 0, { kind: 'open', stream: 0, byteCount: body.length })
+    this.#listener.message(concatBytes(header, body))
+  }
+}
+
+async function joinRoom() {
+  const node = await createLibp2pNode({ privateKey: await generateKeyPair(), signalingAdapters: () => [] })
+  vi.useFakeTimers()
+  const open = vi.spyOn(node.dialer, 'open')
+  const manager = new ConnectionManager(node, { receive() {}, peersChanged() {} }, () => {})
+  leave = () => {
+    manager.close()
+    for (const connection of node.libp2p.getConnections()) connection.abort(new Error('the test has ended'))
+    void node.stop()
+  }
+  const dial = async (peer: PeerId, protocol?: string) => {
+    const port = new DirectPort()
+    open.mock.calls[0]![0].accepted(peer, directRoute, port)
+    await vi.advanceTimersByTimeAsync(0)
+    if (protocol !== undefined) port.openStream(protocol)
+    await vi.advanceTimersByTimeAsync(0)
+    return port
+  }
+  return { manager, dial }
+}
+
+const openCount = (ports: readonly DirectPort[]): number => ports.filter(({ isOpen }) => isOpen).length
+
+it('connections without a stream are closed after a while, and those of members stay', async () => {
+  const { manager, dial } = await joinRoom()
+  const [idle, used] = [await dial(eve), await dial(bob, peerStreamProtocol)]
+  await vi.advanceTimersByTimeAsync(unusedLifetimeMs - 1)
+  expect(idle.isOpen).toBe(true)
+  await vi.advanceTimersByTimeAsync(maintenanceIntervalMs + 1)
+  expect([idle.isOpen, used.isOpen]).toEqual([false, true])
+  expect(manager.peers()).toEqual([bob])
+})
+
+it('a peer that dials again and again loses its own connections, not the new one of another peer', async () => {
+  const { manager, dial } = await joinRoom()
+  const honest = await dial(bob)
+  const hostile = []
+  for (let count = 0; count < unusedConnectionsMax + 10; count++) hostile.push(await dial(eve))
+  expect(openCount(hostile)).toBe(unusedConnectionsMax - 1)
+  honest.openStream(peerStreamProtocol)
+  await vi.advanceTimersByTimeAsync(0)
+  expect(manager.peers()).toEqual([bob])
+})
+
+it('a member cannot keep more connections by opening a stream on each', async () => {
+  const { dial } = await joinRoom()
+  const ports = []
+  for (let count = 0; count < unusedConnectionsMax + 10; count++) ports.push(await dial(eve, peerStreamProtocol))
+  expect(openCount(ports)).toBeLessThanOrEqual(unusedConnectionsMax + 1)
+})
+
+it('strangers with many ids lose their oldest connections', async () => {
+  const { dial } = await joinRoom()
+  const ports = []
+  for (let count = 0; count < unusedConnectionsMax + 2; count++) ports.push(await dial(await newPeer()))
+  expect(ports.map(({ isOpen }) => isOpen)).toEqual([false, false, ...Array(unusedConnectionsMax).fill(true)])
+})
+
+it('a connection of a banned peer is closed at once', async () => {
+  const { manager, dial } = await joinRoom()
+  await dial(eve, peerStreamProtocol)
+  manager.ban(eve)
+  expect((await dial(eve)).isOpen).toBe(false)
+})
