@@ -1,5 +1,6 @@
 // Accepts WebSockets within the relay's limits, and closes those whose connection was lost silently.
 
+import { randomUUID } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
@@ -23,7 +24,9 @@ export interface AcceptorOptions {
 interface SocketState {
   readonly socket: WebSocket
   readonly network: string
-  /** Since the latest ping. A new socket counts as having answered. */
+  /** The payload of the latest ping, until a pong repeats it. It is random, so that only a client that reads can answer. */
+  unansweredPing: string | null
+  /** Since the latest ping. */
   pongCount: number
 }
 
@@ -38,6 +41,7 @@ export class Acceptor {
   /** By network. */
   readonly #connectionRate: RateLimiter<string>
   readonly #messageRate: RateLimiter<string>
+  readonly #byteRate: RateLimiter<string>
   readonly #server = new WebSocketServer({
     noServer: true,
     maxPayload: portMessageBytesMax,
@@ -53,6 +57,8 @@ export class Acceptor {
     this.#connectionRate = new RateLimiter({ perSecond: connectionsPerSecondMax, capacity: connectionBurstMax })
     const { webSocketMessagesPerSecondMax: perSecond, webSocketMessageBurstMax: capacity } = options.limits
     this.#messageRate = new RateLimiter({ perSecond, capacity })
+    const { webSocketBytesPerSecondMax, webSocketByteBurstMax } = options.limits
+    this.#byteRate = new RateLimiter({ perSecond: webSocketBytesPerSecondMax, capacity: webSocketByteBurstMax })
     this.#pingTimer = setInterval(() => this.#pingAll(), pingIntervalMs)
   }
 
@@ -107,19 +113,23 @@ export class Acceptor {
 
   /** Called after a valid handshake. Others lose their place only now. */
   #accept(socket: WebSocket, address: string): void {
-    const state: SocketState = { socket, network: networkOf(address), pongCount: 1 }
-    const replaced = this.#isFull ? this.#replaceableBy(state.network) : undefined
+    const network = networkOf(address)
+    const state: SocketState = { socket, network, unansweredPing: null, pongCount: 0 }
+    const replaced = this.#isFull ? this.#replaceableBy(network) : undefined
     if (replaced !== undefined) {
       this.#sockets.delete(replaced.socket)
       replaced.socket.terminate()
     }
     this.#options.metrics.increment('connections_total')
     this.#sockets.set(socket, state)
-    socket.on('pong', () => {
+    socket.on('pong', payload => {
+      if (payload.toString() === state.unansweredPing) state.unansweredPing = null
       if (++state.pongCount > pongsPerPingMax) socket.terminate()
     })
-    const countMessage = () => {
-      if (!this.#messageRate.take(state.network, 1, performance.now())) socket.terminate()
+    const countMessage = ({ byteLength }: { readonly byteLength: number }) => {
+      const nowMs = performance.now()
+      if (!this.#messageRate.take(network, 1, nowMs) || !this.#byteRate.take(network, byteLength, nowMs))
+        socket.terminate()
     }
     socket.on('message', countMessage).on('ping', countMessage)
     socket.on('close', () => this.#sockets.delete(socket))
@@ -128,9 +138,10 @@ export class Acceptor {
 
   #pingAll(): void {
     for (const [socket, state] of this.#sockets) {
-      if (state.pongCount === 0) socket.terminate()
+      if (state.unansweredPing !== null) socket.terminate()
+      state.unansweredPing = randomUUID()
       state.pongCount = 0
-      socket.ping()
+      socket.ping(state.unansweredPing)
     }
   }
 }

@@ -3,6 +3,12 @@
 export const relayLimits = {
   /** TCP connections: the WebSockets, and six of each browser that loads the pages. A download opens a file as well. */
   socketsMax: 2048,
+  /**
+   * HTTP requests and new TCP connections of one network: a hundred students load a thousand files each at once, and then a page
+   * of a hundred files every ten seconds.
+   */
+  requestsPerSecondMax: 1000,
+  requestBurstMax: 100_000,
   connectionsMax: 512,
   /** From one network: sixty laptops that wake up at once, thrice over. Each takes five milliseconds of processor time. */
   connectionsPerSecondMax: 10,
@@ -22,11 +28,16 @@ export const relayLimits = {
   /** Of one network, however many peers it has: so many take half of a processor. */
   peersAtFullRateMax: 7,
   /**
-   * Of one network, also those that contain no message for a member: twice what its peers can send at full rate. A client that
+   * Of one network, also what contains no message for a member: twice what its peers can send at full rate. A client that
    * sends more is disconnected.
    */
   webSocketMessagesPerSecondMax: 21_000,
   webSocketMessageBurstMax: 210_000,
+  webSocketBytesPerSecondMax: 58_720_256,
+  webSocketByteBurstMax: 469_762_048,
+  /** The same for yamux frames. Senders that are slowed down first fill their windows: 2,600 small messages for each of a class. */
+  framesPerSecondMax: 21_000,
+  frameBurstMax: 420_000,
   /** From one network: sixty pages with four rooms. All members of a room are told who joins and leaves. */
   joinsPerSecondMax: 8,
   joinBurstMax: 240,

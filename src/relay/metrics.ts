@@ -3,6 +3,7 @@
 export const counterDescriptions = {
   connections_total: 'Connections accepted.',
   connections_refused_total: 'Connections refused by a limit.',
+  requests_refused_total: 'HTTP requests and TCP connections refused above the rate of their network.',
   joins_total: 'Rooms joined.',
   joins_refused_total: 'Rooms not joined, because of a limit or a malformed message.',
   messages_total: 'Messages forwarded.',

@@ -3,18 +3,8 @@
 import { createServer, type IncomingMessage, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
-import type { PrivateKey, Upgrader } from '@libp2p/interface'
-import { noise } from '@libp2p/noise'
-import { multiaddr } from '@multiformats/multiaddr'
-import { createLibp2p, type Libp2p } from 'libp2p'
-import type { WebSocket } from 'ws'
 import { peerIdOfKey } from '../swarm/identity/ed25519-key-pair.ts'
-import { PortMultiaddrConnection } from '../swarm/libp2p/port-multiaddr-connection.ts'
-import { polyfillPromiseWithResolvers } from '../swarm/libp2p/promise-with-resolvers-polyfill.ts'
-import { upgradeWithTimeout } from '../swarm/libp2p/upgrade-timeout.ts'
-import { yamuxMuxer } from '../swarm/libp2p/yamux-muxer.ts'
 import { RateLimiter } from '../swarm/limits/rate-limiter.ts'
-import { type WebSocketLike, WebSocketPort } from '../swarm/message-ports/web-socket.ts'
 import { relayProtocol } from '../swarm/network-adapters/relay-protocol.ts'
 import { Acceptor } from './acceptor.ts'
 import { ClientSession } from './client-session.ts'
@@ -22,6 +12,8 @@ import { loadOrCreateRelayKey } from './identity-file.ts'
 import { type RelayLimits, relayLimits } from './limits.ts'
 import { MemoryLimit } from './memory-limit.ts'
 import { Metrics } from './metrics.ts'
+import { createRelayNode } from './relay-node.ts'
+import { RequestLimit } from './request-limit.ts'
 import { RoomRegistry } from './room-registry.ts'
 import { SocketLimit } from './socket-limit.ts'
 import { createSiteHandler, type PageHandler, requestPath, sendNotFound } from './static-site.ts'
@@ -91,7 +83,11 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     : createServer(requestTimeouts)
   server.setTimeout(limits.downloadTimeoutMs)
   const socketLimit = new SocketLimit(limits.socketsMax)
-  if (!isBehindProxy) server.on('connection', socket => socketLimit.add(socket)) // else all have the proxy's address
+  const requestLimit = new RequestLimit({ limits, metrics, isBehindProxy })
+  server.on('connection', socket => {
+    if (isBehindProxy) return // all have the proxy's address
+    if (requestLimit.admitConnection(socket)) socketLimit.add(socket)
+  })
   const privateKey = await loadOrCreateRelayKey(identityFile)
   const id = peerIdOfKey(privateKey)
   const sharedAddress = () =>
@@ -107,7 +103,12 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     { maxInboundStreams: limits.roomsPerConnectionMax },
   )
   const acceptor = new Acceptor({ limits, metrics, isBehindProxy, allowedOrigins, onAccepted: accept })
-  server.on('request', stripPrefix(pathPrefix, createHttpHandler({ siteHandler, acceptor, rooms, metrics })))
+  const httpHandler = stripPrefix(pathPrefix, createHttpHandler({ siteHandler, acceptor, rooms, metrics }))
+  server.on('request', (request, response) => {
+    // Node handles pipelined requests at once, and queues the answers. Browsers do not pipeline.
+    if (response.socket === null) request.socket.destroy()
+    else if (requestLimit.admitRequest(request, response)) httpHandler(request, response)
+  })
   server.on('upgrade', (request, socket, head) => {
     if (isRelayPath(request)) acceptor.handleUpgrade(request, socket, head)
     else {
@@ -145,52 +146,6 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
 /** Otherwise connections without a request stay open for a minute or more, and use up the process's file descriptors. */
 const requestTimeouts = { headersTimeout: 10_000, requestTimeout: 15_000, connectionsCheckingInterval: 5000 }
 
-interface RelayNode {
-  readonly libp2p: Libp2p
-  readonly accept: (socket: WebSocket, address: string) => void
-}
-
-/** A libp2p node that neither listens nor dials: the acceptor passes it WebSockets. */
-async function createRelayNode(privateKey: PrivateKey, limits: RelayLimits): Promise<RelayNode> {
-  polyfillPromiseWithResolvers()
-  let upgrader: Upgrader | undefined
-  const libp2p = await createLibp2p({
-    privateKey,
-    connectionEncrypters: [noise()],
-    streamMuxers: [yamuxMuxer],
-    connectionManager: {
-      // The acceptor limits the number of connections, and their rate.
-      maxConnections: Number.POSITIVE_INFINITY,
-      maxIncomingPendingConnections: Number.POSITIVE_INFINITY,
-      inboundConnectionThreshold: Number.POSITIVE_INFINITY,
-    },
-    connectionMonitor: { enabled: false }, // the acceptor pings its sockets
-    services: {
-      acceptor: components => {
-        upgrader = components.upgrader
-        return {}
-      },
-    },
-  })
-  libp2p.addEventListener('connection:open', ({ detail: connection }) => {
-    const timer = setInterval(() => {
-      if (connection.streams.length === 0) connection.abort(new Error('it is in no room'))
-    }, limits.joinTimeoutMs)
-    connection.addEventListener('close', () => clearInterval(timer))
-  })
-  const log = libp2p.logger.forComponent('tabswarm:relay')
-  return {
-    libp2p,
-    accept(socket, address) {
-      const port = new WebSocketPort(socket as unknown as WebSocketLike) // ws has the browser's events as well
-      const remoteAddr = multiaddr(`/${address.includes(':') ? 'ip6' : 'ip4'}/${address.replace(/%.*$/, '')}/tcp/1/ws`)
-      const connection = new PortMultiaddrConnection({ port, remoteAddr, direction: 'inbound', log })
-      const signal = AbortSignal.timeout(limits.joinTimeoutMs)
-      upgradeWithTimeout(connection, signal, upgrader!.upgradeInbound(connection, { signal })).catch(() => {}) // it is closed
-    },
-  }
-}
-
 interface HttpHandlerOptions {
   readonly siteHandler: PageHandler | null
   readonly acceptor: Acceptor
@@ -205,8 +160,6 @@ function createHttpHandler({ siteHandler, acceptor, rooms, metrics }: HttpHandle
     members: { help: 'Members of all rooms.', read: () => rooms.memberCount },
   }
   return (request, response) => {
-    // Node handles pipelined requests at once, and queues the answers. Browsers do not pipeline.
-    if (response.socket === null) return void request.socket.destroy()
     const path = requestPath(request)
     if (request.method !== 'GET' && request.method !== 'HEAD') response.writeHead(405).end()
     else if (path.endsWith('/health')) {

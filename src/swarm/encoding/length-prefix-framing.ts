@@ -28,9 +28,10 @@ export class LengthPrefixDecoder {
   }
 
   push(arrived: Uint8Array | Uint8ArrayList): Uint8Array[] {
-    this.#chunks.push(arrived.subarray())
-    this.bufferedBytes += arrived.byteLength
+    const chunk = arrived.subarray()
+    this.bufferedBytes += chunk.length
     const isComplete = this.bufferedBytes >= this.#neededBytes
+    this.#chunks.push(isComplete || chunk.length > copiedChunkBytesMax ? chunk : new Uint8Array(chunk))
     // A chunk of one byte occupies two hundred.
     if (this.#chunks.length > (isComplete ? 1 : chunksMax)) this.#chunks = [concatBytes(...this.#chunks)]
     return isComplete ? this.#splitMessages(this.#chunks[0]!) : []
@@ -63,6 +64,8 @@ export class LengthPrefixDecoder {
 
 const lengthPrefixBytes = 4
 const chunksMax = 256
+/** A view retains the whole buffer in which it arrived, which can have 64 kB. */
+const copiedChunkBytesMax = 16_384
 
 /** Computed with shifts: a `DataView` on so small a buffer costs more than the rest of the function. */
 const lengthPrefixOf = ({ length }: Uint8Array): Uint8Array =>

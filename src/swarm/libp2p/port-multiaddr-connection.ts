@@ -4,6 +4,7 @@ import type { Logger, MessageStreamDirection } from '@libp2p/interface'
 import { AbstractMultiaddrConnection, type SendResult } from '@libp2p/utils'
 import type { Multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
+import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from '../message-ports/message-port.ts'
 
 export interface PortMultiaddrConnectionOptions {
@@ -13,20 +14,28 @@ export interface PortMultiaddrConnectionOptions {
   readonly log: Logger
 }
 
+/** A handshake has some hundred bytes. Libp2p would answer proposals of protocols without end. */
+export const handshakeBytesMax = 4096
+
 /** Combines the writes of one turn into few messages: a muxer writes headers and bodies separately. */
 export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
   readonly #port: Port
   readonly #unsent = new Uint8ArrayList()
   #isFlushScheduled = false
+  #receivableBytes = handshakeBytesMax
 
   constructor({ port, ...rest }: PortMultiaddrConnectionOptions) {
     super({ ...rest, inactivityTimeout: Number.POSITIVE_INFINITY })
     this.#port = port
     port.listen({
-      message: bytes => this.onData(bytes),
+      message: bytes => this.#receive(bytes),
       drained: () => this.safeDispatchEvent('drain'),
       closed: () => this.onTransportClosed(),
     })
+  }
+
+  endHandshake(): void {
+    this.#receivableBytes = Number.POSITIVE_INFINITY
   }
 
   sendData(bytes: Uint8ArrayList): SendResult {
@@ -51,6 +60,12 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
   /** Ports cannot be paused: the muxer's flow control limits what may arrive. */
   sendPause(): void {}
   sendResume(): void {}
+
+  #receive(bytes: Uint8Array): void {
+    this.#receivableBytes -= bytes.length
+    if (this.#receivableBytes >= 0) this.onData(bytes)
+    else this.abort(new MalformedError(`handshake: more than ${handshakeBytesMax} bytes`))
+  }
 
   readonly #flush = (): void => {
     this.#isFlushScheduled = false

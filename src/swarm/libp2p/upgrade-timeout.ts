@@ -3,6 +3,7 @@
 
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { raceWithSignal } from '../async/deadline.ts'
+import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
 
 /** Aborts the connection when the upgrade fails or the signal aborts. */
 export async function upgradeWithTimeout<T>(
@@ -11,7 +12,9 @@ export async function upgradeWithTimeout<T>(
   upgrade: Promise<T>,
 ): Promise<T> {
   try {
-    return await raceWithSignal(signal, upgrade)
+    const upgraded = await raceWithSignal(signal, upgrade)
+    if (connection instanceof PortMultiaddrConnection) connection.endHandshake()
+    return upgraded
   } catch (error) {
     connection.abort(error as Error)
     throw error

@@ -13,19 +13,27 @@ export const streamWindowBytes = 262_144
 export const frameRate = { perSecond: 10_000, capacity: 50_000 } as const
 
 export const frameHeaderBytes = 12
-const dataType = 0
+export const dataType = 0
 /** Of the first frame of a stream, and of a ping, which no peer sends. */
 const synFlag = 1
 
+/** Counts frames for a limit that several connections share; false above it. */
+export type AdmitFrames = (count: number) => boolean
+
 export class YamuxFrameLimits {
+  readonly #admitFrames: AdmitFrames
   readonly #unread = new Uint8ArrayList()
   /** Of the current frame. */
   #missingBodyBytes = 0
   #openedCount = 0
   readonly #frameRate = new TokenBucket({ ...frameRate, nowMs: performance.now() })
 
-  /** To be called with all received bytes. Throws `MalformedError`. */
-  check(bytes: Uint8Array | Uint8ArrayList): void {
+  constructor(admitFrames: AdmitFrames) {
+    this.#admitFrames = admitFrames
+  }
+
+  /** To be called with each decrypted message. Returns the number of frames that it counts as, or throws `MalformedError`. */
+  check(bytes: Uint8Array | Uint8ArrayList): number {
     this.#unread.append(bytes)
     this.#skipBody()
     let frameCount = 0
@@ -43,8 +51,11 @@ export class YamuxFrameLimits {
       this.#missingBodyBytes = length
       this.#skipBody()
     }
+    frameCount = Math.max(1, frameCount) // a part of a frame has been decrypted, too
     if (!this.#frameRate.take(frameCount, performance.now()))
       throw new MalformedError(`frame: more than ${frameRate.perSecond} a second`)
+    if (!this.#admitFrames(frameCount)) throw new MalformedError('frame: too many on all connections together')
+    return frameCount
   }
 
   #skipBody(): void {

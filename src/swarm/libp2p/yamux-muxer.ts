@@ -1,14 +1,23 @@
 // Yamux stream muxer with the limits that rooms and the relay share.
 
 import type { Stream, StreamMuxerFactory } from '@libp2p/interface'
-import { AbstractStream } from '@libp2p/utils'
+import { AbstractMessageStream, AbstractStream, AbstractStreamMuxer } from '@libp2p/utils'
 import { yamux } from '@libp2p/yamux'
+import type { Uint8ArrayList } from 'uint8arraylist'
+import { assert } from '../../core/assert.ts'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
+import { arrayOverheadBytes } from '../limits/shared-memory-limit.ts'
 import { streamsPerConnectionMax } from './data-channel-muxer.ts'
-import { frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
+import { type AdmitFrames, frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
+import { YamuxReplies } from './yamux-replies.ts'
 
 /** A stream with more unread or unsent bytes is reset. */
 export const streamBufferBytesMax = 4_194_304
+/**
+ * Of a connection: twice the windows of the eight rooms that one to a relay can carry. More can wait only for a peer that returns
+ * the window for data that it has not read.
+ */
+export const unsentBytesMax = 16 * streamWindowBytes
 
 /** No keep-alive pings: they wake each idle pair, and the room sends its own pings. */
 const createYamux = yamux({
@@ -23,28 +32,62 @@ const createYamux = yamux({
   },
 })
 
-export function yamuxMuxer(): StreamMuxerFactory {
+export function yamuxMuxer(admitFrames: AdmitFrames = () => true): StreamMuxerFactory {
   const factory = createYamux()
   return {
     protocol: factory.protocol,
     createStreamMuxer(connection) {
       const muxer = factory.createStreamMuxer(connection)
-      const limits = new YamuxFrameLimits()
-      const handleData = muxer.onData.bind(muxer)
-      muxer.onData = bytes => {
-        limits.check(bytes)
-        handleData(bytes)
-        if (muxer.streams.some(isWindowExceeded))
-          throw new MalformedError('frame.length: more bytes returned than sent')
-      }
+      assert(muxer instanceof AbstractStreamMuxer, 'yamux extends the muxer of libp2p')
+      assert(connection instanceof AbstractMessageStream, 'noise extends the message stream of libp2p')
+      limitReceiving(muxer, connection, new YamuxFrameLimits(admitFrames))
+      limitSending(muxer, connection)
       return muxer
     },
   }
 }
 
+function limitReceiving(muxer: AbstractStreamMuxer, connection: AbstractMessageStream, limits: YamuxFrameLimits): void {
+  const handleDecrypted = connection.onData.bind(connection)
+  connection.onData = bytes => {
+    if (bytes.byteLength === 0) throw new MalformedError('message: empty') // the muxer would never count it
+    handleDecrypted(bytes)
+  }
+  const handleData = muxer.onData.bind(muxer)
+  let retainedBytes = 0
+  muxer.onData = bytes => {
+    retainedBytes += bytes.byteLength + arrayOverheadBytes * limits.check(bytes)
+    handleData(bytes)
+    if (muxer.streams.some(isWindowExceeded)) throw new MalformedError('frame.length: more bytes returned than sent')
+    if (retainedBytes < streamWindowBytes) return
+    retainedBytes = 0
+    for (const stream of muxer.streams) compactReadBuffer(stream)
+  }
+}
+
+function limitSending(muxer: AbstractStreamMuxer, connection: AbstractMessageStream): void {
+  connection.maxWriteBufferLength = unsentBytesMax
+  const replies = new YamuxReplies()
+  const send = muxer.send.bind(muxer)
+  muxer.send = bytes => {
+    const frame = replies.filter(bytes, muxer.streams)
+    if (frame === 'abort') connection.abort(new MalformedError('stream: too many protocols proposed'))
+    return typeof frame === 'string' ? frame === 'withhold' : send(frame)
+  }
+}
+
+/** A paused stream keeps each frame as a view of the whole message in which it arrived: one byte can retain 64 kB. */
+function compactReadBuffer(stream: AbstractStream): void {
+  if (stream.readBufferLength === 0) return
+  const { readBuffer } = stream as unknown as { readonly readBuffer: Uint8ArrayList } // it is protected
+  const bytes = readBuffer.slice()
+  readBuffer.consume(bytes.length)
+  readBuffer.append(bytes)
+}
+
 /**
  * The library adds up window updates without a limit. Whoever sends to a peer that returns too much would hand over all data to
- * the connection, whose buffer nobody counts. The size of the next message follows the window.
+ * the connection at once. The size of the next message follows the window.
  */
 const isWindowExceeded = (stream: Stream): boolean =>
   stream instanceof AbstractStream && (stream.maxMessageSize ?? 0) > streamWindowBytes - frameHeaderBytes

@@ -40,3 +40,13 @@ it('an unfinished message that arrives byte by byte occupies little more than it
   expect(heapBytes() - beforeBytes).toBeLessThan(1_000_000)
   expect(decoder.push(new Uint8Array(1))).toEqual([new Uint8Array(200_000)])
 })
+
+it('an unfinished message does not retain the large buffers in which its bytes arrived', () => {
+  const decoder = new LengthPrefixDecoder(100)
+  const buffer = new Uint8Array(65_536)
+  const messages = [...withLengthPrefix(Uint8Array.of(1, 2, 3))].flatMap(byte => {
+    buffer[0] = byte // would change the earlier bytes, if the decoder still referred to the buffer
+    return decoder.push(buffer.subarray(0, 1))
+  })
+  expect(messages).toEqual([Uint8Array.of(1, 2, 3)])
+})

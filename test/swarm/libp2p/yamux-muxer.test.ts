@@ -8,6 +8,7 @@ import { polyfillPromiseWithResolvers } from '../../../src/swarm/libp2p/promise-
 import { frameRate, streamWindowBytes } from '../../../src/swarm/libp2p/yamux-frame-limits.ts'
 import { yamuxMuxer } from '../../../src/swarm/libp2p/yamux-muxer.ts'
 import { eventually } from '../eventually.ts'
+import { data, header, reset, syn, windowUpdate } from './yamux-frames.ts'
 
 polyfillPromiseWithResolvers()
 
@@ -26,15 +27,6 @@ it('a stream carries more than its window, in order', async () => {
 })
 
 describe('the connection is closed when the remote peer', () => {
-  const header = (type: number, flags: number, stream: number, length: number): Uint8Array => {
-    const bytes = new DataView(new ArrayBuffer(12))
-    bytes.setUint8(1, type)
-    bytes.setUint16(2, flags)
-    bytes.setUint32(4, stream)
-    bytes.setUint32(8, length)
-    return new Uint8Array(bytes.buffer)
-  }
-  const [data, windowUpdate, syn, reset] = [0, 1, 1, 8]
   const openAndReset = (_: unknown, index: number) =>
     concatBytes(header(windowUpdate, syn, 2 * index + 1, 0), header(windowUpdate, reset, 2 * index + 1, 0))
 

@@ -1,0 +1,64 @@
+// The libp2p node of a relay. It neither listens nor dials: the acceptor passes it WebSockets.
+
+import type { PrivateKey, Upgrader } from '@libp2p/interface'
+import { noise } from '@libp2p/noise'
+import { multiaddr } from '@multiformats/multiaddr'
+import { createLibp2p, type Libp2p } from 'libp2p'
+import type { WebSocket } from 'ws'
+import { PortMultiaddrConnection } from '../swarm/libp2p/port-multiaddr-connection.ts'
+import { polyfillPromiseWithResolvers } from '../swarm/libp2p/promise-with-resolvers-polyfill.ts'
+import { upgradeWithTimeout } from '../swarm/libp2p/upgrade-timeout.ts'
+import { yamuxMuxer } from '../swarm/libp2p/yamux-muxer.ts'
+import { RateLimiter } from '../swarm/limits/rate-limiter.ts'
+import { type WebSocketLike, WebSocketPort } from '../swarm/message-ports/web-socket.ts'
+import { networkOf } from './client-address.ts'
+import type { RelayLimits } from './limits.ts'
+
+interface RelayNode {
+  readonly libp2p: Libp2p
+  readonly accept: (socket: WebSocket, address: string) => void
+}
+
+export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimits): Promise<RelayNode> {
+  polyfillPromiseWithResolvers()
+  let upgrader: Upgrader | undefined
+  const libp2p = await createLibp2p({
+    privateKey,
+    connectionEncrypters: [noise()],
+    streamMuxers: [() => yamuxMuxer()], // named in the handshake; each connection gets one of its own below
+    connectionManager: {
+      // The acceptor limits the number of connections, and their rate.
+      maxConnections: Number.POSITIVE_INFINITY,
+      maxIncomingPendingConnections: Number.POSITIVE_INFINITY,
+      inboundConnectionThreshold: Number.POSITIVE_INFINITY,
+    },
+    connectionMonitor: { enabled: false }, // the acceptor pings its sockets
+    services: {
+      acceptor: components => {
+        upgrader = components.upgrader
+        return {}
+      },
+    },
+  })
+  libp2p.addEventListener('connection:open', ({ detail: connection }) => {
+    const timer = setInterval(() => {
+      if (connection.streams.length === 0) connection.abort(new Error('it is in no room'))
+    }, limits.joinTimeoutMs)
+    connection.addEventListener('close', () => clearInterval(timer))
+  })
+  const log = libp2p.logger.forComponent('tabswarm:relay')
+  const frameRate = new RateLimiter<string>({ perSecond: limits.framesPerSecondMax, capacity: limits.frameBurstMax })
+  return {
+    libp2p,
+    accept(socket, address) {
+      const port = new WebSocketPort(socket as unknown as WebSocketLike) // ws has the browser's events as well
+      const remoteAddr = multiaddr(`/${address.includes(':') ? 'ip6' : 'ip4'}/${address.replace(/%.*$/, '')}/tcp/1/ws`)
+      const connection = new PortMultiaddrConnection({ port, remoteAddr, direction: 'inbound', log })
+      const signal = AbortSignal.timeout(limits.joinTimeoutMs)
+      const network = networkOf(address)
+      const muxerFactory = yamuxMuxer(count => frameRate.take(network, count, performance.now()))
+      const upgrade = upgrader!.upgradeInbound(connection, { signal, muxerFactory })
+      upgradeWithTimeout(connection, signal, upgrade).catch(() => {}) // it is closed
+    },
+  }
+}

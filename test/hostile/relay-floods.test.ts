@@ -1,0 +1,158 @@
+// Goal: nothing that a network sends to a relay escapes its limits. Method: a relay with small limits that are not refilled and
+// timeouts that never elapse, and clients of two networks.
+
+import { once } from 'node:events'
+import { get, type IncomingMessage } from 'node:http'
+import type { Connection, MessageStream, StreamMuxer } from '@libp2p/interface'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { WebSocket } from 'ws'
+import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
+import { type RelayLimits, relayLimits } from '../../src/relay/limits.ts'
+import { type Relay, startRelay } from '../../src/relay/server.ts'
+import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
+import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
+import { multiaddrFromUrl } from '../../src/swarm/libp2p/web-socket-transport.ts'
+import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
+import { relayProtocol } from '../../src/swarm/network-adapters/relay-protocol.ts'
+import { eventually } from '../swarm/eventually.ts'
+import { header, windowUpdate } from '../swarm/libp2p/yamux-frames.ts'
+import { honestNetwork, hostileNetwork, openSocket } from './real-network.ts'
+
+const neverMs = 1_000_000
+const undo: (() => unknown)[] = []
+afterEach(async () => {
+  for (const step of undo.splice(0).reverse()) await step()
+  vi.useRealTimers()
+})
+
+async function start(limits: Partial<RelayLimits>, isBehindProxy = true): Promise<Relay> {
+  const timeouts = { joinTimeoutMs: neverMs, pingIntervalMs: neverMs }
+  const relay = await startRelay({ port: 0, host: '127.0.0.1', isBehindProxy, limits: { ...timeouts, ...limits } })
+  undo.push(() => relay.stop())
+  return relay
+}
+
+const urlOf = ({ port }: Relay): string => `ws://127.0.0.1:${port}/relay`
+
+/** Without a handshake of libp2p. */
+async function opened(socket: WebSocket): Promise<WebSocket> {
+  undo.push(() => socket.terminate())
+  socket.on('error', () => {}) // the relay may reset the connection
+  await once(socket, 'open')
+  return socket
+}
+
+/** Whether the relay still answers when it has read all that was sent before. */
+function isServed(socket: WebSocket): Promise<boolean> {
+  return new Promise(resolve => {
+    socket.once('pong', () => resolve(true)).once('close', () => resolve(false))
+    socket.ping()
+  })
+}
+
+/** What libp2p does not declare of a connection: its muxer, and the encrypted stream below that. */
+type OpenedConnection = Connection & {
+  readonly muxer: StreamMuxer & { readonly maConn: MessageStream & EncryptedStream }
+}
+interface EncryptedStream {
+  readonly stream: MessageStream
+  readonly handshake: { encrypt(bytes: Uint8Array): Uint8Array }
+}
+
+async function dial(relay: Relay, address: string): Promise<OpenedConnection> {
+  const node = await createLibp2pNode({
+    privateKey: await generateKeyPair(),
+    signalingAdapters: () => [],
+    openWebSocket: url => openSocket(url, address) as unknown as WebSocketLike,
+  })
+  undo.push(() => node.stop())
+  const connection = await node.libp2p.dial(multiaddrFromUrl(urlOf(relay)))
+  await connection.newStream(relayProtocol) // the handshake has then ended at the relay, too
+  return connection as OpenedConnection
+}
+
+const repeated = (bytes: Uint8Array, count: number): Uint8Array => concatBytes(...Array(count).fill(bytes))
+const proposal = concatBytes(Uint8Array.of(3), utf8Encode('/a\n'))
+
+describe('[R3] a relay disconnects a client', () => {
+  it('whose network sends too many frames on all its connections together, and serves other networks', async () => {
+    const relay = await start({ framesPerSecondMax: 0, frameBurstMax: 100 })
+    const sendFrames = async (address: string) => {
+      const connection = await dial(relay, address)
+      connection.muxer.maConn.send(repeated(header(windowUpdate, 0, 99, 0), 60))
+      return await connection.newStream(relayProtocol).then(Boolean, () => false)
+    }
+    expect(await sendFrames(hostileNetwork)).toBe(true)
+    expect(await sendFrames(hostileNetwork)).toBe(false)
+    expect(await sendFrames(honestNetwork)).toBe(true)
+  })
+
+  it('whose network sends too many bytes outside of rooms, and serves other networks', async () => {
+    const relay = await start({ webSocketBytesPerSecondMax: 0, webSocketByteBurstMax: 1000 })
+    const sendBytes = async (address: string) => {
+      const socket = await opened(openSocket(urlOf(relay), address))
+      socket.send(repeated(proposal, 150))
+      return await isServed(socket)
+    }
+    expect(await sendBytes(hostileNetwork)).toBe(true)
+    expect(await sendBytes(hostileNetwork)).toBe(false)
+    expect(await sendBytes(honestNetwork)).toBe(true)
+  })
+
+  it('that proposes protocols for its connection without end', async () => {
+    const socket = await opened(new WebSocket(urlOf(await start({}))))
+    socket.send(repeated(proposal, 2000))
+    expect(await isServed(socket)).toBe(false)
+  })
+
+  it('that proposes protocols for a stream without end', async () => {
+    const connection = await dial(await start({}), hostileNetwork)
+    const stream = await connection.muxer.createStream()
+    stream.send(repeated(proposal, 10))
+    await eventually(() => connection.status).not.toBe('open')
+  })
+
+  it('that encrypts empty messages', async () => {
+    const connection = await dial(await start({}), hostileNetwork)
+    const { stream, handshake } = connection.muxer.maConn
+    const tag = handshake.encrypt(new Uint8Array(0)).subarray()
+    stream.send(concatBytes(Uint8Array.of(0, tag.length), tag))
+    await expect(connection.newStream(relayProtocol)).rejects.toThrow()
+  })
+
+  it('that sends pongs without reading the pings, but not one that answers them', async () => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+    const { pingIntervalMs } = relayLimits
+    const relay = await start({ pingIntervalMs })
+    const deaf = await opened(new WebSocket(urlOf(relay), { autoPong: false }))
+    const honest = await opened(new WebSocket(urlOf(relay)))
+    vi.advanceTimersByTime(pingIntervalMs)
+    await once(honest, 'ping')
+    deaf.pong()
+    expect(await Promise.all([deaf, honest].map(isServed))).toEqual([true, true])
+    vi.advanceTimersByTime(pingIntervalMs)
+    expect(await Promise.all([deaf, honest].map(isServed))).toEqual([false, true])
+  })
+})
+
+describe('[R3] above the rate of HTTP requests', () => {
+  const limits = { requestsPerSecondMax: 0, requestBurstMax: 3 }
+  const status = ({ port }: Relay, address: string): Promise<unknown> =>
+    once(get(`http://127.0.0.1:${port}/health`, { agent: false, headers: { 'x-forwarded-for': address } }), 'response')
+      .then(([response]) => (response as IncomingMessage).resume().statusCode)
+      .catch(() => 'closed')
+
+  it('those of a network are refused, and those of others answered', async () => {
+    const relay = await start(limits)
+    const statuses = []
+    for (const address of [...Array(4).fill(hostileNetwork), honestNetwork]) statuses.push(await status(relay, address))
+    expect(statuses).toEqual([200, 200, 200, 429, 200])
+  })
+
+  it('new connections are closed, and count as requests', async () => {
+    const relay = await start(limits, false)
+    const statuses = []
+    for (let count = 0; count < 3; count++) statuses.push(await status(relay, hostileNetwork))
+    expect(statuses).toEqual([200, 429, 'closed'])
+  })
+})

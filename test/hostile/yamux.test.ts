@@ -1,0 +1,67 @@
+// Goal: the remote side of a tunnel, or of a connection to a relay, cannot fill the memory of this side. Method: frames that are
+// handed to the muxer directly, over a port that only records what is sent.
+
+import type { Stream } from '@libp2p/interface'
+import { multiaddr } from '@multiformats/multiaddr'
+import { Uint8ArrayList } from 'uint8arraylist'
+import { expect, it } from 'vitest'
+import { concatBytes } from '../../src/core/bytes.ts'
+import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
+import { PortMultiaddrConnection } from '../../src/swarm/libp2p/port-multiaddr-connection.ts'
+import { frameHeaderBytes, streamWindowBytes } from '../../src/swarm/libp2p/yamux-frame-limits.ts'
+import { yamuxMuxer } from '../../src/swarm/libp2p/yamux-muxer.ts'
+import { dataFrame, header, syn, windowUpdate } from '../swarm/libp2p/yamux-frames.ts'
+
+/** With one stream that the remote side has opened. */
+function connect({ bufferedBytes = 0 } = {}) {
+  const sent = new Uint8ArrayList()
+  const port = { bufferedBytes, send: (bytes: Uint8Array) => sent.append(bytes), listen() {}, close() {} }
+  const [remoteAddr, log] = [multiaddr('/memory/test'), noopLogger.forComponent('test')]
+  const connection = new PortMultiaddrConnection({ port, remoteAddr, direction: 'inbound', log })
+  const muxer = yamuxMuxer().createStreamMuxer(connection)
+  muxer.addEventListener('stream', ({ detail }) => void (detail.protocol = '/test/1'))
+  connection.onData(header(windowUpdate, syn, 1, 0))
+  return { connection, stream: muxer.streams[0] as Stream, sent }
+}
+
+const nextTurn = () => new Promise(resolve => setImmediate(resolve))
+
+it('many small frames are answered with few window updates, which return all that they took', async () => {
+  const { connection, stream, sent } = connect()
+  stream.addEventListener('message', () => {})
+  const frameCount = 1024
+  const frame = dataFrame(1, new Uint8Array(streamWindowBytes / frameCount))
+  for (let count = 0; count <= frameCount; count++) connection.onData(frame) // the first is answered at once, to accept the stream
+  await nextTurn()
+  const returned = Array.from({ length: sent.length / frameHeaderBytes }, (_, index) =>
+    sent.getUint32(index * frameHeaderBytes + 8),
+  )
+  expect(returned.length).toBeLessThan(10)
+  expect(returned.reduce((sum, bytes) => sum + bytes)).toBe(streamWindowBytes + streamWindowBytes / frameCount)
+})
+
+it('a peer that returns the window for data that it does not read is disconnected', async () => {
+  const { connection, stream } = connect({ bufferedBytes: Number.POSITIVE_INFINITY })
+  const bytes = new Uint8Array(streamWindowBytes / 2)
+  stream.send(bytes)
+  for (let count = 0; count < 40 && connection.status === 'open'; count++) {
+    stream.send(bytes)
+    connection.onData(header(windowUpdate, 0, 1, bytes.length))
+    await nextTurn()
+  }
+  expect(connection.status).toBe('aborted')
+})
+
+it('a paused stream does not retain the large messages in which its few bytes arrived', () => {
+  const { connection, stream } = connect()
+  const received = new Uint8ArrayList()
+  stream.addEventListener('message', ({ data }) => received.append(data))
+  stream.pause()
+  const padding = dataFrame(3, new Uint8Array(60_000)) // for a stream that does not exist
+  const numbers = Array.from({ length: 102 }, (_, number) => number)
+  for (const number of numbers) connection.onData(concatBytes(dataFrame(1, Uint8Array.of(number)), padding))
+  stream.resume()
+  expect([...received.slice()]).toEqual(numbers)
+  const retainedBytes = [...received].reduce((sum, { buffer }) => sum + buffer.byteLength, 0)
+  expect(retainedBytes).toBeLessThan(2 * streamWindowBytes)
+})
