@@ -2,7 +2,9 @@
 
 import type { PeerId } from '../core/ids.ts'
 import type { Protocol, Vocabulary } from '../core/protocol.ts'
+import { deepEqual } from '../core/state-value.ts'
 import type { WireValue } from '../core/wire-value.ts'
+import type { Fault } from '../faults/fault.ts'
 import { healthyNetwork } from '../faults/network-conditions.ts'
 import type { Cluster } from '../trace/cluster-interface.ts'
 import type { TraceEvent } from '../trace/event.ts'
@@ -10,6 +12,7 @@ import type { ManualAction } from '../trace/manual-actions.ts'
 import { type TraceHeader, traceFormatVersion } from '../trace/trace.ts'
 import type { Lab } from './define-lab.ts'
 import { protocolOptionsOf } from './experiment.ts'
+import { runMomentsMax } from './player-moments.ts'
 import { clusterViewAtEnd } from './recording/cluster-view.ts'
 import { RunHistory } from './recording/run-history.ts'
 import { RuleVerdicts } from './rule-verdicts.ts'
@@ -19,6 +22,7 @@ import type { PerformedAction, Run } from './run-interface.ts'
 export interface LiveCluster<V extends Vocabulary, Node> extends Cluster<V, Node> {
   readonly initialMembers: readonly PeerId[]
   readonly events: readonly TraceEvent<V>[]
+  mayInject(fault: Fault): boolean
 }
 
 /** Fixed when the cluster was created. */
@@ -63,14 +67,20 @@ interface LiveTraceHeaderInput {
   readonly nowMs: number
 }
 
+/** Each node that moves to another device causes some of them. */
+const migrationFaults: ReadonlySet<Fault['type']> = new Set(['crash', 'restart', 'join', 'leave'])
+
 export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, Node> {
   readonly history: RunHistory<V, Node>
   readonly ruleVerdicts: RuleVerdicts
   readonly actions: PerformedAction<V>[] = []
   readonly overruledFaults = []
+  readonly faultsOfOthers: { readonly fault: Fault; readonly position: number }[] = []
   readonly endMs = null
   readonly #options: LiveRunOptions<V, Node>
   readonly #stop: () => void
+  /** Injected by the reader, and not recorded yet. */
+  readonly #ownFaults: Fault[] = []
   #endedMs: number | null = null
 
   constructor(options: LiveRunOptions<V, Node>) {
@@ -90,8 +100,18 @@ export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, N
       isSimulated: false,
       isOver: () => this.isEnded,
     })
-    for (const event of cluster.events) this.ruleVerdicts.recordAndObserve(event, this.history)
-    this.#stop = cluster.watch(event => this.ruleVerdicts.recordAndObserve(event, this.history))
+    for (const event of cluster.events) this.#record(event)
+    this.#stop = cluster.watch(event => this.#record(event))
+  }
+
+  #record(event: TraceEvent<V>): void {
+    this.ruleVerdicts.recordAndObserve(event, this.history)
+    if (event.type !== 'fault') return
+    const { fault } = event
+    const own = this.#ownFaults.findIndex(injected => deepEqual(injected, fault))
+    if (own >= 0) this.#ownFaults.splice(own, 1)
+    else if (!migrationFaults.has(fault.type)) this.faultsOfOthers.push({ fault, position: this.history.length })
+    if (this.faultsOfOthers.length > runMomentsMax) this.faultsOfOthers.shift()
   }
 
   get lab(): Lab {
@@ -130,11 +150,18 @@ export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, N
   /** Faults and requests only: messages in flight on a real network cannot be changed. */
   perform(action: ManualAction<V>): boolean {
     if (this.isEnded || 'pendingId' in action) return false
+    if (action.type === 'fault' && !this.mayInject(action.fault)) return false
     const { cluster } = this.#options
     this.actions.push({ action, position: this.history.length })
-    if (action.type === 'fault') cluster.injectFault(action.fault)
-    else cluster.ask(action.node, action.request)
+    if (action.type === 'fault') {
+      this.#ownFaults.push(action.fault)
+      cluster.injectFault(action.fault)
+    } else cluster.ask(action.node, action.request)
     return true
+  }
+
+  mayInject(fault: Fault): boolean {
+    return this.#options.cluster.mayInject(fault)
   }
 
   pendingEvents(): readonly never[] {

@@ -17,8 +17,8 @@ export type RunMoment = {
   | { readonly type: 'keyMoment'; readonly keyMoment: KeyMoment }
   /** `start`: number of events before them. Several are one to the reader: an isolated node is all of its links, cut. */
   | { readonly type: 'action'; readonly actions: readonly ManualAction<any>[]; readonly start: number }
-  /** A fault of the script that would have undone an action. */
-  | { readonly type: 'overruled'; readonly fault: Fault }
+  /** `overruled`: of the script, and it would have undone an action. `fault`: of another participant of a live run. */
+  | { readonly type: 'overruled' | 'fault'; readonly fault: Fault }
   /** A `sometimes` rule: what can happen with this protocol has happened. */
   | { readonly type: 'reached'; readonly rule: string }
   | { readonly type: 'violation'; readonly rule: string; readonly evidence: string }
@@ -37,10 +37,12 @@ export function momentsOf(run: Run): readonly RunMoment[] {
   const violations = violationsOf(run).filter(
     ({ position }, index, all) => position > describedLength && position !== all[index - 1]?.position,
   )
-  const overruled = run.overruledFaults
-    .filter(({ position }) => position <= run.history.length)
-    .map((place): RunMoment => ({ type: 'overruled', ...place, atMs: run.history.timeAt(place.position) }))
-  return [...story, ...readerActionsOf(run), ...overruled, ...reachedRulesOf(run, describedLength), ...violations]
+  const faults = (['overruled', 'fault'] as const).flatMap(type =>
+    (type === 'fault' ? (run.faultsOfOthers ?? []) : run.overruledFaults)
+      .filter(({ position }) => position <= run.history.length)
+      .map((place): RunMoment => ({ type, ...place, atMs: run.history.timeAt(place.position) })),
+  )
+  return [...story, ...readerActionsOf(run), ...faults, ...reachedRulesOf(run, describedLength), ...violations]
     .toSorted((left, right) => left.position - right.position)
     .slice(-runMomentsMax)
 }

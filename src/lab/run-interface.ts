@@ -1,6 +1,7 @@
 // Run interface: history, verdicts and controls of a run, implemented by simulated, recorded and live runs.
 
 import type { Vocabulary } from '../core/protocol.ts'
+import type { Fault } from '../faults/fault.ts'
 import type { PendingEvent } from '../simulator/pending-events.ts'
 import type { OverruledFault } from '../simulator/simulator.ts'
 import type { ManualAction } from '../trace/manual-actions.ts'
@@ -29,6 +30,8 @@ export interface Run<V extends Vocabulary = any, Node = any> {
   readonly actions: readonly PerformedAction<V>[]
   /** Faults of the script that would have undone an action of the reader. */
   readonly overruledFaults: readonly OverruledFault[]
+  /** Only a live run has them: what others did to it, as numbers of events up to and including each fault. */
+  readonly faultsOfOthers?: readonly { readonly fault: Fault; readonly position: number }[]
   readonly nowMs: number
   /** End of the scenario, beyond which a simulation may still be extended; null for live runs. */
   readonly endMs: number | null
@@ -38,6 +41,8 @@ export interface Run<V extends Vocabulary = any, Node = any> {
   advanceTo(atMs: number): void
   /** False if the action is no longer possible. */
   perform(act: ManualAction<V>): boolean
+  /** Absent where the reader may inject all faults. */
+  mayInject?(fault: Fault): boolean
   /** The events due next, as far as they are known. */
   pendingEvents(): readonly PendingEvent<V>[]
   /** The trace header under which the run is saved. */

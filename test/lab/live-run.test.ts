@@ -2,10 +2,13 @@
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import type { Fault } from '../../src/faults/fault.ts'
 import { prepareExperiment } from '../../src/lab/experiment.ts'
 import { experimentFromTrace } from '../../src/lab/experiment-from-trace.ts'
 import { LabSession } from '../../src/lab/interactive/session.ts'
 import { LiveRun } from '../../src/lab/live-run.ts'
+import { mayCrashNodes, mayDisturbNetwork } from '../../src/lab/permitted-faults.ts'
+import { momentsOf } from '../../src/lab/player-moments.ts'
 import { RecordedRun } from '../../src/lab/recorded-run.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
 import raft from '../../src/protocols/raft/lab.ts'
@@ -22,7 +25,11 @@ function live() {
   })
   const events: TraceEvent[] = []
   simulator.watch(event => events.push(event))
-  const source = Object.assign(Object.create(simulator), { events, initialMembers: simulator.members })
+  const source = Object.assign(Object.create(simulator), {
+    events,
+    initialMembers: simulator.members,
+    mayInject: () => true,
+  })
   for (const name of ['ask', 'injectFault', 'watch'] as const) source[name] = (simulator[name] as any).bind(simulator)
   Object.defineProperty(source, 'nowMs', { get: () => simulator.nowMs })
   const parameters = { scenario: 'calm', mutant: null, options: {} }
@@ -66,6 +73,28 @@ describe('a live run', () => {
     simulator.runTo(1100)
     expect(events.some(({ type }) => type === 'fault')).toBe(true)
     expect(session.branches.length).toBe(1)
+  })
+
+  test('a fault that the reader may not inject is neither performed nor told as an action', () => {
+    const { simulator, options } = live()
+    options.cluster.mayInject = (fault: Fault) => !('node' in fault)
+    simulator.runTo(500)
+    const run = new LiveRun(options)
+    expect([mayCrashNodes(run), mayDisturbNetwork(run)]).toEqual([false, true])
+    expect(run.perform({ type: 'fault', fault: { type: 'crash', node: peerId('n2'), disk: 'synced' } })).toBe(false)
+    expect(simulator.node(peerId('n2'))).toBeDefined()
+    expect(run.actions).toEqual([])
+  })
+
+  test('faults of others are moments, also for a page that comes later, and those of the reader are moments once', () => {
+    const { simulator, options } = live()
+    simulator.runTo(500)
+    simulator.injectFault({ type: 'pause', node: peerId('n1') })
+    const run = new LiveRun(options)
+    run.perform({ type: 'fault', fault: { type: 'pause', node: peerId('n2') } })
+    simulator.injectFault({ type: 'resume', node: peerId('n2') })
+    const moments = momentsOf(run).map(moment => (moment.type === 'fault' ? moment.fault.type : moment.type))
+    expect(moments).toEqual(['pause', 'action', 'resume'])
   })
 
   test('ends on disconnect, and its trace can be opened as a file', () => {

@@ -8,6 +8,7 @@ import type { Attacks } from '../../lab/define-lab.ts'
 import { protocolOptionsOf } from '../../lab/experiment.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import type { LocalizedFormatter } from '../../lab/localized-formatter.ts'
+import { mayInjectAll } from '../../lab/permitted-faults.ts'
 import type { InspectorTexts } from '../../locales/inspector/texts.ts'
 
 export interface NodeFaultAction {
@@ -24,8 +25,17 @@ const clockSkewMs = 1_000
 const slowClockPerMillion = -500_000
 const slowdownMs = 50
 
-/** The actions that apply to the node's current status. */
-export function nodeFaultActions(session: LabSession, node: PeerId, texts: InspectorTexts): readonly NodeFaultAction[] {
+/** The actions that apply to the node's current status, and that the reader may take. */
+export const nodeFaultActions = (
+  session: LabSession,
+  node: PeerId,
+  texts: InspectorTexts,
+): readonly NodeFaultAction[] => permitted(session, actionsOn(session, node, texts))
+
+const permitted = ({ run }: LabSession, actions: readonly NodeFaultAction[]): readonly NodeFaultAction[] =>
+  actions.filter(({ faults }) => mayInjectAll(run, faults))
+
+function actionsOn(session: LabSession, node: PeerId, texts: InspectorTexts): readonly NodeFaultAction[] {
   const { status, isHonest } = session.replayedNode(node)
   if (status === 'down') return [common(texts.restart, { type: 'restart', node })]
   const silent: ByzantineAction = { type: 'silent', message: null, to: null }
@@ -97,11 +107,14 @@ export function adversaryActions(
   if (lab.adversaries === undefined || status === 'down' || !isHonest) return []
   const options = protocolOptionsOf(lab, run.header)
   const latencyMs = history.networkConditionsAt(0).everywhere.highMs
-  return Object.entries(lab.adversaries({ node, members, options, latencyMs })).map(([name, faults]) => ({
-    label: formatter.name(`adversary.${name}`),
-    faults,
-    isFromStart: true,
-  }))
+  const actions = Object.entries(lab.adversaries({ node, members, options, latencyMs })).map(
+    ([name, faults]): NodeFaultAction => ({
+      label: formatter.name(`adversary.${name}`),
+      faults,
+      isFromStart: true,
+    }),
+  )
+  return permitted(session, actions)
 }
 
 /** They make a node lie; none where the protocol is not about traitors. */

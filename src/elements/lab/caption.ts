@@ -37,8 +37,8 @@ export interface RunCaptions {
   renderActions(options: OverviewOptions): TemplateResult
   /** The state of the cluster, for a screen reader. */
   summary(session: LabSession): string
-  /** On the line between two partitions. */
-  reconnect(): string
+  /** On the line between two partitions; undefined where the reader cannot join them. */
+  reconnect(session: LabSession): string | undefined
   ofFault(fault: Fault): string
   /** After an action of the reader, who may wonder about a fault that they did not cause. */
   ofScenarioFault(fault: Fault): string
@@ -90,8 +90,10 @@ export function textsOfMoment(
       const fact = event.type === 'step' ? textOfEvent(event, true, texts)?.replace(/[{}]/g, '') : undefined
       return { title, text: `${title}.`, ...(fact ? { evidence: fact } : {}) }
     }
-    case 'action': {
-      const text = runCaptions?.ofActions(moment.actions) ?? ''
+    case 'action':
+    case 'fault': {
+      const text =
+        (moment.type === 'action' ? runCaptions?.ofActions(moment.actions) : runCaptions?.ofFault(moment.fault)) ?? ''
       return { title: text.replace(/[{}]|\.$/g, ''), text }
     }
     case 'overruled':
@@ -116,7 +118,7 @@ function withParticipants(text: string, event: TraceEvent): string {
 
 function latestEventAfter(start: number, { history, position, run }: LabSession, texts: CaptionTexts): Caption | null {
   const { keyEventIndices, events } = history
-  const isScenarioChanged = run.actions.length > 0 && run.header.faultSchedule === null
+  const isScenarioChanged = run.backend === 'simulated' && run.actions.length > 0 && run.header.faultSchedule === null
   for (let key = keyEventIndices.length - 1; keyEventIndices[key]! >= start; key--) {
     const index = keyEventIndices[key]!
     const event = events[index]!

@@ -52,7 +52,7 @@ export class LabOverview {
     const [mentioned, arrivalTimes] = [mentionedIn(caption), this.#arrivalTimes]
     const moment = clusterMomentOf({ session, labTexts, language, selected, mentioned, arrivalTimes })
     const { nodes, picture } = drawMoment(moment, session.lab.picture, shellTexts.picture.badge)
-    return html`<swarm-picture part="picture" .picture=${picture} .selected=${selected} .words=${{ ...shellTexts.picture, reconnect: session.run.isEnded ? undefined : texts.runCaptions?.reconnect() }}
+    return html`<swarm-picture part="picture" .picture=${picture} .selected=${selected} .words=${{ ...shellTexts.picture, reconnect: texts.runCaptions?.reconnect(session) }}
         @swarm-node=${(event: NodeSelected) => selectNode(session, event, openNodeMenu)}
         @swarm-option=${({ detail: { name, value, isFinal } }: OptionChanged) => {
           // A live run is restarted for all participants, so not while the pointer moves.

@@ -141,7 +141,7 @@ export class SwarmLab extends LitElement {
       this.#shownKey = '' // the same name may stand for another lab now
     }
     if (changed.has('beside') && this.beside !== null) void this.#comparison.load().then(() => this.requestUpdate())
-    if (!this.#intersection.isVisible) return
+    if (!this.#intersection.isVisible && this.getAttribute('loading') !== 'eager') return
     void loadElement('swarm-picture') // in parallel with the lab
     const link = this.#urlHash.takeLink()
     const attributesKey = this.#attributesKey

@@ -169,9 +169,12 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
 
   /** Injects the fault, wherever its node is hosted, if this participant may. */
   injectFault(fault: Fault): void {
-    if (!mayInject(this.#permissions, this.self, fault))
-      return this.#reportProblem('fault', 'this participant may not inject it')
+    if (!this.mayInject(fault)) return this.#reportProblem('fault', 'this participant may not inject it')
     this.#router.injectFault(this.#openReplica, fault)
+  }
+
+  mayInject(fault: Fault): boolean {
+    return mayInject(this.#permissions, this.self, fault)
   }
 
   /** Runs clients on this page until the returned function is called, it is closed, or another cluster replaces this one. */

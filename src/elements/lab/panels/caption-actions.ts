@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { type PeerId, peerId } from '../../../core/ids.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
+import { mayCrashNodes } from '../../../lab/permitted-faults.ts'
 import { displayName } from '../../../lab/texts.ts'
 import type { ReaderActionTexts } from '../../../locales/lab-panels/texts.ts'
 import type { OverviewOptions } from '../picture-and-player.ts'
@@ -40,7 +41,7 @@ function unusedName(members: readonly PeerId[]): PeerId {
 
 /** Nothing else tells that nodes have a menu. */
 const renderNodeHint = ({ run }: LabSession, texts: ReaderActionTexts): Rendered =>
-  run.isEnded ? nothing : html`<span class="node-hint">${texts.nodeHint}</span>`
+  mayCrashNodes(run) ? html`<span class="node-hint">${texts.nodeHint}</span>` : nothing
 
 /** At the end of a story: the next one of the lab, after the last the first. */
 function renderNextScenario(options: OverviewOptions, texts: ReaderActionTexts): Rendered {

@@ -6,6 +6,7 @@ import type { PeerId } from '../../../core/ids.ts'
 import { type Challenge, isChangeAllowed } from '../../../lab/interactive/challenge.ts'
 import { PredictionQuiz } from '../../../lab/interactive/prediction-quiz.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
+import { mayCrashNodes } from '../../../lab/permitted-faults.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import { en as diagramTexts } from '../../../locales/diagrams/en.ts'
 import { loadDiagramTexts } from '../../../locales/diagrams/load-texts.ts'
@@ -209,7 +210,7 @@ export class LabPanels {
         const isHidden = element === 'swarm-timeline' && this.#quiz?.question != null
         return html`<div class=${`surface ${element} ${isHidden ? 'invisible' : ''}`}>${render(session)}</div>`
       })}
-      ${section === 'break' ? this.#renderSetUp(shown) : nothing}
+      ${section === 'break' && (!session.isLive || mayCrashNodes(session.run)) ? this.#renderSetUp(shown) : nothing}
       ${section === 'share' ? this.#renderShare(session) : nothing}`
   }
 

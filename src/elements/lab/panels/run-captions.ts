@@ -4,6 +4,7 @@ import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import type { Fault } from '../../../faults/fault.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
+import { mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
 import { isOver, momentsOf, violationsOf } from '../../../lab/player-moments.ts'
 import { type LabTexts, translatedEvidence } from '../../../lab/texts.ts'
 import type { EventLogTexts } from '../../../locales/event-log/texts.ts'
@@ -31,7 +32,8 @@ export const createRunCaptions = ({ eventLog, panels, lab }: CaptionSources): Ru
       broken: session.brokenRuleCount,
     })
   },
-  reconnect: () => panels.texts.readerActions.reconnect,
+  reconnect: ({ run }) =>
+    lab.isFollowing || !mayDisturbNetwork(run) ? undefined : panels.texts.readerActions.reconnect,
   ofFault: fault => faultSentence(fault, eventLog.texts),
   ofScenarioFault: fault => `${faultSentence(fault, eventLog.texts)} ${panels.texts.readerActions.byScenario}`,
   ofActions: actions =>

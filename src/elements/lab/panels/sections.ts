@@ -3,6 +3,7 @@
 import { html, type LitElement, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
+import { mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
 import { isMotionReduced } from '../../../pictures/message-layer.ts'
 import { loadElement } from '../../element-loaders.ts'
 import { nextPaint } from '../../lazy-loading.ts'
@@ -20,7 +21,8 @@ const views: Readonly<Record<SectionName, readonly LabView[]>> = {
   break: [
     {
       element: 'swarm-faults',
-      render: session => html`<swarm-faults .session=${session} @swarm-cluster-action=${showPicture}></swarm-faults>`,
+      render: session =>
+        html`<swarm-faults .session=${session} .isRequestForm=${session.isLive && !mayDisturbNetwork(session.run)} @swarm-cluster-action=${showPicture}></swarm-faults>`,
     },
     {
       element: 'swarm-mining',

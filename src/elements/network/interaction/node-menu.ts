@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../core/ids.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { LocalizedFormatter } from '../../../lab/localized-formatter.ts'
+import { mayDisturbNetwork } from '../../../lab/permitted-faults.ts'
 import type { DiagramTexts } from '../../../locales/diagrams/texts.ts'
 import type { InspectorTexts } from '../../../locales/inspector/texts.ts'
 import { adversaryActions, type NodeFaultAction, nodeFaultActions } from '../../faults/node-fault-actions.ts'
@@ -37,7 +38,7 @@ export function renderNodeMenu(
         ? nothing
         : html`<details><summary>${inspector.chooseAdversary}</summary><div class="verbs list">${buttons(adversaries)}</div></details>`
     }
-    <details>
+    <details ?hidden=${!mayDisturbNetwork(session.run)}>
       <summary>${inspector.moreActions}</summary>
       <div class="verbs list">${buttons(actions.filter(({ isCommon }) => !isCommon))}</div>
       <label class="field">${diagram.linkTo}

@@ -1,0 +1,12 @@
+// Which faults the reader may inject. In the run of a class, that depends on the role.
+
+import type { Fault } from '../faults/fault.ts'
+import type { Run } from './run-interface.ts'
+
+export const mayInjectAll = (run: Run, faults: readonly Fault[]): boolean =>
+  faults.every(fault => run.mayInject?.(fault) ?? true)
+
+export const mayDisturbNetwork = (run: Run): boolean => !run.isEnded && mayInjectAll(run, [{ type: 'heal' }])
+
+export const mayCrashNodes = (run: Run): boolean =>
+  !run.isEnded && mayInjectAll(run, [{ type: 'crash', node: run.history.membersAt(0)[0]!, disk: 'synced' }])
