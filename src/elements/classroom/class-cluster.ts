@@ -11,6 +11,7 @@ import type { Room } from '../../swarm/room/room.ts'
 import { traitorFaults } from '../faults/node-fault-actions.ts'
 import { requireLab } from '../lab/session/load-changed-experiment.ts'
 import { LiveLabSession } from '../live-cluster/live-lab-session.ts'
+import { rolesIn } from './available-roles.ts'
 import type { Lesson, RunAttributes, ShownRun } from './signed-lesson.ts'
 
 /** How long students look for the page that founds the run, or for others who are in it. */
@@ -121,6 +122,7 @@ export class ClassCluster {
 
   /** Makes the nodes of traitors lie, and those of all others honest. */
   assignTraitors(participants: readonly PeerId[]): void {
+    if (!rolesIn(this.session).includes('traitor')) return
     const nodes = new Set(participants.flatMap(participant => this.nodesOf(participant)))
     for (const node of nodes)
       if (!this.#traitors.has(node)) for (const fault of traitorFaults(this.session, node)) this.#inject(fault)

@@ -17,10 +17,18 @@ export interface ClassReport {
   readonly seats: readonly Seat[] | null
 }
 
+/** How many chose each option. Once they are shown, they are part of the lesson, which a page that recovers it has, too. */
+export const countPredictions = (
+  { phase, options, counts }: Question,
+  predictions: ReadonlyMap<PeerId, number>,
+): readonly number[] =>
+  phase === 'open' ? options.map((_, option) => [...predictions.values()].filter(one => one === option).length) : counts
+
 /** One line for each option, or with names one for each prediction. */
 export function serializePredictions({ questions, seats }: ClassReport): string {
   const rows = questions.flatMap(({ question, predictions }) => {
-    const { text, options, counts, outcome } = question
+    const { text, options, outcome } = question
+    const counts = countPredictions(question, predictions)
     const happened = (option: number) => (outcome === null ? '' : option === outcome ? 'yes' : 'no')
     if (seats === null) return options.map((option, index) => [text, option, counts[index] ?? 0, happened(index)])
     return [...predictions].map(([student, option]) => [
@@ -37,15 +45,15 @@ export function serializePredictions({ questions, seats }: ClassReport): string 
 export function serializeReport({ classCode, questions, seats }: ClassReport): string {
   const report = {
     class: classCode,
-    questions: questions.map(({ question: { text, options, counts, outcome }, predictions }) => ({
-      question: text,
-      options,
-      predictions: counts,
-      outcome: outcome === null ? null : (options[outcome] ?? null),
+    questions: questions.map(({ question, predictions }) => ({
+      question: question.text,
+      options: question.options,
+      predictions: countPredictions(question, predictions),
+      outcome: question.options[question.outcome ?? -1] ?? null,
       ...(seats !== null && {
         students: [...predictions].map(([student, option]) => ({
           name: nameIn(seats, student),
-          prediction: options[option],
+          prediction: question.options[option],
         })),
       }),
     })),

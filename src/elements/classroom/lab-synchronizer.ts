@@ -57,6 +57,18 @@ export class LabSynchronizer {
     return this.#isBusy
   }
 
+  /** Meanwhile the lab still shows a simulation, which would be taken for the run of the class. */
+  get isJoiningRun(): boolean {
+    const { isLecturer, lesson } = this.#options.session
+    return lesson.shown?.type === 'live' && this.#run === null && (this.#isBusy || !isLecturer)
+  }
+
+  /** By a student who has opened another run. */
+  returnToLesson(): void {
+    this.#shown = null
+    this.#options.host.requestUpdate()
+  }
+
   /** Called after each update of the page. */
   update(lab: SwarmLab | null): void {
     if (lab === null) return
@@ -172,6 +184,7 @@ export class LabSynchronizer {
   async #attempt(work: () => Promise<void>): Promise<boolean> {
     this.#isBusy = true
     this.#options.trouble(null)
+    this.#options.host.requestUpdate()
     try {
       await work()
       return true

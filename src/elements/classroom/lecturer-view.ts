@@ -6,6 +6,7 @@ import type { RoomTexts } from '../../locales/room/texts.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import type { Attendance } from './attendance.ts'
+import { rolesIn } from './available-roles.ts'
 import { formatCode } from './class-keys.ts'
 import type { ClassSession } from './class-session.ts'
 import { renderSaving, saveRecording } from './export-view.ts'
@@ -54,7 +55,8 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
     </header>
     ${isLobbyOpen ? renderLobby(classCode, texts) : nothing}
     <div class="lesson">
-      <div class="shown">${renderLab(options)}</div>
+      <div class="controls">${renderControls(options)}</div>
+      <div class="shown">${options.lab} ${renderRunWallet(options.labSynchronizer.run, options.room)}</div>
       <div class="class">
         <section aria-labelledby="seats"><h3 id="seats">${texts.seats}</h3>${renderSeats(options)}</section>
         <section aria-labelledby="prediction"><h3 id="prediction">${texts.prediction}</h3>
@@ -64,7 +66,7 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
     </div>`
 }
 
-function renderLab(options: LecturerViewOptions): TemplateResult {
+function renderControls(options: LecturerViewOptions): TemplateResult {
   const { labSynchronizer, labChoice, texts, language, trouble, lab, labElement, chooseLab } = options
   return html`<div class="row">
       ${labChoice.render(labElement()?.protocol ?? '', language, texts, chooseLab)}
@@ -72,8 +74,7 @@ function renderLab(options: LecturerViewOptions): TemplateResult {
     </div>
     ${trouble === null ? nothing : html`<p class="trouble" role="alert">${trouble}</p>`}
     ${lab === nothing ? nothing : html`<p class="quiet small" role="status">${statusOf(options)}</p>`}
-    ${labSynchronizer.run?.cluster.isLogFull === true ? renderFullRecording(options) : nothing}
-    ${lab} ${renderRunWallet(labSynchronizer.run, options.room)}`
+    ${labSynchronizer.run?.cluster.isLogFull === true ? renderFullRecording(options) : nothing}`
 }
 
 const renderPermission = ({ session, texts }: LecturerViewOptions): TemplateResult =>
@@ -118,6 +119,7 @@ function renderRunForm({ labSynchronizer, attendance, texts, labElement }: Lectu
 function renderSeats({
   session,
   labSynchronizer,
+  labElement,
   attendance,
   seatMap,
   texts,
@@ -135,6 +137,7 @@ function renderSeats({
     seats: attendance.all,
     lesson,
     run: labSynchronizer.run,
+    roles: rolesIn(labElement()?.session ?? null),
     predictions,
     texts,
     roomTexts,

@@ -6,6 +6,7 @@ import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { randomId } from '../../swarm/identity/random-id.ts'
 import { barOf } from '../vote/result-view.ts'
 import { voteOptions } from '../vote/vote-options.ts'
+import { countPredictions } from './class-report.ts'
 import type { ClassSession } from './class-session.ts'
 import {
   currentQuestionOf,
@@ -25,7 +26,7 @@ export function renderPredictions(session: ClassSession, studentCount: number, t
   if (question === null) return renderQuestionForm(session, texts)
   const { text, options, phase } = question
   const change = (changed: Partial<Question>) => changeQuestion(session, { ...question, ...changed })
-  const counts = options.map((_, option) => [...session.predictions.values()].filter(one => one === option).length)
+  const counts = countPredictions(question, session.predictions)
   if (phase === 'open')
     return html`<p class="question">${text}</p>
       <ul class="options">${options.map(option => html`<li>${option}</li>`)}</ul>
@@ -87,7 +88,7 @@ export function renderBallot(session: ClassSession, texts: ClassroomTexts): Temp
             html`<button type="button" aria-pressed=${index === own} @click=${() => session.predict(index)}>${option}</button>`,
         )}</div>`
     }
-    <p role="status">${phase === 'counted' || own === null ? nothing : texts.yourPrediction(options[own] ?? '')}</p>
+    <p role="status">${own === null ? nothing : texts[phase === 'counted' ? 'youPredicted' : 'yourPrediction'](options[own] ?? '')}</p>
   </section>`
 }
 

@@ -17,6 +17,8 @@ export interface SeatMapOptions {
   readonly seats: readonly Seat[]
   readonly lesson: Lesson
   readonly run: ClassCluster | null
+  /** Those that have an effect in the lab. */
+  readonly roles: readonly StudentRole[]
   /** Those who have answered the current question. */
   readonly predictions: ReadonlyMap<PeerId, number>
   readonly texts: ClassroomTexts
@@ -138,7 +140,7 @@ function wordsOf(
 }
 
 function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions): TemplateResult {
-  const { lesson, run, texts, setRole } = options
+  const { lesson, run, roles, texts, setRole } = options
   const nodes = run?.nodesOf(student) ?? []
   const isAsleep = run?.isAsleep(student) === true
   const current = roleOf(lesson, student)
@@ -154,7 +156,7 @@ function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions)
     <label>${texts.role}
       <select @change=${choose}>
         <option value="">${texts.noRole}</option>
-        ${studentRoles.map(role => html`<option value=${role} .selected=${role === current}>${texts.roles[role]}</option>`)}
+        ${studentRoles.filter(role => role === current || roles.includes(role)).map(role => html`<option value=${role} .selected=${role === current}>${texts.roles[role]}</option>`)}
       </select></label>
   </div>`
 }

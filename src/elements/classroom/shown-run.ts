@@ -24,7 +24,7 @@ export function shownRunOf(
   if (!(session.run instanceof SimulatedRun)) return null
   const link = serializeShareLink(session.run, session.position)
   const isTooLong = link.length > linkBytesMax || utf8Encode(beside ?? '').length > besideBytesMax
-  return isTooLong ? null : { type: 'simulated', link, beside, isPlaying }
+  return isTooLong ? null : { type: 'simulated', link, beside, isPlaying, isAtEnd: session.atMs === session.run.endMs }
 }
 
 /**
@@ -47,12 +47,13 @@ export function goToFirstKeyMoment(session: LabSession): void {
 /** Shows a simulated run at the position of the link, with those that the lecturer compares it with. */
 export async function followSimulatedRun(
   lab: SwarmLab,
-  { link, beside, isPlaying }: Extract<ShownRun, { type: 'simulated' }>,
+  { link, beside, isPlaying, isAtEnd }: Extract<ShownRun, { type: 'simulated' }>,
 ): Promise<void> {
   const { session } = lab
   const isOpen = session?.run instanceof SimulatedRun && runIn(serializeShareLink(session.run, 0)) === runIn(link)
   if (isOpen) advanceTo(session, positionIn(link))
   else await lab.openSession(openFromShareLink(link))
+  if (isAtEnd && lab.session !== null) lab.session.play((lab.session.run.endMs ?? 0) - lab.session.atMs) // no event marks it
   lab.beside = beside
   play(lab, isPlaying)
 }

@@ -48,7 +48,7 @@ export type RunAttributes = Infer<typeof runAttributes>
 /** What the lecturer's lab shows, for all others to follow. */
 const shownRun = variantOf({
   /** A share link, from which each page simulates the same run, and the lab's attribute that names runs to compare it with. */
-  simulated: { link: textOf(linkBytesMax), beside: nullable(textOf(besideBytesMax)), isPlaying: bool },
+  simulated: { link: textOf(linkBytesMax), beside: nullable(textOf(besideBytesMax)), isPlaying: bool, isAtEnd: bool },
   /** A cluster on the devices of the class, at a time of its recording, or now. */
   live: { epoch: clusterEpoch, attributes: runAttributes, atMs: nullable(uint) },
 })

@@ -45,12 +45,15 @@ export const classroomStyles = css`
   .address { font-size: clamp(var(--large), 2.4cqi, var(--display)); font-weight: 700; line-height: 1.3; margin-block-end: var(--space-3); }
   .class-code { font: 700 clamp(2rem, 9cqi, 6rem) / 1.2 var(--mono); letter-spacing: 0.02em; white-space: nowrap; }
 
-  .lesson, .shown, .class, .followed { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--space-3); }
-  .lesson { gap: var(--space-5); }
-  .class { gap: var(--space-4); }
+  .lesson, .controls, .shown, .class, .followed { display: grid; grid-template-columns: minmax(0, 1fr); align-content: start; gap: var(--space-3); }
+  .lesson { grid-template-areas: 'controls' 'shown' 'class'; gap: var(--space-4) var(--space-5); }
+  .controls { grid-area: controls; }
+  .shown { grid-area: shown; }
+  .class { grid-area: class; gap: var(--space-4); }
+  swarm-lab.joining { visibility: hidden; }
   swarm-lab[compact] { pointer-events: none; }
   swarm-lab[compact]::part(action) { display: none; }
-  .seat-map { position: relative; touch-action: none; user-select: none; }
+  .seat-map { position: relative; margin: calc(-1 * var(--space-3)); padding: var(--space-3); touch-action: none; user-select: none; }
   .seat-map ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 8.5rem), 1fr)); gap: var(--space-3); }
   .seat { display: grid; align-content: start; inline-size: 100%; block-size: 100%; min-block-size: 4rem; padding: var(--space-2); border-width: 2px; text-align: start; line-height: 1.3; overflow-wrap: anywhere; }
   .seat .small { color: var(--quiet); }
@@ -59,8 +62,8 @@ export const classroomStyles = css`
   .seat[aria-pressed='true'] { border-color: var(--ink); }
   .seat.left { border-style: dashed; color: var(--quiet); }
   .seat.asleep { background: var(--hatching); }
-  .seat[data-side='A'] { border-inline-start: 6px solid var(--blue); }
-  .seat[data-side='B'] { border-inline-end: 6px solid var(--vermillion); }
+  .seat[data-side='A'] { border-inline-start: 6px solid var(--ink); }
+  .seat[data-side='B'] { border-inline-end: 6px double var(--ink); }
   .line { position: absolute; inset: 0; inline-size: 100%; block-size: 100%; pointer-events: none; }
   .line line { stroke: var(--ink); stroke-width: 3; stroke-dasharray: 8 6; }
   .details { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); padding: var(--space-3); border-radius: var(--radius-surface); background: var(--raised); }
@@ -84,11 +87,13 @@ export const classroomStyles = css`
     .lobby { grid-template-columns: minmax(0, 2fr) minmax(0, 3fr); }
   }
   @container (min-width: 64rem) {
-    .lesson { grid-template-columns: minmax(0, 5fr) minmax(0, 3fr); }
+    /* The lab begins at the top, so that a projector of 720 lines shows its caption and its player. */
+    .lesson { grid-template: 'shown controls' auto 'shown class' 1fr / minmax(0, 5fr) minmax(0, 3fr); }
+    .lesson:not(:has(swarm-lab)) { grid-template-areas: 'controls class' 'shown class'; }
     .followed:has(.ballot + swarm-lab:not([beside])) { grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); align-items: start; gap: var(--space-5); }
   }
   /* Compared runs stand side by side only in a lab of 60rem. */
   @container (64rem <= width < 100rem) {
-    .lesson:has(swarm-lab[beside]) { grid-template-columns: minmax(0, 1fr); }
+    .lesson:has(swarm-lab[beside]) { grid-template: 'controls' 'shown' 'class' / minmax(0, 1fr); }
   }
 `

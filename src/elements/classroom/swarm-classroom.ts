@@ -237,9 +237,10 @@ export class SwarmClassroom extends LitElement {
     })
   }
 
-  #renderStudent({ room, session, lab }: JoinedClass): TemplateResult {
+  #renderStudent({ classCode, room, session, lab }: JoinedClass): TemplateResult {
     return renderStudentView({
-      ...{ room, session, run: lab.run, trouble: this.trouble },
+      ...{ classCode, room, session, run: lab.run, trouble: this.trouble },
+      ...{ shown: this.#lab?.session ?? null, returnToClass: () => lab.returnToLesson() },
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts },
       lab: this.#renderLab(mayUseLab(session.lesson, room.self)),
       setName: name => {
@@ -274,9 +275,9 @@ export class SwarmClassroom extends LitElement {
   #renderLab(isFree: boolean): TemplateResult | typeof nothing {
     if (this.#firstLab === null) return nothing
     const { protocol, scenario, seed, nodes, mutant, options, beside } = this.#firstLab
-    return html`<swarm-lab protocol=${protocol} scenario=${scenario || nothing} seed=${seed || nothing}
+    return html`<swarm-lab class=${this.joined?.lab.isJoiningRun ? 'joining' : nothing} loading="eager" protocol=${protocol} scenario=${scenario || nothing} seed=${seed || nothing}
       nodes=${nodes || nothing} mutant=${mutant || nothing} options=${options || nothing} beside=${beside || nothing}
-      ?compact=${!isFree} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'}></swarm-lab>`
+      ?compact=${!isFree} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'} @swarm-run=${() => this.requestUpdate()}></swarm-lab>`
   }
 }
 

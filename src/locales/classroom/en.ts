@@ -13,7 +13,7 @@ export const en: ClassroomTexts = {
   badClassCode: 'A class code has eight letters and digits.',
   recover: 'Continue your class on this device',
   recoverHint:
-    'Your class goes on while your laptop is away. The recovery code makes this device the one that leads it.',
+    'Your class goes on while your laptop is away. The recovery code makes this device the one that leads it. If the relay ran on the laptop that failed, start a new class instead: students cannot be found without it.',
   recoveryCode: 'Recovery code',
   badRecoveryCode: 'A recovery code has twenty letters and digits.',
   joining: 'Joining…',
@@ -110,7 +110,12 @@ export const en: ClassroomTexts = {
   yourName: 'Your name',
   withLecturer: route => `You are connected with the lecturer: ${route}.`,
   withoutLecturer: 'You are connected with the class. The lecturer is away; the lesson goes on.',
-  alone: 'Nobody else is found yet. Is this device on the same network as the class?',
+  alone: code =>
+    `Looking for the class ${code}. Is this code right, and is this device on the same network as the class?`,
+  joiningRun: 'Joining the run of the class…',
+  ownRun: 'This is a simulation of your own.',
+  returnToClass: 'Back to the run of the class',
+  youPredicted: option => `You predicted: ${option}.`,
   waiting: 'You are in. The lecturer has not chosen a lab yet.',
   following: 'The lecturer controls this lab.',
   predict: 'What do you predict?',

@@ -13,7 +13,7 @@ export const es: ClassroomTexts = {
   badClassCode: 'El código de una clase tiene ocho letras y cifras.',
   recover: 'Continuar tu clase en este dispositivo',
   recoverHint:
-    'La clase sigue aunque falte tu portátil. Con el código de recuperación, este dispositivo pasa a dirigirla.',
+    'La clase sigue aunque falte tu portátil. Con el código de recuperación, este dispositivo pasa a dirigirla. Si el relay funcionaba en el portátil que ha fallado, inicia una clase nueva: sin él no se encuentra a los estudiantes.',
   recoveryCode: 'Código de recuperación',
   badRecoveryCode: 'Un código de recuperación tiene veinte letras y cifras.',
   joining: 'Entrando…',
@@ -114,7 +114,12 @@ export const es: ClassroomTexts = {
   yourName: 'Tu nombre',
   withLecturer: route => `Tienes conexión con el docente: ${route}.`,
   withoutLecturer: 'Tienes conexión con la clase. El docente no está; la lección continúa.',
-  alone: 'Todavía no se encuentra a nadie. ¿Está este dispositivo en la misma red que la clase?',
+  alone: code =>
+    `Buscando la clase ${code}. ¿Es correcto el código, y está este dispositivo en la misma red que la clase?`,
+  joiningRun: 'Entrando en la ejecución de la clase…',
+  ownRun: 'Esta es una simulación tuya.',
+  returnToClass: 'Volver a la ejecución de la clase',
+  youPredicted: option => `Has predicho: ${option}.`,
   waiting: 'Estás dentro. El docente aún no ha elegido un laboratorio.',
   following: 'El docente controla este laboratorio.',
   predict: '¿Qué crees que ocurrirá?',

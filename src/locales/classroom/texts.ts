@@ -85,7 +85,11 @@ export interface ClassroomTexts {
   readonly yourName: string
   readonly withLecturer: (route: string) => string
   readonly withoutLecturer: string
-  readonly alone: string
+  readonly alone: (classCode: string) => string
+  readonly joiningRun: string
+  readonly ownRun: string
+  readonly returnToClass: string
+  readonly youPredicted: (option: string) => string
   readonly waiting: string
   readonly following: string
   readonly predict: string

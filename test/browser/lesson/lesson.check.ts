@@ -187,7 +187,6 @@ async function markOutcome(option: string): Promise<void> {
 /** Like any client of Raft, asks again until a majority has the sale: the leader may change. */
 async function sellSeat(client: Page, buyer: string): Promise<void> {
   await openSection(client, 'Break something')
-  await client.getByText('Client request', { exact: true }).press('Enter')
   const form = client.locator('form.ask')
   await form.getByLabel('seat').last().fill('Z')
   await form.getByLabel('buyer').fill(buyer)

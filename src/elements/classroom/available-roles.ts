@@ -1,0 +1,16 @@
+// The roles of students that have an effect in a lab.
+
+import type { LabSession } from '../../lab/interactive/session.ts'
+import { traitorFaults } from '../faults/node-fault-actions.ts'
+import { type StudentRole, studentRoles } from './signed-lesson.ts'
+
+export function rolesIn(session: LabSession | null): readonly StudentRole[] {
+  const node = session?.members[0]
+  const hasEffect: Readonly<Record<StudentRole, boolean>> = {
+    client: true,
+    adversary: true,
+    traitor: session !== null && node !== undefined && traitorFaults(session, node).length > 0,
+    miner: session?.lab.name === 'proof-of-work',
+  }
+  return studentRoles.filter(role => hasEffect[role])
+}
