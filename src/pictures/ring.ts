@@ -3,8 +3,9 @@
 import { css, html, nothing, svg, type TemplateResult } from 'lit'
 import type { Point } from './edge-routing.ts'
 import type { RingPart } from './model/parts.ts'
-import { renderNode } from './node.ts'
+import { fitLabel, renderNode } from './node.ts'
 import type { RenderContext } from './render-context.ts'
+import { labelledRanges, type RingRange, rangesOf } from './ring-ranges.ts'
 import { styled } from './style-map.ts'
 
 /** In a square of 100; the rest is for the names of keys outside. */
@@ -25,28 +26,47 @@ export function arcBetween(from: number, to: number, size: number): string {
 }
 
 export function renderRing({ size, nodes, keys = [], metric }: RingPart, context: RenderContext): TemplateResult {
-  const inOrder = nodes.toSorted((a, b) => a.position - b.position)
+  const ranges = rangesOf(nodes, size)
   const place = ({ x, y }: Point) => styled({ '--x': `${x.toFixed(2)}%`, '--y': `${y.toFixed(2)}%` })
   return html`<div class="ring">
     <svg viewBox=${nodes.length > 0 ? '0 0 100 100' : '14 14 72 72'} aria-hidden="true">
-      ${inOrder.map(({ position, rangeHue }, index) => {
-        const before = inOrder.at(index - 1)!.position
-        return svg`<path class=${rangeHue ? 'owned' : ''} data-hue=${rangeHue ?? 'none'} d=${arcBetween(before, position, size)}/>`
-      })}
-      ${keys.map(({ position, text, hue = 'none', isChanged }, index) => {
+      ${ranges.map(range => renderRange(range, size, context))}
+      ${ranges.map(({ node }) => (node.isVirtual ? renderBoundary(node.position, size) : nothing))}
+      ${keys.map(({ position, text, holder, hue = 'none', fill = 'full', isChanged }, index) => {
         if (text !== undefined) return renderKey(pointOnRing(position, size))
         const { x, y } = pointOnRing(position, size, radius - 7.5 - 4 * (index % 3))
-        return svg`${isChanged ? svg`<circle class="moved" cx=${x} cy=${y} r="2.3"/>` : nothing}<circle data-hue=${hue} cx=${x} cy=${y} r="1.4"/>`
+        const dotRadius = holder === context.selected ? 2.2 : 1.4
+        return svg`${isChanged ? svg`<circle class="moved" cx=${x} cy=${y} r=${dotRadius + 0.9}/>` : nothing}<circle data-hue=${hue} cx=${x} cy=${y} r=${dotRadius}/>
+          ${fill === 'light' ? svg`<circle class="hollow" data-hue=${hue} cx=${x} cy=${y} r=${dotRadius - 0.6}/>` : nothing}`
       })}
     </svg>
     ${keys.map(({ position, text }) =>
       text === undefined ? nothing : html`<b class="key" ${placeOutside(position, size)}>${text}</b>`,
     )}
+    ${labelledRanges(ranges, size).map(
+      ({ node, middle }) =>
+        html`<span class="key owner" aria-hidden="true" ${placeOutside(middle, size)}>${fitLabel(node.id).text}</span>`,
+    )}
     ${metric ? html`<p class="center"><b>${metric.value}</b><span>${metric.text}</span></p>` : nothing}
-    <ul>${inOrder.map(node =>
+    <ul>${ranges.map(({ node }) =>
       node.isVirtual ? nothing : html`<li ${place(pointOnRing(node.position, size))}>${renderNode(node, context)}</li>`,
     )}</ul>
   </div>`
+}
+
+function renderRange({ node, start }: RingRange, size: number, { selected }: RenderContext): TemplateResult {
+  const { id, position, rangeHue, rangeFill } = node
+  const arc = arcBetween(start, position, size)
+  if (rangeHue === undefined) return svg`<path data-hue="none" d=${arc}/>`
+  return svg`<g class=${id === selected ? 'selected' : ''} data-hue=${rangeHue}>
+    <path class="owned" d=${arc}/>${rangeFill === 'light' ? svg`<path class="hollow" d=${arc}/>` : nothing}
+  </g>`
+}
+
+/** A gap, so that two ranges are told apart without their colours. */
+function renderBoundary(position: number, size: number): TemplateResult {
+  const [inner, outer] = [pointOnRing(position, size, radius - 3.2), pointOnRing(position, size, radius + 3.2)]
+  return svg`<path class="boundary" d="M${inner.x} ${inner.y} ${outer.x} ${outer.y}"/>`
 }
 
 /** The edge of a text that is nearest to the ring is at the same distance everywhere. */
@@ -70,9 +90,14 @@ export const ringStyles = css`
   }
   .ring > svg { position: absolute; inset: 0; inline-size: 100%; block-size: 100%; }
   .ring > svg path { fill: none; stroke: var(--line); stroke-width: 0.8; }
-  .ring > svg path.owned { stroke: var(--hue); stroke-width: 3.2; }
+  .ring > svg g { --width: 3.2px; }
+  .ring > svg g.selected { --width: 6px; }
+  .ring > svg path.owned { stroke: var(--hue); stroke-width: var(--width); }
+  .ring > svg path.hollow { stroke: var(--light); stroke-width: calc(var(--width) - 1.4px); }
+  .ring > svg path.boundary { stroke: var(--ground); stroke-width: 0.6; }
   .ring > svg path.diamond { fill: var(--ink); stroke: none; }
   .ring > svg circle { fill: var(--hue); }
+  .ring > svg circle.hollow { fill: var(--light); }
   .ring > svg .moved { fill: var(--ground); stroke: var(--ink); stroke-width: 0.7; }
   .ring li {
     position: absolute;
@@ -92,6 +117,7 @@ export const ringStyles = css`
     line-height: 1.2;
     white-space: nowrap;
   }
+  .ring .owner { --half: 0.03 * var(--height); }
   .ring .center {
     position: absolute;
     inset: 0;

@@ -170,16 +170,23 @@ export interface RingPart extends PartBase {
   readonly type: 'ring'
   /** Positions go from 0 to this. */
   readonly size: number
-  /** `rangeHue` is that of the range which ends here. A virtual node has a range, and no sign of its own. */
+  /**
+   * `rangeHue` and `rangeFill` are those of the range which ends here. A virtual node has no sign: its id, which others may
+   * share, stands beside its range if there is room. The ranges and keys of the selected node are emphasised.
+   */
   readonly nodes: readonly (DiagramNode & {
     readonly position: number
     readonly rangeHue?: Hue
+    readonly rangeFill?: 'full' | 'light'
     readonly isVirtual?: boolean
   })[]
   readonly keys?: readonly {
     readonly position: number
     readonly text?: string
+    /** The id of its node. */
+    readonly holder?: string
     readonly hue?: Hue
+    readonly fill?: 'full' | 'light'
     readonly isChanged?: boolean
   }[]
   readonly metric?: { readonly value: string; readonly text: string }

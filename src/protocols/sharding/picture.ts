@@ -5,7 +5,7 @@ import type { PeerId } from '../../core/ids.ts'
 import { compareMembers } from '../../core/member-order.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
-import { type Hue, hues } from '../../pictures/model/marks.ts'
+import { type DiagramNode, type Hue, hues } from '../../pictures/model/marks.ts'
 import type { RingPart, RowPart, WeightedVotesPart } from '../../pictures/model/parts.ts'
 import type { ShardingOptions } from './options.ts'
 import { partitionerOf } from './partitioning.ts'
@@ -20,7 +20,7 @@ export const names: DisplayNames = {
   photoCount: ['{count} photos', '{count} fotos', '{count} fotos'],
   ofMove: ['of {count} move', 'de {count} se mudan', 'de {count} se mudam'],
   onRing: ['move on the ring', 'se mudan (anillo)', 'se mudam (anel)'],
-  byRemainder: ['without a ring (hash mod n)', 'sin anillo (mod n)', 'sem anel (mod n)'],
+  byRemainder: ['would move without a ring', 'se mudarían sin anillo', 'se mudariam sem anel'],
   photoVersion: ['{photo}: version {version}', '{photo}: versión {version}', '{photo}: versão {version}'],
   outOfReach: ['out of reach', 'sin acceso', 'sem acesso'],
   lost: ['lost', 'perdidas', 'perdidas'],
@@ -51,6 +51,9 @@ interface Memory {
 
 /** So many times as often as others: then it has a part of its own. */
 const popularFactor = 5
+
+/** The sign of a laptop covers about so much of the ring. */
+const signLength = ringSize / 16
 
 export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
   memory: () => ({
@@ -94,6 +97,8 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
     const { partitioning, virtualNodes, copies } = options as ShardingOptions
     const members = nodes.map(({ id }) => id).sort(compareMembers)
     const hueOf = (member: PeerId): Hue => hues[members.indexOf(member) % hues.length]!
+    /** There are four hues: the next four laptops have them as outlines. */
+    const fillOf = (member: PeerId) => (Math.floor(members.indexOf(member) / hues.length) % 2 === 0 ? 'full' : 'light')
     const photosOf = ({ id, state }: NodeMoment<ShardingNode>) =>
       [...(state?.saved.photos.keys() ?? [])].map(photo => [photo, id] as const)
     const holders = new Map(nodes.flatMap(photosOf))
@@ -116,16 +121,21 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
       node(moment) {
         const { updated: photo } = memory
         const version = moment.state?.saved.photos.get(photo ?? '')
+        const look = { hue: hueOf(moment.id), fill: fillOf(moment.id) } as const
         if (photo !== null && version !== undefined)
-          return { hue: hueOf(moment.id), caption: text('photoVersion', { photo, version }) }
+          return { ...look, caption: text('photoVersion', { photo, version }) }
         const count = photoCountOf(moment)
-        return { hue: hueOf(moment.id), caption: text(count === 1 ? 'onePhoto' : 'photoCount', { count }) }
+        return { ...look, caption: text(count === 1 ? 'onePhoto' : 'photoCount', { count }) }
       },
 
       cluster: signs => ({
         type: 'column',
         ...(isWorkShown && { title: text('work') }),
-        parts: [...(isCompared ? [comparison()] : []), isWorkShown ? work() : ring(), { type: 'nodes', nodes: signs }],
+        parts: [
+          ...(isCompared ? [comparison()] : []),
+          isWorkShown ? work() : ring(signs),
+          { type: 'nodes', nodes: signs },
+        ],
       }),
     }
 
@@ -152,20 +162,23 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
       return photo >= first && photo <= last
     }
 
-    function ring(): RingPart {
+    function ring(signs: readonly DiagramNode[]): RingPart {
       const places = partitioning === 'ring' ? members.flatMap(member => pointsOf(member, virtualNodes)) : []
+      const isVirtual = virtualNodes > 1 || !haveRoomForSigns(places.map(({ position }) => position))
       return {
         type: 'ring',
         size: ringSize,
         nodes: places.map(({ position, member }) => ({
-          id: `${member} ${position}`,
+          ...signs.find(({ id }) => id === member)!,
           position,
           rangeHue: hueOf(member),
-          isVirtual: true,
+          rangeFill: fillOf(member),
+          isVirtual,
         })),
         keys: [...holders].map(([photo, holder]) => ({
           position: positionOf(photo),
-          ...(reachable.has(photo) && { hue: hueOf(holder) }),
+          holder,
+          ...(reachable.has(photo) && { hue: hueOf(holder), fill: fillOf(holder) }),
           isChanged: moved.has(photo) || isBrowsed(photo),
         })),
         metric: metric(),
@@ -212,6 +225,11 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
       }
     }
   },
+}
+
+function haveRoomForSigns(positions: readonly number[]): boolean {
+  const inOrder = positions.toSorted((a, b) => a - b)
+  return inOrder.every((position, index) => (inOrder[index + 1] ?? inOrder[0]! + ringSize) - position >= signLength)
 }
 
 function count({ shown }: Memory, node: PeerId, photo: string): void {

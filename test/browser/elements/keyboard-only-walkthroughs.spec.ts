@@ -175,7 +175,7 @@ const scripts: Readonly<Record<string, Script>> = {
     async follow(page, lab) {
       await expect(lab.locator('swarm-picture')).toContainText(/31\s*of 48 move/)
       await chooseScenario(page, lab, 'By the ring', 'by-the-ring')
-      await expect(lab.locator('swarm-picture')).toContainText(/10\s*move on the ring\s*31\s*without a ring/)
+      await expect(lab.locator('swarm-picture')).toContainText(/10\s*move on the ring\s*31\s*would move without a ring/)
     },
   },
   'failure-models': {
