@@ -13,6 +13,9 @@ export const shardingDecisions = {
     ...owners, // it may have arrived meanwhile
   ],
 
+  /** The photo may have arrived here during the search, and be deleted already where it was. */
+  isOwnDiskReadAgain: (): boolean => true,
+
   /** Silence is not a “no”. */
   isKnownToBeAbsent: (wasSomebodySilent: boolean): boolean => !wasSomebodySilent,
 
@@ -21,6 +24,9 @@ export const shardingDecisions = {
 
   /** A photo that is moving may arrive after an update of it. */
   isReplaced: (ownVersion: number, version: number): boolean => version > ownVersion,
+
+  /** The answer says nothing about a version that was uploaded meanwhile. */
+  isVersionConfirmed: (sentVersion: number, ownVersion: number): boolean => sentVersion >= ownVersion,
 
   isSentAgain: (isConfirmed: boolean): boolean => !isConfirmed,
 

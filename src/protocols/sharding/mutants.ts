@@ -27,6 +27,13 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     decisions: { laptopsToAsk: owners => owners },
   },
   {
+    name: 'looksAtItsDiskOnce',
+    description: 'While a laptop asks the others for a photo, it does not notice that the photo has arrived.',
+    breaks: 'R1',
+    scenario: 'look-while-moving',
+    decisions: { isOwnDiskReadAgain: () => false },
+  },
+  {
     name: 'takesSilenceForNo',
     description: 'If a laptop does not answer, the photo does not exist.',
     breaks: 'R1',
@@ -45,7 +52,7 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     description: 'A laptop also answers one that has not heard of the latest laptop yet.',
     breaks: 'R1',
     options: { partitioning: 'alphabet' },
-    demonstration: { scenario: 'album', seed: 144, hasRandomFaults: true },
+    demonstration: { scenario: 'album', seed: 34, hasRandomFaults: true },
     decisions: { isSameVersion: () => true },
   },
   {
@@ -54,6 +61,13 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     breaks: 'R5',
     scenario: 'by-the-ring',
     decisions: { isUploaded: () => true },
+  },
+  {
+    name: 'confirmsAnyVersion',
+    description: 'A laptop takes the confirmation of an old version for that of a newer one.',
+    breaks: 'R5',
+    demonstration: { scenario: 'album', seed: 101, hasRandomFaults: true },
+    decisions: { isVersionConfirmed: () => true },
   },
   {
     name: 'cachesMisses',

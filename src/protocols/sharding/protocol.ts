@@ -86,6 +86,7 @@ export function sharding(
           cache(node, photo, version)
           return ctx.answer(ticket, { laptop: ctx.self, version })
         }
+        if (answerFromDisk(node, photo, ticket, ctx)) return
         const owners = ctx.random.shuffle(ownersOf(photo, node.members).filter(owner => owner !== ctx.self))
         const others = node.members.filter(peer => peer !== ctx.self && !owners.includes(peer))
         askNext(
@@ -126,9 +127,10 @@ export function sharding(
       store(node, answer, { peer, ask: { photos, memberCount } }, ctx) {
         const isNeeded = (photo: string) =>
           node.missingCopies.get(photo)?.has(peer) === true && ownersOf(photo, node.members).includes(peer)
-        // The answer says nothing about a version that was uploaded meanwhile.
         const isConfirmed = (photo: string) =>
-          answer !== null && isCurrent(memberCount, node) && photos.get(photo)! >= versionOf(node, photo)
+          answer !== null &&
+          isCurrent(memberCount, node) &&
+          decisions.isVersionConfirmed(photos.get(photo)!, versionOf(node, photo))
         const sent = [...photos.keys()]
         const unconfirmed = sent.filter(photo => decisions.isSentAgain(isConfirmed(photo)) && isNeeded(photo))
         if (unconfirmed.length > 0) sendPhotos(node, peer, unconfirmed, ctx)
@@ -144,6 +146,7 @@ export function sharding(
       show(node, version, { peer, ask, operation }, ctx) {
         const { photo } = ask
         if (decisions.isCached(Boolean(version))) cache(node, photo, version ?? 0)
+        if (!version && decisions.isOwnDiskReadAgain() && answerFromDisk(node, photo, operation.ticket, ctx)) return
         if (!version) return askNext(node, ask, { ...operation, isSilent: operation.isSilent || version === null }, ctx)
         if (!ownersOf(photo, node.members).includes(peer)) ctx.emit({ type: 'foundElsewhere', photo, laptop: peer })
         ctx.answer(operation.ticket, { laptop: peer, version })
@@ -217,11 +220,9 @@ export function sharding(
     ctx: ShardingContext,
   ): void {
     const [next, ...rest] = others
-    const version = versionOf(node, search.photo) // it may have arrived here meanwhile
-    if (version > 0) ctx.answer(ticket, { laptop: ctx.self, version })
-    else if (next !== undefined) ctx.call(next, { ...search, type: 'show' }, { ticket, others: rest, isSilent })
+    if (next !== undefined) ctx.call(next, { ...search, type: 'show' }, { ticket, others: rest, isSilent })
     else if (decisions.isKnownToBeAbsent(isSilent || !isCurrent(search.memberCount, node)))
-      ctx.answer(ticket, { laptop: null, version })
+      ctx.answer(ticket, { laptop: null, version: 0 })
     else ctx.refuse(ticket, 'a laptop does not answer')
   }
 
@@ -262,6 +263,13 @@ export function sharding(
 }
 
 const versionOf = (node: ShardingNode, photo: string): number => node.saved.photos.get(photo) ?? 0
+
+/** Returns false if the laptop does not have the photo. */
+function answerFromDisk(node: ShardingNode, photo: string, ticket: Ticket<'look'>, ctx: ShardingContext): boolean {
+  const version = versionOf(node, photo)
+  if (version > 0) ctx.answer(ticket, { laptop: ctx.self, version })
+  return version > 0
+}
 
 function save(node: ShardingNode, photos: ReadonlyMap<string, number>, ctx: ShardingContext): void {
   node.saved = { photos }

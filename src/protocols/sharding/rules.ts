@@ -21,8 +21,10 @@ const { alwaysAfterStep, eventually, sometimes, sometimesAfterStep } = rulesFor<
 
 type ReadAnswer = { readonly laptop?: PeerId | null; readonly version?: number; readonly photos?: readonly string[] }
 
+type Upload = { readonly photo: string; readonly version: number }
+
 interface Uploads {
-  readonly open: Map<Ticket, { readonly photo: string; readonly version: number }>
+  readonly open: Map<Ticket, Upload>
   /** By photo: the highest version that was confirmed. */
   readonly saved: Map<string, number>
 }
@@ -108,17 +110,21 @@ export const rules = [
 
   alwaysAfterStep({
     id: 'R5',
-    says: 'A photo counts as saved only when it has reached all laptops that keep it.',
-    /** `received`: by laptop, all photos that it has ever saved. */
-    memory: options => ({ options, ...noUploads(), received: new Map<PeerId, ReadonlySet<string>>() }),
+    says: 'A photo counts as saved only when this version or a newer one has reached all laptops that keep it.',
+    /** `received`: by laptop, the highest version of each photo that it has ever saved. */
+    memory: options => ({ options, ...noUploads(), received: new Map<PeerId, Map<string, number>>() }),
     check(memory, step) {
       const { peer, node, input, effects } = step
       const { options, received } = memory
+      const versionAt = (laptop: PeerId, photo: string) => received.get(laptop)?.get(photo) ?? 0
+      if (!received.has(peer)) received.set(peer, new Map())
       if (input.type === 'start' || effects.some(({ type }) => type === 'save'))
-        received.set(peer, new Set([...(received.get(peer) ?? []), ...node.saved.photos.keys()]))
-      for (const photo of observeUploads(memory, step)) {
-        const missing = partitionerOf(options)(photo, node.members).find(owner => !received.get(owner)?.has(photo))
-        if (missing !== undefined) return `${missing} should have ${photo}, and does not`
+        for (const [photo, version] of node.saved.photos)
+          if (version > versionAt(peer, photo)) received.get(peer)!.set(photo, version)
+      for (const { photo, version } of observeUploads(memory, step)) {
+        const missing = partitionerOf(options)(photo, node.members).find(owner => versionAt(owner, photo) < version)
+        if (missing !== undefined)
+          return `version ${version} of ${photo} counts as saved, and has not reached ${missing}`
       }
       return true
     },
@@ -185,15 +191,15 @@ function observeConfirmations(
   if (step !== null) observeUploads(uploads, step)
 }
 
-/** Returns the photos whose upload this step confirms. */
+/** Returns the uploads that this step confirms. */
 function observeUploads(
   { open, saved }: Uploads,
   { input, effects }: CompletedStep<Sharding, ShardingNode>,
-): readonly string[] {
+): readonly Upload[] {
   noteRequest(open, input, 'upload', request => request)
   const confirmed = takeSettled(open, effects).flatMap(([upload, { type }]) => (type === 'answer' ? [upload] : []))
   for (const { photo, version } of confirmed) saved.set(photo, Math.max(version, saved.get(photo) ?? 0))
-  return confirmed.map(({ photo }) => photo)
+  return confirmed
 }
 
 /** Not the comparison of the protocol, whose mistakes the rule would share. */

@@ -10,7 +10,7 @@ export const words: LabTexts = {
     R2: 'Al final cada foto está en los portátiles que la guardan, y en ningún otro, y nadie espera.',
     R3: 'Si llega un portátil, las fotos solo se mudan a él.',
     R4: 'Una foto se encuentra donde estaba antes, porque aún no ha llegado.',
-    R5: 'Una foto solo cuenta como guardada cuando ha llegado a todos los portátiles que la guardan.',
+    R5: 'Una foto solo cuenta como guardada cuando esta versión o una más nueva ha llegado a todos los portátiles que la guardan.',
     R6: 'Todo lo que se muestra se subió antes, y es lo que se pidió.',
     R7: 'Una actualización no se pierde, tampoco si su foto se está mudando.',
     R8: 'Las fotos sin copia son inaccesibles mientras su portátil está caído, y se pierden para siempre si pierde su disco. Solo las copias las protegen.',
@@ -29,6 +29,7 @@ export const words: LabTexts = {
     'several-names': 'Varios nombres',
     'keep-it-at-hand': 'Tenerla a mano',
     'update-while-moving': 'Cambio en plena mudanza',
+    'look-while-moving': 'Buscar en plena mudanza',
   },
   scenarios: {
     'by-the-remainder':
@@ -48,6 +49,7 @@ export const words: LabTexts = {
       'La foto que todos quieren se sube con varios nombres, y los visitantes piden cualquiera (key salting).',
     'keep-it-at-hand': 'Cada portátil guarda en una caché las cuatro últimas fotos que le pidieron.',
     'update-while-moving': 'Una foto se actualiza mientras se muda, y su versión antigua llega después de la nueva.',
+    'look-while-moving': 'Alguien pide al cuarto portátil una foto que aún va de camino hacia él.',
   },
   mutants: {
     deletesTooEarly: 'Un portátil borra lo que entrega antes de que el otro lo tenga.',
@@ -60,6 +62,8 @@ export const words: LabTexts = {
     cachesMisses:
       'Un portátil también pone en la caché lo que no encontró, y le dice al siguiente visitante que lo tiene.',
     keepsWhatArrivesLast: 'Un portátil se queda con la versión de una foto que llega última, aunque sea más antigua.',
+    looksAtItsDiskOnce: 'Mientras un portátil pide una foto a los demás, no nota que la foto ya le ha llegado.',
+    confirmsAnyVersion: 'Un portátil toma la confirmación de una versión antigua por la de una más nueva.',
   },
   events: {
     moves: '{node} da fotos a {to}: {count} en total.',
@@ -142,8 +146,20 @@ export const words: LabTexts = {
       title: 'Llega la antigua',
       caption: 'Ahora llega de {n1} la versión antigua. {n4} compara los números, y conserva la nueva.',
     },
+    'not-here-yet': {
+      title: 'Aún no está',
+      caption:
+        'Alguien pide a {n4} la foto de {Mia}, que aún viene de camino desde {n3}. Así que {n4} pregunta a los demás, uno por uno.',
+    },
+    'arrived-meanwhile': {
+      title: 'Ya ha llegado',
+      caption:
+        'Entretanto la foto ha llegado, y {n3} la ha borrado. {n4} solo la encuentra porque vuelve a mirar en su propio disco.',
+    },
   },
   evidence: {
+    'version {version} of {photo} counts as saved, and has not reached {missing}':
+      'la versión {version} de {photo} cuenta como guardada, y no ha llegado a {missing}',
     '{node} has version {version} of {photo}, although version {saved} was saved':
       '{node} tiene la versión {version} de {photo}, aunque se guardó la versión {saved}',
     '{looked} was saved, and is nowhere to be found': '{looked} se guardó, y no aparece por ninguna parte',

@@ -10,7 +10,7 @@ export const words: LabTexts = {
     R2: 'No fim, cada foto está nos laptops que a guardam, e em nenhum outro, e ninguém espera.',
     R3: 'Se chega um laptop, as fotos só se mudam para ele.',
     R4: 'Uma foto é achada onde estava antes, porque ainda não chegou.',
-    R5: 'Uma foto só conta como salva quando chegou a todos os laptops que a guardam.',
+    R5: 'Uma foto só conta como salva quando esta versão ou uma mais nova chegou a todos os laptops que a guardam.',
     R6: 'Tudo o que é mostrado foi enviado antes, e é o que foi pedido.',
     R7: 'Uma atualização não se perde, nem se a sua foto estiver se mudando.',
     R8: 'Fotos sem cópia ficam inacessíveis enquanto o seu laptop está fora do ar, e somem para sempre se ele perde o disco. Só as cópias as protegem.',
@@ -29,6 +29,7 @@ export const words: LabTexts = {
     'several-names': 'Vários nomes',
     'keep-it-at-hand': 'Deixar à mão',
     'update-while-moving': 'Atualização na mudança',
+    'look-while-moving': 'Busca na mudança',
   },
   scenarios: {
     'by-the-remainder':
@@ -48,6 +49,7 @@ export const words: LabTexts = {
       'A foto que todos querem é enviada com vários nomes, e os visitantes pedem qualquer um (key salting).',
     'keep-it-at-hand': 'Cada laptop guarda em um cache as quatro últimas fotos que lhe pediram.',
     'update-while-moving': 'Uma foto é atualizada enquanto se muda, e a versão antiga chega depois da nova.',
+    'look-while-moving': 'Alguém pede ao quarto laptop uma foto que ainda está a caminho dele.',
   },
   mutants: {
     deletesTooEarly: 'Um laptop apaga o que entrega antes que o outro o tenha.',
@@ -59,6 +61,8 @@ export const words: LabTexts = {
     confirmsTooEarly: 'Um laptop diz que uma foto está salva antes de ela chegar a quem a guarda.',
     cachesMisses: 'Um laptop também põe no cache o que não achou, e diz ao próximo visitante que o tem.',
     keepsWhatArrivesLast: 'Um laptop fica com a versão de uma foto que chega por último, mesmo que seja mais antiga.',
+    looksAtItsDiskOnce: 'Enquanto um laptop pede uma foto aos outros, não percebe que a foto já chegou a ele.',
+    confirmsAnyVersion: 'Um laptop toma a confirmação de uma versão antiga pela de uma mais nova.',
   },
   events: {
     moves: '{node} dá fotos a {to}: {count} no total.',
@@ -140,8 +144,20 @@ export const words: LabTexts = {
       title: 'Chega a antiga',
       caption: 'Agora chega de {n1} a versão antiga. {n4} compara os números, e mantém a nova.',
     },
+    'not-here-yet': {
+      title: 'Ainda não chegou',
+      caption:
+        'Alguém pede a {n4} a foto de {Mia}, que ainda está vindo de {n3}. Então {n4} pergunta aos outros, um por um.',
+    },
+    'arrived-meanwhile': {
+      title: 'Já chegou',
+      caption:
+        'Nesse meio-tempo a foto chegou, e {n3} a apagou. {n4} só a encontra porque olha de novo no próprio disco.',
+    },
   },
   evidence: {
+    'version {version} of {photo} counts as saved, and has not reached {missing}':
+      'a versão {version} de {photo} conta como salva, e não chegou a {missing}',
     '{node} has version {version} of {photo}, although version {saved} was saved':
       '{node} tem a versão {version} de {photo}, embora a versão {saved} tenha sido salva',
     '{looked} was saved, and is nowhere to be found': '{looked} foi salva, e não está em lugar nenhum',

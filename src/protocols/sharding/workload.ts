@@ -52,6 +52,8 @@ export const albumUsers: Workload<Sharding, { left: number; readonly uploaded: s
     return { f, value: uploaded.at(-1) }
   },
   requestFor: ({ left }, operation) => requestAbout(operation, albumOperations - left),
+  // Races with photos that move happen at the laptop that has joined last.
+  chooseNode: (_memory, members, _attempt, random) => (random.chance(0.5) ? members.at(-1)! : random.pick(members)),
 }
 
 function requestAbout({ f, value }: ClientOperation, version: number): Request<Sharding> {
