@@ -14,6 +14,8 @@ export const panelsStyles = css`
   }
   /* A frame around the whole track would strike through the titles of the moments. */
   .player-track input:focus-visible { outline: none; }
+  /* A button is higher than its line, and would take the clicks on the text of one in the line above. */
+  @container (inline-size >= 32rem) { .about { row-gap: var(--space-3); } }
   .player-track input:focus-visible::-webkit-slider-thumb { outline: 3px solid var(--accent); outline-offset: 1px; }
   .player-track input:focus-visible::-moz-range-thumb { outline: 3px solid var(--accent); outline-offset: 1px; }
   /* On a wall everything grows, and only picture, caption and player are left. */
