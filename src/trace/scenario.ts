@@ -78,6 +78,8 @@ export interface Scenario<V extends Vocabulary = any, Options = any> {
   readonly isOpening?: true
   /** The name of the same scenario with a fault, which a reader can switch on. */
   readonly withFault?: string
+  /** The name of another scenario, which a lab shows beside this one. */
+  readonly beside?: string
   /** Ids of the rules that this scenario breaks on purpose, because it exceeds what the protocol tolerates. */
   readonly breaks?: readonly string[]
 }

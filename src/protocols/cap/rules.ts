@@ -18,7 +18,7 @@ const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Cap
 export const rules = [
   always({
     id: 'R1',
-    says: 'The answers are linearizable: whoever asks for a bike is told the same rider.',
+    says: 'The nodes answer as if they were one computer (“linearizable”): whoever asks for a bike is told the same rider.',
     source: 'consistency',
     /** `open`: the bike of each request. `histories`: by bike. */
     memory: () => ({ open: new Map<Ticket, number>(), histories: new Map<number, readonly HistoryEvent[]>() }),

@@ -34,6 +34,8 @@ const lastBike = {
   ],
 } as const
 
+const wholeNetwork = { ...station, durationMs: 1_000, script: [rentAt(300, 'Ana')] } as const
+
 const cut = (from: typeof n1, to: typeof n1): ScriptLine<Cap> => ({ atMs: 0, fault: { type: 'cut', from, to } })
 
 /** Then nobody asks any more, and all nodes hear of the last rentals. */
@@ -67,6 +69,7 @@ export const scenarios: readonly Scenario<Cap, CapOptions>[] = [
     description: 'The network is cut, and a node says yes only if a majority agrees.',
     ...lastBike,
     options: { prefers: 'consistency' },
+    beside: 'rather-a-wrong-answer',
     keyMoments: [
       {
         name: 'cut-in-two',
@@ -120,16 +123,31 @@ export const scenarios: readonly Scenario<Cap, CapOptions>[] = [
   {
     name: 'nothing-is-cut',
     description: 'The network works. A node that asks others first still answers later.',
-    ...station,
-    durationMs: 1_000,
+    ...wholeNetwork,
     options: { prefers: 'consistency' },
-    script: [rentAt(300, 'Ana')],
+    beside: 'nobody-is-asked',
     keyMoments: [
       {
         name: 'price-of-asking',
         title: '30 ms later',
         caption:
           'Nothing is cut, and the question stays: answer at once, or ask two others first? Asking takes time. Not asking risks a wrong answer.',
+        when: { node: n1, emits: 'rented' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'nobody-is-asked',
+    description: 'The network works, and a node answers without asking the others.',
+    ...wholeNetwork,
+    options: { prefers: 'availability' },
+    keyMoments: [
+      {
+        name: 'answer-at-once',
+        title: 'At once',
+        caption:
+          '{n1} says yes at once, and tells the others afterwards. Until they hear of it, any of them could rent out the same bike.',
         when: { node: n1, emits: 'rented' },
         isOpening: true,
       },

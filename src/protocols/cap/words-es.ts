@@ -6,7 +6,7 @@ export const words: LabTexts = {
   title: 'CAP: ¿callar o equivocarse?',
   says: 'Mientras la red está cortada, un nodo puede callar o arriesgarse a dar una respuesta falsa. No puede evitar ambas cosas.',
   rules: {
-    R1: 'Las respuestas son linealizables: a quien pide una bici siempre se le nombra el mismo ciclista.',
+    R1: 'Los nodos responden como si fueran un solo ordenador («linealizable»): a quien pide una bici siempre se le nombra el mismo ciclista.',
     R2: 'Al final todos saben qué ha alquilado un nodo que funciona, no guardan ninguna bici para quien tuvo que irse de él, y nadie espera.',
     R3: 'A alguien se le dice que vuelva más tarde.',
     R4: 'Una bici prometida a dos ciclistas queda para uno de ellos.',
@@ -17,6 +17,7 @@ export const words: LabTexts = {
     'rather-no-answer': 'Mejor ninguna respuesta',
     'rather-a-wrong-answer': 'Mejor una respuesta falsa',
     'nothing-is-cut': 'Nada está cortado',
+    'nobody-is-asked': 'No se pregunta a nadie',
     'one-in-both': 'Uno en ambas',
     'many-riders': 'Muchos ciclistas',
   },
@@ -24,6 +25,7 @@ export const words: LabTexts = {
     'rather-no-answer': 'La red está cortada, y un nodo solo dice que sí si la mayoría está de acuerdo.',
     'rather-a-wrong-answer': 'El mismo corte, y cada nodo responde enseguida con lo que sabe.',
     'nothing-is-cut': 'La red funciona. Aun así, un nodo que antes pregunta a otros responde más tarde.',
+    'nobody-is-asked': 'La red funciona, y un nodo responde sin preguntar a los demás.',
     'one-in-both':
       'Dos ciclistas tienen una mayoría a su alcance, con un nodo en ambas. Este se reinicia entre sus preguntas.',
     'many-riders': 'Cuatro ciclistas toman cualquier bici libre, en cinco nodos.',
@@ -68,6 +70,11 @@ export const words: LabTexts = {
       title: '30 ms después',
       caption:
         'Nada está cortado, y queda la pregunta: ¿responder ya, o preguntar antes a otros dos? Preguntar lleva tiempo. No preguntar arriesga un error.',
+    },
+    'answer-at-once': {
+      title: 'Enseguida',
+      caption:
+        '{n1} dice que sí enseguida, y avisa a los demás después. Hasta que se enteren, cualquiera de ellos podría alquilar la misma bici.',
     },
     'in-both-majorities': {
       title: 'Uno en ambas',

@@ -6,7 +6,7 @@ export const words: LabTexts = {
   title: 'CAP: calar ou errar?',
   says: 'Enquanto a rede está cortada, um nó pode se calar ou correr o risco de errar. Não pode evitar as duas coisas.',
   rules: {
-    R1: 'As respostas são linearizáveis: quem pede uma bicicleta sempre ouve o nome do mesmo ciclista.',
+    R1: 'Os nós respondem como se fossem um só computador (“linearizável”): quem pede uma bicicleta sempre ouve o nome do mesmo ciclista.',
     R2: 'No fim, todos sabem o que um nó que funciona alugou, não guardam bicicleta para quem ele mandou embora, e ninguém espera.',
     R3: 'Alguém ouve que deve voltar mais tarde.',
     R4: 'Uma bicicleta prometida a dois ciclistas fica com um deles.',
@@ -17,6 +17,7 @@ export const words: LabTexts = {
     'rather-no-answer': 'Melhor nenhuma resposta',
     'rather-a-wrong-answer': 'Melhor uma resposta errada',
     'nothing-is-cut': 'Nada está cortado',
+    'nobody-is-asked': 'Ninguém é consultado',
     'one-in-both': 'Um em ambas',
     'many-riders': 'Muitos ciclistas',
   },
@@ -24,6 +25,7 @@ export const words: LabTexts = {
     'rather-no-answer': 'A rede está cortada, e um nó só diz sim se a maioria concordar.',
     'rather-a-wrong-answer': 'O mesmo corte, e cada nó responde na hora com o que sabe.',
     'nothing-is-cut': 'A rede funciona. Mesmo assim, um nó que antes pergunta a outros responde mais tarde.',
+    'nobody-is-asked': 'A rede funciona, e um nó responde sem perguntar aos outros.',
     'one-in-both':
       'Dois ciclistas têm uma maioria ao alcance, com um nó em ambas. Ele reinicia entre as duas perguntas.',
     'many-riders': 'Quatro ciclistas pegam qualquer bicicleta livre, em cinco nós.',
@@ -68,6 +70,11 @@ export const words: LabTexts = {
       title: '30 ms depois',
       caption:
         'Nada está cortado, e a pergunta fica: responder na hora, ou antes perguntar a outros dois? Perguntar leva tempo. Não perguntar arrisca um erro.',
+    },
+    'answer-at-once': {
+      title: 'Na hora',
+      caption:
+        '{n1} diz sim na hora, e avisa os outros depois. Até que eles saibam, qualquer um poderia alugar a mesma bicicleta.',
     },
     'in-both-majorities': {
       title: 'Um em ambas',

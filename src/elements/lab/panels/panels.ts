@@ -36,6 +36,7 @@ import { ActionFocusController } from './action-focus-controller.ts'
 import { renderBranchTree } from './branch-tree.ts'
 import { BrokenRuleEvents } from './broken-rule-events.ts'
 import { renderChallengeList, renderCurrentChallenge } from './challenge-list.ts'
+import { type ComparingHost, followDefaultComparison } from './default-comparison.ts'
 import { createFaultCaptions } from './fault-captions.ts'
 import { renderFaultSwitch } from './fault-switch.ts'
 import { renderKeyboardShortcutsDialog } from './keyboard-shortcuts-dialog.ts'
@@ -46,11 +47,9 @@ import { renderRequestForm, type SectionName, sectionNames, showSection, viewsOf
 import { panelsStyles } from './styles.ts'
 import { renderBrokenRules, renderFullRecording, renderUndecidedRules, renderVerdict } from './verdict.ts'
 
-interface PanelsHost extends LitElement {
+interface PanelsHost extends LitElement, ComparingHost {
   /** `off` disables the keyboard shortcuts. */
   keys: string | null
-  beside: string | null
-  readonly session: LabSession | null
 }
 
 /** What the panels ask the lab element to do. */
@@ -111,6 +110,7 @@ export class LabPanels {
     this.#brokenRuleEvents = new BrokenRuleEvents(host)
     host.addController(new ActionFocusController(host))
     adoptStyles(host, panelsStyles)
+    followDefaultComparison(host)
     listenForShortcuts(host, (command, session) => this.runCommand(command, session))
     host.addEventListener('swarm-live', ({ detail }) => void this.#followLiveSession(detail.session, {}))
     host.addEventListener('swarm-reconnect', () => reconnectNetwork(host.session!, () => playback.play()))
