@@ -10,6 +10,7 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  alternatives: { protocols: ['two-phase-commit'], scenario: 'agent-crashes' },
   faultSchedule: quickRestartFaultSchedule,
   variedOptions: {
     attemptsMax: [1, 3],

@@ -10,6 +10,7 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  alternatives: { protocols: ['saga'], scenario: 'agent-crashes' },
   faultSchedule: quickRestartFaultSchedule,
   variedOptions: { inDoubtMs: [10, 100] },
   explorationBounds: { requests: [{ type: 'book', traveller: 'Lena' }] },
