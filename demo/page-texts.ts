@@ -38,6 +38,8 @@ export interface PageTexts {
   readonly openRoom: string
   readonly roomHint: string
   readonly embedDocuments: string
+  readonly realDatabases: string
+  readonly shardKey: string
   readonly embedLab: string
   readonly embedLabHint: string
   readonly howToEmbed: string
@@ -98,6 +100,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     openRoom: 'Abrir',
     roomHint: 'Quienes abren la misma sala ven los mismos documentos. Sin sala, se quedan en este navegador.',
     embedDocuments: 'Insertar documentos en tu página',
+    realDatabases: '¿Qué eligen las bases de datos reales?',
+    shardKey: 'Elige una clave de partición para una tienda',
     embedLab: 'Insertar un laboratorio en tu página',
     embedLabHint: 'Una etiqueta añade un laboratorio a la página de tu curso.',
     howToEmbed: 'Cómo insertar un laboratorio',
@@ -151,6 +155,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     openRoom: 'Abrir',
     roomHint: 'Quem abre a mesma sala vê os mesmos documentos. Sem sala, eles ficam neste navegador.',
     embedDocuments: 'Incorporar documentos na sua página',
+    realDatabases: 'O que escolhem os bancos de dados reais?',
+    shardKey: 'Escolha uma chave de partição para uma loja',
     embedLab: 'Incorporar um laboratório na sua página',
     embedLabHint: 'Uma tag adiciona um laboratório à página do seu curso.',
     howToEmbed: 'Como incorporar um laboratório',

@@ -1,0 +1,28 @@
+// The page of the CAP lab: both stores, and the way to real databases.
+
+import { expect, test } from '@playwright/test'
+import { type ServedSite, serveSite } from './site-server.ts'
+
+let pages: ServedSite
+test.beforeAll(async () => {
+  pages = await serveSite()
+})
+test.afterAll(() => pages.close())
+
+test('opens with both stores, and other scenarios with their own comparison or none', async ({ page }) => {
+  await page.goto(`${pages.origin}demo/lab.html?protocol=cap`)
+  const titles = page.locator('.compared-title')
+  await expect(titles).toHaveText(['Rather no answer', 'Rather a wrong answer'])
+  await expect(page.locator('.compared-verdicts .broken')).toContainText('as if they were one computer')
+  await page.locator('select.scenario').selectOption('nothing-is-cut')
+  await expect(titles).toHaveText(['Nothing is cut', 'Nobody is asked'])
+  await page.locator('select.scenario').selectOption('one-in-both')
+  await expect(titles).toHaveCount(0)
+})
+
+test('keeps the comparison that a link asks for, and leads to real databases in its language', async ({ page }) => {
+  await page.goto(`${pages.origin}demo/lab.html?protocol=cap&beside=one-in-both&lang=es`)
+  await expect(page.locator('.compared-title')).toHaveText(['Mejor ninguna respuesta', 'Uno en ambas'])
+  await page.getByRole('link', { name: '¿Qué eligen las bases de datos reales?' }).click()
+  await expect(page.getByRole('heading', { name: 'Sistemas reales' })).toBeInViewport()
+})

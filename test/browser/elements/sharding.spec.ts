@@ -1,0 +1,23 @@
+// The page of the sharding lab: a fifth laptop, and the way to the shard key.
+
+import { expect, test } from '@playwright/test'
+import { type ServedSite, serveSite } from './site-server.ts'
+
+let pages: ServedSite
+test.beforeAll(async () => {
+  pages = await serveSite()
+})
+test.afterAll(() => pages.close())
+
+test('a fifth laptop has an arc of its own kind, which is emphasised when it is selected', async ({ page }) => {
+  await page.setViewportSize({ width: 640, height: 900 }) // the buttons above the caption take two lines
+  await page.goto(`${pages.origin}demo/lab.html?protocol=sharding`)
+  await page.getByRole('button', { name: 'Add a laptop' }).click()
+  const ring = page.locator('.ring')
+  await ring.getByRole('button', { name: /^n5,/ }).click()
+  await expect(ring.locator('path.hollow')).toHaveCount(1)
+  await expect(ring.locator('g.selected path.hollow')).toHaveCount(1)
+  await page.keyboard.press('Escape')
+  await page.getByRole('link', { name: 'Choose a shard key for a shop' }).click()
+  await expect(page.getByRole('heading', { name: 'Which key?' })).toBeInViewport()
+})
