@@ -5,12 +5,14 @@ import type { LabSession } from '../../../lab/interactive/session.ts'
 export interface ComparingHost {
   beside: string | null
   readonly compact: boolean
+  readonly isFollowing: boolean
   readonly session: LabSession | null
 }
 
 export function followDefaultComparison(host: ComparingHost & EventTarget): void {
   let previous: string | null = null
   const follow = () => {
+    if (host.isFollowing) return // the lecturer chooses
     const next = host.compact || host.session === null ? null : defaultComparisonOf(host.session)
     if (host.beside === previous) host.beside = next
     previous = next
