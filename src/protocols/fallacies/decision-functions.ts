@@ -1,4 +1,5 @@
-// The eight fallacies of distributed computing, as the decisions of a program that believes them.
+// The eight fallacies of distributed computing, as the decisions of a program that believes them, and two decisions about
+// photos that arrive late.
 
 import type { PeerId } from '../../core/ids.ts'
 
@@ -21,6 +22,12 @@ export const photoWallDecisions = {
   versionToTell: (version: number): number => version,
 
   goesOnWithoutTheSlowest: (): boolean => true,
+
+  /** A photo may be overtaken by a later one. */
+  isNewer: (version: number, versionOnWall: number): boolean => version > versionOnWall,
+
+  /** A photo may be overtaken by the “no” of its owner. */
+  isAllowed: (owner: PeerId, forbidden: ReadonlySet<PeerId>): boolean => !forbidden.has(owner),
 }
 export type PhotoWallDecisions = typeof photoWallDecisions
 

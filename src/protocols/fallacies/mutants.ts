@@ -1,4 +1,4 @@
-// The eight fallacies as mutants of the photo wall.
+// The eight fallacies as mutants of the photo wall, and two that mishandle late photos.
 
 import type { Mutant } from '../../lab/define-lab.ts'
 import { fallacies, type PhotoWallDecisions } from './decision-functions.ts'
@@ -60,5 +60,19 @@ export const mutants: readonly Mutant<PhotoWallOptions, PhotoWallDecisions>[] = 
     breaks: 'R7',
     scenario: 'believe-nothing',
     decisions: fallacies.homogeneous,
+  },
+  {
+    name: 'hangsOlderPhotos',
+    description: 'Hangs the photo that arrives last, even if it is older.',
+    breaks: 'R9',
+    demonstration: { scenario: 'photos-arrive-late' },
+    decisions: { isNewer: (version, versionOnWall) => version !== versionOnWall },
+  },
+  {
+    name: 'hangsPhotosAfterNo',
+    description: 'Hangs a photo that arrives after the “no” of its owner.',
+    breaks: 'R10',
+    demonstration: { scenario: 'photos-arrive-late' },
+    decisions: { isAllowed: () => true },
   },
 ]

@@ -86,8 +86,9 @@ export function photoWall(
 
         onMessage: {
           photo(node, { owner, version, subject }, from, ctx) {
-            if (!decisions.isBelieved(from, owner) || !ctx.peers.includes(owner) || node.forbidden.has(owner)) return
-            if ((node.photos.get(owner)?.version ?? 0) < version) {
+            if (!decisions.isBelieved(from, owner) || !ctx.peers.includes(owner)) return
+            if (!decisions.isAllowed(owner, node.forbidden)) return
+            if (decisions.isNewer(version, node.photos.get(owner)?.version ?? 0)) {
               node.photos.set(owner, { version, subject })
               ctx.emit({ type: 'hung', owner, subject })
             }

@@ -1,7 +1,8 @@
-// Rules of the photo wall: each fallacy breaks one.
+// Rules of the photo wall: each fallacy breaks one, and two are about photos that arrive late.
 
 import { type CompletedStep, completedStep, expiredTimer, received, sent } from '../../checkers/rules/completed-step.ts'
 import { type Finding, rulesFor } from '../../checkers/rules/rule.ts'
+import type { PeerId } from '../../core/ids.ts'
 import { type PhotoWallNode, type PhotoWallOptions, roles } from './protocol.ts'
 import type { PhotoWall } from './schemas.ts'
 
@@ -75,13 +76,11 @@ export const rules = [
   alwaysAfterStep({
     id: 'R5',
     says: 'Nobody is asked again who has said “no”.',
-    memory: () => new Set<string>(),
-    check(refused, { node, input, effects }) {
-      if (node.role !== 'wall') return true
-      if (input.type === 'start') refused.clear() // it has written nothing down
-      const again = sent(effects, 'getPhoto').find(({ to }) => refused.has(to))
-      const answer = received(input, 'forbidden')
-      if (answer !== undefined) refused.add(answer.from)
+    memory: () => new Set<PeerId>(),
+    check(refused, step) {
+      if (step.node.role !== 'wall') return true
+      const again = sent(step.effects, 'getPhoto').find(({ to }) => refused.has(to))
+      updateRefusals(refused, step)
       return again === undefined || `${again.to} has said “no”, and is asked again`
     },
   }),
@@ -115,4 +114,37 @@ export const rules = [
     check: (_options, { effects }) =>
       effects.some(effect => effect.type === 'emit' && effect.event.type === 'shown' && effect.event.missing > 0),
   }),
+
+  alwaysAfterStep({
+    id: 'R9',
+    says: 'No photo on the wall is replaced by an older one.',
+    /** The versions after the previous step of the wall. */
+    memory: () => ({ versions: new Map<PeerId, number>() }),
+    check(memory, { node }) {
+      if (node.role !== 'wall') return true
+      const older = [...node.photos].find(([owner, { version }]) => version < (memory.versions.get(owner) ?? 0))
+      memory.versions = new Map([...node.photos].map(([owner, { version }]) => [owner, version]))
+      return older === undefined || `an older photo of ${older[0]} has replaced a newer one`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R10',
+    says: 'Once the wall has heard a “no”, it shows no photo of that laptop.',
+    memory: () => new Set<PeerId>(),
+    check(refused, step) {
+      const { node } = step
+      if (node.role !== 'wall') return true
+      updateRefusals(refused, step)
+      const shown = [...refused].find(owner => node.photos.has(owner))
+      return shown === undefined || `${shown} has said “no”, and its photo is on the wall`
+    },
+  }),
 ]
+
+/** Who has said “no” to the wall since it started: it saves nothing. */
+function updateRefusals(refused: Set<PeerId>, { input }: CompletedStep<PhotoWall, PhotoWallNode>): void {
+  if (input.type === 'start') refused.clear()
+  const answer = received(input, 'forbidden')
+  if (answer !== undefined) refused.add(answer.from)
+}

@@ -35,6 +35,9 @@ const limitBandwidthAt = (atMs: number, bytesPerMs: number): ScriptLine<PhotoWal
   fault: { type: 'bandwidth', bytesPerMs },
 })
 
+const delayAnswersAt = (atMs: number, ms: number): readonly ScriptLine<PhotoWall>[] =>
+  [n2, n3].map(from => ({ atMs, fault: { type: 'delay', from, to: wall, lowMs: ms, highMs: ms } }))
+
 const classRoom = { nodeCount: 6, durationMs: 9_000, network: networkLatency(40, 40) } as const
 const seen = { node: wall, emits: 'shown' } as const
 
@@ -251,6 +254,28 @@ export const scenarios: readonly WallScenario[] = [
         title: 'All there is',
         caption:
           'It shows what there is: the cat of {n2}, the dog of {n6}, and {n7}, who came late. {n3} lies, {n4} says “no”, {n5} sleeps.',
+        when: seen,
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'photos-arrive-late',
+    description: 'Two photos are slow. A newer photo overtakes one, and a “no” the other.',
+    ...classRoom,
+    script: [
+      ...delayAnswersAt(400, 4_000),
+      ...delayAnswersAt(1_000, 40),
+      takeAt(1_000, 2, 'bus'),
+      { atMs: 1_000, ask: { node: n3, request: { type: 'forbid' } } },
+      lookAt(4_800),
+    ],
+    keyMoments: [
+      {
+        name: 'too-late',
+        title: 'Too late',
+        caption:
+          'The old cat of {n2} has arrived after its bus, and the photo of {n3} after its “no”. The wall hangs neither.',
         when: seen,
         isOpening: true,
       },

@@ -14,6 +14,8 @@ export const words: LabTexts = {
     R6: 'En una línea lenta o de pago, no se envía otra vez ninguna foto que el mural tenga.',
     R7: 'Quien mira el mural espera un tiempo limitado, aunque alguien sea lento.',
     R8: 'Alguien ve el mural aunque falta una foto.',
+    R9: 'Ninguna foto del mural se sustituye por otra más antigua.',
+    R10: 'Cuando el mural ha oído un «no», no muestra ninguna foto de ese portátil.',
   },
   scenarioTitles: {
     'at-home-the-network-is-reliable': 'En casa la red es fiable',
@@ -33,6 +35,7 @@ export const words: LabTexts = {
     'transport-cost-is-zero': 'El transporte no cuesta nada',
     'the-network-is-homogeneous': 'La red es homogénea',
     'believe-nothing': 'No creer nada',
+    'photos-arrive-late': 'Las fotos llegan tarde',
     'busy-wall': 'Mural concurrido',
   },
   scenarios: {
@@ -55,6 +58,7 @@ export const words: LabTexts = {
     'the-network-is-homogeneous':
       'El mural se muestra cuando están todas las fotos. Un portátil es viejo, y se acaba de dormir.',
     'believe-nothing': 'Todo esto sale mal a la vez. Pero este mural no se ha creído nada.',
+    'photos-arrive-late': 'Dos fotos van lentas. A una la adelanta una foto más nueva, y a la otra un «no».',
     'busy-wall': 'Un mural que no se cree nada de esto, y cuatro personas que hacen fotos y lo miran.',
   },
   mutants: {
@@ -66,6 +70,8 @@ export const words: LabTexts = {
     believesInOneAdministrator: 'Toma un «no» por un fallo, y pregunta otra vez.',
     believesThatTransportIsFree: 'Recibe cada vez todas las fotos, también las que tiene.',
     believesInEqualComputers: 'No muestra nada hasta que están todas las fotos.',
+    hangsOlderPhotos: 'Cuelga la foto que llega la última, aunque sea más antigua.',
+    hangsPhotosAfterNo: 'Cuelga una foto que llega después del «no» de su dueño.',
   },
   events: {
     shown: 'Alguien ve el mural. Fotos: {count}. Faltan: {missing}.',
@@ -150,6 +156,11 @@ export const words: LabTexts = {
       title: 'El más viejo',
       caption: 'Hay cuatro fotos. {n5} es viejo, y duerme. Quien está ante el mural no ve nada, y lo espera.',
     },
+    'too-late': {
+      title: 'Demasiado tarde',
+      caption:
+        'El viejo gato de {n2} ha llegado después de su bus, y la foto de {n3} después de su «no». El mural no cuelga ninguna de las dos.',
+    },
   },
   evidence: {
     'nobody asks {forgotten} for its photo': 'nadie pide a {forgotten} su foto',
@@ -160,5 +171,8 @@ export const words: LabTexts = {
     '{again} has to send the same photo again': '{again} tiene que enviar otra vez la misma foto',
     'somebody waits in front of an empty wall, and may wait for ever':
       'alguien espera ante un mural vacío, quizá para siempre',
+    'an older photo of {older} has replaced a newer one':
+      'una foto más antigua de {older} ha sustituido a una más nueva',
+    '{shown} has said “no”, and its photo is on the wall': '{shown} ha dicho «no», y su foto está en el mural',
   },
 }

@@ -14,6 +14,8 @@ export const words: LabTexts = {
     R6: 'Em uma linha lenta ou paga, nenhuma foto que o mural já tem é enviada de novo.',
     R7: 'Quem olha o mural espera por tempo limitado, embora alguém seja lento.',
     R8: 'Alguém vê o mural embora falte uma foto.',
+    R9: 'Nenhuma foto do mural é substituída por outra mais antiga.',
+    R10: 'Depois de ouvir um “não”, o mural não mostra nenhuma foto desse notebook.',
   },
   scenarioTitles: {
     'at-home-the-network-is-reliable': 'Em casa a rede é confiável',
@@ -33,6 +35,7 @@ export const words: LabTexts = {
     'transport-cost-is-zero': 'O transporte não custa nada',
     'the-network-is-homogeneous': 'A rede é homogênea',
     'believe-nothing': 'Não acreditar em nada',
+    'photos-arrive-late': 'As fotos chegam atrasadas',
     'busy-wall': 'Mural movimentado',
   },
   scenarios: {
@@ -54,6 +57,7 @@ export const words: LabTexts = {
     'the-network-is-homogeneous':
       'O mural se mostra quando todas as fotos estão ali. Um notebook é velho, e acaba de adormecer.',
     'believe-nothing': 'Tudo isso dá errado ao mesmo tempo. Mas este mural não acreditou em nada.',
+    'photos-arrive-late': 'Duas fotos são lentas. Uma foto mais nova ultrapassa uma, e um “não” a outra.',
     'busy-wall': 'Um mural que não acredita em nada disso, e quatro pessoas que tiram fotos e olham para ele.',
   },
   mutants: {
@@ -65,6 +69,8 @@ export const words: LabTexts = {
     believesInOneAdministrator: 'Toma um “não” por uma falha, e pergunta de novo.',
     believesThatTransportIsFree: 'Recebe cada vez todas as fotos, também as que já tem.',
     believesInEqualComputers: 'Não mostra nada até que todas as fotos estejam ali.',
+    hangsOlderPhotos: 'Pendura a foto que chega por último, mesmo que seja mais antiga.',
+    hangsPhotosAfterNo: 'Pendura uma foto que chega depois do “não” do seu dono.',
   },
   events: {
     shown: 'Alguém vê o mural. Fotos: {count}. Faltam: {missing}.',
@@ -150,6 +156,11 @@ export const words: LabTexts = {
       caption:
         'Quatro fotos estão ali. {n5} é velho, e dorme. Quem está diante do mural não vê nada, e espera por ele.',
     },
+    'too-late': {
+      title: 'Tarde demais',
+      caption:
+        'O gato antigo de {n2} chegou depois do seu ônibus, e a foto de {n3} depois do seu “não”. O mural não pendura nenhuma das duas.',
+    },
   },
   evidence: {
     'nobody asks {forgotten} for its photo': 'ninguém pede a {forgotten} sua foto',
@@ -160,5 +171,7 @@ export const words: LabTexts = {
     '{again} has to send the same photo again': '{again} tem que enviar de novo a mesma foto',
     'somebody waits in front of an empty wall, and may wait for ever':
       'alguém espera diante de um mural vazio, talvez para sempre',
+    'an older photo of {older} has replaced a newer one': 'uma foto mais antiga de {older} substituiu uma mais nova',
+    '{shown} has said “no”, and its photo is on the wall': '{shown} disse “não”, e sua foto está no mural',
   },
 }
