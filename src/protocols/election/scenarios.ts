@@ -83,7 +83,7 @@ export const scenarios: readonly Scenario<Election, ElectionOptions>[] = [
         name: 'one-is-left',
         title: 'One is left',
         caption:
-          'Nobody above {n4} answers, so it is captain, and tells the others. That took 19 messages for four nodes.',
+          'Nobody above {n4} answers, so it is captain, and tells the others. That took 19 messages for four nodes: n² + n − 1.',
         when: { emits: 'follows' },
         count: 3,
         isOpening: true,
@@ -114,7 +114,8 @@ export const scenarios: readonly Scenario<Election, ElectionOptions>[] = [
       {
         name: 'all-have-heard',
         title: 'All have heard',
-        caption: '{n4} is captain, and sends that round as well. Fewer messages, but everybody waits for everybody.',
+        caption:
+          '{n4} is captain, and sends that round as well. Fewer messages: 3n − 1, and two to {n5}. But everybody waits for everybody.',
         when: { emits: 'follows' },
         count: 3,
         isOpening: true,

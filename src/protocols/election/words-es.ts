@@ -57,7 +57,7 @@ export const words: LabTexts = {
     'one-is-left': {
       title: 'Queda uno',
       caption:
-        'Nadie por encima de {n4} responde, así que es capitán, y lo dice a los demás. Hicieron falta 19 mensajes para cuatro nodos.',
+        'Nadie por encima de {n4} responde, así que es capitán, y lo dice a los demás. Hicieron falta 19 mensajes para cuatro nodos: n² + n − 1.',
     },
     'note-goes-round': {
       title: 'Una nota da la vuelta',
@@ -66,7 +66,8 @@ export const words: LabTexts = {
     'note-comes-back': { title: 'Vuelve', caption: 'Nadie es mayor que {n4}: la nota vuelve con su propio nombre.' },
     'all-have-heard': {
       title: 'Todos lo saben',
-      caption: '{n4} es capitán, y también eso da la vuelta. Menos mensajes, pero todos esperan a todos.',
+      caption:
+        '{n4} es capitán, y también eso da la vuelta. Menos mensajes: 3n − 1, y dos a {n5}. Pero todos esperan a todos.',
     },
     'two-lead': {
       title: 'Dos capitanes',

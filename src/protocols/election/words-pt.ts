@@ -54,7 +54,7 @@ export const words: LabTexts = {
     'one-is-left': {
       title: 'Sobra um',
       caption:
-        'Ninguém acima de {n4} responde, então ele é capitão, e avisa os outros. Foram 19 mensagens para quatro nós.',
+        'Ninguém acima de {n4} responde, então ele é capitão, e avisa os outros. Foram 19 mensagens para quatro nós: n² + n − 1.',
     },
     'note-goes-round': {
       title: 'Um bilhete dá a volta',
@@ -66,7 +66,8 @@ export const words: LabTexts = {
     },
     'all-have-heard': {
       title: 'Todos sabem',
-      caption: '{n4} é capitão, e isso também dá a volta. Menos mensagens, mas todos esperam por todos.',
+      caption:
+        '{n4} é capitão, e isso também dá a volta. Menos mensagens: 3n − 1, e duas para {n5}. Mas todos esperam por todos.',
     },
     'two-lead': {
       title: 'Dois capitães',
