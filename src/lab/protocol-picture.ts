@@ -50,6 +50,8 @@ export interface MessageMoment<V extends Vocabulary = any> {
   readonly body: Message<V>
   /** From 0 (just sent) to 1 (received). */
   readonly progress: number
+  /** Only of a message that was sent at this very time, whose progress does not tell it. */
+  readonly arrivalMs?: number | undefined
   readonly isLost: boolean
 }
 

@@ -32,7 +32,7 @@ export interface Scene {
 export interface Route {
   /** From the edge of one node to the edge of the other, in equal steps of the curve. */
   readonly points: readonly Point[]
-  /** Where the text is, as a part of the way that the message has come; null where there is no room for it. */
+  /** Where the text is, as a part of the way that the message has come, or of all if it has `textAt`; null where there is no room for it. */
   readonly textAt: number | null
 }
 
@@ -194,8 +194,8 @@ function trim(path: Path, from: Circle, to: Circle, { width, scale, curve }: Sce
 function placeText(message: PictureMessage, points: readonly Point[], taken: Box[], scene: Scene): number | null {
   if (!message.text) return null
   const [width, height] = [(Array.from(message.text).length * 8.2 + 20) * scene.scale, 24 * scene.scale]
-  const travelled = progressOf(message)
-  for (const at of [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82]) {
+  const travelled = message.textAt === undefined ? progressOf(message) : 1
+  for (const at of [message.textAt ?? 0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82]) {
     const { x, y } = points[Math.round(at * travelled * steps)]!
     const box = { x: x - width / 2, y: y - height / 2, width, height }
     const isInside = box.x > -width / 4 && box.x + width < scene.width + width / 4

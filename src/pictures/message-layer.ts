@@ -10,6 +10,8 @@ import { styled } from './style-map.ts'
 const travelMs = 400
 /** A card has room for small tips only. */
 const smallWidth = 192
+/** Below this, long texts cover the arrows beside them. */
+const narrowWidth = 760
 
 export const isMotionReduced = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches
 
@@ -17,6 +19,7 @@ class MessageLayer extends AsyncDirective {
   readonly #layer: HTMLElement
   readonly #sizes = new ResizeObserver(() => this.#measure())
   #messages: readonly PictureMessage[] = []
+  #isNarrow = false
   #curve: Curve = 'free'
   #routes: readonly (Route | null)[] = []
   /** How far each message was when the picture changed, and when that was. */
@@ -68,7 +71,9 @@ class MessageLayer extends AsyncDirective {
     }
     const obstacles = Array.from(part.querySelectorAll<HTMLElement>('[data-obstacle]'), box => boxWithin(part, box))
     const [width, height] = [part.offsetWidth, part.offsetHeight]
-    this.#routes = routeMessages(this.#messages, { nodes, obstacles, width, height, scale, curve: this.#curve })
+    this.#isNarrow = width < narrowWidth * scale
+    const messages = this.#messages.map(message => this.#fitted(message))
+    this.#routes = routeMessages(messages, { nodes, obstacles, width, height, scale, curve: this.#curve })
     this.#before ??= new Map(this.#messages.map(message => [keyOf(message), progressOf(message)]))
     this.#draw(width < smallWidth * scale ? scale / 2 : scale)
   }
@@ -77,10 +82,14 @@ class MessageLayer extends AsyncDirective {
     cancelAnimationFrame(this.#frame)
     const drawn = this.#messages.map((message, index) => {
       const route = this.#routes[index]
-      return route ? renderMessage(message, route, this.#shown(message), scale) : null
+      return route ? renderMessage(this.#fitted(message), route, this.#shown(message), scale) : null
     })
     render(html`<svg>${drawn.map(one => one?.line)}</svg>${drawn.map(one => one?.text)}`, this.#layer)
     if (this.#elapsed() < 1) this.#frame = requestAnimationFrame(() => this.#draw(scale))
+  }
+
+  #fitted(message: PictureMessage): PictureMessage {
+    return this.#isNarrow && message.shortText !== undefined ? { ...message, text: message.shortText } : message
   }
 
   #elapsed(): number {
@@ -135,7 +144,7 @@ function renderMessage(
   const tip = pointAt(whole, part)
   const behind = points[Math.max(0, Math.ceil(reached) - 2)]!
   const angle = (Math.atan2(tip.y - behind.y, tip.x - behind.x) * 180) / Math.PI
-  const place = textAt === null ? null : pointAt(Math.round(textAt * reached))
+  const place = textAt === null ? null : pointAt(Math.round(textAt * (message.textAt === undefined ? reached : last)))
   return {
     line: svg`<g data-hue=${hue}>
       ${progress < 1 && !isLost ? svg`<path class="ahead" d=${lineThrough([tip, ...points.slice(whole + 1)])}/>` : nothing}

@@ -54,6 +54,10 @@ export interface PictureMessage {
   /** Tells apart two messages on the same way, so that each moves on by itself. */
   readonly id?: string
   readonly text?: string
+  /** Instead of `text` in a narrow picture. */
+  readonly shortText?: string
+  /** The text stays at this part of the whole way, if there is room. By default it follows the message. */
+  readonly textAt?: number
   readonly hue?: Hue | undefined
   /** From 0 (just sent) to 1 (received, the default). */
   readonly progress?: number

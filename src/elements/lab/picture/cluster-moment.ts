@@ -112,12 +112,13 @@ function messagesAt(session: LabSession, arrivalTimes: MessageArrivalTimes): rea
     ({ message: { from, to }, progress }) => progress < 1 || !isLinkCut(conditions, from, to),
   )
   return [
-    ...travelling.map(({ message: { from, to, body, cause }, progress }) => ({
-      id: `${cause} ${to}`,
-      from,
-      to,
-      body,
+    ...travelling.map(({ message, progress }) => ({
+      id: `${message.cause} ${message.to}`,
+      from: message.from,
+      to: message.to,
+      body: message.body,
       progress,
+      arrivalMs: progress === 0 ? (message.end?.atMs ?? arrivalTimes.arrivalMsOf(session.run, message)) : undefined,
       isLost: false,
     })),
     ...lost
