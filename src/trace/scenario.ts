@@ -59,6 +59,18 @@ export interface TriggeredFault<V extends Vocabulary = any> {
   fault(node: PeerId): Fault
 }
 
+/** A button above the caption delays one message, and shows the end of the run. */
+export interface OfferedDelay<V extends Vocabulary = any> {
+  /** Among the `names` of the lab: the label of the button. `NAME.outcome` is the caption at the end. */
+  readonly name: string
+  readonly from: PeerId
+  readonly to: PeerId
+  readonly message: Message<V>['type']
+  /** A time at which it is in flight. */
+  readonly atMs: number
+  readonly byMs: number
+}
+
 export interface Scenario<V extends Vocabulary = any, Options = any> {
   readonly name: string
   /** One sentence that describes the run. */
@@ -78,6 +90,7 @@ export interface Scenario<V extends Vocabulary = any, Options = any> {
   readonly isOpening?: true
   /** The name of the same scenario with a fault, which a reader can switch on. */
   readonly withFault?: string
+  readonly offeredDelay?: OfferedDelay<V>
   /** Ids of the rules that this scenario breaks on purpose, because it exceeds what the protocol tolerates. */
   readonly breaks?: readonly string[]
 }

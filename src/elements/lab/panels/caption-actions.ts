@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { type PeerId, peerId } from '../../../core/ids.ts'
+import { applyDelay, offeredDelayOf } from '../../../lab/interactive/offered-delay.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { displayName } from '../../../lab/texts.ts'
@@ -13,7 +14,7 @@ type Rendered = TemplateResult | typeof nothing
 
 export function renderCaptionActions(options: OverviewOptions, texts: ReaderActionTexts): TemplateResult {
   const { session, undo } = options
-  return html`${renderAddNode(options)}
+  return html`${renderAddNode(options)} ${renderOfferedDelay(options)}
     ${undo === null ? renderNodeHint(session, texts) : renderButton(options.texts.shellTexts.undo, undo)}
     ${renderNextScenario(options, texts)} ${renderMutant(options, texts)}`
 }
@@ -29,13 +30,23 @@ function renderAddNode({ session, texts, playback, openScenario }: OverviewOptio
   const add = () => {
     if (session.perform({ type: 'fault', fault: { type: 'join', node: unusedName(members) } })) playback.play()
   }
-  return renderButton(displayName(texts.labTexts, lab.addNode.label), add, 'add-node')
+  return renderButton(displayName(texts.labTexts, lab.addNode.label), add, 'main-action')
 }
 
 function unusedName(members: readonly PeerId[]): PeerId {
   let number = members.length + 1
   while (members.includes(peerId(`n${number}`))) number++
   return peerId(`n${number}`)
+}
+
+function renderOfferedDelay({ session, texts, playback, openScenario }: OverviewOptions): Rendered {
+  const delay = offeredDelayOf(session.run)
+  if (delay === undefined || openScenario === null) return nothing
+  const apply = () => {
+    playback.pause()
+    applyDelay(session, delay)
+  }
+  return renderButton(displayName(texts.labTexts, delay.name), apply, 'main-action')
 }
 
 /** Nothing else tells that nodes have a menu. */

@@ -2,10 +2,11 @@
 
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import type { Fault } from '../../../faults/fault.ts'
+import { appliedDelayOf } from '../../../lab/interactive/offered-delay.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
 import { isOver, momentsOf, violationsOf } from '../../../lab/player-moments.ts'
-import { type LabTexts, translatedEvidence } from '../../../lab/texts.ts'
+import { displayName, type LabTexts, translatedEvidence } from '../../../lab/texts.ts'
 import type { EventLogTexts } from '../../../locales/event-log/texts.ts'
 import type { ReaderActionTexts } from '../../../locales/lab-panels/texts.ts'
 import type { ManualAction } from '../../../trace/manual-actions.ts'
@@ -46,6 +47,11 @@ function outcomeCaption(session: LabSession, labTexts: LabTexts, texts: ReaderAc
   const isAtEnd = isOver(run) && atMs === run.endMs && keyMomentsOf(run).describedLength < Infinity
   if (!isAtEnd || brokenRuleCount === null) return null
   const text = texts.outcome(brokenRuleCount)
+  const delay = appliedDelayOf(run)
+  if (delay !== undefined) {
+    const evidence = [text, ...violationsOf(run).map(({ rule }) => rules[rule])].join(' ')
+    return { text: displayName(labTexts, `${delay.name}.outcome`), evidence, isCurrent: true }
+  }
   const [violation, ...others] = violationsOf(run)
   if (violation !== undefined && others.length === 0) {
     const evidence = translatedEvidence(labTexts, violation.evidence)

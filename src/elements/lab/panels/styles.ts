@@ -6,11 +6,12 @@ const pinned = css`:host(:not(:fullscreen)) .lab:has(#section-break[aria-expande
 
 export const panelsStyles = css`
   .about button { margin-block: calc((1lh - 2.75rem) / 2); color: var(--ink); font-weight: 700; text-decoration: underline; text-underline-offset: 0.25em; }
-  .about .add-node { font-size: var(--text); }
+  .about .main-action { font-size: var(--text); }
   :host([compact]) :is(.node-hint, .next) { display: none; }
+  @container (inline-size < 48rem) { .about:has(.main-action):has(.next) .node-hint { display: none; } }
   @container (inline-size < 32rem) {
-    .about:has(.next, .add-node) .node-hint { display: none; }
-    .about:has(.add-node) button { margin-block: 0; } /* on two lines they would cover each other */
+    .about:has(.next, .main-action) .node-hint { display: none; }
+    .about:has(.main-action) button { margin-block: 0; } /* on two lines they would cover each other */
   }
   /* A frame around the whole track would strike through the titles of the moments. */
   .player-track input:focus-visible { outline: none; }
