@@ -91,4 +91,9 @@ export const displayNames: DisplayNames = {
     'cada mensagem o diz (Lai e Yang)',
   ],
   repeatMs: ['time until it sends again (ms)', 'tiempo hasta volver a enviar (ms)', 'tempo até enviar de novo (ms)'],
+  checksOrder: [
+    'receivers check the order (Chandy and Lamport)',
+    'quien recibe comprueba el orden (Chandy y Lamport)',
+    'quem recebe verifica a ordem (Chandy e Lamport)',
+  ],
 }

@@ -30,7 +30,7 @@ export const mutants: readonly Mutant<SnapshotOptions, SnapshotDecisions>[] = [
     name: 'stopsTooEarly',
     description: 'Stops writing down what arrives as soon as all have called.',
     breaks: 'R1',
-    demonstration: { scenario: 'busy-market', seed: 25, hasRandomFaults: true },
+    demonstration: { scenario: 'busy-market', seed: 2, hasRandomFaults: true },
     options: { method: 'laiYang' },
     decisions: { isChannelDone: marker => marker !== undefined },
   },
@@ -40,6 +40,14 @@ export const mutants: readonly Mutant<SnapshotOptions, SnapshotDecisions>[] = [
     breaks: 'R4',
     scenario: 'copies-without-a-plan',
     decisions: { isOrphan: () => false },
+  },
+  {
+    name: 'copyIgnoresOvertaking',
+    description: 'Does not note in a copy that it includes a payment which has overtaken another message.',
+    breaks: 'R4',
+    demonstration: { scenario: 'busy-market', seed: 34, hasRandomFaults: true },
+    options: { method: 'laiYang' },
+    decisions: { latestReceived: ({ receivedCount }) => receivedCount },
   },
   {
     name: 'takesCoinsTwice',

@@ -3,7 +3,7 @@
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Durable } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
-import { enumOf, intBetween } from '../../core/schema.ts'
+import { bool, enumOf, intBetween } from '../../core/schema.ts'
 import { type Channel, type Copy, coins, type Snapshot } from './schemas.ts'
 
 export interface SnapshotNode {
@@ -17,6 +17,8 @@ export interface SnapshotNode {
 export const options = protocolOptions({
   /** `call`: whoever hears the call counts, and nothing else. */
   method: [enumOf('call', 'chandyLamport', 'laiYang'), 'chandyLamport'],
+  /** For `chandyLamport`: the receiver restores the order of a channel. If not, it relies on the network, as in the paper. */
+  checksOrder: [bool, true],
   /** What each node has at first. */
   coins: [coins, 10],
   repeatMs: [intBetween(1, 600_000), 60_000],
@@ -36,6 +38,9 @@ export const snapshotDecisions = {
 
   /** Sent before the count, and received after it. */
   isOnTheWay: (sentInRound: number, ownRound: number): boolean => sentInRound < ownRound,
+
+  /** For a copy: what has overtaken a missing message is in the purse as well. */
+  latestReceived: ({ receivedCount, receivedBeyond }: Channel): number => Math.max(receivedCount, ...receivedBeyond),
 
   /** Then the receiver has a coin that nobody has paid, and must go back further. */
   isOrphan: (received: number, sent: number): boolean => received > sent,

@@ -33,6 +33,22 @@ export const names: DisplayNames = {
   afterCount: ['purse after its count', 'bolsa después de contarla', 'bolsa depois da contagem'],
   marker: ['count!', '¡contad!', 'contem!'],
   rollBack: ['go back!', '¡volved!', 'voltem!'],
+  callFirst: ['Let the call arrive first', 'Haz que la llamada llegue antes', 'Faça a chamada chegar antes'],
+  'callFirst.outcome': [
+    'You have delayed the four coins, so they are counted once. But three coins of {n3} were on their way, and nobody counts them.',
+    'Has retrasado las cuatro monedas, así que se cuentan una vez. Pero tres monedas de {n3} estaban en camino, y nadie las cuenta.',
+    'Você atrasou as quatro moedas, por isso são contadas uma vez. Mas três moedas de {n3} estavam a caminho, e ninguém as conta.',
+  ],
+  coinsFirst: [
+    'Let the coins overtake the call',
+    'Haz que las monedas adelanten a la llamada',
+    'Faça as moedas ultrapassarem a chamada',
+  ],
+  'coinsFirst.outcome': [
+    'You have delayed the call, and four coins have overtaken it. Both {n2} and {n1} count them.',
+    'Has retrasado la llamada, y cuatro monedas la han adelantado. Las cuentan {n2} y {n1}.',
+    'Você atrasou a chamada, e quatro moedas a ultrapassaram. {n2} e {n1} as contam.',
+  ],
 }
 
 /** Before the first count, and after it; the second one changes the colour again. */
@@ -47,6 +63,9 @@ const nothing = {
   cause: null,
   undoesFromMs: null,
 } as const
+
+/** A call and the payment that overtakes it cross soon after they are sent, so their texts are nearer to the receiver. */
+const [callTextAt, overtakingTextAt] = [0.72, 0.64]
 
 /** Earlier ones have no room. */
 const eventsMax = 24
@@ -166,23 +185,24 @@ function draw(moment: ClusterMoment<Snapshot, SnapshotNode, PurseHistory>): Mome
     if (source === undefined) return []
     const message = messageOf(source, id, cause!.says)
     const hasOvertakenCall = source.round > round
-    return [hasOvertakenCall ? { ...message, text: text('overtaking', { coins: cause!.says }) } : message]
+    if (!hasOvertakenCall) return [message]
+    return [{ ...message, text: text('overtaking', { coins: cause!.says }), textAt: overtakingTextAt }]
   }
 
   function messageOf(source: PurseEvent, to: string, says: MessageContent): PictureMessage {
     const message = { from: source.id, to }
     return typeof says === 'string'
-      ? { ...message, text: text(says) }
-      : { ...message, text: `${says}`, hue: hueIn(source.round) }
+      ? { ...message, text: text(says), ...(says === 'marker' ? { shortText: '!', textAt: callTextAt } : {}) }
+      : { ...message, text: `${says}`, shortText: `${says}`, hue: hueIn(source.round) }
   }
 
   /** A payment, or a call that its receiver has not heard of, and the place at which it will arrive. */
   function arrivalOf(message: MessageMoment<Snapshot>) {
-    const { id, to, progress, isLost } = message
+    const { id, to, progress, arrivalMs, isLost } = message
     const cause = causeOf(message)
     const source = events.find(event => event.id === cause?.id)
-    if (progress === 0 || source === undefined || memory.lost.has(source.id)) return []
-    const time = source.atMs - startMs + (atMs - source.atMs) / progress
+    if (source === undefined || memory.lost.has(source.id)) return []
+    const time = (arrivalMs ?? source.atMs + (atMs - source.atMs) / progress) - startMs
     return [{ to, message: { ...messageOf(source, id, cause!.says), progress, isLost }, event: { id, time } }]
   }
 

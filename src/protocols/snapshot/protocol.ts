@@ -27,7 +27,7 @@ export function snapshot(
   given: Partial<SnapshotOptions> = {},
   decisions = snapshotDecisions,
 ): Protocol<Snapshot, SnapshotNode> {
-  const { method, coins, repeatMs } = { ...options.defaultOptions, ...given }
+  const { method, checksOrder, coins, repeatMs } = { ...options.defaultOptions, ...given }
 
   return {
     name: 'snapshot',
@@ -128,7 +128,7 @@ export function snapshot(
       saveCopy(node, _ask, ticket, ctx) {
         const { copies } = node.saved
         if (copies.length === copiesMax) return ctx.refuse(ticket, 'no room for another copy')
-        change(node, { copies: [...copies, copyOf(node.saved)] })
+        change(node, { copies: [...copies, copyOf(node.saved, decisions.latestReceived)] })
         ctx.save(node.saved)
         ctx.emit({ type: 'savedCopy', number: copies.length + 1 })
         ctx.answer(ticket, undefined)
@@ -192,7 +192,7 @@ export function snapshot(
       ctx.send(from, { type: 'confirm', receivedCount: channel.receivedCount, epoch })
       return false
     }
-    if (method === 'chandyLamport' && !decisions.isNext(number, channel.receivedCount)) return false
+    if (method === 'chandyLamport' && checksOrder && !decisions.isNext(number, channel.receivedCount)) return false
     const receivedBeyond = new Set(channel.receivedBeyond).add(number)
     let { receivedCount } = channel
     while (receivedBeyond.delete(receivedCount + 1)) receivedCount++

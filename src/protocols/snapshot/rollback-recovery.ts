@@ -9,14 +9,13 @@ type Copies = ReadonlyMap<PeerId, readonly Copy[]>
 /** For each node the number of a copy; 0 is the beginning. */
 type RecoveryLine = ReadonlyMap<PeerId, number>
 
-export function copyOf({ coins, channels }: Durable<Snapshot>): Copy {
+export function copyOf({ coins, channels }: Durable<Snapshot>, latestReceived: (channel: Channel) => number): Copy {
   const perChannel = (numberOf: (channel: Channel) => number) =>
     new Map([...channels].map(([peer, channel]) => [peer, numberOf(channel)]))
   return {
     coins,
     sent: perChannel(({ sentCount }) => sentCount),
-    // What has overtaken a missing message is in the purse as well.
-    received: perChannel(({ receivedCount, receivedBeyond }) => Math.max(receivedCount, ...receivedBeyond)),
+    received: perChannel(latestReceived),
     paidCoins: perChannel(({ paidCoins }) => paidCoins),
     gotCoins: perChannel(({ gotCoins }) => gotCoins),
   }

@@ -2,9 +2,10 @@
 
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { healthyNetwork, linkKey, networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
+import type { Scenario, ScriptLine } from '../../trace/scenario.ts'
 import type { SnapshotOptions } from './node-state.ts'
 import type { Snapshot } from './schemas.ts'
+import { customers } from './workload.ts'
 
 const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
 
@@ -16,7 +17,7 @@ const market = (fromN2ToN1Ms: number) =>
     network: {
       ...healthyNetwork,
       everywhere: { ...healthyNetwork.everywhere, lowMs: 2_600, highMs: 2_600 },
-      links: new Map([link(n2, n1, fromN2ToN1Ms), link(n2, n3, 3_000), link(n3, n2, 3_000)]),
+      links: new Map([link(n2, n1, fromN2ToN1Ms), link(n2, n3, 3_000), link(n3, n2, 3_000), link(n1, n3, 1_500)]),
     },
   }) as const
 
@@ -36,49 +37,27 @@ const payments = [payAt(1_000, n3, n2, 3), payAt(3_000, n2, n1, 4)]
 /** What n2 pays is faster than its call. */
 const becomesFaster: ScriptLine<Snapshot> = {
   atMs: 2_900,
-  fault: { type: 'delay', from: n2, to: n1, lowMs: 2_500, highMs: 2_500 },
+  fault: { type: 'delay', from: n2, to: n1, lowMs: 1_700, highMs: 1_700 },
 }
-
-/** Each client pays, and sometimes counts. */
-const customers: Workload<Snapshot> = {
-  clientCount: 4,
-  thinkTimeMs: [10, 500],
-  attemptTimeoutMs: 2_000,
-  initialMemory: () => null,
-  nextOperation(_memory, random, { members, nowMs, endMs }) {
-    if (nowMs > 0.6 * endMs) return null // so that all are answered in the end
-    if (random.chance(0.3)) return { f: random.pick(['saveCopy', 'saveCopy', 'goBack']), value: null }
-    return random.chance(0.3)
-      ? { f: 'count', value: null }
-      : { f: 'pay', key: random.pick(members), value: random.between(1, 4) }
-  },
-  requestFor: (_memory, { f, key, value }) =>
-    f === 'pay'
-      ? { type: 'pay', to: key as PeerId, coins: value as number }
-      : { type: f as 'count' | 'saveCopy' | 'goBack' },
-}
+const countWhilePaying = [countAt(2_000, n2), ...payments, becomesFaster]
 
 export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
   {
     name: 'coins-overtake-the-call',
     description:
       'Three people have ten coins each. One counts and calls the others, and each counts when it hears the call. But coins can overtake the call.',
-    ...market(7_500),
+    ...market(5_200),
+    durationMs: 10_000,
     options: { method: 'call' },
-    script: [
-      // Else the call of n3 would be the first to reach n1.
-      { atMs: 1_000, fault: { type: 'delay', from: n3, to: n1, lowMs: 6_000, highMs: 6_000 } },
-      countAt(1_500, n2),
-      { atMs: 3_900, fault: { type: 'delay', from: n2, to: n1, lowMs: 1_000, highMs: 1_000 } },
-      payAt(4_000, n2, n1, 4),
-    ],
+    script: countWhilePaying,
+    offeredDelay: { name: 'callFirst', from: n2, to: n1, message: 'payment', atMs: 3_000, byMs: 3_500 },
     breaks: ['R1', 'R2'],
     keyMoments: [
       {
         name: 'call-to-count',
         title: '“Count!”',
         caption:
-          'Three people have ten coins each. {n2} counts its ten, and calls “count!”. The others will count when they hear it.',
+          'Three people began with ten coins each. {n2} counts its ten, and calls “count!”. The others will count when they hear it.',
         when: { node: n2, emits: 'counted' },
       },
       {
@@ -93,7 +72,7 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
         name: 'counted-twice',
         title: 'Counted twice',
         caption:
-          'Four coins have overtaken the call “count!”. So they are counted twice: by {n2} before they left, and by {n1} after they arrived.',
+          'Four coins have overtaken the call “count!”, so both {n2} and {n1} count them. Three coins of {n3} were on their way, so nobody counts them.',
         when: { node: n1, emits: 'counted' },
         isOpening: true,
       },
@@ -127,10 +106,11 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
   {
     name: 'call-goes-the-way-of-coins',
     description: 'Nothing overtakes the call, and what arrives from before it is written down (Chandy and Lamport).',
-    ...market(2_500),
-    network: { ...market(2_500).network, isFifo: true },
-    options: { method: 'chandyLamport' },
-    script: [countAt(2_000, n2), ...payments],
+    ...market(2_000),
+    network: { ...market(2_000).network, isFifo: true },
+    options: { method: 'chandyLamport', checksOrder: false },
+    script: countWhilePaying,
+    offeredDelay: { name: 'coinsFirst', from: n2, to: n1, message: 'marker', atMs: 3_000, byMs: 3_200 },
     keyMoments: [
       {
         name: 'first-counts',
@@ -183,7 +163,7 @@ export const scenarios: readonly Scenario<Snapshot, SnapshotOptions>[] = [
     description: 'Coins may overtake the call, but each says whether it was paid after the count (Lai and Yang).',
     ...market(5_000),
     options: { method: 'laiYang' },
-    script: [countAt(2_000, n2), ...payments, becomesFaster],
+    script: countWhilePaying,
     keyMoments: [
       {
         name: 'coins-bring-the-call',

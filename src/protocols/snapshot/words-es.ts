@@ -43,6 +43,7 @@ export const words: LabTexts = {
     forgetsCoinsOnTheWay: 'No anota lo que llega de antes del recuento.',
     stopsTooEarly: 'Deja de anotar lo que llega en cuanto todos han llamado.',
     goesBackAlone: 'Después de una caída, cada uno sigue desde su última copia.',
+    copyIgnoresOvertaking: 'No anota en una copia que incluye un pago que ha adelantado a otro mensaje.',
     takesCoinsTwice: 'Toma un pago que se envió de nuevo por otro más.',
   },
   events: {
@@ -58,7 +59,7 @@ export const words: LabTexts = {
     'call-to-count': {
       title: '«¡Contad!»',
       caption:
-        'Tres personas tienen diez monedas cada una. {n2} cuenta sus diez, y dice «¡contad!». Los demás contarán cuando lo oigan.',
+        'Tres personas empezaron con diez monedas cada una. {n2} cuenta sus diez, y dice «¡contad!». Los demás contarán cuando lo oigan.',
     },
     'coins-overtake': {
       title: 'Adelantada',
@@ -67,7 +68,7 @@ export const words: LabTexts = {
     'counted-twice': {
       title: 'Contadas dos veces',
       caption:
-        'Cuatro monedas han adelantado a la llamada «¡contad!». Así que se cuentan dos veces: en {n2} antes de salir, y en {n1} después de llegar.',
+        'Cuatro monedas han adelantado a la llamada «¡contad!», así que las cuentan {n2} y {n1}. Tres monedas de {n3} estaban en camino, así que nadie las cuenta.',
     },
     'seven-missing': {
       title: 'Faltan siete',

@@ -42,6 +42,7 @@ export const words: LabTexts = {
     forgetsCoinsOnTheWay: 'Não anota o que chega de antes da contagem.',
     stopsTooEarly: 'Para de anotar o que chega assim que todos chamaram.',
     goesBackAlone: 'Depois de uma queda, cada um continua da sua última cópia.',
+    copyIgnoresOvertaking: 'Não anota em uma cópia que ela inclui um pagamento que ultrapassou outra mensagem.',
     takesCoinsTwice: 'Toma um pagamento que foi enviado de novo por mais um.',
   },
   events: {
@@ -57,7 +58,7 @@ export const words: LabTexts = {
     'call-to-count': {
       title: '“Contem!”',
       caption:
-        'Três pessoas têm dez moedas cada uma. {n2} conta suas dez, e diz “contem!”. Os outros vão contar quando ouvirem.',
+        'Três pessoas começaram com dez moedas cada uma. {n2} conta suas dez, e diz “contem!”. Os outros vão contar quando ouvirem.',
     },
     'coins-overtake': {
       title: 'Ultrapassada',
@@ -67,7 +68,7 @@ export const words: LabTexts = {
     'counted-twice': {
       title: 'Contadas duas vezes',
       caption:
-        'Quatro moedas ultrapassaram a chamada “contem!”. Por isso são contadas duas vezes: por {n2} antes de saírem, e por {n1} depois de chegarem.',
+        'Quatro moedas ultrapassaram a chamada “contem!”, por isso {n2} e {n1} as contam. Três moedas de {n3} estavam a caminho, por isso ninguém as conta.',
     },
     'seven-missing': {
       title: 'Faltam sete',

@@ -363,9 +363,15 @@ const scripts: Readonly<Record<string, Script>> = {
     query: 'scenario=coins-overtake-the-call',
     async follow(page, lab) {
       const sum = lab.locator('swarm-picture .metric b')
-      await expect(sum).toHaveText('34') // the lab opens there
+      await expect(sum).toHaveText('31') // the lab opens there
       await chooseScenario(page, lab, 'Call goes the way of coins', 'call-goes-the-way-of-coins')
       await expect(sum).toHaveText('30')
+      await tabTo(page, lab.getByRole('button', { name: 'Let the coins overtake the call' }), 'Shift+Tab')
+      await page.keyboard.press('Enter')
+      await expect(sum).toHaveText('34')
+      await expect(lab.locator('.caption [aria-live]')).toContainText(
+        /four coins have overtaken it.*2 rules are broken.*Every count finds all coins/,
+      )
     },
   },
   'lease-lock': {

@@ -13,7 +13,7 @@ function drawnAt(scenario: string, moment: string) {
 
 test.each([
   ['all-at-once', 'seven-missing', '23 coins: 10 + 6 + 7, but there are 30'],
-  ['coins-overtake-the-call', 'counted-twice', '34 coins: 14 + 10 + 10, but there are 30'],
+  ['coins-overtake-the-call', 'counted-twice', '31 coins: 14 + 10 + 7, but there are 30'],
   ['call-goes-the-way-of-coins', 'thirty', '30 coins: 10 + 10 + 7, and 3 on the way'],
   ['coins-say-it-too', 'thirty-again', '30 coins: 10 + 10 + 7, and 3 on the way'],
 ])('%s: %s', (scenario, moment, sum) => {
@@ -24,6 +24,18 @@ test('coins that have overtaken the call say so', () => {
   const { purses } = drawnAt('coins-overtake-the-call', 'counted-twice')
   const toN1 = purses.messages!.filter(({ to }) => purses.lanes[0]!.events!.some(({ id }) => id === to))
   expect(toN1.map(({ from, text }) => `${from.slice(0, 2)}: ${text}`)).toEqual(['n2: 4, overtaking', 'n2: count!'])
+})
+
+test('the calls are drawn from the moment at which they are sent, to where they will arrive', () => {
+  const { purses } = drawnAt('coins-overtake-the-call', 'call-to-count')
+  const arrivals = purses.lanes.flatMap(({ events }) => events!)
+  const calls = purses.messages!.filter(({ text }) => text === 'count!')
+  expect(calls.map(({ to }) => arrivals.find(({ id }) => id === to)!.time)).toEqual([7_200, 5_000])
+})
+
+test('in a narrow picture, each message has a text of one character, which covers no other arrow', () => {
+  const { purses } = drawnAt('coins-overtake-the-call', 'counted-twice')
+  expect(purses.messages!.map(({ text, shortText = text }) => shortText).sort()).toEqual(['!', '!', '3', '4'])
 })
 
 test('what a rollback has undone stays crossed out while the nodes go on', () => {
