@@ -35,9 +35,9 @@ export const names: DisplayNames = {
   rollBack: ['go back!', '¡volved!', 'voltem!'],
   callFirst: ['Let the call arrive first', 'Haz que la llamada llegue antes', 'Faça a chamada chegar antes'],
   'callFirst.outcome': [
-    'You have delayed the four coins, so they are counted once. But three coins of {n3} were on their way, and nobody counts them.',
-    'Has retrasado las cuatro monedas, así que se cuentan una vez. Pero tres monedas de {n3} estaban en camino, y nadie las cuenta.',
-    'Você atrasou as quatro moedas, por isso são contadas uma vez. Mas três moedas de {n3} estavam a caminho, e ninguém as conta.',
+    'The four coins were delayed, so they are counted once. But three coins of {n3} were on their way, and nobody counts them.',
+    'Las cuatro monedas se han retrasado, así que se cuentan una vez. Pero tres monedas de {n3} estaban en camino, y nadie las cuenta.',
+    'As quatro moedas foram atrasadas, por isso são contadas uma vez. Mas três moedas de {n3} estavam a caminho, e ninguém as conta.',
   ],
   coinsFirst: [
     'Let the coins overtake the call',
@@ -45,9 +45,9 @@ export const names: DisplayNames = {
     'Faça as moedas ultrapassarem a chamada',
   ],
   'coinsFirst.outcome': [
-    'You have delayed the call, and four coins have overtaken it. Both {n2} and {n1} count them.',
-    'Has retrasado la llamada, y cuatro monedas la han adelantado. Las cuentan {n2} y {n1}.',
-    'Você atrasou a chamada, e quatro moedas a ultrapassaram. {n2} e {n1} as contam.',
+    'The call was delayed, and four coins have overtaken it. Both {n2} and {n1} count them.',
+    'La llamada se ha retrasado, y cuatro monedas la han adelantado. Las cuentan {n2} y {n1}.',
+    'A chamada foi atrasada, e quatro moedas a ultrapassaram. {n2} e {n1} as contam.',
   ],
 }
 
