@@ -51,7 +51,7 @@ export class Comparison {
     const { session, texts } = options
     this.#update(session, attributes)
     if (this.#others.length === 0) return nothing
-    return html`${this.#renderVerdicts({ session, labTexts: texts.labTexts })}
+    return html`${this.#renderVerdicts(options)}
       ${this.#others.map((other, index) => {
         followTime(other.session, session)
         const { session: otherSession, labTexts } = other
@@ -65,7 +65,7 @@ export class Comparison {
         }
         return html`<div class="compared column-${index + 2}">
           ${this.#renderTitle(other)} ${this.#overviews[index]!.renderMoment(moment)}
-          ${this.#renderVerdicts(other)}
+          ${this.#renderVerdicts(moment)}
         </div>`
       })}`
   }
@@ -94,11 +94,11 @@ export class Comparison {
     return html`<h3 class="compared-title">${this.#titleOf(run)}</h3>`
   }
 
-  #renderVerdicts({ session, labTexts }: Pick<ComparedRun, 'session' | 'labTexts'>): TemplateResult {
+  #renderVerdicts({ session, texts: { labTexts, shellTexts } }: OverviewOptions): TemplateResult {
     const broken = session.ruleReports.filter(({ verdict }) => verdict.type === 'broken')
     return html`<div class="compared-verdicts">
       ${broken.length === 0 ? html`<p class="verdict holds">${this.#language.texts.verdict(0, session.areRulesDecided)}</p>` : nothing}
-      ${broken.map(({ id }) => html`<p class="verdict broken">${labTexts.rules[id]}</p>`)}
+      ${broken.map(({ id }) => html`<p class="verdict broken">${shellTexts.brokenRule}: “${labTexts.rules[id]}”</p>`)}
     </div>`
   }
 
@@ -128,6 +128,8 @@ export class Comparison {
 const comparisonStyles = css`
   .compared { display: contents; }
   .compared .node-hint { display: none; }
+  /* Each run has its own verdict. Below all of them, that of the first would be taken for all. */
+  .lab:has(.compared) .sections .verdict.holds { display: none; }
   .compared-title { font-size: var(--large); }
   .compared-verdicts { display: grid; gap: var(--space-2); align-content: start; }
   .lab > :is(.player, .below) { order: 1; }
