@@ -74,7 +74,8 @@ export const scenarios: readonly Scenario<Cap, CapOptions>[] = [
       {
         name: 'cut-in-two',
         title: 'Cut in two',
-        caption: 'One bike is left, and the network is cut. {Ana} asks on one side, {Emil} on the other.',
+        caption:
+          'One bike is left, and the network is cut. {Ana} asks on one side, {Emil} on the other. A node has the colour of the rider that it knows of.',
         when: { node: n3, receives: 'rent' },
       },
       {

@@ -46,7 +46,8 @@ export const words: LabTexts = {
   keyMoments: {
     'cut-in-two': {
       title: 'Cortada en dos',
-      caption: 'Queda una bici, y la red está cortada. {Ana} la pide en un lado, y {Emil} en el otro.',
+      caption:
+        'Queda una bici, y la red está cortada. {Ana} la pide en un lado, y {Emil} en el otro. Cada nodo tiene el color del ciclista que conoce.',
     },
     'try-later': {
       title: 'Más tarde',

@@ -46,7 +46,8 @@ export const words: LabTexts = {
   keyMoments: {
     'cut-in-two': {
       title: 'Cortada em duas',
-      caption: 'Resta uma bicicleta, e a rede está cortada. {Ana} pede de um lado, e {Emil} do outro.',
+      caption:
+        'Resta uma bicicleta, e a rede está cortada. {Ana} pede de um lado, e {Emil} do outro. Cada nó tem a cor do ciclista que conhece.',
     },
     'try-later': {
       title: 'Mais tarde',

@@ -79,7 +79,7 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         name: 'all-have-to-move',
         title: 'A fourth',
         caption:
-          'Each dot is a photo. {n4} joins, so their numbers are now divided by four. Two out of three, the circled ones, must move to another laptop.',
+          'Each dot is a photo, placed by a remainder: 7÷3 leaves 1. With {n4}, 7÷4 leaves 3. Two out of three, the circled ones, must move.',
         when: { node: n4, receives: 'store' },
         isOpening: true,
       },
