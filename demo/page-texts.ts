@@ -14,6 +14,8 @@ export interface PageTexts {
   readonly lead: string
   readonly labs: string
   readonly labsHint: string
+  readonly consistencyModels: string
+  readonly availability: string
   readonly sharedDocuments: string
   readonly sharedDocumentsHint: string
   readonly openDocuments: string
@@ -69,6 +71,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     labs: 'Todos los laboratorios',
     labsHint:
       'Cada laboratorio ejecuta un protocolo real, comprueba sus reglas en vivo y tiene variantes con errores deliberados.',
+    consistencyModels: 'Arrastra operaciones y mira qué modelos de consistencia las permiten',
+    availability: 'Calcula la disponibilidad de un sistema',
     sharedDocuments: 'Documentos compartidos',
     sharedDocumentsHint:
       'Un editor de texto y un tablero que se guardan en los navegadores de quienes los usan: sin servidor, sin cuenta, y los cambios sin conexión se combinan después.',
@@ -124,6 +128,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     labs: 'Todos os laboratórios',
     labsHint:
       'Cada laboratório executa um protocolo real, verifica suas regras ao vivo e tem variantes com erros propositais.',
+    consistencyModels: 'Arraste operações e veja quais modelos de consistência as permitem',
+    availability: 'Calcule a disponibilidade de um sistema',
     sharedDocuments: 'Documentos compartilhados',
     sharedDocumentsHint:
       'Um editor de texto e um quadro que ficam salvos nos navegadores de quem os usa: sem servidor, sem conta, e as alterações feitas offline são combinadas depois.',
