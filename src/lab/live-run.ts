@@ -39,6 +39,8 @@ export interface LiveRunOptions<V extends Vocabulary, Node> {
   readonly cluster: LiveCluster<V, Node>
   /** May change during the run: laptops may join a tab. */
   readonly backend: () => 'tabs' | 'laptops'
+  /** A request of the reader has its outcome, which may come without an event. */
+  readonly onRequestResult?: () => void
 }
 
 /** Has no seed: a run on real peers cannot be repeated. */
@@ -152,11 +154,16 @@ export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, N
     if (this.isEnded || 'pendingId' in action) return false
     if (action.type === 'fault' && !this.mayInject(action.fault)) return false
     const { cluster } = this.#options
-    this.actions.push({ action, position: this.history.length })
+    const performed: PerformedAction<V> = { action, position: this.history.length }
+    this.actions.push(performed)
     if (action.type === 'fault') {
       this.#ownFaults.push(action.fault)
       cluster.injectFault(action.fault)
-    } else cluster.ask(action.node, action.request)
+    } else
+      cluster.ask(action.node, action.request, outcome => {
+        Object.assign(performed, { result: { outcome, position: this.history.length } })
+        this.#options.onRequestResult?.()
+      })
     return true
   }
 

@@ -2,6 +2,7 @@
 
 import type { Vocabulary } from '../core/protocol.ts'
 import type { Fault } from '../faults/fault.ts'
+import type { ManualRequestResult } from '../simulator/manual-control.ts'
 import type { PendingEvent } from '../simulator/pending-events.ts'
 import type { OverruledFault } from '../simulator/simulator.ts'
 import type { ManualAction } from '../trace/manual-actions.ts'
@@ -17,6 +18,8 @@ export interface PerformedAction<V extends Vocabulary = any> {
   readonly action: ManualAction<V>
   /** Number of events before it. */
   readonly position: number
+  /** Of a request, once it has an outcome. */
+  readonly result?: ManualRequestResult | undefined
 }
 
 export interface Run<V extends Vocabulary = any, Node = any> {

@@ -97,7 +97,11 @@ export class SimulatedRun<V extends Vocabulary = any, Node = any> implements Run
   }
 
   get actions(): readonly PerformedAction<V>[] {
-    return this.#actionPositions.map((position, index) => ({ position, action: this.#manualActions[index]!.action }))
+    return this.#actionPositions.map((position, index) => ({
+      position,
+      action: this.#manualActions[index]!.action,
+      result: this.#simulator.manualRequestResults.get(index),
+    }))
   }
 
   get overruledFaults(): readonly OverruledFault[] {

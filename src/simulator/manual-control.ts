@@ -3,6 +3,7 @@
 
 import type { PeerId } from '../core/ids.ts'
 import type { Request, Vocabulary } from '../core/protocol.ts'
+import type { Outcome } from '../core/request-outcome.ts'
 import type { Fault } from '../faults/fault.ts'
 import type { ManualAction, TimedManualAction } from '../trace/manual-actions.ts'
 import type { SimulatedEnvironment } from './host-environment.ts'
@@ -13,12 +14,21 @@ import { canIntervene, intervene, type PendingEvent, pendingEventOf } from './pe
 interface ManualControlEnvironment<V extends Vocabulary> {
   readonly eventCount: number
   injectFault(fault: Fault): void
-  ask(node: PeerId, request: Request<V>): void
+  ask(node: PeerId, request: Request<V>, settled: (outcome: Outcome) => void): void
   runTo(atMs: number): void
+}
+
+/** What the client of a manual request has learned. */
+export interface ManualRequestResult {
+  readonly outcome: Outcome
+  /** Number of trace events by then. */
+  readonly position: number
 }
 
 export class ManualControl<V extends Vocabulary> {
   readonly faults = new ManualFaults()
+  /** By the number of the action, from 0. */
+  readonly results = new Map<number, ManualRequestResult>()
   readonly #environment: SimulatedEnvironment<V, unknown>
   readonly #simulator: ManualControlEnvironment<V>
   /** Recorded actions that are still to be repeated. */
@@ -76,11 +86,14 @@ export class ManualControl<V extends Vocabulary> {
       intervene(event, action, this.#environment)
       return true
     }
-    this.#manualActionCount++
+    const number = this.#manualActionCount++
     if (action.type === 'fault') {
       this.faults.add(action.fault)
       this.#simulator.injectFault(action.fault)
-    } else this.#simulator.ask(action.node, action.request)
+    } else
+      this.#simulator.ask(action.node, action.request, outcome =>
+        this.results.set(number, { outcome, position: this.#environment.traceLength }),
+      )
     return true
   }
 }

@@ -15,7 +15,7 @@ import type { TraceEvent } from '../trace/event.ts'
 import type { ManualAction } from '../trace/manual-actions.ts'
 import type { ScriptLine } from '../trace/scenario.ts'
 import { SimulatedEnvironment } from './host-environment.ts'
-import { ManualControl } from './manual-control.ts'
+import { ManualControl, type ManualRequestResult } from './manual-control.ts'
 import type { SimulatorOptions } from './options.ts'
 import type { PendingEvent } from './pending-events.ts'
 import type { ScheduledEvent } from './scheduled-event.ts'
@@ -80,6 +80,11 @@ export class Simulator<V extends Vocabulary, Node> implements Cluster<V, Node> {
   /** How many actions of a user were performed. */
   get manualActionCount(): number {
     return this.#manualControl.manualActionCount
+  }
+
+  /** Of the requests of a user that have an outcome, by the number of the action. */
+  get manualRequestResults(): ReadonlyMap<number, ManualRequestResult> {
+    return this.#manualControl.results
   }
 
   get overruledFaults(): readonly OverruledFault[] {

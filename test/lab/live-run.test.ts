@@ -75,6 +75,16 @@ describe('a live run', () => {
     expect(session.branches.length).toBe(1)
   })
 
+  test('a request gets its outcome, and the views are told, also if no event comes with it', () => {
+    const { simulator, options } = live()
+    const seen: unknown[] = []
+    const run: LiveRun = new LiveRun({ ...options, onRequestResult: () => seen.push(run.actions[1]!.result?.outcome) })
+    run.perform({ type: 'fault', fault: { type: 'crash', node: peerId('n2'), disk: 'synced' } })
+    run.perform({ type: 'request', node: peerId('n2'), request: { type: 'openSession' } })
+    simulator.runTo(1)
+    expect(seen).toEqual([{ type: 'refused', reason: 'the node is down' }])
+  })
+
   test('a fault that the reader may not inject is neither performed nor told as an action', () => {
     const { simulator, options } = live()
     options.cluster.mayInject = (fault: Fault) => !('node' in fault)

@@ -162,7 +162,14 @@ export class LiveLabSession {
   #newRun(): LiveRun {
     const { protocol, scenario, mutant, options } = this.#config
     const parameters = { scenario: scenario.name, mutant, options }
-    return new LiveRun({ lab: this.#lab, protocol, parameters, cluster: this.cluster, backend: () => this.backend })
+    return new LiveRun({
+      lab: this.#lab,
+      protocol,
+      parameters,
+      cluster: this.cluster,
+      backend: () => this.backend,
+      onRequestResult: () => this.#session.notifyListeners(),
+    })
   }
 
   #newSession(): LabSession {
