@@ -85,7 +85,7 @@ function sizeOf(answers: ClientRecord['answers']): number {
 }
 
 /** Only a faulty leader appends invalid commands. Those that the machine cannot apply change nothing on any replica. */
-function applyToMachine(
+export function applyToMachine(
   state: WireValue,
   command: WireValue,
   machine: ReplicatedStateMachine,

@@ -9,6 +9,9 @@ import { clientCommand, clientRecord } from '../../protocol-families/replicated-
 export const membersMax = 128
 export const snapshotChunkBytesMax = 32_768
 
+/** In place of a session id, for a command that its client never retries. No log entry has this index. */
+export const noSession = 0
+
 const members = list(peer, membersMax)
 
 /** Voters and learners. If `outgoing` is not empty, this is the joint configuration C_old,new (§6). */

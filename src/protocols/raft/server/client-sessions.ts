@@ -2,8 +2,12 @@
 
 import type { Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
-import { applyOnce, type CommandResult } from '../../../protocol-families/replicated-logs/exactly-once.ts'
-import type { EntryContent, LogEntry, Raft, RaftSession } from '../schemas.ts'
+import {
+  applyOnce,
+  applyToMachine,
+  type CommandResult,
+} from '../../../protocol-families/replicated-logs/exactly-once.ts'
+import { type EntryContent, type LogEntry, noSession, type Raft, type RaftSession } from '../schemas.ts'
 import type { RaftVariant } from './handler-dependencies.ts'
 import { failureReasons, type RaftNode } from './node-state.ts'
 
@@ -54,6 +58,11 @@ export const findSession = (sessions: readonly RaftSession[], id: number): RaftS
 
 function applyCommand(node: RaftNode, asked: Command, index: number, variant: RaftVariant): CommandResult {
   const { machine, options, decisions } = variant
+  if (asked.session === noSession) {
+    const { state, answer } = applyToMachine(node.machine, asked.command, machine)
+    node.machine = state
+    return { type: 'answered', answer }
+  }
   const place = node.sessions.findIndex(({ id }) => id === asked.session)
   const session = node.sessions[place]
   if (session === undefined) return { type: 'refused', reason: failureReasons.unknownSession }

@@ -5,6 +5,7 @@ import { durableBytesMax, encode } from '../../../../src/core/codec.ts'
 import type { Ticket } from '../../../../src/core/ids.ts'
 import { wireValue } from '../../../../src/core/wire-value.ts'
 import { answerBytesPerClientMax } from '../../../../src/protocol-families/replicated-logs/exactly-once.ts'
+import { noSession } from '../../../../src/protocols/raft/schemas.ts'
 import { options } from '../../../../src/protocols/raft/server/options.ts'
 import { append, durable, n1, n2, n3, RaftServerHarness, sumMachine } from '../node-harness.ts'
 
@@ -47,6 +48,13 @@ describe('§8, thesis §6.3 client sessions', () => {
     expect(committed(server, () => server.ask(add(2, 6, 5)))).toBe('answer 1')
     expect(committed(server, () => server.ask(add(2, 5, 5)))).toBe('answer 2')
     expect(committed(server, () => server.ask(add(2, 6, 5)))).toBe('answer 1')
+  })
+
+  it('a command without a session is applied each time, and opens no session', () => {
+    const server = leaderWithSession()
+    expect(committed(server, () => server.ask(add(noSession, 1)))).toBe('answer 1')
+    expect(committed(server, () => server.ask(add(noSession, 1)))).toBe('answer 2')
+    expect(server.node.sessions.map(({ id }) => id)).toEqual([2])
   })
 
   it('[R13] a command of an unknown session is refused, and opens no session', () => {
