@@ -77,6 +77,12 @@ export const codeModules: readonly CodeModule[] = [
     isPure: true,
     mayImport: ['core', 'lab', 'picture model', 'protocol family', 'trace'],
   },
+  {
+    name: 'picture of refused sales',
+    path: 'src/protocol-families/*/refused-sales-picture.ts',
+    isPure: true,
+    mayImport: ['lab', 'picture model', 'protocol family'],
+  },
   { name: 'protocol family', path: 'src/protocol-families', isPure: true, mayImport: ['core'] },
 
   {
@@ -137,13 +143,13 @@ export const codeModules: readonly CodeModule[] = [
     name: 'request forms',
     path: 'src/protocols/*/request-forms.ts',
     isPure: true,
-    mayImport: ['core', 'lab', ...machine],
+    mayImport: ['core', 'lab', ...machine, 'request forms of a family'],
   },
   {
     name: 'picture',
     path: 'src/protocols/*/picture.ts',
     isPure: true,
-    mayImport: ['core', 'lab', 'picture model', 'picture of a family', ...machine],
+    mayImport: ['core', 'lab', 'picture model', 'picture of a family', 'picture of refused sales', ...machine],
   },
   { name: 'words', path: 'src/protocols/*/words-*.ts', isPure: true, mayImport: ['lab'] },
   {
@@ -186,6 +192,7 @@ export const codeModules: readonly CodeModule[] = [
       'challenges',
       'request forms',
       'request forms of a family',
+      'picture of refused sales',
     ],
   },
   { name: 'part', path: 'src/protocols', isPure: true, mayImport: ['core', 'schemas', 'protocol family'] },

@@ -2,13 +2,15 @@
 // messages the replicas send for it, how many of them one after the other, and who talks to whom.
 
 import type { PeerId } from '../../core/ids.ts'
-import type { KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
+import type { KeyValueAnswer, KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, NodeMoment } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues } from '../../pictures/model/marks.ts'
 import type { Picture } from '../../pictures/model/parts.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import { findCachedAnswer } from '../replicated-logs/exactly-once.ts'
 import { buyerIn } from '../replicated-logs/theatre-seats.ts'
+import type { ReplicaNode } from './replica-node.ts'
 import type { ProposedRequest } from './signed-requests.ts'
 
 /** Phrases that the pictures of PBFT and HotStuff share. */
@@ -16,6 +18,7 @@ export const replicaNames: DisplayNames = {
   liesAsLeader: ['leads, and lies', 'lidera, y miente', 'lidera, e mente'],
   traitor: ['traitor', 'traidor', 'traidor'],
   soldTo: ['sold to {buyer}', 'vendido a {buyer}', 'vendido a {buyer}'],
+  refusedTo: ['{buyer}: seat taken', '{buyer}: asiento ocupado', '{buyer}: assento ocupado'],
   wants: ['wants {leader}', 'quiere a {leader}', 'quer {leader}'],
   reads: ['a lookup', 'una consulta', 'uma consulta'],
   lookedUp: ['looked a seat up', 'consultó un asiento', 'consultou um assento'],
@@ -37,12 +40,46 @@ export function buyerSigns(buyers: readonly string[], text: ClusterMoment['text'
     return place < 0 ? undefined : hues[place % hues.length]
   }
   /** What a replica has done by executing the request. */
-  const outcomeOf = (request: ProposedRequest): string =>
-    request && buyerIn(request.command as KeyValueCommand) === null
-      ? text('lookedUp')
-      : text('soldTo', { buyer: buyerOf(request) })
+  const outcomeOf = (request: ProposedRequest, isRefused: boolean): Omit<DiagramNode, 'id'> => {
+    const [hue, buyer] = [hueOf(request), buyerOf(request)]
+    if (isRefused) return { hue, fill: 'empty', caption: text('refusedTo', { buyer }) }
+    const isLookup = request && buyerIn(request.command as KeyValueCommand) === null
+    return { hue, fill: 'full', caption: isLookup ? text('lookedUp') : text('soldTo', { buyer }) }
+  }
   return { buyerOf, hueOf, outcomeOf }
 }
+
+/** The latest sales that had no effect because the seat was taken, each with the replica that found so. */
+export type RefusedSales = Set<string>
+
+/** Enough for all blocks of a picture, among thirty replicas. */
+const refusedSalesMax = 256
+
+/** A replica answers in the step in which it executes a request. If it is the client itself, no message tells its answer. */
+export function observeRefusedSales(refused: RefusedSales, event: TraceEvent): void {
+  if (event.type !== 'step') return
+  for (const effect of event.effects) {
+    if (effect.type !== 'send' || effect.message.type !== 'reply') continue
+    const { sequenceNumber, result } = effect.message
+    if (isRefusal((result as { readonly answer?: unknown }).answer))
+      refused.add(`${event.node} ${effect.to} ${sequenceNumber}`)
+    const [oldest] = refused
+    if (refused.size > refusedSalesMax) refused.delete(oldest!)
+  }
+}
+
+export function hasRefusedSale(
+  { id, state }: NodeMoment<ReplicaNode>,
+  request: ProposedRequest,
+  refused: RefusedSales,
+): boolean {
+  if (request === null) return false
+  const record = state?.clients.find(({ client }) => client === request.client)
+  const cached = record && findCachedAnswer(record, request.sequenceNumber)
+  return cached ? isRefusal(cached.answer) : refused.has(`${id} ${request.client} ${request.sequenceNumber}`)
+}
+
+const isRefusal = (answer: unknown): boolean => (answer as KeyValueAnswer | null | undefined)?.type === 'differs'
 
 /** The messages for the latest request. */
 export interface RequestCost {

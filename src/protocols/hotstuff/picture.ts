@@ -11,9 +11,12 @@ import type { BlockchainPart } from '../../pictures/model/parts.ts'
 import {
   buyerSigns,
   drawCost,
+  hasRefusedSale,
   isCostShown,
   noCost,
   observeCost,
+  observeRefusedSales,
+  type RefusedSales,
   type RequestCost,
   replicaNames,
 } from '../../protocol-families/byzantine-replicas/picture.ts'
@@ -36,6 +39,7 @@ const buyersMax = 12
 
 interface Memory {
   readonly cost: RequestCost
+  readonly refused: RefusedSales
   /** The blocks that were proposed lately, by hash. */
   readonly blocks: Map<string, Block>
   /** Whom each replica has sold a seat last. */
@@ -47,9 +51,10 @@ interface Memory {
 }
 
 export const picture: ProtocolPicture<HotStuff, HotStuffNode, Memory> = {
-  memory: () => ({ cost: noCost(), blocks: new Map(), sold: new Map(), buyers: [], received: [] }),
+  memory: () => ({ cost: noCost(), refused: new Set(), blocks: new Map(), sold: new Map(), buyers: [], received: [] }),
   observe(memory, event) {
     observeCost(memory.cost, event)
+    observeRefusedSales(memory.refused, event)
     if (event.type !== 'step') return
     const { node, input, effects, cause } = event
     const asked = input.type === 'request' ? input.request : input.type === 'message' ? requestOf(input.message) : null
@@ -87,7 +92,7 @@ function subjectOf(body: Message<HotStuff>): string | null {
 
 function draw(moment: ClusterMoment<HotStuff, HotStuffNode, Memory>): MomentPicture<HotStuffNode> {
   const { nodes, text } = moment
-  const { cost, blocks, sold, buyers, received } = moment.memory
+  const { cost, refused, blocks, sold, buyers, received } = moment.memory
   const { buyerOf, hueOf, outcomeOf } = buyerSigns(buyers, text)
   const replicas = nodes.filter(({ id, state }) => state?.replicas.includes(id))
   const honest = replicas.flatMap(({ isHonest, state }) => (isHonest && state ? state : []))
@@ -95,7 +100,8 @@ function draw(moment: ClusterMoment<HotStuff, HotStuffNode, Memory>): MomentPict
   for (const { justify } of blocks.values()) certified.add(justify.block.hash)
 
   return {
-    node({ id, isHonest, state }) {
+    node(node) {
+      const { id, isHonest, state } = node
       if (state === undefined) return {}
       if (!state.replicas.includes(id)) return { role: 'client' }
       const { view, isViewActive } = state.durable
@@ -107,7 +113,7 @@ function draw(moment: ClusterMoment<HotStuff, HotStuffNode, Memory>): MomentPict
       }
       const request = sold.get(id)
       if (request === undefined || isCostShown(replicas)) return { ...sign, fill: request ? 'full' : 'light' }
-      return { ...sign, hue: hueOf(request), fill: 'full', caption: outcomeOf(request) }
+      return { ...sign, ...outcomeOf(request, hasRefusedSale(node, request, refused)) }
     },
 
     cluster(signs) {
@@ -136,12 +142,20 @@ function draw(moment: ClusterMoment<HotStuff, HotStuffNode, Memory>): MomentPict
 
   function chain(): BlockchainPart['blocks'] {
     const lastSold = Math.max(0, ...honest.map(({ lastExecuted }) => lastExecuted))
+    const isRefused = (request: ProposedRequest) =>
+      replicas.some(node => node.isHonest && hasRefusedSale(node, request, refused))
     return [...blocks].map(([hash, { justify, request, height }]) => ({
       id: hash,
       parent: justify.block.hash,
       // An empty block only brings the proof for the one before.
       ...(request ? { text: buyerOf(request), hue: hueOf(request) } : { text: text('proof') }),
-      status: !certified.has(hash) ? 'missing' : height <= lastSold ? 'committed' : 'pending',
+      status: !certified.has(hash)
+        ? 'missing'
+        : height > lastSold
+          ? 'pending'
+          : isRefused(request)
+            ? 'lost'
+            : 'committed',
     }))
   }
 }

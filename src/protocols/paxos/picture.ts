@@ -2,13 +2,15 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { majority } from '../../core/quorum.ts'
-import type { KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
+import { type KeyValueCommand, keyValue } from '../../core/replicated-state-machines/key-value-store.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'
 import type { CellRow, CellsPart } from '../../pictures/model/parts.ts'
+import type { CommandLog } from '../../protocol-families/replicated-logs/refused-sales.ts'
+import { refusedSaleNames, withRefusedSales } from '../../protocol-families/replicated-logs/refused-sales-picture.ts'
 import { seatNames, wordsOfCommand } from '../../protocol-families/replicated-logs/theatre-seats.ts'
 import { acceptorCount, isAcceptor, type PaxosNode, type PaxosOptions, proposerOf } from './node-state.ts'
 import type { AcceptedProposal, LogCommand, Paxos } from './schemas.ts'
@@ -27,6 +29,7 @@ export const names: DisplayNames = {
   wants: ['wants: {value}', 'quiere: {value}', 'quer: {value}'],
   knows: ['knows: {value}', 'sabe: {value}', 'sabe: {value}'],
   ...seatNames,
+  ...refusedSaleNames,
   leads: ['leads', 'lidera', 'lidera'],
   gap: ['empty', 'vacío', 'vazio'],
   decisionCount: ['decisions: {count}', 'decisiones: {count}', 'decisões: {count}'],
@@ -54,7 +57,7 @@ interface Notes {
 
 type PaxosMoment = ClusterMoment<Paxos, PaxosNode, Notes>
 
-export const picture: ProtocolPicture<Paxos, PaxosNode, Notes> = {
+const notebooks: ProtocolPicture<Paxos, PaxosNode, Notes> = {
   memory: () => ({ promises: [], accepted: [], values: [] }),
 
   observe({ promises, accepted, values }, event) {
@@ -74,6 +77,8 @@ export const picture: ProtocolPicture<Paxos, PaxosNode, Notes> = {
 
   draw,
 }
+
+export const picture = withRefusedSales(notebooks, (_, { nodes }) => commandLogOf(nodes))
 
 function draw(moment: PaxosMoment): MomentPicture<PaxosNode> {
   const { nodes, memory, text, translated } = moment
@@ -190,6 +195,18 @@ function draw(moment: PaxosMoment): MomentPicture<PaxosNode> {
     if (value === null) return { ...leader, text: text('gap') }
     return { ...leader, ...wordsOfCommand((value as LogCommand).command as KeyValueCommand, text) }
   }
+}
+
+/** Acceptors do not know what is chosen: this is the log of the replica that has applied most. */
+function commandLogOf(nodes: readonly NodeMoment<PaxosNode>[]): CommandLog {
+  const replicas = nodes.flatMap(({ state }) => (state?.role === 'replica' ? state : []))
+  const [replica] = replicas.toSorted((left, right) => right.appliedUpTo - left.appliedUpTo)
+  const commands = Array.from({ length: replica?.appliedUpTo ?? 0 }, (_, place) => place + 1).flatMap(index => {
+    const chosen = replica!.chosen.get(index) as LogCommand | null | undefined
+    if (chosen == null) return []
+    return { index, id: `${chosen.client} ${chosen.sequenceNumber}`, command: chosen.command as KeyValueCommand }
+  })
+  return { snapshot: { index: 0, machine: keyValue.initialState }, commands }
 }
 
 const proposalsOf = (state: PaxosNode | undefined): readonly AcceptedProposal[] =>

@@ -16,9 +16,12 @@ import type { QuorumPart } from '../../pictures/model/parts.ts'
 import {
   buyerSigns,
   drawCost,
+  hasRefusedSale,
   isCostShown,
   noCost,
   observeCost,
+  observeRefusedSales,
+  type RefusedSales,
   type RequestCost,
   replicaNames,
 } from '../../protocol-families/byzantine-replicas/picture.ts'
@@ -55,6 +58,7 @@ interface Phase {
   buyers: string[]
   requests: Map<string, ProposedRequest>
   readonly cost: RequestCost
+  readonly refused: RefusedSales
 }
 
 export const picture: ProtocolPicture<Pbft, PbftNode, Phase> = {
@@ -66,9 +70,11 @@ export const picture: ProtocolPicture<Pbft, PbftNode, Phase> = {
     buyers: [],
     requests: new Map(),
     cost: noCost(),
+    refused: new Set(),
   }),
   observe(phase, event) {
     observeCost(phase.cost, event)
+    observeRefusedSales(phase.refused, event)
     if (event.type !== 'step') return
     const { input, node, cause } = event
     if (input.type === 'request') {
@@ -121,7 +127,8 @@ function draw(moment: ClusterMoment<Pbft, PbftNode, Phase>): MomentPicture<PbftN
   const needed = pbftDecisions.quorum(replicas.length)
 
   return {
-    node({ id, isHonest, state }) {
+    node(node) {
+      const { id, isHonest, state } = node
       if (state === undefined) return {}
       if (!state.replicas.includes(id)) return { role: 'client' }
       const { view, isViewActive } = state.durable
@@ -133,7 +140,7 @@ function draw(moment: ClusterMoment<Pbft, PbftNode, Phase>): MomentPicture<PbftN
       const hue = hueOf(request)
       const buyer = buyerOf(request)
       if (request !== undefined && state.lastExecuted >= sequenceNumber)
-        return { ...role, hue, fill: 'full', caption: outcomeOf(request) }
+        return { ...role, ...outcomeOf(request, hasRefusedSale(node, request, phase.refused)) }
       const wants = isViewActive ? {} : { detail: text('wants', { leader: primaryOf(state, view) }) }
       return request === undefined
         ? { ...role, ...wants, fill: 'light' }

@@ -2,7 +2,9 @@
 
 import { defaultFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
+import { refusedSaleNames, withRefusedSales } from '../../protocol-families/replicated-logs/refused-sales-picture.ts'
 import { challenges } from './challenges.ts'
+import { commandLogOf } from './command-log.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
 import { requestForms } from './request-forms.ts'
@@ -17,6 +19,8 @@ export default defineLab({
   mutants,
   challenges,
   requestForms,
+  picture: withRefusedSales(labWithoutRules.picture!, commandLogOf),
+  names: { ...labWithoutRules.names, ...refusedSaleNames },
   alternatives: { protocols: ['zab', 'paxos'], scenario: 'leader-faints' },
   // The defaults of etcd: a class on Wi-Fi elects no leaders by accident, and its recording lasts longer.
   onRealPeers: {

@@ -18,7 +18,7 @@ import type { RaftNode } from './server/node-state.ts'
 export const names: DisplayNames = {
   leads: ['leads', 'lidera', 'lidera'],
   follows: ['follows {leader}', 'sigue a {leader}', 'segue {leader}'],
-  share: ['{count} of {of}', '{count} de {of}', '{count} de {of}'],
+  share: ['reaches {count}/{of}', 'llega a {count}/{of}', 'alcança {count}/{of}'],
   for: ['for {server}', 'para {server}', 'para {server}'],
   ...logNames,
   inTerm: ['term {term}', 'mandato {term}', 'mandato {term}'],
@@ -74,8 +74,11 @@ function draw(moment: ClusterMoment<Raft, RaftNode, Elections>): MomentPicture<R
       const [hue, role] = [hueOf(choice), node.state?.role.type]
       if (role === 'leader') {
         const voters = votersOf(node.state!.configuration)
-        const running = supportersOf(choice).filter(({ id, status }) => status !== 'down' && voters.has(id))
-        const detail = text('share', { count: running.length, of: voters.size })
+        const side = partitions.find(group => group.includes(choice))
+        const reached = supportersOf(choice).filter(
+          ({ id, status }) => status !== 'down' && voters.has(id) && (side?.includes(id) ?? true),
+        )
+        const detail = text('share', { count: reached.length, of: voters.size })
         return { role, hue, caption: text('leads'), detail }
       }
       return { hue, caption: text('follows', { leader: choice }), ...(role === 'candidate' ? { role } : {}) }

@@ -7,6 +7,8 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MessageMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureCell, type PictureMessage } from '../../pictures/model/marks.ts'
 import { drawLogs, logNames } from '../../protocol-families/replicated-logs/picture.ts'
+import type { CommandLog } from '../../protocol-families/replicated-logs/refused-sales.ts'
+import { refusedSaleNames, withRefusedSales } from '../../protocol-families/replicated-logs/refused-sales-picture.ts'
 import { seatNames, wordsOfCommand } from '../../protocol-families/replicated-logs/theatre-seats.ts'
 import type { EntryContent, LogEntry, Zab } from './schemas.ts'
 import { isSameRequest } from './server/apply-entries.ts'
@@ -16,6 +18,7 @@ import type { ZabNode } from './server/node-state.ts'
 export const names: DisplayNames = {
   ...logNames,
   ...seatNames,
+  ...refusedSaleNames,
   leads: ['leads', 'lidera', 'lidera'],
   follows: ['follows {leader}', 'sigue a {leader}', 'segue {leader}'],
   votesFor: ['votes for {leader}', 'vota por {leader}', 'vota em {leader}'],
@@ -31,7 +34,7 @@ interface Leaders {
   readonly byEpoch: Map<number, PeerId>
 }
 
-export const picture: ProtocolPicture<Zab, ZabNode, Leaders> = {
+const logs: ProtocolPicture<Zab, ZabNode, Leaders> = {
   memory: () => ({ elected: [], byEpoch: new Map() }),
   observe({ elected, byEpoch }, event) {
     if (event.type !== 'step') return
@@ -43,6 +46,8 @@ export const picture: ProtocolPicture<Zab, ZabNode, Leaders> = {
   },
   draw,
 }
+
+export const picture = withRefusedSales(logs, commandLogOf)
 
 function draw(moment: ClusterMoment<Zab, ZabNode, Leaders>): MomentPicture<ZabNode> {
   const { messages, memory, text } = moment
@@ -87,6 +92,15 @@ function draw(moment: ClusterMoment<Zab, ZabNode, Leaders>): MomentPicture<ZabNo
 
 /** After the entries of the log come the commands that nobody takes yet. */
 type DrawnEntry = LogEntry | { readonly zxid: null; readonly content: EntryContent }
+
+function commandLogOf({ durable: { snapshot, log } }: ZabNode): CommandLog {
+  const commands = log.flatMap(({ content }, place) => {
+    if (content.type !== 'command') return []
+    const { client, sequenceNumber, command } = content
+    return { index: snapshot.index + place + 1, id: `${client} ${sequenceNumber}`, command: command as KeyValueCommand }
+  })
+  return { snapshot, commands }
+}
 
 function logOf({ durable: { snapshot, log }, role, waiting }: ZabNode) {
   const isOpen = role.type !== 'looking' && role.phase === 'broadcast'

@@ -31,3 +31,12 @@ test.each([
   const parts = picture.type === 'row' ? picture.parts : []
   expect(parts.flatMap(part => (part.type === 'quorum' ? [[part.members, part.needed]] : []))).toEqual(quorums)
 })
+
+test('a leader counts only the followers that it reaches', () => {
+  const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario: 'two-leaders' }))
+  const detailAfter = (elapsedMs: number) => {
+    session.play(elapsedMs)
+    return drawSession(session).nodes[0]!.detail
+  }
+  expect([detailAfter(980), detailAfter(15)]).toEqual(['reaches 5/5', 'reaches 2/5'])
+})
