@@ -1,12 +1,25 @@
-// Requests as a reader writes them: the fields of a form, and the requests that a client sends for them.
+// Requests as a reader writes them: the fields of a form, the request that a client sends for them, and its answer in words.
 
+import type { PeerId } from '../core/ids.ts'
 import type { Request, Vocabulary } from '../core/protocol.ts'
 import type { Fields, RecordOf } from '../core/schema.ts'
 
 export interface RequestForm<V extends Vocabulary = any, Node = any, F extends Fields = any> {
   readonly fields: F
-  /** `node`: the one that receives them. */
-  requestsFor(values: RecordOf<F>, node: Node | undefined): readonly Request<V>[]
+  /** Text fields that must not be blank. */
+  readonly requiredFields?: readonly string[]
+  /** `node`: the one that receives it. */
+  requestFor(values: RecordOf<F>, node: Node | undefined): Request<V>
+  /** Null, as by default, to show the answer as it is. A peer may answer whatever the schema of the request allows. */
+  describeAnswer?(answer: unknown, values: RecordOf<F>): AnswerDescription | null
+  /** For a request that only a leader serves: who leads, as far as this node knows. */
+  leaderKnownTo?(node: Node, self: PeerId): PeerId | null
+}
+
+export interface AnswerDescription {
+  readonly sentence: readonly [en: string, es: string, pt: string]
+  /** The answer is no. */
+  readonly isNegative?: true
 }
 
 export type RequestForms = { readonly [name: string]: RequestForm }
@@ -19,6 +32,6 @@ export const formsOfRequests = (
   Object.fromEntries(
     names.map(type => [
       type,
-      { fields: requests[type]!.ask as Fields, requestsFor: values => [{ type, ...values } as Request<any>] },
+      { fields: requests[type]!.ask as Fields, requestFor: values => ({ type, ...values }) as Request<any> },
     ]),
   )

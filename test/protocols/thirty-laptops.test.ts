@@ -32,7 +32,7 @@ function startClass(lab: Lab, nodeCount: number, options: object = {}) {
 test('thirty workers count the words of a text, one line each', () => {
   const simulator = startClass(mapReduce, laptopCount + 1)
   const text = 'To be, or not to be: that is it. To sleep! '.repeat(20)
-  const [request] = mapReduce.requestForms!.countText!.requestsFor({ text }, simulator.node(coordinator))
+  const request = mapReduce.requestForms!.countText!.requestFor({ text }, simulator.node(coordinator))
   let outcome: unknown
   simulator.ask(coordinator, request!, settled => void (outcome = settled))
   simulator.runUntil(() => outcome !== undefined, 20_000)

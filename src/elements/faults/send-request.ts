@@ -1,8 +1,10 @@
-// The requests that a reader can send to a node.
+// The requests that a reader can send to a node, and what has become of them.
 
 import type { PeerId } from '../../core/ids.ts'
+import type { Outcome } from '../../core/request-outcome.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { formsOfRequests, type RequestForm, type RequestForms } from '../../lab/request-forms.ts'
+import type { ManualAction } from '../../trace/manual-actions.ts'
 
 /** Those of the current scenario first. */
 export function requestFormsOf({ lab, run, history }: LabSession): RequestForms {
@@ -15,43 +17,67 @@ export function requestFormsOf({ lab, run, history }: LabSession): RequestForms 
 }
 
 /**
- * Whom a reader asks first. Not every node serves every request: the scripts of the lab know whom to ask. If it can be any, it is
- * that of the reader's own computer.
+ * Whom a reader asks first. Not every node serves every request: some need the leader, and for others the scripts of the lab know
+ * whom to ask. If it can be any, it is that of the reader's own computer.
  */
-export function nodeToAsk({ lab, members, ownNode }: LabSession): PeerId | undefined {
+export function nodeToAsk(session: LabSession, form?: RequestForm): PeerId | undefined {
+  const { lab, members, ownNode } = session
+  const leader = form && leaderToAsk(session, form)
+  if (leader) return leader
   const scripts = lab.scenarios.flatMap(({ script = [] }) => script)
   const scripted = new Set(scripts.flatMap(line => ('ask' in line ? [line.ask.node] : [])))
   const own = scripted.size > 1 ? ownNode() : null
   return own ?? [...scripted].find(node => members.includes(node)) ?? members[0]
 }
 
-/** `reason`: why the node refused the request at once, if it did. */
-export type RequestResult =
-  | { readonly type: 'sent' | 'tooLate' }
-  | { readonly type: 'refused'; readonly reason: string }
+/** Of two leaders, the one that the reader's own node follows, or else the one that more nodes follow. */
+function leaderToAsk(session: LabSession, form: RequestForm): PeerId | undefined {
+  const known = new Map(session.members.map(peer => [peer, leaderKnownTo(session, form, peer)]))
+  const followerCount = (leader: PeerId) => [...known.values()].filter(other => other === leader).length
+  const leaders = session.members
+    .filter(peer => known.get(peer) === peer)
+    .toSorted((left, right) => followerCount(right) - followerCount(left))
+  const own = session.ownNode()
+  return leaders.find(leader => own !== null && known.get(own) === leader) ?? leaders[0]
+}
 
+function leaderKnownTo(session: LabSession, form: RequestForm, peer: PeerId): PeerId | null {
+  if (form.leaderKnownTo === undefined) return null
+  const { status, node } = session.replayedNode(peer)
+  return status === 'down' || node === undefined ? null : form.leaderKnownTo(node, peer)
+}
+
+export interface SentRequest {
+  readonly action: Extract<ManualAction<any>, { readonly type: 'request' }>
+  readonly formName: string
+  readonly values: Readonly<Record<string, unknown>>
+  /** Another node that the receiver took for the leader then, if the request needs one. */
+  readonly otherLeader: PeerId | null
+}
+
+/** Null if that is no longer possible. */
 export function sendRequest(
   session: LabSession,
   node: PeerId,
-  form: RequestForm,
-  values: Readonly<Record<string, unknown>>,
-): RequestResult {
-  const { status, node: state } = session.replayedNode(node)
-  for (const request of form.requestsFor(values, state)) {
-    const { position: start } = session
-    if (!session.perform({ type: 'request', node, request })) return { type: 'tooLate' }
-    if (status === 'down') return { type: 'refused', reason: 'the node is down' }
-    const reason = refusalSince(start, session, node)
-    if (reason !== null) return { type: 'refused', reason }
-  }
-  return { type: 'sent' }
+  formName: string,
+  values: SentRequest['values'],
+): SentRequest | null {
+  const form = requestFormsOf(session)[formName]!
+  const leader = leaderKnownTo(session, form, node)
+  const action = { type: 'request', node, request: form.requestFor(values, session.replayedNode(node).node) } as const
+  return session.perform(action) ? { action, formName, values, otherLeader: leader === node ? null : leader } : null
 }
 
-function refusalSince(start: number, { history, position }: LabSession, node: PeerId): string | null {
-  for (const event of history.events.slice(start, position)) {
-    if (event.type !== 'step' || event.node !== node || event.input.type !== 'request') continue
-    const refusal = event.effects.find(effect => effect.type === 'refuse')
-    if (refusal !== undefined) return refusal.reason
-  }
-  return null
+export type RequestStatus = Outcome | { readonly type: 'waiting' }
+
+/**
+ * At the current position of a simulation; null before the request, and in a branch without it. Real peers go on while the reader
+ * looks at their past, so there it is the latest status.
+ */
+export function statusOf({ action }: SentRequest, { run, position }: LabSession): RequestStatus | null {
+  const performed = run.actions.find(other => other.action === action)
+  const end = run.backend === 'simulated' ? position : Infinity
+  if (performed === undefined || performed.position > end) return null
+  const { result } = performed
+  return result !== undefined && result.position <= end ? result.outcome : { type: 'waiting' }
 }

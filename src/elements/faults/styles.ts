@@ -40,5 +40,13 @@ export const faultStyles = css`
   .next button { min-block-size: 1.75rem; padding: 0 var(--space-2); font-size: var(--small); }
   .what { overflow-wrap: anywhere; font-size: var(--small); }
   .what small { margin-inline-start: var(--space-2); }
+  .outcomes { display: grid; gap: var(--space-2); }
+  .outcomes p { display: grid; border-inline-start: 4px solid var(--green); padding-inline-start: var(--space-2); overflow-wrap: anywhere; }
+  .outcomes p:first-of-type > span { font-weight: 700; }
+  .outcomes p:last-of-type { margin-block-end: var(--space-2); }
+  .outcomes small { font-size: var(--small); }
+  .outcomes .refused { border-color: var(--vermillion); }
+  .outcomes .unknown { border-color: var(--field); }
+  .outcomes .waiting { border-inline-start: 4px dotted var(--field); }
   .trouble:not(:empty) { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-2); }
 `

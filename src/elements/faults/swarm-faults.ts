@@ -16,15 +16,19 @@ import { type ControlContext, InvalidFieldError, readSchemaControls, renderSchem
 import { adversaryActions, injectFaults, type NodeFaultAction, nodeFaultActions } from './node-fault-actions.ts'
 import { parsePartitionGroups, twoHalvesText } from './partition-groups-parser.ts'
 import { PendingEventList } from './pending-event-list.ts'
-import { nodeToAsk, type RequestResult, requestFormsOf, sendRequest } from './send-request.ts'
+import { renderRequestOutcomes } from './request-outcomes.ts'
+import { nodeToAsk, requestFormsOf, type SentRequest, sendRequest } from './send-request.ts'
 import { faultStyles } from './styles.ts'
 
 /** Default amounts of link faults: per mille, ms, per mille. */
 const defaultLinkAmounts = { loss: 200, delay: 100, duplicate: 200 } as const
 
+/** One sale through each of two leaders, and a lookup. */
+const outcomesShownMax = 3
+
 type ActionError = { readonly where: 'next' | 'node' | 'network' | 'ask'; readonly why: string }
 
-/** @fires swarm-cluster-action - The reader has injected a fault or sent a request. */
+/** @fires swarm-cluster-action - The reader has injected a fault, or sent a request while only the form is shown. */
 export class SwarmFaults extends LabViewElement {
   static override readonly styles = [baseStyles, faultStyles]
   static override readonly properties = {
@@ -32,12 +36,15 @@ export class SwarmFaults extends LabViewElement {
     isRequestForm: { attribute: false },
     trouble: { state: true },
     request: { state: true },
+    sentRequests: { state: true },
   }
 
   /** Shows nothing but the form for client requests. */
   declare isRequestForm: boolean
   declare private trouble: ActionError | null
   declare private request: string
+  /** The latest first. */
+  declare private sentRequests: readonly SentRequest[]
   /** Chosen again unless another node is selected. */
   #lastAsked: PeerId | null = null
   readonly #language = new LocalizeController(this, en, loadInspectorTexts)
@@ -48,6 +55,7 @@ export class SwarmFaults extends LabViewElement {
     this.isRequestForm = false
     this.trouble = null
     this.request = ''
+    this.sentRequests = []
   }
 
   protected override render(): TemplateResult | typeof nothing {
@@ -55,7 +63,8 @@ export class SwarmFaults extends LabViewElement {
     if (session === null) return nothing
     const { texts } = this.#language
     if (session.run.isEnded) return this.isRequestForm ? nothing : html`<p class="quiet">${texts.recordingReadOnly}</p>`
-    const requestForm = html`${this.#renderRequestForm(session)} ${this.#renderError('ask')}`
+    const requestForm = html`${this.#renderRequestForm(session)} ${this.#renderError('ask')}
+      ${renderRequestOutcomes(this.sentRequests, { session, texts, formatter: this.formatter })}`
     if (this.isRequestForm) return html`<section aria-label=${texts.clientRequest}>${requestForm}</section>`
     return html`<section part="faults" aria-label=${texts.actions}>
       <details name="verbs" open>
@@ -92,12 +101,11 @@ export class SwarmFaults extends LabViewElement {
         ${actions.map(action => html`<button type="button" @click=${() => this.#inject(action, 'node')}>${action.label}</button>`)}
       </div>`
     const adversaries = adversaryActions(session, node, this.formatter)
-    return html`${this.#renderNodeChoice(session)} ${buttons(nodeFaultActions(session, node, texts))}
+    return html`${this.#renderNodeChoice(session, node)} ${buttons(nodeFaultActions(session, node, texts))}
       ${adversaries.length === 0 ? nothing : html`<details><summary>${texts.chooseAdversary}</summary>${buttons(adversaries)}</details>`}`
   }
 
-  #renderNodeChoice(session: LabSession): TemplateResult {
-    const node = this.#selectedNode(session)
+  #renderNodeChoice(session: LabSession, node: PeerId | null): TemplateResult {
     return html`<label
         >${this.#language.texts.node}
         <select @change=${(event: Event) => selectionOf(session).select({ peer: selectedValue(event) as PeerId })}>
@@ -106,10 +114,11 @@ export class SwarmFaults extends LabViewElement {
       >`
   }
 
-  #selectedNode(session: LabSession): PeerId | null {
+  /** `form`: for a request rather than a fault. */
+  #selectedNode(session: LabSession, form?: RequestForm): PeerId | null {
     const { members } = session
     const chosen = [selectionOf(session).peer, this.#lastAsked].find(peer => peer && members.includes(peer))
-    return chosen ?? (this.isRequestForm ? nodeToAsk(session) : members[0]) ?? null
+    return chosen ?? (form ? nodeToAsk(session, form) : members[0]) ?? null
   }
 
   // Link and network faults
@@ -173,8 +182,9 @@ export class SwarmFaults extends LabViewElement {
     const { texts } = this.#language
     const forms = requestFormsOf(session)
     const name = Object.hasOwn(forms, this.request) ? this.request : (Object.keys(forms)[0] ?? '')
-    return html`<form class="ask" novalidate @submit=${(event: SubmitEvent) => this.#submitRequest(event, session, forms[name]!)}>
-      ${this.#renderNodeChoice(session)}
+    const node = this.#selectedNode(session, forms[name])
+    return html`<form class="ask" novalidate @submit=${(event: SubmitEvent) => this.#submitRequest(event, session, name, forms[name]!)}>
+      ${this.#renderNodeChoice(session, node)}
       <label
         >${texts.request}
         <select @change=${(event: Event) => (this.request = selectedValue(event))}>
@@ -184,7 +194,7 @@ export class SwarmFaults extends LabViewElement {
       ${Object.entries((forms[name]?.fields ?? {}) as Fields).map(([field, schema]) =>
         renderSchemaControl(field, schema, undefined, this.#controlContext(session)),
       )}
-      <button>${texts.sendTo(this.#selectedNode(session) ?? '')}</button>
+      <button>${texts.sendTo(node ?? '')}</button>
     </form>`
   }
 
@@ -192,13 +202,16 @@ export class SwarmFaults extends LabViewElement {
     return { formatter: this.formatter, texts: this.#language.texts, members }
   }
 
-  #submitRequest(event: SubmitEvent, session: LabSession, form: RequestForm): void {
+  #submitRequest(event: SubmitEvent, session: LabSession, name: string, form: RequestForm): void {
     event.preventDefault()
-    const node = this.#selectedNode(session)
+    const node = this.#selectedNode(session, form)
     if (node === null) return
     try {
-      const values = readSchemaControls(event.target as HTMLFormElement, form.fields, this.#controlContext(session))
-      this.#showRequestResult(node, sendRequest(session, node, form, values))
+      const sent = sendRequest(session, node, name, this.#readValues(event.target as HTMLFormElement, session, form))
+      this.trouble = sent === null ? { where: 'ask', why: this.#language.texts.tooLate } : null
+      if (sent === null) return
+      this.sentRequests = [sent, ...this.sentRequests].slice(0, outcomesShownMax)
+      void this.#showOutcome()
       if (!this.isRequestForm) return
       this.#lastAsked = node
       selectionOf(session).select({}) // the picture shows the request, and not the node
@@ -208,10 +221,19 @@ export class SwarmFaults extends LabViewElement {
     }
   }
 
-  #showRequestResult(node: PeerId, result: RequestResult): void {
-    if (result.type !== 'refused') return this.#showResult(result.type === 'sent', 'ask')
-    const reason = this.formatter.value(result.reason, 'reason')
-    this.trouble = { where: 'ask', why: this.#language.texts.requestRefused(node, reason) }
+  /** Throws `InvalidFieldError`. */
+  #readValues(element: HTMLFormElement, session: LabSession, form: RequestForm): SentRequest['values'] {
+    const values = readSchemaControls(element, form.fields, this.#controlContext(session))
+    const blank = form.requiredFields?.find(field => String(values[field]).trim() === '')
+    if (blank !== undefined) throw new InvalidFieldError(this.#language.texts.blankField(this.formatter.name(blank)))
+    return values
+  }
+
+  /** A form that is always in view stands right below the picture, which shows what becomes of the request. */
+  async #showOutcome(): Promise<void> {
+    if (this.isRequestForm) return void this.dispatchEvent(new Event('swarm-cluster-action'))
+    await this.updateComplete
+    this.renderRoot.querySelector('.outcomes p')?.scrollIntoView({ block: 'nearest' })
   }
 
   #inject(action: Parameters<typeof injectFaults>[1], where: ActionError['where']): void {

@@ -30,6 +30,13 @@ export interface InspectorTexts {
   readonly recordingReadOnly: string
   readonly tooLate: string
   readonly requestRefused: (node: string, reason: string) => string
+  readonly askLeader: (leader: string) => string
+  readonly waitingFor: (node: string) => string
+  readonly waitingInSimulation: (node: string) => string
+  readonly requestDone: (node: string) => string
+  readonly requestAnswered: (node: string, answer: string) => string
+  readonly noAnswer: (node: string, reason?: string) => string
+  readonly blankField: (field: string) => string
   readonly deliverNow: string
   readonly fireNow: string
   readonly drop: string

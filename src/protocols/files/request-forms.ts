@@ -11,17 +11,17 @@ type FilmForm = RequestForm<Files, FilesNode, { title: typeof title }>
 
 const share: FilmForm = {
   fields: { title },
-  requestsFor: ({ title }) => [{ type: 'share', contents: scenesOf(title) }],
+  requestFor: ({ title }) => ({ type: 'share', contents: scenesOf(title) }),
 }
 
 const download: FilmForm = {
   fields: { title },
-  requestsFor: ({ title }) => [{ type: 'download', metainfo: metainfoOf(title) }],
+  requestFor: ({ title }) => ({ type: 'download', metainfo: metainfoOf(title) }),
 }
 
 const open: FilmForm = {
   fields: { title },
-  requestsFor: ({ title }) => [{ type: 'open', root: metainfoOf(title).root }],
+  requestFor: ({ title }) => ({ type: 'open', root: metainfoOf(title).root }),
 }
 
 export const requestForms: RequestForms = { share, download, open }

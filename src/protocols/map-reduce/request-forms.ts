@@ -11,7 +11,7 @@ const wordsPerLine = 15
 
 const countText: RequestForm<MapReduce, MapReduceNode, { text: typeof line }> = {
   fields: { text: line },
-  requestsFor({ text }, node) {
+  requestFor({ text }, node) {
     const all = text.split(/\s+/).filter(part => part !== '')
     const workerCount = node?.role === 'coordinator' ? node.workers.size : 0
     const wanted = Math.max(linesMin, workerCount, Math.ceil(all.length / wordsPerLine))
@@ -20,7 +20,7 @@ const countText: RequestForm<MapReduce, MapReduceNode, { text: typeof line }> = 
     const lines = Array.from({ length: lineCount }, (_, index) =>
       all.slice(startOf(index), startOf(index + 1)).join(' '),
     )
-    return [{ type: 'count', lines, words: mostFrequentWords(text) }]
+    return { type: 'count', lines, words: mostFrequentWords(text) }
   },
 }
 

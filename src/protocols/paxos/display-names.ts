@@ -65,6 +65,10 @@ export const displayNames: DisplayNames = {
   machine: ['data', 'datos', 'dados'],
   clients: ['clients', 'clientes', 'clientes'],
   tickets: ['clients who wait', 'clientes que esperan', 'clientes que esperam'],
+  sellSeat: ['sell a seat', 'vender un asiento', 'vender um assento'],
+  findBuyer: ['ask who has a seat', 'preguntar de quién es un asiento', 'perguntar de quem é um assento'],
+  seat: ['seat', 'asiento', 'assento'],
+  buyer: ['buyer', 'comprador', 'comprador'],
   'reason.another node leads': ['another node leads', 'lidera otro nodo', 'outro nó lidera'],
   'reason.the log is full': ['the log is full', 'el registro está lleno', 'o registro está cheio'],
   'reason.its answer is no longer known': [

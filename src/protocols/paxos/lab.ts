@@ -4,12 +4,14 @@ import { defaultFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
+import { requestForms } from './request-forms.ts'
 import { rules } from './rules.ts'
 
 export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  requestForms,
   alternatives: { protocols: ['raft', 'zab'], scenario: 'leader-faints' },
   /** Frequent and short faults, so that attempts follow each other while answers to earlier ones are still on their way. */
   faultSchedule: {

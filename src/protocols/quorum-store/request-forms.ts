@@ -9,9 +9,11 @@ const { context: _, ...fields } = vocabulary.requests.put.ask
 
 const put: RequestForm<QuorumStore, QuorumStoreNode, typeof fields> = {
   fields,
-  requestsFor: (values, node) => [
-    { type: 'put', ...values, context: node?.saved.entries.get(values.key)?.context ?? emptyVersionVector },
-  ],
+  requestFor: (values, node) => ({
+    type: 'put',
+    ...values,
+    context: node?.saved.entries.get(values.key)?.context ?? emptyVersionVector,
+  }),
 }
 
 export const requestForms: RequestForms = { put, ...formsOfRequests(vocabulary, ['get']) }

@@ -308,6 +308,26 @@ test('a name that a reader types is stored on the nodes closest to it', async ({
   await expect(lab.locator('swarm-picture .metric').first()).toHaveText(/2\s*have it/)
 })
 
+test('the form asks the leader, and tells that a sale waits, and that its seat is taken, which the picture shows too', async ({
+  page,
+}) => {
+  await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
+  const lab = page.locator('swarm-lab')
+  await openSection(page, 'Break something')
+  await lab.getByText('Client request', { exact: true }).click()
+  const send = lab.getByRole('button', { name: 'Send to n4' }) // the leader of the majority
+  const outcomes = lab.locator('.outcomes[role=status]')
+  await lab.locator('input[name=seat]').fill('C')
+  await send.click()
+  await expect(lab.getByText('Fill in “buyer”.')).toBeVisible()
+  await lab.locator('input[name=buyer]').fill('Pia')
+  await send.click()
+  await expect(outcomes).toContainText('Waiting for the answer of n4')
+  await lab.getByRole('button', { name: 'Play', exact: true }).click()
+  await expect(outcomes).toContainText('No, seat C is already taken.')
+  await expect(lab.locator('swarm-picture .cell.lost').first()).toContainText(/Pia\s*seat C is taken/)
+})
+
 test('another protocol for the same problem stands beside the lab, in the scenario that both have', async ({
   page,
 }) => {

@@ -1,30 +1,68 @@
-// Goal: a reader writes requests in the terms of the scenario, and learns why a node refuses one.
+// Goal: a reader writes requests in the terms of the scenario, and reads what has become of them.
 
-import { expect, test } from 'vitest'
-import { peerId } from '../../../src/core/ids.ts'
-import { nodeToAsk, requestFormsOf, sendRequest } from '../../../src/elements/faults/send-request.ts'
+import { describe, expect, test } from 'vitest'
+import { type PeerId, peerId } from '../../../src/core/ids.ts'
+import { describeOutcome } from '../../../src/elements/faults/request-outcomes.ts'
+import {
+  nodeToAsk,
+  requestFormsOf,
+  type SentRequest,
+  sendRequest,
+  statusOf,
+} from '../../../src/elements/faults/send-request.ts'
 import type { Lab } from '../../../src/lab/define-lab.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
+import { LocalizedFormatter } from '../../../src/lab/localized-formatter.ts'
+import { readerActionsOf } from '../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
+import { en } from '../../../src/locales/inspector/en.ts'
+import { es } from '../../../src/locales/inspector/es.ts'
 import allReduce from '../../../src/protocols/all-reduce/lab.ts'
 import crdt from '../../../src/protocols/crdt/lab.ts'
+import hotstuff from '../../../src/protocols/hotstuff/lab.ts'
 import masterWorker from '../../../src/protocols/master-worker/lab.ts'
+import paxos from '../../../src/protocols/paxos/lab.ts'
+import pbft from '../../../src/protocols/pbft/lab.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
+import zab from '../../../src/protocols/zab/lab.ts'
+import { drawSession } from '../lab/picture/draw-session.ts'
 
-const [n1, n2] = [peerId('n1'), peerId('n2')]
-const newSession = (lab: Lab, scenario: string) => new LabSession(new SimulatedRun({ lab, seed: 1, scenario }))
+const [n1, n2, n3, n4] = ['n1', 'n2', 'n3', 'n4'].map(peerId) as [PeerId, PeerId, PeerId, PeerId]
 
-const send = (session: LabSession, node: typeof n1, name: string, values: Readonly<Record<string, string>>) =>
-  sendRequest(session, node, requestFormsOf(session)[name]!, values)
+function sessionAt(atMs: number, lab: Lab, scenario: string, ownNode: PeerId | null = null): LabSession {
+  const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario }), () => ownNode)
+  session.play(atMs)
+  return session
+}
+
+const sell = (session: LabSession, node: PeerId, seat: string, buyer: string) =>
+  sendRequest(session, node, 'sellSeat', { seat, buyer })!
+
+const sentenceOf = (sent: SentRequest, session: LabSession) =>
+  describeOutcome(sent, { session, texts: en, formatter: new LocalizedFormatter({}, 'en') })?.sentence
+
+/** The texts of all marks of the picture, at any depth, that look like a refused sale. */
+function refusalsIn(part: unknown): readonly string[] {
+  if (typeof part !== 'object' || part === null) return []
+  const { status, text, caption } = part as Readonly<Record<string, string | undefined>>
+  if (status === 'lost') return [text!]
+  return caption?.endsWith(': seat taken') ? [caption] : [...new Set(Object.values(part).flatMap(refusalsIn))]
+}
 
 test('a replica refuses an edit in its first instant, and accepts it once it is synchronized', () => {
-  const session = newSession(crdt, 'manual-sync')
-  const reason = 'the replica is new and not synchronized with all peers yet'
-  expect(send(session, n1, 'add', { element: 'milk' })).toEqual({ type: 'refused', reason })
+  const session = sessionAt(0, crdt, 'manual-sync')
+  const add = () => statusOf(sendRequest(session, n1, 'add', { element: 'milk' })!, session)
+  expect(add()).toEqual({ type: 'refused', reason: 'the replica is new and not synchronized with all peers yet' })
   session.play(100)
-  expect(send(session, n1, 'add', { element: 'milk' })).toEqual({ type: 'sent' })
+  expect(add()).toMatchObject({ type: 'answered' })
   const emit = { type: 'emit', event: { type: 'edited', count: 1, change: 'add' } }
   expect(session.currentEvent).toMatchObject({ effects: expect.arrayContaining([emit]) })
+})
+
+test('a crashed node refuses requests', () => {
+  const session = sessionAt(0, crdt, 'manual-sync')
+  session.perform({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' } })
+  expect(sentenceOf(sendRequest(session, n1, 'read', {})!, session)).toBe('n1 refuses the request: the node is down.')
 })
 
 test.each([
@@ -36,69 +74,107 @@ test.each([
   expect(nodeToAsk(new LabSession(run))).toBe(n1)
 })
 
-test('a crashed node refuses requests', () => {
-  const session = newSession(crdt, 'manual-sync')
-  session.perform({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' } })
-  expect(send(session, n1, 'read', {})).toEqual({ type: 'refused', reason: 'the node is down' })
+test.each([
+  [null, n4],
+  [n2, n1],
+  [n3, n4],
+])('of two leaders, a reader with the node %s first asks %s', (own, leader) => {
+  const session = sessionAt(1_900, raft, 'two-leaders', own)
+  expect(nodeToAsk(session, requestFormsOf(session).sellSeat)).toBe(leader)
+})
+
+test('the requests of the scenario come first', () => {
+  const forms = requestFormsOf(sessionAt(0, crdt, 'manual-sync'))
+  expect(Object.keys(forms).slice(0, 3)).toEqual(['increment', 'add', 'insertText'])
 })
 
 test.each([
-  ['before the scenario has opened a session', 590],
-  ['in a session of the scenario', 950],
-])('the leader of Raft sells a seat %s', (_, atMs) => {
-  const session = newSession(raft, 'two-leaders')
-  session.play(atMs)
-  expect(send(session, n2, 'sellSeat', { seat: '12', buyer: 'Ana' })).toEqual({
-    type: 'refused',
-    reason: 'not the leader',
-  })
-  expect(send(session, n1, 'sellSeat', { seat: '12', buyer: 'Ana' })).toEqual({ type: 'sent' })
-  session.play(7_000 - atMs)
-  expect(session.replayedNode(n2).node.machine.pairs).toContainEqual({ key: 'seat 12', value: 'Ana' })
+  ['Raft', raft, 'two-leaders', 'sellSeat', ['Yolanda']],
+  ['Paxos', paxos, 'one-promise-for-all', 'sellSeat', ['Yolanda']],
+  ['PBFT', pbft, 'leader-lies', 'buySeat', ['Yolanda: seat taken']],
+  ['HotStuff', hotstuff, 'leader-lies', 'buySeat', ['Yolanda: seat taken', 'Yolanda']],
+])('%s sells a seat once, and shows the second sale as refused', (_, lab, scenario, saleForm, refusals) => {
+  const session = sessionAt(3_000, lab, scenario)
+  const ask = (form: string, values: SentRequest['values']) => {
+    const sent = sendRequest(session, nodeToAsk(session, requestFormsOf(session)[form])!, form, values)!
+    session.play(1_000)
+    return sentenceOf(sent, session)
+  }
+  expect(ask('findBuyer', { seat: 'z' })).toBe('Seat Z is free.')
+  expect(ask(saleForm, { seat: 'z', buyer: 'Pia' })).toBe('Yes, seat Z is sold to Pia.')
+  expect(refusalsIn(drawSession(session).picture)).toEqual([])
+  expect(ask(saleForm, { seat: 'seat Z', buyer: 'Yolanda' })).toBe('No, seat Z is already taken.')
+  expect(refusalsIn(drawSession(session).picture)).toEqual(refusals)
+  expect(ask('findBuyer', { seat: 'Z' })).toBe('Pia has seat Z.')
+  expect(refusalsIn(drawSession(session).picture)).toEqual(refusals.filter(text => text === 'Yolanda'))
   expect(session.brokenRuleCount).toBe(0)
 })
 
-test('two readers of Raft who see the same log both sell their seats', () => {
-  const session = newSession(raft, 'two-leaders')
-  session.play(590)
-  const form = requestFormsOf(session).sellSeat!
-  for (const [ann, ben] of [
-    ['1', '2'],
-    ['3', '4'],
-  ]) {
-    const { node } = session.replayedNode(n1)
-    const requests = [
-      ...form.requestsFor({ seat: ann, buyer: 'Ann' }, node),
-      ...form.requestsFor({ seat: ben, buyer: 'Ben' }, node),
-    ]
-    for (const request of requests) session.perform({ type: 'request', node: n1, request })
+test('ZAB takes an order, and tells who has ordered a dish', () => {
+  const session = sessionAt(4_000, zab, 'leader-faints')
+  const order = sendRequest(session, n2, 'order', { dish: 'stew', guest: 'Pia' })!
+  session.play(500)
+  expect(sentenceOf(order, session)).toBe('Yes, ordered: stew for Pia.')
+  const lookup = sendRequest(session, n2, 'findGuest', { dish: 'stew', isSynced: false })!
+  expect(sentenceOf(lookup, session)).toBe('Pia has ordered stew last.')
+})
+
+describe('a sale in Raft', () => {
+  test('is one action and one log entry, also before any session is open', () => {
+    const session = sessionAt(500, raft, 'two-leaders')
+    sell(session, n1, '12', 'Pia')
+    expect(readerActionsOf(session.run)).toHaveLength(1)
+    expect(session.replayedNode(n1).node.log.entries).toMatchObject([
+      { content: { type: 'noOp' } },
+      { content: { type: 'command' } },
+    ])
+  })
+
+  test('through a follower is refused, with the name of the leader', () => {
+    const session = sessionAt(950, raft, 'two-leaders')
+    expect(sentenceOf(sell(session, n2, '12', 'Pia'), session)).toMatch(/^n2 refuses .*not the leader.* ask n1\.$/)
+  })
+
+  test('has its outcome from the moment of the answer on, and none before it is sent or once it is undone', () => {
+    const session = sessionAt(950, raft, 'two-leaders')
+    const sent = sell(session, n1, '12', 'Pia')
+    const sentAt = session.position
+    session.play(35)
+    const formatter = new LocalizedFormatter({}, 'es')
+    expect(describeOutcome(sent, { session, texts: es, formatter })?.sentence).toBe(
+      'Sí, el asiento 12 está vendido a Pia.',
+    )
+    session.goTo(sentAt)
+    expect(sentenceOf(sent, session)).toMatch(/^Waiting for the answer of n1/)
+    session.goToTime(900)
+    expect(statusOf(sent, session)).toBe(null)
+    session.undo()
     session.play(100)
-  }
-  expect(soldSeats(session, n1)).toEqual(expect.arrayContaining(['seat 1', 'seat 2', 'seat 3', 'seat 4']))
-})
+    expect(statusOf(sent, session)).toBe(null)
+  })
 
-test('a reader of Raft sells twenty seats, and the clients of the scenario sell theirs', () => {
-  const session = newSession(raft, 'two-leaders')
-  session.play(850) // the scenario has opened its session
-  const seats = Array.from({ length: 20 }, (_, place) => `${place + 100}`)
-  for (const seat of seats) {
-    send(session, n1, 'sellSeat', { seat, buyer: 'Ana' })
-    session.play(5)
-  }
-  session.play(6_000)
-  const undisturbed = newSession(raft, 'two-leaders')
-  undisturbed.play(7_000)
-  const expected = [...seats.map(seat => `seat ${seat}`), ...soldSeats(undisturbed, n2)]
-  expect(soldSeats(session, n2).toSorted()).toEqual(expected.toSorted())
-})
+  test('through the leader of the minority waits, and then has no answer', () => {
+    const session = sessionAt(1_600, raft, 'two-leaders')
+    const sent = sell(session, n1, '12', 'Pia')
+    session.play(350)
+    expect(statusOf(sent, session)).toEqual({ type: 'waiting' })
+    session.play(1_000)
+    expect(sentenceOf(sent, session)).toMatch(/^No answer from n1/)
+  })
 
-const soldSeats = (session: LabSession, node: typeof n1): readonly string[] =>
-  session.replayedNode(node).node.machine.pairs.map(({ key }: { readonly key: string }) => key)
+  test('stays valid when the scenario sells the same seat later', () => {
+    const session = sessionAt(1_650, raft, 'two-leaders')
+    sell(session, n4, 'C', 'Pia')
+    session.play(1_500)
+    expect(session.replayedNode(n1).node.machine.pairs).toContainEqual({ key: 'seat C', value: 'Pia' })
+    expect(refusalsIn(drawSession(session).picture)).toEqual(['Emil'])
+  })
 
-test('the requests of the scenario come first', () => {
-  expect(Object.keys(requestFormsOf(newSession(crdt, 'manual-sync'))).slice(0, 3)).toEqual([
-    'increment',
-    'add',
-    'insertText',
-  ])
+  test('succeeds for each of twenty seats at once', () => {
+    const session = sessionAt(3_000, raft, 'two-leaders')
+    const sales = Array.from({ length: 20 }, (_, seat) => sell(session, n4, `${seat}`, 'Pia'))
+    session.play(500)
+    for (const sent of sales) expect(sentenceOf(sent, session)).toMatch(/^Yes/)
+    expect(session.brokenRuleCount).toBe(0)
+  })
 })

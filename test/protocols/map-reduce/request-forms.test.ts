@@ -8,9 +8,10 @@ import { vocabulary } from '../../../src/protocols/map-reduce/schemas.ts'
 
 test('short words count as well; of equally frequent ones the longer come first', () => {
   const text = 'to be or not to be that is the question'
-  expect(requestForms.countText!.requestsFor({ text }, undefined as never)).toMatchObject([
-    { lines: ['to be', 'or not', 'to be', 'that is', 'the question'], words: ['to', 'be', 'question', 'that', 'not'] },
-  ])
+  expect(requestForms.countText!.requestFor({ text }, undefined as never)).toMatchObject({
+    lines: ['to be', 'or not', 'to be', 'that is', 'the question'],
+    words: ['to', 'be', 'question', 'that', 'not'],
+  })
 })
 
 test.each([
@@ -18,7 +19,7 @@ test.each([
   ['letters of several bytes', 'распределённые системы '.repeat(20).trim()],
   ['a word that is too long to be counted', `${'ñ'.repeat(300)} a`],
 ])('a text with %s gives a valid request with all of the text', (_, text) => {
-  const [request] = requestForms.countText!.requestsFor({ text }, undefined)
+  const request = requestForms.countText!.requestFor({ text }, undefined)
   const { type: __, ...ask } = request as { type: 'count'; lines: string[]; words: string[] }
   expect(accepts(record(vocabulary.requests.count.ask), ask)).toBe(true)
   expect(ask.lines.join(' ')).toBe(text)

@@ -1,6 +1,7 @@
 // Two leaders sell the same seat: the scenario with which the Raft lab opens.
 
 import type { PeerId } from '../../../core/ids.ts'
+import { buySeat } from '../../../protocol-families/replicated-logs/theatre-seats.ts'
 import type { Scenario, ScriptLine } from '../../../trace/scenario.ts'
 import type { RaftLabOptions } from '../initial-logs.ts'
 import type { Raft } from '../schemas.ts'
@@ -18,8 +19,8 @@ export const twoLeaders: Scenario<Raft, RaftLabOptions> = {
     ...restartAt(149, [n2, n3, n4, n5]), // so that n1 is elected
     { atMs: 600, ask: { node: n1, request: { type: 'openSession' } } },
     { atMs: 700, ask: { node: n1, request: { type: 'openSession' } } },
-    sellSeat(800, n1, 'seat A', 'Ana', { session: 2, sequenceNumber: 1 }),
-    sellSeat(900, n1, 'seat B', 'Ben', { session: 2, sequenceNumber: 2 }),
+    sellSeat(800, n1, 'A', 'Ana', { session: 2, sequenceNumber: 1 }),
+    sellSeat(900, n1, 'B', 'Ben', { session: 2, sequenceNumber: 2 }),
     faultAt(990, {
       type: 'partition',
       groups: [
@@ -30,10 +31,10 @@ export const twoLeaders: Scenario<Raft, RaftLabOptions> = {
     // Only n4 can win the second election. These links are not cut, which would be drawn.
     faultAt(990, { type: 'loss', perMille: 1_000, from: n3, to: n5 }),
     faultAt(990, { type: 'loss', perMille: 1_000, from: n5, to: n3 }),
-    sellSeat(1_010, n1, 'seat D', 'Dan', { session: 2, sequenceNumber: 3 }),
-    sellSeat(1_200, n1, 'seat C', 'Cleo', { session: 2, sequenceNumber: 4 }),
-    sellSeat(1_700, n4, 'seat C', 'Emil', { session: 3, sequenceNumber: 1 }),
-    sellSeat(1_800, n4, 'seat E', 'Finn', { session: 3, sequenceNumber: 2 }),
+    sellSeat(1_010, n1, 'D', 'Dan', { session: 2, sequenceNumber: 3 }),
+    sellSeat(1_200, n1, 'C', 'Cleo', { session: 2, sequenceNumber: 4 }),
+    sellSeat(1_700, n4, 'C', 'Emil', { session: 3, sequenceNumber: 1 }),
+    sellSeat(1_800, n4, 'E', 'Finn', { session: 3, sequenceNumber: 2 }),
     faultAt(2_000, { type: 'heal' }),
     // So that n1 gives way before n2 has the new log.
     faultAt(2_000, { type: 'delay', lowMs: 20, highMs: 20, from: n4, to: n2 }),
@@ -81,11 +82,11 @@ export const twoLeaders: Scenario<Raft, RaftLabOptions> = {
 function sellSeat(
   atMs: number,
   node: PeerId,
-  key: string,
-  value: string,
+  seat: string,
+  buyer: string,
   place: { readonly session: number; readonly sequenceNumber: number },
 ): ScriptLine<Raft> {
-  const command = { type: 'put', key, value } as const
+  const command = buySeat(seat, buyer)
   return {
     atMs,
     ask: { node, request: { type: 'propose', ...place, lowestOutstanding: place.sequenceNumber, command } },

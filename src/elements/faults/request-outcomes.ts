@@ -1,0 +1,84 @@
+// The outcomes of the reader's latest requests, in words, in a live region beside the form.
+
+import { html, nothing, type TemplateResult } from 'lit'
+import { repeat } from 'lit/directives/repeat.js'
+import type { LabSession } from '../../lab/interactive/session.ts'
+import type { LocalizedFormatter } from '../../lab/localized-formatter.ts'
+import { isOver } from '../../lab/player-moments.ts'
+import { type LanguageCode, languageCodes } from '../../lab/texts.ts'
+import type { InspectorTexts } from '../../locales/inspector/texts.ts'
+import { requestFormsOf, type SentRequest, statusOf } from './send-request.ts'
+
+export interface OutcomeContext {
+  readonly session: LabSession
+  readonly texts: InspectorTexts
+  readonly formatter: LocalizedFormatter
+}
+
+export interface OutcomeDescription {
+  readonly type: 'waiting' | 'answered' | 'refused' | 'unknown'
+  readonly sentence: string
+}
+
+export const renderRequestOutcomes = (requests: readonly SentRequest[], context: OutcomeContext): TemplateResult =>
+  html`<div class="outcomes" role="status" aria-atomic="false">
+    ${repeat(
+      requests,
+      sent => sent,
+      sent => renderOutcome(sent, context),
+    )}
+  </div>`
+
+function renderOutcome(sent: SentRequest, context: OutcomeContext): TemplateResult | typeof nothing {
+  const description = describeOutcome(sent, context)
+  if (description === null) return nothing
+  const { formatter } = context
+  const values = Object.entries(sent.values).map(([field, value]) => formatter.value(value, field))
+  return html`<p class=${description.type}>
+    <span>${description.sentence}</span>
+    <small class="quiet">${[sent.action.node, formatter.name(sent.formName), ...values].join(' · ')}</small>
+  </p>`
+}
+
+/** Null if the request is not part of the run up to here. */
+export function describeOutcome(sent: SentRequest, context: OutcomeContext): OutcomeDescription | null {
+  const { session, texts, formatter } = context
+  const status = statusOf(sent, session)
+  const { node } = sent.action
+  switch (status?.type) {
+    case undefined:
+      return null
+    case 'waiting':
+      if (isOver(session.run) && session.isAtEnd) return { type: 'unknown', sentence: texts.noAnswer(node) }
+      return { type: 'waiting', sentence: session.isLive ? texts.waitingFor(node) : texts.waitingInSimulation(node) }
+    case 'answered':
+      return describeAnswer(sent, status.answer, context)
+    case 'refused': {
+      const advice = sent.otherLeader === null ? '' : ` ${texts.askLeader(sent.otherLeader)}`
+      return {
+        type: 'refused',
+        sentence: texts.requestRefused(node, formatter.value(status.reason, 'reason')) + advice,
+      }
+    }
+    case 'unknown': {
+      // Those of the transport have no translation.
+      const reason = formatter.has(`reason.${status.reason}`) ? formatter.value(status.reason, 'reason') : undefined
+      return { type: 'unknown', sentence: texts.noAnswer(node, reason) }
+    }
+  }
+}
+
+function describeAnswer(
+  { action, formName, values }: SentRequest,
+  answer: unknown,
+  { session, texts, formatter }: OutcomeContext,
+): OutcomeDescription {
+  const described = requestFormsOf(session)[formName]!.describeAnswer?.(answer, values)
+  if (described) {
+    const column = Math.max(0, languageCodes.indexOf(formatter.language as LanguageCode))
+    return { type: described.isNegative ? 'refused' : 'answered', sentence: described.sentence[column]! }
+  }
+  const sentence =
+    answer === undefined ? texts.requestDone(action.node) : texts.requestAnswered(action.node, formatter.value(answer))
+  return { type: 'answered', sentence }
+}
