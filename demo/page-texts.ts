@@ -14,6 +14,8 @@ export interface PageTexts {
   readonly lead: string
   readonly labs: string
   readonly labsHint: string
+  readonly consistencyModels: string
+  readonly availability: string
   readonly sharedDocuments: string
   readonly sharedDocumentsHint: string
   readonly openDocuments: string
@@ -38,6 +40,8 @@ export interface PageTexts {
   readonly openRoom: string
   readonly roomHint: string
   readonly embedDocuments: string
+  readonly realDatabases: string
+  readonly shardKey: string
   readonly embedLab: string
   readonly embedLabHint: string
   readonly howToEmbed: string
@@ -67,6 +71,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     labs: 'Todos los laboratorios',
     labsHint:
       'Cada laboratorio ejecuta un protocolo real, comprueba sus reglas en vivo y tiene variantes con errores deliberados.',
+    consistencyModels: 'Arrastra operaciones y mira qué modelos de consistencia las permiten',
+    availability: 'Calcula la disponibilidad de un sistema',
     sharedDocuments: 'Documentos compartidos',
     sharedDocumentsHint:
       'Un editor de texto y un tablero que se guardan en los navegadores de quienes los usan: sin servidor, sin cuenta, y los cambios sin conexión se combinan después.',
@@ -98,6 +104,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     openRoom: 'Abrir',
     roomHint: 'Quienes abren la misma sala ven los mismos documentos. Sin sala, se quedan en este navegador.',
     embedDocuments: 'Insertar documentos en tu página',
+    realDatabases: '¿Qué eligen las bases de datos reales?',
+    shardKey: 'Elige una clave de partición para una tienda',
     embedLab: 'Insertar un laboratorio en tu página',
     embedLabHint: 'Una etiqueta añade un laboratorio a la página de tu curso.',
     howToEmbed: 'Cómo insertar un laboratorio',
@@ -120,6 +128,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     labs: 'Todos os laboratórios',
     labsHint:
       'Cada laboratório executa um protocolo real, verifica suas regras ao vivo e tem variantes com erros propositais.',
+    consistencyModels: 'Arraste operações e veja quais modelos de consistência as permitem',
+    availability: 'Calcule a disponibilidade de um sistema',
     sharedDocuments: 'Documentos compartilhados',
     sharedDocumentsHint:
       'Um editor de texto e um quadro que ficam salvos nos navegadores de quem os usa: sem servidor, sem conta, e as alterações feitas offline são combinadas depois.',
@@ -151,6 +161,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     openRoom: 'Abrir',
     roomHint: 'Quem abre a mesma sala vê os mesmos documentos. Sem sala, eles ficam neste navegador.',
     embedDocuments: 'Incorporar documentos na sua página',
+    realDatabases: 'O que escolhem os bancos de dados reais?',
+    shardKey: 'Escolha uma chave de partição para uma loja',
     embedLab: 'Incorporar um laboratório na sua página',
     embedLabHint: 'Uma tag adiciona um laboratório à página do seu curso.',
     howToEmbed: 'Como incorporar um laboratório',

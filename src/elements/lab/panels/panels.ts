@@ -6,6 +6,7 @@ import type { PeerId } from '../../../core/ids.ts'
 import { type Challenge, isChangeAllowed } from '../../../lab/interactive/challenge.ts'
 import { PredictionQuiz } from '../../../lab/interactive/prediction-quiz.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
+import { mayCrashNodes } from '../../../lab/permitted-faults.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import { en as diagramTexts } from '../../../locales/diagrams/en.ts'
 import { loadDiagramTexts } from '../../../locales/diagrams/load-texts.ts'
@@ -36,6 +37,7 @@ import { ActionFocusController } from './action-focus-controller.ts'
 import { renderBranchTree } from './branch-tree.ts'
 import { BrokenRuleEvents } from './broken-rule-events.ts'
 import { renderChallengeList, renderCurrentChallenge } from './challenge-list.ts'
+import { type ComparingHost, followDefaultComparison } from './default-comparison.ts'
 import { renderFaultSwitch } from './fault-switch.ts'
 import { renderKeyboardShortcutsDialog } from './keyboard-shortcuts-dialog.ts'
 import { renderPredictionQuiz } from './prediction-quiz.ts'
@@ -46,12 +48,9 @@ import { renderRequestForm, type SectionName, sectionNames, showSection, viewsOf
 import { panelsStyles } from './styles.ts'
 import { renderBrokenRules, renderFullRecording, renderUndecidedRules, renderVerdict } from './verdict.ts'
 
-interface PanelsHost extends LitElement {
+interface PanelsHost extends LitElement, ComparingHost {
   /** `off` disables the keyboard shortcuts. */
   keys: string | null
-  beside: string | null
-  readonly isFollowing: boolean
-  readonly session: LabSession | null
 }
 
 /** What the panels ask the lab element to do. */
@@ -109,6 +108,7 @@ export class LabPanels {
     this.#brokenRuleEvents = new BrokenRuleEvents(host)
     host.addController(new ActionFocusController(host))
     adoptStyles(host, panelsStyles)
+    followDefaultComparison(host)
     listenForShortcuts(host, (command, session) => this.runCommand(command, session))
     host.addEventListener('swarm-live', ({ detail }) => void this.#followLiveSession(detail.session, {}))
     host.addEventListener('swarm-reconnect', () => reconnectNetwork(host.session!, () => playback.play()))
@@ -209,7 +209,7 @@ export class LabPanels {
         const isHidden = element === 'swarm-timeline' && this.#quiz?.question != null
         return html`<div class=${`surface ${element} ${isHidden ? 'invisible' : ''}`}>${render(session)}</div>`
       })}
-      ${section === 'break' ? this.#renderSetUp(shown) : nothing}
+      ${section === 'break' && (!session.isLive || mayCrashNodes(session.run)) ? this.#renderSetUp(shown) : nothing}
       ${section === 'share' ? this.#renderShare(session) : nothing}`
   }
 
