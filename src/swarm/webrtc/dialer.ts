@@ -11,7 +11,12 @@ import { TunnelPort } from '../message-ports/tunnel.ts'
 import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
 import { directRoute, type PeerRoute } from '../network-adapters/peer-route.ts'
 import { Negotiation } from './negotiation.ts'
-import { type IceOptions, isWebRtcAvailable, PreparedPeerConnection } from './prepared-peer-connection.ts'
+import {
+  createPeerConnection,
+  type IceOptions,
+  isWebRtcAvailable,
+  type PreparedPeerConnection,
+} from './prepared-peer-connection.ts'
 import {
   newSessionNumber,
   type SessionSignalingMessage,
@@ -25,7 +30,7 @@ import {
  */
 export const sessionsPerPeerMax = 6
 /**
- * A browser has 500 peer connections at most, and counts closed ones for some seconds. A page that joins again begins two
+ * A browser has 500 peer connections at most, and counts closed ones until they are collected. A page that joins again begins two
  * sessions, and a script may do so several times in a second.
  */
 export const sessionRate = { perSecond: 16, capacity: 64 } as const
@@ -122,6 +127,7 @@ export class Dialer {
     const session = newSessionNumber()
     if (route === directRoute) {
       const negotiation = this.#startNegotiation(signaling.adapter, peer, session, signal)
+      if (negotiation === null) throw new Error('this page has too many peer connections')
       void negotiation.offer()
       return await negotiation.port
     }
@@ -167,18 +173,15 @@ export class Dialer {
     const isAllowed = sessionCount < sessionsPerPeerMax && this.#sessionRate.take(from, 1, nowMs)
     const isDirect = isAllowed && message.type === 'offer' && isWebRtcAvailable() && this.#offerRate.take(1, nowMs)
     const isTunnel = isAllowed && message.type === 'openTunnel' && carriesTunnels(signaling)
-    if (!isDirect && !isTunnel) {
+    const negotiation = isDirect
+      ? this.#startNegotiation(adapter, from, message.session, AbortSignal.timeout(directDialTimeoutMs))
+      : null
+    if (negotiation === null && !isTunnel) {
       this.#countDropped()
       // Servers of third parties limit how much this peer sends, so others must not cause refusals there.
       if (carriesTunnels(signaling))
         adapter.send(from, encodeWithSchema(signalingMessage, { type: 'end', session: message.session }))
-    } else if (isDirect) {
-      const negotiation = this.#startNegotiation(
-        adapter,
-        from,
-        message.session,
-        AbortSignal.timeout(directDialTimeoutMs),
-      )
+    } else if (negotiation !== null) {
       negotiation.port.then(
         port => this.#listener?.accepted(from, directRoute, port),
         error => this.#listener?.notReached(from, error), // the dialling peer tries another route
@@ -187,11 +190,13 @@ export class Dialer {
     } else this.#listener?.accepted(from, route, this.#openTunnel(adapter, from, message.session))
   }
 
-  #startNegotiation(adapter: NetworkAdapter, peer: PeerId, session: number, signal: AbortSignal): Negotiation {
+  /** Null when the page has too many peer connections. */
+  #startNegotiation(adapter: NetworkAdapter, peer: PeerId, session: number, signal: AbortSignal): Negotiation | null {
     const { self, sign, ice } = this.#options
     const send = (message: SignalingMessage): void =>
       void adapter.send(peer, encodeWithSchema(signalingMessage, message))
-    const preparedConnection = this.#preparedConnection ?? new PreparedPeerConnection(ice)
+    const preparedConnection = this.#preparedConnection ?? createPeerConnection(ice)
+    if (preparedConnection === null) return null
     this.#preparedConnection = null
     const negotiation = new Negotiation({ self, peer, session, preparedConnection, sign, send, signal })
     const forget = this.#addSession(session, { type: 'direct', peer, negotiation })

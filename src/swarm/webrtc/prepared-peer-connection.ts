@@ -8,6 +8,10 @@ export interface IceOptions {
   readonly iceTransportPolicy?: RTCIceTransportPolicy
 }
 
+/** Of this page. */
+let createdCount = 0
+const connectionsPerCollection = 64
+
 export class PreparedPeerConnection {
   readonly connection: RTCPeerConnection
   /** Negotiated out of band with a fixed id, so that neither side has to announce it. */
@@ -17,6 +21,7 @@ export class PreparedPeerConnection {
 
   constructor(ice: IceOptions) {
     this.#ice = ice
+    if (++createdCount % connectionsPerCollection === 0) requestGarbageCollection()
     this.connection = new RTCPeerConnection(
       configurationOf(ice, typeof ice.iceServers === 'function' ? [] : ice.iceServers),
     )
@@ -38,17 +43,36 @@ export class PreparedPeerConnection {
   }
 }
 
+/**
+ * Chromium counts closed peer connections towards its limit of 500 until they are collected, which may never happen on a quiet page.
+ * A large buffer starts a collection; it takes half a millisecond, and no memory, as it is hardly written to. Measured: of 1,300 connections
+ * that are closed at once, 800 cannot be created without it, and none with it.
+ */
+function requestGarbageCollection(): void {
+  crypto.getRandomValues(new Uint8Array(new ArrayBuffer(134_217_728), 0, 1)) // used, or a minifier would remove it
+}
+
 const configurationOf = (
   { iceTransportPolicy = 'all' }: IceOptions,
   iceServers: readonly RTCIceServer[],
 ): RTCConfiguration => ({ iceServers: [...iceServers], iceTransportPolicy })
 
-/** Makes the browser start its WebRTC threads and create a certificate early. Null where WebRTC is missing. */
+/** Makes the browser start its WebRTC threads and create a certificate early. */
 export function preparePeerConnection(ice: IceOptions): PreparedPeerConnection | null {
-  if (!isWebRtcAvailable()) return null
-  const prepared = new PreparedPeerConnection(ice)
-  prepared.offer().catch(() => {}) // it was closed, or the dialler gets the same error
+  const prepared = createPeerConnection(ice)
+  prepared?.offer().catch(() => {}) // it was closed, or the dialler gets the same error
   return prepared
+}
+
+/** Null where WebRTC is missing, or the page has too many peer connections. Invalid options throw. */
+export function createPeerConnection(ice: IceOptions): PreparedPeerConnection | null {
+  if (!isWebRtcAvailable()) return null
+  try {
+    return new PreparedPeerConnection(ice)
+  } catch (error) {
+    if ((error as Error).name === 'UnknownError') return null
+    throw error
+  }
 }
 
 export const isWebRtcAvailable = (): boolean => typeof RTCPeerConnection !== 'undefined'

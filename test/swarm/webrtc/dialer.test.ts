@@ -2,7 +2,7 @@
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
-import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import type { Port } from '../../../src/swarm/message-ports/message-port.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
@@ -14,6 +14,7 @@ import {
   sessionRate,
   sessionsPerPeerMax,
 } from '../../../src/swarm/webrtc/dialer.ts'
+import { preparePeerConnection } from '../../../src/swarm/webrtc/prepared-peer-connection.ts'
 import { signalingMessage } from '../../../src/swarm/webrtc/signaling-messages.ts'
 import { eventually } from '../eventually.ts'
 
@@ -24,6 +25,14 @@ afterEach(() => {
 
 const key = await generateKeyPair()
 const [ann, bob, eve] = [peerId('ann'), peerId('bob'), peerId('eve')] as const
+
+const description = {
+  usernameFragment: 'user',
+  icePassword: 'password',
+  fingerprint: new Uint8Array(32),
+  setup: 'actpass',
+} as const
+const offer = { type: 'offer', session: 1, description, signature: new Uint8Array(64) } as const
 
 function crossing(adapter: NetworkAdapter, options: Partial<SignalingAdapter> = {}) {
   const arrivals: { peer: PeerId; route: string; port: Port }[] = []
@@ -137,18 +146,34 @@ describe('the dialer', () => {
         return () => {}
       },
     })
-    const description = {
-      usernameFragment: 'user',
-      icePassword: 'password',
-      fingerprint: new Uint8Array(32),
-      setup: 'actpass',
-    } as const
-    const offer = { type: 'offer', session: 1, description, signature: new Uint8Array(64) } as const
     const bytes = encodeWithSchema(signalingMessage, offer)
     for (let number = 0; number < 600; number++) receive(peerId(`eve ${number}`), bytes)
     receive(bob, encodeWithSchema(signalingMessage, { type: 'openTunnel', session: 1 }))
     expect(target.arrivals.map(({ peer }) => peer)).toEqual([bob])
     expect(created).toBe(offerRate.capacity)
     target.close()
+  })
+  it('declines offers, and still accepts tunnels, when the page has too many peer connections', async () => {
+    vi.stubGlobal(
+      'RTCPeerConnection',
+      class {
+        constructor() {
+          throw new DOMException('Cannot create so many PeerConnections', 'UnknownError')
+        }
+      },
+    )
+    expect(preparePeerConnection({ iceServers: [] })).toBeNull()
+    const network = new InMemoryNetwork()
+    const target = crossing(network.adapter(ann))
+    const newcomer = network.adapter(bob)
+    const received: unknown[] = []
+    newcomer.open({
+      receive: (_, bytes) => received.push(decodeOrNull(signalingMessage, bytes, 'signal')),
+      peersChanged: () => {},
+    })
+    newcomer.send(ann, encodeWithSchema(signalingMessage, offer))
+    newcomer.send(ann, encodeWithSchema(signalingMessage, { type: 'openTunnel', session: 2 }))
+    await eventually(() => received).toEqual([{ type: 'end', session: offer.session }])
+    await eventually(() => target.arrivals.map(({ route }) => route)).toEqual(['memory'])
   })
 })

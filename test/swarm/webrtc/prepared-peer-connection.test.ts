@@ -42,3 +42,11 @@ it('asks for expiring credentials once for each connection, just before it searc
     'search for candidates',
   ])
 })
+
+it('allocates a buffer that starts a garbage collection long before closed connections reach the limit of a page', () => {
+  vi.stubGlobal('RTCPeerConnection', RecordingPeerConnection)
+  const written = vi.spyOn(crypto, 'getRandomValues')
+  for (let count = 0; count < 100; count++) new PreparedPeerConnection({ iceServers: [] })
+  expect(written.mock.lastCall?.[0]?.buffer.byteLength).toBeGreaterThanOrEqual(64 * 2 ** 20)
+  written.mockRestore()
+})
