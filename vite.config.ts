@@ -61,6 +61,19 @@ const elementMetadata: Plugin = {
   },
 }
 
+/** The minifier leaves the styles of elements as they are. Lines are kept, so that source maps stay right. */
+const stylesWithoutComments: Plugin = {
+  name: 'styles-without-comments',
+  apply: 'build',
+  transform: {
+    filter: { id: /\/src\/.*\.ts$/, code: 'css`' },
+    handler: code => ({
+      code: code.replace(/\bcss`[^`]*`/g, css => css.replace(/^ +| ?\/\*.*?\*\//gm, '')),
+      map: null,
+    }),
+  },
+}
+
 /** Loads modules as they are: nothing here is preloaded, and Vite's own helper weighs half a kilobyte of the first load. */
 const plainDynamicImports: Plugin = {
   name: 'plain-dynamic-imports',
@@ -84,6 +97,7 @@ export default defineConfig({
     coursePlugin,
     siteHeaderPlugin,
     plainDynamicImports,
+    stylesWithoutComments,
     elementMetadata,
     playgroundPlugin,
     ed25519OnlyPlugin,
