@@ -2,8 +2,24 @@
 
 /** Enough for a book of a million words with its history. y-protocols has no limit, but the memory of a tab has one. */
 export const documentBytesMax = 67_108_864
-/** Of a transfer to a peer that catches up. Documents can exceed the limit by edits that were made at the same time. */
-export const transferBytesMax = 1.25 * documentBytesMax
+/** Of yjs in memory, at about 250 bytes each. A book of a million words with its history has a third of them. */
+export const documentObjectsMax = 2_000_000
+/** One for each page load in which somebody wrote. yjs visits all of them several times for each keystroke. */
+export const documentClientsMax = 50_000
+/** Top-level shared types. yjs searches them for each of their entries that it encodes. */
+export const documentRootsMax = 5000
+/** yjs nests a call for each one that a transaction deletes. */
+export const subdocumentsMax = 1000
+/**
+ * By how much a document may exceed these five limits with a new edit, with a response, and with a response while it is empty.
+ * Edits that were made at the same time add up, and a page adds its own to a document that others have filled.
+ */
+export const sizeFactors = { edit: 1, response: 1.25, firstResponse: 1.5 } as const
+export const transferBytesMax = sizeFactors.firstResponse * documentBytesMax
+/** A client and its clock take at most 16 bytes. */
+export const stateVectorBytesMax = 2 * 16 * documentClientsMax
+/** Of values and of shared types. Deeper than real documents, and far below the depth at which the call stack overflows. */
+export const nestingDepthMax = 200
 /** Unfinished transfers of all peers together: one person can be many of them. */
 export const unfinishedBytesMax = 4 * documentBytesMax
 /** An update waits this long for the edits of others that it refers to. Then its sender is asked for all of them. */
@@ -15,6 +31,8 @@ export const waitingUpdatesMax = 32
  * document for a lesson without a connection need a tenth of it.
  */
 export const comparisonsPerUpdateMax = 10_000
+/** Of values in arrays: about 50 ms. A deletion in an array of 10,000 values needs 20,000. */
+export const copiesPerUpdateMax = 5_000_000
 /** After this time without edits all peers should have the same state, and send a heartbeat to compare it. */
 export const quietPeriodMs = 1000
 /** The longest time for which continuous edits postpone a heartbeat, or a request for missing updates. */
@@ -39,7 +57,7 @@ export const syncTransferTimeoutMs = 30_000
 export const presenceIntervalMs = 50
 /** A peer that types sends one update in each frame. Above this rate its edits are requested, when it pauses. */
 export const updateRate = { perSecond: 100, capacity: 500 } as const
-/** An update with too many conflicts counts as so many. */
+/** An update counts as so many more for each `comparisonsPerUpdateMax`, and if it could not be applied completely. */
 export const conflictingUpdateCost = 20
 /** Limits the requests of one peer: each can need an encoding of the whole document, or the verification of two signatures. */
 export const syncRequestRate = { perSecond: 4, capacity: 16 } as const

@@ -21,7 +21,8 @@ import { StoredVersionHistory } from './storage/version-history.ts'
 import { AwarenessSync } from './sync/awareness.ts'
 import { DocumentSynchronizer } from './sync/synchronizer.ts'
 import { DocumentUpdates } from './sync/update-origins.ts'
-import { MalformedUpdate, validateUpdate } from './sync/update-validator.ts'
+import { MalformedUpdate } from './sync/update-scanner.ts'
+import { validateUpdate } from './sync/update-validator.ts'
 import {
   createWriterProof,
   type DocumentIdentity,

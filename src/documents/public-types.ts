@@ -28,7 +28,10 @@ export interface SharedDocument {
 }
 
 export interface DocumentStatus {
-  /** `alone`: no peer has the document open. `synced`: everything that a peer had when it was found has arrived. */
+  /**
+   * `alone`: no peer has the document open. `synced`: everything that a peer had when it was found has arrived, and no edits
+   * of a present peer were left out.
+   */
   readonly sync: 'alone' | 'syncing' | 'synced'
   /** `saved`: the present state of `doc` is on disk. `memory`: it cannot be stored, for the reason given by `trouble`. */
   readonly storage: 'opening' | 'saving' | 'saved' | 'memory'
@@ -52,7 +55,7 @@ export type DocumentTrouble =
   | { readonly is: 'storage'; readonly reason: StorageErrorReason; readonly message: string }
   /** A peer violated the protocol, and was disconnected. */
   | { readonly is: 'hostile'; readonly peer: PeerId; readonly message: string }
-  /** A peer uses a newer version of yjs, and its edits cannot be read here. */
+  /** The edits of a peer cannot be read here, usually because it uses a newer version of yjs. */
   | { readonly is: 'incompatible'; readonly peer: PeerId }
   /** With the edits of this peer, the document would be too large: some of them are missing. */
   | { readonly is: 'tooLarge'; readonly peer: PeerId }
@@ -61,7 +64,7 @@ export type DocumentTrouble =
   /** `doc` was edited in this tab, which has no write permission: the edit is not shared. */
   | { readonly is: 'unshared' }
 
-/** `damaged`: some stored updates cannot be decoded, and the others were loaded. */
+/** `damaged`: some stored updates cannot be decoded, and the others were loaded; or what was loaded cannot be encoded for peers. */
 export type StorageErrorReason = 'missing' | 'blocked' | 'full' | 'damaged' | 'failed'
 
 /** Named versions of a document, stored in this browser. */

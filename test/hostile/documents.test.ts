@@ -45,21 +45,6 @@ describe('a peer is disconnected, and the document stays unchanged, when it send
       update(fromHex('0101010084010004' + '6576696c' + '00')),
       /^update.origin: unexpected clock 0, which is not before 0/,
     ))
-  it('values nested deeper than the call stack', () => {
-    const nested = new ByteWriter()
-    nested.rawBytes(fromHex('0101010008010174'))
-    nested.varUint(1)
-    for (let depth = 0; depth < 100_000; depth++) nested.rawBytes(Uint8Array.of(117, 1)) // an array with one element
-    nested.rawBytes(Uint8Array.of(126, 0))
-    return expectDisconnected(update(nested.finish()), /^update\./)
-  })
-  it('JSON nested deeper than the call stack, which yjs could never encode again', () => {
-    const nested = new ByteWriter()
-    nested.rawBytes(fromHex('0101010005010174')) // an embedded object
-    nested.text('['.repeat(100_000) + ']'.repeat(100_000))
-    nested.varUint(0)
-    return expectDisconnected(update(nested.finish()), /^update.json: unexpected nesting deeper than 200/)
-  })
   it('an invalid state vector', () =>
     expectDisconnected({ type: 'sync', step: 'stateVector', bytes: Uint8Array.of(9, 9) }, /^state vector: /))
   it('an invalid awareness update', () =>
@@ -108,17 +93,6 @@ describe('a peer is disconnected, and the document stays unchanged, when it send
     await send(update(encodeStateAsUpdate(forged)))
     await eventually(() => member.room.peers.size).toBe(0)
     expect(member.troubles).toMatchObject([{ is: 'hostile', message: expect.stringMatching(/this participant/) }])
-    expect(encodedStateOf(member.document.doc)).toBe(before)
-  })
-})
-
-describe('a peer with a newer version of yjs', () => {
-  it('stays in the room, and the page is told once that its edits cannot be read', async () => {
-    const { member, send, before } = await joinMaliciousPeer()
-    const edit = update(Uint8Array.of(1, 1, 99, 0, 31, 1, 1, 97, 0)) // content of kind 31
-    for (const message of [edit, edit]) await send(message)
-    await eventually(() => member.troubles).toEqual([{ is: 'incompatible', peer: 'eve' }])
-    expect(member.room.peers.size).toBe(1)
     expect(encodedStateOf(member.document.doc)).toBe(before)
   })
 })

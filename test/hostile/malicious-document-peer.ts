@@ -1,8 +1,19 @@
 // A document with some text, and a malicious peer that can send any message about it.
 
+import { vi } from 'vitest'
+import { ByteWriter } from '../../src/core/byte-reader-writer.ts'
+import { fromHex } from '../../src/core/bytes.ts'
 import { peerId } from '../../src/core/ids.ts'
+import { syncMessages } from '../../src/documents/network/chunking.ts'
 import { documentsChannelName } from '../../src/documents/network/document-mux.ts'
-import { type DocumentMessage, muxedMessage, stateDigestBytesMax } from '../../src/documents/network/messages.ts'
+import {
+  type DocumentMessage,
+  muxedMessage,
+  type SyncStep,
+  stateDigestBytesMax,
+} from '../../src/documents/network/messages.ts'
+import { MemoryDatabase } from '../../src/documents/storage/in-memory-store.ts'
+import { emptyStateDigest } from '../../src/documents/sync/state-digest.ts'
 import { documentIdOf } from '../../src/documents/write-permission.ts'
 import { encodedStateOf, InMemoryRooms, insertText } from '../documents/in-memory-rooms.ts'
 import { eventually } from '../swarm/eventually.ts'
@@ -22,6 +33,52 @@ export async function joinMaliciousPeer(stateDigest: Uint8Array = heartbeat.stat
   await eventually(() => member.document.status.peerCount).toBe(1)
   return { member, send, before: encodedStateOf(member.document.doc), rooms }
 }
+
+/** With fake timers, and a member that stores the document. Nobody asks the malicious peer for edits. */
+export async function attackStoredDocument(database = new MemoryDatabase()) {
+  vi.useFakeTimers()
+  const rooms = new InMemoryRooms()
+  const options = { storage: async () => database.open() }
+  const member = rooms.join('ann', options)
+  insertText(member, 'precious')
+  const eve = rooms.room('eve')
+  const channel = eve.channel(documentsChannelName, { message: muxedMessage })
+  const post = (message: DocumentMessage) => channel.send(ann, { documentNumber: 0, message })
+  await vi.advanceTimersByTimeAsync(100)
+  await post({ ...heartbeat, stateDigest: fromHex(emptyStateDigest) })
+  const send = async (step: SyncStep, bytes: Uint8Array) => {
+    for (const message of syncMessages(step, bytes, 1)) await post(message)
+    await vi.advanceTimersByTimeAsync(10)
+  }
+  const join = async (name: string, waitMs = 100) => {
+    const newcomer = rooms.join(name)
+    await vi.advanceTimersByTimeAsync(waitMs)
+    return newcomer
+  }
+  const reload = async () => {
+    await member.document.close()
+    const reloaded = rooms.open(member.room, options)
+    await reloaded.document.loaded
+    return reloaded
+  }
+  return { member, eve, rooms, database, send, join, reload }
+}
+
+type UpdatePart = number | string | Uint8Array
+
+/** Numbers are written as variable-length integers, strings with their length, and bytes as they are. */
+export function bytesOf(...parts: readonly (UpdatePart | readonly UpdatePart[])[]): Uint8Array {
+  const writer = new ByteWriter()
+  for (const part of parts.flat()) {
+    if (typeof part === 'number') writer.varUint(part)
+    else if (typeof part === 'string') writer.text(part)
+    else writer.rawBytes(part)
+  }
+  return writer.finish()
+}
+
+export const times = (count: number, partsOf: (index: number) => readonly UpdatePart[]): UpdatePart[] =>
+  Array.from({ length: count }, (_, index) => partsOf(index)).flat()
 
 export const heartbeat = {
   type: 'heartbeat',

@@ -2,6 +2,7 @@
 
 import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
+import { documentBytesMax } from '../limits.ts'
 import type { DocumentTrouble, StorageErrorReason } from '../public-types.ts'
 import type { DocumentUpdates } from '../sync/update-origins.ts'
 import { type DocumentStore, StoreError } from './document-store.ts'
@@ -33,7 +34,10 @@ export class DocumentPersistence {
   #storeState: 'opening' | 'blocked' | 'ready' | 'failing' | 'none' = 'opening'
   #isClosed = false
   #lastErrorReason: StorageErrorReason | null = null
-  #unsaved: Uint8Array[] = []
+  /** Null if the whole document has to be written. */
+  #unsaved: Uint8Array[] | null = []
+  /** In the store after its first update, as far as this tab knows. */
+  #uncompactedBytes = 0
   /** The number of updates, and how many of them are saved. */
   #updateCount = 0
   #savedCount = 0
@@ -47,6 +51,7 @@ export class DocumentPersistence {
     this.#stopListening = options.updates.listen({
       onLocalUpdate: update => this.#onUpdate(update, 0),
       onIncomingUpdate: (update, from) => from !== null && this.#onUpdate(update, incomingUpdatesSaveDelayMs),
+      onUnreportedChange: () => this.#onUpdate(null, 0),
     })
     this.store = this.#openStore()
     this.loaded = new Promise(resolve => {
@@ -91,10 +96,11 @@ export class DocumentPersistence {
     return this.#storeState === 'ready' || this.#storeState === 'failing'
   }
 
-  #onUpdate(update: Uint8Array, withinMs: number): void {
+  #onUpdate(update: Uint8Array | null, withinMs: number): void {
     this.#updateCount++
     if (this.#storeState === 'none') return
-    this.#unsaved.push(update)
+    if (update === null || this.#storeState === 'blocked') this.#unsaved = null
+    else this.#unsaved?.push(update)
     if (this.#storeState !== 'ready') return // it is written when the store opens, or at the next attempt
     if (withinMs > 0) this.#scheduleWrite(withinMs)
     else void this.#write()
@@ -131,11 +137,12 @@ export class DocumentPersistence {
     const updates = await store.load()
     this.#applyStored(updates)
     this.#isLoaded = true
-    if (updates.length > updatesBeforeCompactionMax) void this.#compact(store)
+    this.#uncompactedBytes = updates.slice(1).reduce((sum, { length }) => sum + length, 0)
+    if (this.#needsCompaction(updates.length)) void this.#compact(store)
   }
 
   #applyStored(updates: readonly Uint8Array[]): void {
-    const { damagedCount: damaged } = this.#options.updates.applyIncoming(updates, null)
+    const damaged = this.#options.updates.applyStored(updates)
     if (damaged === 0) return
     this.#hasDamagedUpdates = true
     const message = `${damaged} of ${updates.length} updates cannot be decoded`
@@ -160,7 +167,7 @@ export class DocumentPersistence {
     try {
       if (!this.#isLoaded) await this.#loadUpdates()
       const upTo = this.#updateCount
-      const updates = this.#storeState === 'failing' ? [encodeStateAsUpdate(this.#options.updates.doc)] : this.#unsaved
+      const updates = this.#unsaved ?? [encodeStateAsUpdate(this.#options.updates.doc)]
       this.#unsaved = []
       await this.#append(updates.length === 1 ? updates[0]! : mergeUpdates(updates))
       this.#savedCount = upTo
@@ -182,18 +189,25 @@ export class DocumentPersistence {
       await this.#compact(store)
       count = await store.append(update)
     }
-    if (count > updatesBeforeCompactionMax) await this.#compact(store)
+    this.#uncompactedBytes += update.length
+    if (this.#needsCompaction(count)) await this.#compact(store)
+  }
+
+  /** A document stays small while much is written and deleted again, but its updates do not. */
+  #needsCompaction(updateCount: number): boolean {
+    return updateCount > updatesBeforeCompactionMax || this.#uncompactedBytes > documentBytesMax
   }
 
   /** A failure has no consequences: the updates stay as they are. */
   async #compact(store: DocumentStore): Promise<void> {
     if (this.#hasDamagedUpdates) return // compaction would delete the updates that cannot be decoded
+    this.#uncompactedBytes = 0
     await store.compact(compactUpdates).catch(() => {})
   }
 
   #handleWriteError(error: unknown): void {
     this.#storeState = 'failing'
-    this.#unsaved = []
+    this.#unsaved = null
     this.#scheduleWrite(storeRetryDelayMs)
     this.#reportError(error)
   }

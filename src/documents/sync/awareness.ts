@@ -15,6 +15,7 @@ import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
 import { presenceIntervalMs } from '../limits.ts'
 import { awarenessBytesMax, type DocumentMessage } from '../network/messages.ts'
+import { throwLater } from './update-origins.ts'
 
 export interface AwarenessSyncOptions {
   readonly doc: Doc
@@ -78,18 +79,23 @@ export class AwarenessSync {
   }
 
   #applyRemoteState(from: PeerId, bytes: Uint8Array): void {
+    let client: number
     try {
-      const client = readClientId(bytes)
-      if (this.#belongsToAnotherPeer(client, from)) return // a peer may only report its own presence
-      const previous = this.#clientIds.get(from)
-      const isReloaded = previous !== undefined && previous !== client
+      client = readClientId(bytes)
+    } catch (error) {
+      return this.#options.onHostilePeer(from, `awareness: ${(error as Error).message}`)
+    }
+    if (this.#belongsToAnotherPeer(client, from)) return // a peer may only report its own presence
+    const previous = this.#clientIds.get(from)
+    const isReloaded = previous !== undefined && previous !== client
+    try {
       if (isReloaded) this.handlePeerLeft(from) // before its disconnection was noticed
       applyAwarenessUpdate(this.awareness, bytes, from)
-      this.#clientIds.set(from, client)
-      if (isReloaded) this.sendOwnStateTo(from) // after the reload it lacks the state of this peer
     } catch (error) {
-      this.#options.onHostilePeer(from, `awareness: ${(error as Error).message}`)
+      throwLater(error) // thrown by a listener in the page, which may have read the state of another peer
     }
+    this.#clientIds.set(from, client)
+    if (isReloaded) this.sendOwnStateTo(from) // after the reload it lacks the state of this peer
   }
 
   #belongsToAnotherPeer(client: number, peer: PeerId): boolean {

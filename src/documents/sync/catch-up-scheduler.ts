@@ -52,9 +52,14 @@ export class CatchUpScheduler {
     this.#options = options
   }
 
-  /** Whether everything that one peer had when it was found has arrived, or no peer has anything to request. */
+  /**
+   * Whether everything that one peer had when it was found has arrived, or no peer has anything else. Never while the edits of a
+   * peer are known to be left out.
+   */
   get isSynced(): boolean {
-    return [...this.#options.peerStates.values()].some(({ hasSynced }) => hasSynced) || this.#nextSource() === null
+    const peerStates = [...this.#options.peerStates.values()]
+    if (peerStates.some(peer => (peer.isUnmergeable || peer.isResponseIncomplete) && this.#differs(peer))) return false
+    return peerStates.some(({ hasSynced }) => hasSynced) || !peerStates.some(peer => this.#differs(peer))
   }
 
   /**
@@ -71,8 +76,10 @@ export class CatchUpScheduler {
 
   /** To be called when a peer sent its state digest, or an update that depends on missing ones. */
   compareState(peerState: PeerSyncState, isReply = false): void {
-    if (peerState.stateDigest === this.#options.ownStateDigest()) peerState.hasSynced = true
-    else if (peerState.id === this.#earlyRequestPeer && isReply && peerState.mayWrite)
+    if (peerState.stateDigest === this.#options.ownStateDigest()) {
+      peerState.hasSynced = true
+      peerState.isResponseIncomplete = false
+    } else if (peerState.id === this.#earlyRequestPeer && isReply && peerState.mayWrite)
       this.#expectResponse(peerState) // it already has the request
     else this.#scheduleCheck()
     if (peerState.id === this.#earlyRequestPeer) this.#earlyRequestPeer = null
@@ -83,12 +90,20 @@ export class CatchUpScheduler {
     if (this.#pendingRequest?.peerState === peerState) this.#startResponseTimeout()
   }
 
-  handleResponse(peerState: PeerSyncState): void {
-    if (this.#pendingRequest?.peerState !== peerState) return // timed out, or never requested
-    peerState.stateDigest ??= this.#options.ownStateDigest()
-    peerState.hasSynced = true
-    peerState.isUnresponsive = false
-    this.#finishRequest(peerState)
+  /** The rest of an incomplete response is requested again. */
+  handleResponse(peerState: PeerSyncState, isComplete: boolean): void {
+    peerState.isResponseIncomplete = !isComplete
+    if (this.#pendingRequest?.peerState === peerState) {
+      peerState.isUnresponsive = false
+      if (isComplete) {
+        peerState.stateDigest ??= this.#options.ownStateDigest()
+        peerState.hasSynced = true
+      }
+      this.#finishRequest(peerState)
+    }
+    if (isComplete) return
+    peerState.fetchedStateDigest = null
+    this.compareState(peerState)
   }
 
   handlePeerLeft(peerState: PeerSyncState): void {
@@ -177,15 +192,11 @@ export class CatchUpScheduler {
    * nearest.
    */
   #nextSource(): PeerSyncState | null {
-    const { ownStateDigest, peers: peersInRoom } = this.#options
-    const peers = peersInRoom()
     const others = [...this.#options.peerStates.values()].filter(
-      ({ id, mayWrite, isUnmergeable, stateDigest, fetchedStateDigest }) =>
-        mayWrite &&
-        !isUnmergeable &&
-        peers.has(id) &&
-        stateDigest !== emptyStateDigest &&
-        (stateDigest === null || (stateDigest !== fetchedStateDigest && stateDigest !== ownStateDigest())), // the own digest last: it is expensive
+      peer =>
+        !peer.isUnmergeable &&
+        (peer.stateDigest === null || peer.stateDigest !== peer.fetchedStateDigest) &&
+        this.#differs(peer),
     )
     const responsive = others.filter(({ isUnresponsive }) => !isUnresponsive)
     const sources = responsive.length > 0 ? responsive : others
@@ -196,6 +207,13 @@ export class CatchUpScheduler {
     }
     const nearest = this.#nearestOf(sources.map(({ id }) => id))
     return nearest === null ? null : this.#options.peerStates.get(nearest)!
+  }
+
+  /** Whether it is a reachable writer that may have edits which are missing here. */
+  #differs({ id, mayWrite, stateDigest }: PeerSyncState): boolean {
+    const { peers, ownStateDigest } = this.#options
+    if (!mayWrite || !peers().has(id) || stateDigest === emptyStateDigest) return false
+    return stateDigest === null || stateDigest !== ownStateDigest() // the own digest last: it is expensive
   }
 
   #nearestOf(ids: readonly PeerId[]): PeerId | null {

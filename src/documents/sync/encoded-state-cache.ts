@@ -2,7 +2,8 @@
 // document.
 
 import { Doc, encodeStateAsUpdate, encodeStateVector } from 'yjs'
-import { toHex } from '../../core/bytes.ts'
+import { compareBytes, toHex } from '../../core/bytes.ts'
+import { structCountOf } from './document-size.ts'
 import { stateDigestOf } from './state-digest.ts'
 
 /**
@@ -12,7 +13,7 @@ import { stateDigestOf } from './state-digest.ts'
 const itemsPerMillisecondMax = 1000
 const largeDocumentItems = 10_000
 
-const emptyStateVector = toHex(encodeStateVector(new Doc()))
+const emptyStateVector = encodeStateVector(new Doc())
 
 export class EncodedStateCache {
   readonly #doc: Doc
@@ -20,7 +21,7 @@ export class EncodedStateCache {
   #digest: { readonly bytes: Uint8Array; readonly hex: string } | null = null
   #isDigestStale = false
   #digestKeptUntilMs = 0
-  #diff: { readonly stateVector: string; readonly update: Uint8Array } | null = null
+  #diff: { readonly stateVector: Uint8Array; readonly update: Uint8Array } | null = null
   #isEmpty = true
 
   constructor(doc: Doc, now: () => number) {
@@ -33,7 +34,7 @@ export class EncodedStateCache {
       const bytes = stateDigestOf(this.#doc)
       this.#digest = { bytes, hex: toHex(bytes) }
       this.#isDigestStale = false
-      const items = [...this.#doc.store.clients.values()].reduce((sum, { length }) => sum + length, 0)
+      const items = structCountOf(this.#doc)
       this.#digestKeptUntilMs = items < largeDocumentItems ? 0 : this.#now() + items / itemsPerMillisecondMax
     }
     return this.#digest
@@ -41,19 +42,29 @@ export class EncodedStateCache {
 
   /** The update for a peer with this state vector. Peers that join one after the other all request the same. */
   diffFor(stateVector: Uint8Array): Uint8Array {
-    const key = toHex(stateVector)
-    if (this.#diff?.stateVector !== key)
-      this.#diff = { stateVector: key, update: encodeStateAsUpdate(this.#doc, stateVector) }
+    if (this.#diff === null || compareBytes(this.#diff.stateVector, stateVector) !== 0)
+      this.#diff = { stateVector, update: encodeWithoutWaitingEdits(this.#doc, stateVector) }
     return this.#diff.update
   }
 
-  /** To be called after each update of the document. */
-  handleUpdate(update: Uint8Array): void {
+  /** To be called after each change of the document, with its update if there is one. */
+  handleUpdate(update: Uint8Array | null): void {
     const { pendingStructs, pendingDs } = this.#doc.store
     // The first update is the whole document: a peer without any state can get it as it is, without another encoding.
-    const isWholeDocument = this.#isEmpty && pendingStructs === null && pendingDs === null
+    const isWholeDocument = update !== null && this.#isEmpty && pendingStructs === null && pendingDs === null
     this.#isEmpty = false
     this.#diff = isWholeDocument ? { stateVector: emptyStateVector, update } : null
     this.#isDigestStale = true
+  }
+}
+
+/** Stored or imported edits can wait for earlier ones. A peer would refuse the whole response for them. */
+function encodeWithoutWaitingEdits(doc: Doc, stateVector: Uint8Array): Uint8Array {
+  const { pendingStructs, pendingDs } = doc.store
+  Object.assign(doc.store, { pendingStructs: null, pendingDs: null })
+  try {
+    return encodeStateAsUpdate(doc, stateVector)
+  } finally {
+    Object.assign(doc.store, { pendingStructs, pendingDs })
   }
 }

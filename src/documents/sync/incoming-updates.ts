@@ -5,9 +5,9 @@ import type { PeerId } from '../../core/ids.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
+  comparisonsPerUpdateMax,
   conflictingUpdateCost,
-  documentBytesMax,
-  transferBytesMax,
+  sizeFactors,
   transitTimeoutMs,
   updateRate,
   waitingUpdatesMax,
@@ -15,7 +15,8 @@ import {
 import type { SyncStep } from '../network/messages.ts'
 import { DocumentSize } from './document-size.ts'
 import type { DocumentUpdates } from './update-origins.ts'
-import { UnsupportedUpdate, type UpdateReferences, validateUpdate } from './update-validator.ts'
+import { OversizedUpdate, UnsupportedUpdate } from './update-scanner.ts'
+import { type UpdateSummary, validateUpdate } from './update-validator.ts'
 
 export interface IncomingUpdatesOptions {
   readonly updates: DocumentUpdates
@@ -24,15 +25,18 @@ export interface IncomingUpdatesOptions {
   readonly now: () => number
   /** Edits to which an update of this peer refers did not arrive in time. */
   readonly onMissing: (peer: PeerId) => void
-  /** The edits of the peer cannot be added: it uses a newer version of yjs, or the document would be too large. */
+  /** The edits of the peer cannot be added: they cannot be read, or the document would be too large. */
   readonly onUnmergeable: (peer: PeerId, reason: 'incompatible' | 'tooLarge') => void
   readonly onHostilePeer: (peer: PeerId, reason: string) => void
 }
 
-interface WaitingUpdate {
+interface ReceivedUpdate {
   readonly from: PeerId
   readonly update: Uint8Array
-  readonly references: UpdateReferences
+  readonly summary: UpdateSummary
+}
+
+interface WaitingUpdate extends ReceivedUpdate {
   readonly cancelTimeout: () => void
 }
 
@@ -48,7 +52,11 @@ export class IncomingUpdates {
     const size = new DocumentSize(options.updates.doc)
     const add = (update: Uint8Array) => size.add(update)
     this.#size = size
-    this.#stopListening = options.updates.listen({ onLocalUpdate: add, onIncomingUpdate: add })
+    this.#stopListening = options.updates.listen({
+      onLocalUpdate: add,
+      onIncomingUpdate: add,
+      onUnreportedChange: () => size.count(),
+    })
   }
 
   /**
@@ -56,29 +64,29 @@ export class IncomingUpdates {
    * fault of others.
    */
   receive(from: PeerId, step: SyncStep, update: Uint8Array): boolean {
-    const { updates, now, onUnmergeable, onHostilePeer } = this.#options
+    const { updates, now, onHostilePeer } = this.#options
     if (!this.#rate.take(from, 1, now())) return true
-    try {
-      const references = validateUpdate(update)
-      if (step === 'missing') return this.#apply(from, update, transferBytesMax)
-      if (references.clients.some(client => this.#isOfAnotherPeer(client, from))) return true
-      if (!references.clients.includes(updates.doc.clientID))
-        return updates.canApply(references) ? this.#apply(from, update) : this.#wait({ from, update, references })
-      onHostilePeer(from, 'update: a new edit in the name of this participant')
-    } catch (error) {
-      if (error instanceof UnsupportedUpdate) onUnmergeable(from, 'incompatible')
-      else onHostilePeer(from, (error as Error).message)
+    const summary = this.#validate(from, step, update)
+    if (summary === null) return false
+    const received = { from, update, summary }
+    if (step === 'missing') {
+      const factor = updates.doc.store.clients.size === 0 ? sizeFactors.firstResponse : sizeFactors.response
+      return !updates.canApply(summary) || this.#apply(received, factor)
     }
+    if (summary.clients.some(client => this.#isOfAnotherPeer(client, from))) return true
+    if (!summary.clients.includes(updates.doc.clientID))
+      return updates.canApply(summary) ? this.#apply(received) : this.#wait(received)
+    onHostilePeer(from, 'update: a new edit in the name of this participant')
     return false
   }
 
   /** To be called after each incoming update, but not while yjs reports a local one. */
   applyWaiting(): void {
     for (const waiting of this.#waiting) {
-      if (!this.#options.updates.canApply(waiting.references)) continue
+      if (!this.#options.updates.canApply(waiting.summary)) continue
       waiting.cancelTimeout()
       this.#waiting.delete(waiting)
-      if (this.#apply(waiting.from, waiting.update)) this.#options.onMissing(waiting.from)
+      if (this.#apply(waiting)) this.#options.onMissing(waiting.from)
     }
   }
 
@@ -88,19 +96,32 @@ export class IncomingUpdates {
     this.#waiting.clear()
   }
 
-  #apply(from: PeerId, update: Uint8Array, bytesMax = documentBytesMax): boolean {
-    const { updates, now, onHostilePeer, onUnmergeable } = this.#options
-    if (this.#size.wouldExceed(bytesMax, update)) {
+  /** Only a peer's own edit that yjs cannot have written is hostile. A response contains those of others. */
+  #validate(from: PeerId, step: SyncStep, update: Uint8Array): UpdateSummary | null {
+    const { onUnmergeable, onHostilePeer } = this.#options
+    try {
+      return validateUpdate(update)
+    } catch (error) {
+      if (error instanceof OversizedUpdate) onUnmergeable(from, 'tooLarge')
+      else if (error instanceof UnsupportedUpdate || step === 'missing') onUnmergeable(from, 'incompatible')
+      else onHostilePeer(from, (error as Error).message)
+      return null
+    }
+  }
+
+  #apply({ from, update, summary }: ReceivedUpdate, sizeFactor: number = sizeFactors.edit): boolean {
+    const { updates, now, onUnmergeable } = this.#options
+    if (this.#size.wouldExceed(summary, sizeFactor)) {
       onUnmergeable(from, 'tooLarge') // not hostile: somebody else may have filled the document
       return false
     }
-    const { damagedCount, isComplete } = updates.applyIncoming([update], from)
-    if (damagedCount > 0) onHostilePeer(from, 'update: it cannot be applied')
-    else if (!isComplete) this.#rate.overdraw(from, conflictingUpdateCost, now())
+    const { isComplete, comparisons } = updates.applyRemote(update, from)
+    const excess = Math.max(isComplete ? 0 : 1, Math.floor(comparisons / comparisonsPerUpdateMax))
+    this.#rate.overdraw(from, excess * conflictingUpdateCost, now())
     return !isComplete
   }
 
-  #wait(waiting: Omit<WaitingUpdate, 'cancelTimeout'>): boolean {
+  #wait(waiting: ReceivedUpdate): boolean {
     const { from } = waiting
     if ([...this.#waiting].filter(other => other.from === from).length === waitingUpdatesMax) return true
     const cancelTimeout = startTimeout(transitTimeoutMs, () => {

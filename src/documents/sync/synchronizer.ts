@@ -7,7 +7,14 @@ import type { PeerId } from '../../core/ids.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { largestAbove } from '../../swarm/limits/shared-memory-limit.ts'
-import { documentHeartbeatIntervalMs, missedHeartbeatsMax, syncRequestRate, unfinishedBytesMax } from '../limits.ts'
+import {
+  documentHeartbeatIntervalMs,
+  missedHeartbeatsMax,
+  stateVectorBytesMax,
+  syncRequestRate,
+  transferBytesMax,
+  unfinishedBytesMax,
+} from '../limits.ts'
 import { type ChunkMessage, syncMessages } from '../network/chunking.ts'
 import type { DocumentChannel, DocumentRoomPeers } from '../network/document-mux.ts'
 import type { DocumentMessage, SyncStep, WriterProof } from '../network/messages.ts'
@@ -17,6 +24,7 @@ import { EncodedStateCache } from './encoded-state-cache.ts'
 import { IncomingUpdates } from './incoming-updates.ts'
 import { PeerSyncState } from './peer-state.ts'
 import { QuietPeriod } from './quiet-period.ts'
+import { SyncResponder } from './sync-responder.ts'
 import { UpdateBatcher } from './update-batcher.ts'
 import type { DocumentUpdates } from './update-origins.ts'
 
@@ -51,8 +59,7 @@ export class DocumentSynchronizer {
   readonly #catchUp: CatchUpScheduler
   readonly #batcher: UpdateBatcher
   readonly #requestRate = new RateLimiter<PeerId>(syncRequestRate)
-  /** Size of the response that each peer is reading. */
-  readonly #unreadBytes = new Map<PeerId, number>()
+  readonly #responder: SyncResponder
   readonly #incoming: IncomingUpdates
   readonly #quietPeriod: QuietPeriod
   readonly #unsubscribes: (() => void)[] = []
@@ -62,7 +69,7 @@ export class DocumentSynchronizer {
 
   constructor(options: DocumentSynchronizerOptions) {
     this.#options = options
-    const { updates, channel, now, peers, peerOfClient, onStatusChange, onHostilePeer } = options
+    const { updates, channel, now, peers, peerOfClient, onStatusChange, onTrouble, onHostilePeer } = options
     this.#doc = updates.doc
     this.#encodedState = new EncodedStateCache(updates.doc, now)
     this.#incoming = new IncomingUpdates({
@@ -71,6 +78,13 @@ export class DocumentSynchronizer {
       now,
       onMissing: peer => this.#requestEdits(peer),
       onUnmergeable: (peer, reason) => this.#ignoreUnmergeable(peer, reason),
+      onHostilePeer,
+    })
+    this.#responder = new SyncResponder({
+      encodedState: this.#encodedState,
+      send: (to, missing) =>
+        channel.send(to.id, this.#whileConnected(to, syncMessages('missing', missing, this.#transferCount++))),
+      onTrouble,
       onHostilePeer,
     })
     this.#batcher = new UpdateBatcher({
@@ -98,6 +112,7 @@ export class DocumentSynchronizer {
           this.#onUpdate(update)
           this.#incoming.applyWaiting()
         },
+        onUnreportedChange: () => this.#onUpdate(null), // peers request it after the next heartbeat
       }),
       startInterval(documentHeartbeatIntervalMs, () => this.#onHeartbeatTimer()),
     )
@@ -198,6 +213,10 @@ export class DocumentSynchronizer {
   }
 
   #handleChunk(peerState: PeerSyncState, chunk: ChunkMessage): void {
+    // Neither is hostile: the size of the sender's document depends on others.
+    if (chunk.step === 'stateVector' && chunk.size > stateVectorBytesMax) return
+    if (chunk.step === 'missing' && chunk.size > transferBytesMax && peerState.mayWrite)
+      return this.#ignoreUnmergeable(peerState.id, 'tooLarge')
     const result = peerState.chunkReassembler.add(chunk)
     if (result.type === 'malformed') return this.#options.onHostilePeer(peerState.id, result.reason)
     const reassemblers = [...this.peerStates.values()].map(({ chunkReassembler }) => chunkReassembler)
@@ -210,8 +229,8 @@ export class DocumentSynchronizer {
   #applyRemoteUpdate(peerState: PeerSyncState, step: SyncStep, update: Uint8Array): void {
     if (!peerState.mayWrite) return this.#denyWrite(peerState)
     const isMissingEdits = this.#incoming.receive(peerState.id, step, update)
-    if (step === 'missing') this.#catchUp.handleResponse(peerState)
-    if (isMissingEdits) this.#requestEdits(peerState.id)
+    if (step === 'missing') this.#catchUp.handleResponse(peerState, !isMissingEdits)
+    else if (isMissingEdits) this.#requestEdits(peerState.id)
     this.#options.onStatusChange()
   }
 
@@ -228,6 +247,7 @@ export class DocumentSynchronizer {
     peerState.isUnmergeable = true
     this.#catchUp.handlePeerLeft(peerState)
     this.#options.onTrouble({ is: reason, peer })
+    this.#options.onStatusChange()
   }
 
   #denyWrite(peerState: PeerSyncState): void {
@@ -238,23 +258,10 @@ export class DocumentSynchronizer {
   }
 
   #answerSyncRequest(peerState: PeerSyncState, stateVector: Uint8Array): void {
-    const { now, channel, onHostilePeer, canWrite } = this.#options
+    const { now, onHostilePeer, canWrite } = this.#options
     if (!canWrite) return // the peer would not accept it
-    if (!this.#requestRate.take(peerState.id, 1, now()))
-      return onHostilePeer(peerState.id, 'too many requests for the document')
-    let missing: Uint8Array
-    try {
-      missing = this.#encodedState.diffFor(stateVector)
-    } catch (error) {
-      return onHostilePeer(peerState.id, `state vector: ${(error as Error).message}`)
-    }
-    const unreadBytes = [...this.#unreadBytes.values()].reduce((sum, bytes) => sum + bytes, missing.length)
-    if (this.#unreadBytes.has(peerState.id) || unreadBytes > unfinishedBytesMax) return // it asks others, or again later
-    this.#unreadBytes.set(peerState.id, missing.length)
-    const messages = syncMessages('missing', missing, this.#transferCount++)
-    void channel
-      .send(peerState.id, this.#whileConnected(peerState, messages))
-      .finally(() => this.#unreadBytes.delete(peerState.id))
+    if (this.#requestRate.take(peerState.id, 1, now())) this.#responder.respond(peerState, stateVector)
+    else onHostilePeer(peerState.id, 'too many requests for the document')
   }
 
   *#whileConnected(peerState: PeerSyncState, messages: Iterable<DocumentMessage>): Generator<DocumentMessage> {
@@ -276,19 +283,13 @@ export class DocumentSynchronizer {
     if (isOwn) this.#batcher.push(update)
   }
 
-  #onUpdate(update: Uint8Array): void {
+  #onUpdate(update: Uint8Array | null): void {
     this.#encodedState.handleUpdate(update)
     this.#quietPeriod.handleUpdate()
   }
 
   #heartbeat(expectsReply: boolean): HeartbeatMessage {
-    const { documentId, writerProof } = this.#options
-    return {
-      type: 'heartbeat',
-      document: documentId,
-      stateDigest: this.#encodedState.digest.bytes,
-      expectsReply,
-      writerProof,
-    }
+    const { documentId: document, writerProof } = this.#options
+    return { type: 'heartbeat', document, stateDigest: this.#encodedState.digest.bytes, expectsReply, writerProof }
   }
 }

@@ -1,9 +1,9 @@
 // The updates of one document by origin: made locally, received from a peer, or loaded from storage.
 
-import { applyUpdate, type Doc, encodeStateAsUpdate, encodeStateVector, getState, type Transaction } from 'yjs'
+import { applyUpdate, type Doc, getState, type Transaction } from 'yjs'
 import type { PeerId } from '../../core/ids.ts'
-import { applyUpdateWithLimit, TooManyConflicts } from './conflict-limit.ts'
-import type { UpdateReferences } from './update-validator.ts'
+import { applyGuarded, type IntegrationResult } from './guarded-integration.ts'
+import type { UpdateSummary } from './update-validator.ts'
 
 /** The yjs transaction origin of updates that were not made locally. */
 export class IncomingOrigin {
@@ -18,25 +18,23 @@ export class IncomingOrigin {
 export interface UpdateListener {
   onLocalUpdate(update: Uint8Array): void
   onIncomingUpdate(update: Uint8Array, from: PeerId | null): void
-}
-
-export interface IncomingResult {
-  /** The number of updates that cannot be decoded. */
-  readonly damagedCount: number
-  /** False if something was left out, which has to be requested later. */
-  readonly isComplete: boolean
+  /** yjs did not finish a transaction: the document may have changed in any way, without an update. */
+  onUnreportedChange?(): void
 }
 
 export class DocumentUpdates {
   readonly doc: Doc
   readonly #listeners = new Set<UpdateListener>()
-  /** Of the last incoming transaction, if it changed the document. */
-  #stateBefore: Map<number, number> | null = null
+  /** What is reported for the incoming transaction, if that needs no encoding by yjs. */
+  #verbatim: readonly Uint8Array[] | null = null
+  /** Of the incoming transaction. Empty unless it changed the document. */
+  #applied: readonly Uint8Array[] = []
 
   constructor(doc: Doc) {
     this.doc = doc
     doc.on('update', this.#onUpdate)
     doc.on('afterTransactionCleanup', this.#beforeUpdateEvent)
+    doc.on('beforeAllTransactions', this.#watchTransactions)
   }
 
   listen(listener: UpdateListener): () => void {
@@ -45,76 +43,99 @@ export class DocumentUpdates {
   }
 
   /** Whether the document contains all edits that the update refers to. */
-  canApply({ requiredClocks }: UpdateReferences): boolean {
+  canApply({ requiredClocks }: UpdateSummary): boolean {
     return [...requiredClocks].every(([client, clock]) => getState(this.doc.store, client) >= clock)
   }
 
-  /** Applies updates from elsewhere in one transaction. */
-  applyIncoming(updates: readonly Uint8Array[], from: PeerId | null): IncomingResult {
-    if (updates.length === 0) return { damagedCount: 0, isComplete: true }
+  /** Applies them in one transaction and without limits. Returns the number of those that cannot be decoded. */
+  applyStored(updates: readonly Uint8Array[]): number {
+    if (updates.length === 0) return 0
     let damagedCount = 0
-    let isComplete = true
-    const apply = (update: Uint8Array) => {
-      try {
-        if (from === null) applyUpdate(this.doc, update)
-        else applyUpdateWithLimit(this.doc, update)
-      } catch (error) {
-        if (error instanceof TooManyConflicts) isComplete = false
-        else damagedCount++
+    this.#transact(null, () => {
+      this.#verbatim = updates
+      for (const update of updates) {
+        try {
+          applyUpdate(this.doc, update)
+        } catch {
+          damagedCount++
+        }
       }
-    }
-    this.#stateBefore = null
-    try {
-      this.doc.transact(() => updates.forEach(apply), new IncomingOrigin(from))
-    } catch (error) {
-      queueMicrotask(() => {
-        throw error // thrown by an observer in the page; the update was applied
-      })
-    }
-    if (from !== null && this.#dropWaitingEdits()) isComplete = false
-    // Stored updates that wait for earlier ones are not part of the document yet, and no later event will contain them.
-    if (this.#stateBefore !== null || this.doc.store.pendingStructs !== null) {
-      const applied = isComplete
-        ? updates
-        : [encodeStateAsUpdate(this.doc, encodeStateVector(this.#stateBefore ?? this.doc))]
-      for (const { onIncomingUpdate } of [...this.#listeners])
-        for (const update of applied) onIncomingUpdate(update, from)
-    }
-    return { damagedCount, isComplete }
+      // Updates that wait for earlier ones are not part of the document yet, and no later event will contain them.
+      if (this.doc.store.pendingStructs !== null) this.#applied = updates
+    })
+    return damagedCount
   }
 
   /**
-   * yjs would merge waiting edits with each further update, and apply waiting deletions to whatever somebody writes later.
+   * Listeners get what the update has changed, and not its bytes: stored updates are loaded without limits, so they must not contain
+   * what was left out here, or ignored as known. Only an update that is the whole document is reported as it is.
    */
-  #dropWaitingEdits(): boolean {
+  applyRemote(update: Uint8Array, from: PeerId): IntegrationResult {
     const { store } = this.doc
-    const hasWaiting = store.pendingStructs !== null || store.pendingDs !== null
-    store.pendingStructs = null
-    store.pendingDs = null
-    return hasWaiting
+    const wasEmpty = store.clients.size === 0 && store.pendingStructs === null && store.pendingDs === null
+    let result: IntegrationResult = { isComplete: false, isAltered: false, comparisons: 0 }
+    this.#transact(from, () => {
+      result = applyGuarded(this.doc, update)
+      if (wasEmpty && result.isComplete && !result.isAltered) this.#verbatim = [update]
+      // yjs would merge waiting edits with each further update, and apply waiting deletions to whatever somebody writes later.
+      store.pendingStructs = null
+      store.pendingDs = null
+    })
+    return result
   }
 
   close(): void {
     this.doc.off('update', this.#onUpdate)
     this.doc.off('afterTransactionCleanup', this.#beforeUpdateEvent)
+    this.doc.off('beforeAllTransactions', this.#watchTransactions)
   }
 
-  readonly #onUpdate = (update: Uint8Array): void => {
-    for (const { onLocalUpdate } of [...this.#listeners]) onLocalUpdate(update)
+  #transact(from: PeerId | null, apply: () => void): void {
+    try {
+      this.doc.transact(apply, new IncomingOrigin(from))
+    } catch (error) {
+      throwLater(error) // thrown by an observer in the page, or by the cleanup of yjs; the update was applied
+    }
+    const applied = this.#applied
+    this.#applied = []
+    this.#verbatim = null
+    for (const { onIncomingUpdate } of [...this.#listeners])
+      for (const update of applied) onIncomingUpdate(update, from)
+  }
+
+  readonly #onUpdate = (update: Uint8Array, origin: unknown): void => {
+    if (origin instanceof IncomingOrigin) this.#applied = [update]
+    else for (const { onLocalUpdate } of [...this.#listeners]) onLocalUpdate(update)
   }
 
   /**
-   * Called just before yjs encodes a transaction for its `update` listeners. Incoming updates are encoded already, and doing
-   * it again would take a third of the loading time of a large document, so the listener is removed for them. Edits that
-   * observers make in response are transactions of their own, and are reported.
+   * Called just before yjs encodes a transaction for its `update` listeners. That would take a third of the loading time of a large
+   * document, so the listener is removed if the encoding exists. Edits that observers make in response are transactions of their
+   * own, and are reported.
    */
   readonly #beforeUpdateEvent = (transaction: Transaction): void => {
-    if (!(transaction.origin instanceof IncomingOrigin)) return void this.doc.on('update', this.#onUpdate)
+    if (!(transaction.origin instanceof IncomingOrigin) || this.#verbatim === null)
+      return void this.doc.on('update', this.#onUpdate)
     this.doc.off('update', this.#onUpdate)
-    if (hasContent(transaction)) this.#stateBefore ??= transaction.beforeState
+    if (hasContent(transaction)) this.#applied = this.#verbatim
   }
+
+  /** After an error in the cleanup of a transaction, yjs would queue all later ones behind it, and never report a change again. */
+  readonly #watchTransactions = (): void =>
+    queueMicrotask(() => {
+      if (this.doc._transactionCleanups.length === 0) return
+      this.doc._transactionCleanups = []
+      for (const { onUnreportedChange } of [...this.#listeners]) onUnreportedChange?.()
+    })
 }
 
 function hasContent({ deleteSet, beforeState, afterState }: Transaction): boolean {
   return deleteSet.clients.size > 0 || [...afterState].some(([client, clock]) => beforeState.get(client) !== clock)
+}
+
+/** Shows an error of the page in the console, without interrupting the caller. */
+export function throwLater(error: unknown): void {
+  queueMicrotask(() => {
+    throw error
+  })
 }

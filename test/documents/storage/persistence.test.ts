@@ -15,7 +15,7 @@ import {
   storeRetryDelayMs,
   updatesBeforeCompactionMax,
 } from '../../../src/documents/storage/persistence.ts'
-import { MalformedUpdate } from '../../../src/documents/sync/update-validator.ts'
+import { MalformedUpdate } from '../../../src/documents/sync/update-scanner.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { Room } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../../swarm/eventually.ts'

@@ -380,7 +380,7 @@ function updateOfClients(count: number): Uint8Array {
   const update = new ByteWriter()
   update.varUint(count)
   for (let client = 0; client < count; client++)
-    for (const number of [1, 2 ** 48 + client, 0, 0, 1]) update.varUint(number)
+    for (const number of [1, 2 ** 48 - client, 0, 0, 1]) update.varUint(number)
   update.varUint(0)
   return update.finish()
 }

@@ -14,7 +14,8 @@ import {
   Text as YText,
 } from 'yjs'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
-import { MalformedUpdate, validateUpdate } from '../../../src/documents/sync/update-validator.ts'
+import { MalformedUpdate } from '../../../src/documents/sync/update-scanner.ts'
+import { validateUpdate } from '../../../src/documents/sync/update-validator.ts'
 import { updatesOfTyping } from '../storage/document-store.acceptance.ts'
 
 describe('the validator', () => {

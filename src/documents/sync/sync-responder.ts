@@ -1,0 +1,49 @@
+// Answers requests for the document: each peer is sent one response at a time.
+
+import { decodeStateVector } from 'yjs'
+import type { PeerId } from '../../core/ids.ts'
+import { unfinishedBytesMax } from '../limits.ts'
+import type { DocumentTrouble } from '../public-types.ts'
+import type { EncodedStateCache } from './encoded-state-cache.ts'
+import type { PeerSyncState } from './peer-state.ts'
+
+export interface SyncResponderOptions {
+  readonly encodedState: EncodedStateCache
+  /** Resolves when the peer has read it. */
+  readonly send: (peerState: PeerSyncState, missing: Uint8Array) => Promise<void>
+  readonly onTrouble: (trouble: DocumentTrouble) => void
+  readonly onHostilePeer: (peer: PeerId, reason: string) => void
+}
+
+export class SyncResponder {
+  readonly #options: SyncResponderOptions
+  /** Size of the response that each peer is reading. */
+  readonly #unreadBytes = new Map<PeerId, number>()
+
+  constructor(options: SyncResponderOptions) {
+    this.#options = options
+  }
+
+  /** A peer that gets no response asks others, or again later. */
+  respond(peerState: PeerSyncState, stateVector: Uint8Array): void {
+    const { id } = peerState
+    const { encodedState, send, onTrouble, onHostilePeer } = this.#options
+    try {
+      decodeStateVector(stateVector)
+    } catch (error) {
+      return onHostilePeer(id, `state vector: ${(error as Error).message}`)
+    }
+    if (this.#unreadBytes.has(id)) return
+    let missing: Uint8Array
+    try {
+      missing = encodedState.diffFor(stateVector)
+    } catch (error) {
+      const message = `the document cannot be encoded: ${(error as Error).message}`
+      return onTrouble({ is: 'storage', reason: 'damaged', message })
+    }
+    const unreadBytes = [...this.#unreadBytes.values()].reduce((sum, bytes) => sum + bytes, missing.length)
+    if (unreadBytes > unfinishedBytesMax) return
+    this.#unreadBytes.set(id, missing.length)
+    void send(peerState, missing).finally(() => this.#unreadBytes.delete(id))
+  }
+}
