@@ -1,7 +1,8 @@
 // Leader elections: how many messages they take, against the papers, and whose vote wins in ZooKeeper, against its own tests.
 
 import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
-import { type ElectionOptions, election, electionDecisions } from '../../src/protocols/election/protocol.ts'
+import { electionDecisions } from '../../src/protocols/election/decision-functions.ts'
+import { type ElectionOptions, election } from '../../src/protocols/election/protocol.ts'
 import type { Vote } from '../../src/protocols/zab/schemas.ts'
 import { zabDecisions } from '../../src/protocols/zab/server/decision-functions.ts'
 import { Simulator } from '../../src/simulator/simulator.ts'

@@ -1,8 +1,9 @@
 // The election lab without its rules and mutants: what a page loads to show a run.
 
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
+import { electionDecisions } from './decision-functions.ts'
 import { names, picture } from './picture.ts'
-import { election, electionDecisions, options } from './protocol.ts'
+import { election, options } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 
 export const labWithoutRules = defineLabWithoutRules({

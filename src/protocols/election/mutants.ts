@@ -2,7 +2,8 @@
 
 import { compareMembers } from '../../core/member-order.ts'
 import type { Mutant } from '../../lab/define-lab.ts'
-import type { ElectionDecisions, ElectionOptions } from './protocol.ts'
+import type { ElectionDecisions } from './decision-functions.ts'
+import type { ElectionOptions } from './protocol.ts'
 
 export const mutants: readonly Mutant<ElectionOptions, ElectionDecisions>[] = [
   {
@@ -47,5 +48,21 @@ export const mutants: readonly Mutant<ElectionOptions, ElectionDecisions>[] = [
     breaks: 'R7',
     scenario: 'three-of-five',
     decisions: { isMajority: () => true },
+  },
+  {
+    name: 'givesUpForNewerEpochs',
+    description:
+      'A candidate gives up whenever it hears of a newer epoch, even from a lower node or from its own note.',
+    breaks: 'R8',
+    options: { algorithm: 'ring' },
+    demonstration: { scenario: 'many-elections', hasRandomFaults: true },
+    decisions: { staysCandidate: () => false },
+  },
+  {
+    name: 'passesNotesForEver',
+    description: 'Passes on the notes of a candidate that is gone, however often they have been round.',
+    breaks: 'R9',
+    scenario: 'captain-keeps-crashing',
+    decisions: { isNoteExpired: () => false },
   },
 ]

@@ -3,12 +3,11 @@
 
 import { type CallContext, withCalls } from '../../core/calls.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import { nextInRing } from '../../core/next-in-ring.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
-import { majority } from '../../core/quorum.ts'
 import { bool, enumOf, intBetween, uintMax } from '../../core/schema.ts'
+import { electionDecisions } from './decision-functions.ts'
 import { type Election, type Note, vocabulary } from './schemas.ts'
 
 export interface ElectionNode {
@@ -39,22 +38,8 @@ export const options = protocolOptions({
 })
 export type ElectionOptions = typeof options.defaultOptions
 
-export const electionDecisions = {
-  isHigher: (one: PeerId, other: PeerId): boolean => compareMembers(one, other) > 0,
-
-  /** A lower leader was elected without this node. */
-  mustReplace: (self: PeerId, leader: PeerId): boolean => compareMembers(self, leader) > 0,
-
-  /** Two majorities have a member in common, and it agrees only once. */
-  isMajority: (agreed: number, members: number): boolean => agreed >= majority(members),
-
-  /** One leader in each epoch. */
-  mayAgree: (agreedTo: PeerId | null, candidate: PeerId): boolean => agreedTo === null || agreedTo === candidate,
-
-  /** A candidate to whom this node has agreed may still fail. */
-  leaderToTell: (leader: PeerId | null, _agreedTo: PeerId | null): PeerId | null => leader,
-}
-export type ElectionDecisions = typeof electionDecisions
+/** A candidate that looks for higher nodes, and does not stand for an epoch yet. */
+export const isSearching = ({ role, agreedBy }: ElectionNode): boolean => role === 'candidate' && agreedBy.size === 0
 
 const waitingMax = 20
 const noteIdMax = 2 ** 40
@@ -166,7 +151,7 @@ export function election(
   function learnEpoch(node: ElectionNode, epoch: number, ctx: ElectionContext): void {
     if (epoch <= node.saved.epoch) return
     save(node, { epoch, agreedTo: null }, ctx)
-    awaitLeader(node, ctx)
+    if (!decisions.staysCandidate(isSearching(node))) awaitLeader(node, ctx)
   }
 
   function awaitLeader(node: ElectionNode, ctx: ElectionContext): void {
@@ -217,7 +202,7 @@ export function election(
     const isOwn = candidate === ctx.self
     const wasSent = node.sentNotes.get(candidate) === noteId
     if (isOwn !== wasSent) return // it arrives twice
-    if (hops > ctx.peers.length) return // its candidate is gone, and it would go round for ever
+    if (decisions.isNoteExpired(hops, ctx.peers.length)) return
     const passOn = () =>
       sendNote(node, { ...note, epoch: Math.max(epoch, node.saved.epoch), hops: hops + 1 }, ctx.self, ctx)
     if (isOwn) {

@@ -1,13 +1,13 @@
 // Rules of a leader election: one leader in each epoch, and in the end the highest node that is there.
 
-import { emitted } from '../../checkers/rules/completed-step.ts'
+import { emitted, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { compareMembers } from '../../core/member-order.ts'
 import type { Durable } from '../../core/protocol.ts'
 import { majority } from '../../core/quorum.ts'
-import type { ElectionNode, ElectionOptions } from './protocol.ts'
+import { type ElectionNode, type ElectionOptions, isSearching } from './protocol.ts'
 import type { Election } from './schemas.ts'
 
 const { alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Election, ElectionNode, ElectionOptions>()
@@ -100,6 +100,31 @@ export const rules = [
       if (!needsMajority || leads === undefined) return true
       const count = agreed.get(`${peer} ${leads.epoch}`)?.size ?? 0
       return count >= majority(cluster.members.length) || `${peer} leads, and only ${count} have agreed`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R8',
+    says: 'A candidate gives up its search for higher nodes only when it hears of one.',
+    before: isSearching,
+    check(_options, { peer, node, input }, _cluster, wasSearching) {
+      if (!wasSearching || node.role !== 'follower') return true
+      const heardOf =
+        input.type !== 'message' ? peer : 'candidate' in input.message ? input.message.candidate : input.from
+      return compareMembers(heardOf, peer) > 0 || `${peer} gives up, and has heard of no higher node`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R9',
+    says: 'A note is passed on at most as many times as the ring has members.',
+    source: 'ring',
+    /** A node may hear late that a member has left. */
+    memory: () => ({ membersMax: 0 }),
+    check(memory, { effects }, { members }) {
+      memory.membersMax = Math.max(memory.membersMax, members.length)
+      const note = sent(effects, 'passNote').find(({ message }) => message.hops > memory.membersMax)?.message
+      return note === undefined || `a note of ${note.candidate} keeps going round`
     },
   }),
 ]

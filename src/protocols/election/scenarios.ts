@@ -1,5 +1,5 @@
 // Scenarios of the leader election: the captain is gone, and the others ask all higher ones, or pass a note; a cut network,
-// without a majority and with one.
+// without a majority and with one; a captain that keeps crashing.
 
 import { peerId } from '../../core/ids.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
@@ -13,7 +13,11 @@ type Peer = ReturnType<typeof peerId>
 const team = { nodeCount: 5, network: networkLatency(80, 120) } as const
 const answerTimeoutMs = 300
 
-const captainIsGone: ScriptLine<Election> = { atMs: 50, fault: { type: 'crash', node: n5, disk: 'synced' } }
+const captainCrashesAt = (atMs: number): ScriptLine<Election> => ({
+  atMs,
+  fault: { type: 'crash', node: n5, disk: 'synced' },
+})
+const captainIsGone = captainCrashesAt(50)
 const noticeAt = (atMs: number, node: Peer): ScriptLine<Election> => ({
   atMs,
   ask: { node, request: { type: 'elect' } },
@@ -165,6 +169,31 @@ export const scenarios: readonly Scenario<Election, ElectionOptions>[] = [
         name: 'one-leads',
         title: 'One captain',
         caption: 'They hear each other again. More than half agree to {n4}: five pizzas, a little late.',
+        when: { node: n4, emits: 'leads' },
+        isOpening: true,
+      },
+    ],
+  },
+  {
+    name: 'captain-keeps-crashing',
+    description: 'In a ring, n5 restarts twice. Each time it sends a note, and crashes again.',
+    ...team,
+    durationMs: 7_000,
+    options: { algorithm: 'ring', answerTimeoutMs, leaderTimeoutMs: 1_500 },
+    script: [
+      noticeAt(10, n5), // so that it has saved an epoch, and calls an election when it restarts
+      captainCrashesAt(1_300),
+      ...[1_400, 1_600].flatMap((atMs): ScriptLine<Election>[] => [
+        { atMs, fault: { type: 'restart', node: n5 } },
+        captainCrashesAt(atMs + 50),
+      ]),
+    ],
+    keyMoments: [
+      {
+        name: 'notes-are-dropped',
+        title: 'Notes are dropped',
+        caption:
+          'Two notes of {n5} went round, but {n5} was gone. The others have dropped them, and now {n4} is captain.',
         when: { node: n4, emits: 'leads' },
         isOpening: true,
       },

@@ -13,12 +13,15 @@ export const words: LabTexts = {
     R5: 'Al final, todos los que pueden hablarse siguen al mayor de ellos.',
     R6: 'Un líder se entera de que fue sustituido.',
     R7: 'Si hace falta una mayoría, nadie lidera una época antes de que más de la mitad lo haya aceptado.',
+    R8: 'Un candidato solo deja de buscar nodos mayores cuando sabe de uno.',
+    R9: 'Una nota se pasa como mucho tantas veces como miembros tiene el anillo.',
   },
   scenarioTitles: {
     'ask-all-higher': 'Preguntar a los mayores',
     'pass-a-note': 'Pasar una nota',
     'two-captains': 'Dos capitanes',
     'three-of-five': 'Tres de cinco',
+    'captain-keeps-crashing': 'El capitán vuelve a caerse',
     'many-elections': 'Muchas elecciones',
   },
   scenarios: {
@@ -28,6 +31,7 @@ export const words: LabTexts = {
       'El algoritmo del anillo: una nota con el número mayor da la vuelta, hasta que vuelve a quien nombra.',
     'two-captains': 'La red está cortada, y en cada lado lidera el mayor de los que se oyen.',
     'three-of-five': 'El mismo corte, pero ahora más de la mitad de todos debe estar de acuerdo con un líder.',
+    'captain-keeps-crashing': 'En un anillo, n5 se reinicia dos veces. Cada vez envía una nota, y vuelve a caerse.',
     'many-elections': 'Tres clientes dicen una y otra vez que el líder no está. Se pierde un mensaje de cada cien.',
   },
   mutants: {
@@ -37,6 +41,9 @@ export const words: LabTexts = {
     followsAnybody: 'Sigue a quien lidere, aunque sea menor.',
     lowestLeads: 'Cede ante los nodos menores, no ante los mayores.',
     leadsAlone: 'Lidera en cuanto ha preguntado a los demás, antes de que ninguno acepte.',
+    givesUpForNewerEpochs:
+      'Un candidato se rinde siempre que sabe de una época más nueva, aunque sea por un nodo menor o por su propia nota.',
+    passesNotesForEver: 'Pasa las notas de un candidato que ya no está, por muchas vueltas que hayan dado.',
   },
   events: {
     leads: '{node} lidera ahora.',
@@ -63,7 +70,10 @@ export const words: LabTexts = {
       title: 'Una nota da la vuelta',
       caption: '{n1} escribe su nombre en una nota, y la pasa. Quien es mayor escribe el suyo en su lugar.',
     },
-    'note-comes-back': { title: 'Vuelve', caption: 'Nadie es mayor que {n4}: la nota vuelve con su propio nombre.' },
+    'note-comes-back': {
+      title: 'Vuelve',
+      caption: 'Nadie es mayor que {n4}: la nota vuelve con su propio nombre.',
+    },
     'all-have-heard': {
       title: 'Todos lo saben',
       caption:
@@ -86,6 +96,11 @@ export const words: LabTexts = {
       title: 'Un capitán',
       caption: 'Vuelven a oírse. Más de la mitad acepta a {n4}: cinco pizzas, un poco tarde.',
     },
+    'notes-are-dropped': {
+      title: 'Notas descartadas',
+      caption:
+        'Dos notas de {n5} dieron la vuelta, pero {n5} ya no estaba. Los demás las han descartado, y ahora {n4} es capitán.',
+    },
   },
   evidence: {
     '{node} is elected in epoch {epoch}, as {other} was before':
@@ -100,5 +115,7 @@ export const words: LabTexts = {
     '{node} follows {leader}, which is lower': '{node} sigue a {leader}, que es menor',
     '{node} does not follow {highest}': '{node} no sigue a {highest}',
     '{node} leads, and only {count} have agreed': '{node} lidera, y solo han aceptado {count}',
+    '{node} gives up, and has heard of no higher node': '{node} se rinde, sin saber de ningún nodo mayor',
+    'a note of {candidate} keeps going round': 'una nota de {candidate} sigue dando vueltas',
   },
 }

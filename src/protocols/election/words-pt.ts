@@ -13,12 +13,15 @@ export const words: LabTexts = {
     R5: 'No fim, todos os que podem se falar seguem o maior deles.',
     R6: 'Um líder fica sabendo que foi substituído.',
     R7: 'Se é preciso uma maioria, ninguém lidera uma época antes que mais da metade tenha aceitado.',
+    R8: 'Um candidato só desiste de procurar nós maiores quando fica sabendo de um.',
+    R9: 'Um bilhete é repassado no máximo tantas vezes quantos são os membros do anel.',
   },
   scenarioTitles: {
     'ask-all-higher': 'Perguntar aos maiores',
     'pass-a-note': 'Passar um bilhete',
     'two-captains': 'Dois capitães',
     'three-of-five': 'Três de cinco',
+    'captain-keeps-crashing': 'O capitão cai de novo',
     'many-elections': 'Muitas eleições',
   },
   scenarios: {
@@ -26,6 +29,7 @@ export const words: LabTexts = {
     'pass-a-note': 'O algoritmo do anel: um bilhete com o maior número dá a volta, até voltar a quem ele nomeia.',
     'two-captains': 'A rede está cortada, e em cada lado lidera o maior dos que se ouvem.',
     'three-of-five': 'O mesmo corte, mas agora mais da metade de todos precisa concordar com um líder.',
+    'captain-keeps-crashing': 'Em um anel, n5 reinicia duas vezes. A cada vez envia um bilhete, e cai de novo.',
     'many-elections': 'Três clientes dizem sem parar que o líder sumiu. Uma mensagem em cem se perde.',
   },
   mutants: {
@@ -35,6 +39,9 @@ export const words: LabTexts = {
     followsAnybody: 'Segue quem lidera, mesmo que seja menor.',
     lowestLeads: 'Cede aos nós menores, não aos maiores.',
     leadsAlone: 'Lidera assim que pergunta aos outros, antes que algum aceite.',
+    givesUpForNewerEpochs:
+      'Um candidato desiste sempre que fica sabendo de uma época mais nova, mesmo por um nó menor ou pelo próprio bilhete.',
+    passesNotesForEver: 'Repassa os bilhetes de um candidato que sumiu, não importa quantas voltas já deram.',
   },
   events: {
     leads: '{node} lidera agora.',
@@ -86,6 +93,11 @@ export const words: LabTexts = {
       title: 'Um capitão',
       caption: 'Eles se ouvem de novo. Mais da metade aceita {n4}: cinco pizzas, um pouco tarde.',
     },
+    'notes-are-dropped': {
+      title: 'Bilhetes descartados',
+      caption:
+        'Dois bilhetes de {n5} deram a volta, mas {n5} tinha sumido. Os outros os descartaram, e agora {n4} é capitão.',
+    },
   },
   evidence: {
     '{node} is elected in epoch {epoch}, as {other} was before': '{node} é eleito na época {epoch}, como antes {other}',
@@ -99,5 +111,7 @@ export const words: LabTexts = {
     '{node} follows {leader}, which is lower': '{node} segue {leader}, que é menor',
     '{node} does not follow {highest}': '{node} não segue {highest}',
     '{node} leads, and only {count} have agreed': '{node} lidera, e só {count} aceitaram',
+    '{node} gives up, and has heard of no higher node': '{node} desiste, sem saber de nenhum nó maior',
+    'a note of {candidate} keeps going round': 'um bilhete de {candidate} continua dando voltas',
   },
 }
