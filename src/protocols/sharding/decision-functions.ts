@@ -28,6 +28,9 @@ export const shardingDecisions = {
   /** The answer says nothing about a version that was uploaded meanwhile. */
   isVersionConfirmed: (sentVersion: number, ownVersion: number): boolean => sentVersion >= ownVersion,
 
+  /** Without an answer the sender keeps the photos, and tries again. */
+  isAcknowledged: (isStored: boolean): boolean => isStored,
+
   isSentAgain: (isConfirmed: boolean): boolean => !isConfirmed,
 
   isUploaded: (missingCount: number): boolean => missingCount === 0,

@@ -53,6 +53,7 @@ export const displayNames: DisplayNames = {
     'sitios de cada portátil en el anillo',
     'lugares de cada laptop no anel',
   ],
+  capacity: ['photos that fit on a laptop', 'fotos que caben en un portátil', 'fotos que cabem em um laptop'],
   cachedMax: ['photos in each cache', 'fotos en cada caché', 'fotos em cada cache'],
   copies: ['copies of each photo', 'copias de cada foto', 'cópias de cada foto'],
   timeoutMs: [

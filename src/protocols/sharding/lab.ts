@@ -6,6 +6,7 @@ import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
 import { partitionings } from './partitioning.ts'
 import { rules } from './rules.ts'
+import { photosMax } from './schemas.ts'
 
 export default defineLab({
   ...labWithoutRules,
@@ -18,6 +19,15 @@ export default defineLab({
     membersMin: 4,
     membersMax: 7,
   },
-  variedOptions: { partitioning: partitionings, copies: [1, 2], cachedMax: [0, 0, 4] },
-  rulesGivenUpBy: ({ partitioning }) => (partitioning === 'ring' || partitioning === 'slots' ? [] : ['R3']),
+  variedOptions: {
+    partitioning: partitionings,
+    copies: [1, 2],
+    cachedMax: [0, 0, 4],
+    capacity: [photosMax, photosMax, photosMax, photosMax, 12],
+  },
+  rulesGivenUpBy: ({ partitioning, capacity }) => [
+    ...(partitioning === 'ring' || partitioning === 'slots' ? [] : ['R3']),
+    // Photos and updates for a full laptop stay where they are.
+    ...(capacity < photosMax ? ['R2', 'R7'] : []),
+  ],
 })

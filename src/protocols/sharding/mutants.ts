@@ -84,4 +84,12 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     scenario: 'update-while-moving',
     decisions: { isReplaced: (ownVersion, version) => version !== ownVersion },
   },
+  {
+    name: 'confirmsWhatItRejects',
+    description: 'A laptop also confirms photos for which it has no room.',
+    breaks: 'R5',
+    scenario: 'by-the-ring',
+    options: { capacity: 12 },
+    decisions: { isAcknowledged: () => true },
+  },
 ]

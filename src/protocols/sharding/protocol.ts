@@ -108,9 +108,8 @@ export function sharding(
     onCall: {
       store(node, { photos, memberCount }, caller, ctx) {
         const added = isCurrent(memberCount, node) ? keep(node, photos, ctx) : null
-        if (added === null) return // the sender keeps them, and tries again
-        ctx.reply(caller, undefined)
-        copyToOwners(node, added, [], ctx) // from now on it assumes that the other owners get them
+        if (decisions.isAcknowledged(added !== null)) ctx.reply(caller, undefined)
+        if (added !== null) copyToOwners(node, added, [], ctx) // from now on it assumes that the other owners get them
       },
 
       show(node, { photo, memberCount }, caller, ctx) {
@@ -170,7 +169,7 @@ export function sharding(
   function keep(node: ShardingNode, photos: ReadonlyMap<string, number>, ctx: ShardingContext): string[] | null {
     const added = [...photos].filter(([photo, version]) => decisions.isReplaced(versionOf(node, photo), version))
     const all = new Map([...node.saved.photos, ...added])
-    if (all.size > photosMax) return null
+    if (all.size > settings.capacity) return null
     for (const [photo, version] of photos)
       if (all.get(photo)! > version) ctx.emit({ type: 'keepsNewer', photo, version: all.get(photo)! })
     if (added.length > 0) save(node, all, ctx)

@@ -64,6 +64,7 @@ export const words: LabTexts = {
     keepsWhatArrivesLast: 'Un portátil se queda con la versión de una foto que llega última, aunque sea más antigua.',
     looksAtItsDiskOnce: 'Mientras un portátil pide una foto a los demás, no nota que la foto ya le ha llegado.',
     confirmsAnyVersion: 'Un portátil toma la confirmación de una versión antigua por la de una más nueva.',
+    confirmsWhatItRejects: 'Un portátil también confirma fotos para las que no tiene sitio.',
   },
   events: {
     moves: '{node} da fotos a {to}: {count} en total.',

@@ -63,6 +63,7 @@ export const words: LabTexts = {
     keepsWhatArrivesLast: 'Um laptop fica com a versão de uma foto que chega por último, mesmo que seja mais antiga.',
     looksAtItsDiskOnce: 'Enquanto um laptop pede uma foto aos outros, não percebe que a foto já chegou a ele.',
     confirmsAnyVersion: 'Um laptop toma a confirmação de uma versão antiga pela de uma mais nova.',
+    confirmsWhatItRejects: 'Um laptop também confirma fotos para as quais não tem espaço.',
   },
   events: {
     moves: '{node} dá fotos a {to}: {count} no total.',
