@@ -1,5 +1,5 @@
-// The eight fallacies of distributed computing, as the decisions of a program that believes them, and two decisions about
-// photos that arrive late.
+// The eight fallacies of distributed computing, as the decisions of a program that believes them, and three decisions about
+// late photos and restarts.
 
 import type { PeerId } from '../../core/ids.ts'
 
@@ -28,6 +28,9 @@ export const photoWallDecisions = {
 
   /** A photo may be overtaken by the “no” of its owner. */
   isAllowed: (owner: PeerId, forbidden: ReadonlySet<PeerId>): boolean => !forbidden.has(owner),
+
+  /** The wall saves nothing, so it asks again after a restart, and the owner must still know its answer. */
+  isNoSaved: (): boolean => true,
 }
 export type PhotoWallDecisions = typeof photoWallDecisions
 

@@ -1,4 +1,4 @@
-// The eight fallacies as mutants of the photo wall, and two that mishandle late photos.
+// The eight fallacies as mutants of the photo wall, two that mishandle late photos, and one that forgets a “no”.
 
 import type { Mutant } from '../../lab/define-lab.ts'
 import { fallacies, type PhotoWallDecisions } from './decision-functions.ts'
@@ -74,5 +74,12 @@ export const mutants: readonly Mutant<PhotoWallOptions, PhotoWallDecisions>[] = 
     breaks: 'R10',
     demonstration: { scenario: 'photos-arrive-late' },
     decisions: { isAllowed: () => true },
+  },
+  {
+    name: 'forgetsItsNo',
+    description: 'A laptop does not save its “no”, and shows its photo again after a restart.',
+    breaks: 'R11',
+    demonstration: { scenario: 'busy-wall', seed: 9, hasRandomFaults: true },
+    decisions: { isNoSaved: () => false },
   },
 ]

@@ -133,7 +133,7 @@ export function photoWall(
           },
           forbid(node, _ask, ticket, ctx) {
             node.saved = { ...node.saved, isPrivate: true }
-            ctx.save(node.saved)
+            if (decisions.isNoSaved()) ctx.save(node.saved)
             ctx.answer(ticket, undefined)
           },
         },

@@ -1,4 +1,4 @@
-// Rules of the photo wall: each fallacy breaks one, and two are about photos that arrive late.
+// Rules of the photo wall: each fallacy breaks one, and three are about late photos and restarts.
 
 import { type CompletedStep, completedStep, expiredTimer, received, sent } from '../../checkers/rules/completed-step.ts'
 import { type Finding, rulesFor } from '../../checkers/rules/rule.ts'
@@ -138,6 +138,20 @@ export const rules = [
       updateRefusals(refused, step)
       const shown = [...refused].find(owner => node.photos.has(owner))
       return shown === undefined || `${shown} has said “no”, and its photo is on the wall`
+    },
+  }),
+
+  alwaysAfterStep({
+    id: 'R11',
+    says: 'A laptop that was told to show its photos to nobody sends none, also after a restart.',
+    memory: () => new Set<PeerId>(),
+    check(forbidden, { peer, input, effects }) {
+      if (input.type === 'request' && input.request.type === 'forbid') forbidden.add(peer)
+      return (
+        !forbidden.has(peer) ||
+        sent(effects, 'photo').length === 0 ||
+        `${peer} sends its photo, although that was forbidden`
+      )
     },
   }),
 ]

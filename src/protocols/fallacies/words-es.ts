@@ -16,6 +16,7 @@ export const words: LabTexts = {
     R8: 'Alguien ve el mural aunque falta una foto.',
     R9: 'Ninguna foto del mural se sustituye por otra más antigua.',
     R10: 'Cuando el mural ha oído un «no», no muestra ninguna foto de ese portátil.',
+    R11: 'Un portátil al que se prohibió mostrar sus fotos no envía ninguna, tampoco tras reiniciarse.',
   },
   scenarioTitles: {
     'at-home-the-network-is-reliable': 'En casa la red es fiable',
@@ -72,6 +73,7 @@ export const words: LabTexts = {
     believesInEqualComputers: 'No muestra nada hasta que están todas las fotos.',
     hangsOlderPhotos: 'Cuelga la foto que llega la última, aunque sea más antigua.',
     hangsPhotosAfterNo: 'Cuelga una foto que llega después del «no» de su dueño.',
+    forgetsItsNo: 'Un portátil no guarda su «no», y vuelve a mostrar su foto tras reiniciarse.',
   },
   events: {
     shown: 'Alguien ve el mural. Fotos: {count}. Faltan: {missing}.',
@@ -174,5 +176,6 @@ export const words: LabTexts = {
     'an older photo of {older} has replaced a newer one':
       'una foto más antigua de {older} ha sustituido a una más nueva',
     '{shown} has said “no”, and its photo is on the wall': '{shown} ha dicho «no», y su foto está en el mural',
+    '{node} sends its photo, although that was forbidden': '{node} envía su foto, aunque se le prohibió',
   },
 }

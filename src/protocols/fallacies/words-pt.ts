@@ -16,6 +16,7 @@ export const words: LabTexts = {
     R8: 'Alguém vê o mural embora falte uma foto.',
     R9: 'Nenhuma foto do mural é substituída por outra mais antiga.',
     R10: 'Depois de ouvir um “não”, o mural não mostra nenhuma foto desse notebook.',
+    R11: 'Um notebook que foi proibido de mostrar suas fotos não envia nenhuma, nem depois de reiniciar.',
   },
   scenarioTitles: {
     'at-home-the-network-is-reliable': 'Em casa a rede é confiável',
@@ -71,6 +72,7 @@ export const words: LabTexts = {
     believesInEqualComputers: 'Não mostra nada até que todas as fotos estejam ali.',
     hangsOlderPhotos: 'Pendura a foto que chega por último, mesmo que seja mais antiga.',
     hangsPhotosAfterNo: 'Pendura uma foto que chega depois do “não” do seu dono.',
+    forgetsItsNo: 'Um notebook não salva o seu “não”, e volta a mostrar sua foto depois de reiniciar.',
   },
   events: {
     shown: 'Alguém vê o mural. Fotos: {count}. Faltam: {missing}.',
@@ -173,5 +175,6 @@ export const words: LabTexts = {
       'alguém espera diante de um mural vazio, talvez para sempre',
     'an older photo of {older} has replaced a newer one': 'uma foto mais antiga de {older} substituiu uma mais nova',
     '{shown} has said “no”, and its photo is on the wall': '{shown} disse “não”, e sua foto está no mural',
+    '{node} sends its photo, although that was forbidden': '{node} envia sua foto, embora isso tenha sido proibido',
   },
 }
