@@ -82,7 +82,7 @@ export const scenarios: readonly Scenario<Cap, CapOptions>[] = [
         name: 'try-later',
         title: 'Try later',
         caption:
-          'Ana and Emil want one bike. {n1} reaches two nodes of five: the others may be renting it out, so Ana must try later. {n3} reaches three: yes.',
+          'Ana and Emil want one bike. A yes needs three nodes of five. The side of {n1} has two, so Ana must try later. That of {n3} has three: yes.',
         when: { node: n1, emits: 'turnedAway' },
         isOpening: true,
       },

@@ -52,7 +52,7 @@ export const words: LabTexts = {
     'try-later': {
       title: 'Más tarde',
       caption:
-        'Ana y Emil quieren una misma bici. {n1} alcanza a dos nodos de cinco: quizá los demás la estén alquilando, así que dice «más tarde». {n3} alcanza a tres: sí.',
+        'Ana y Emil quieren una bici. Un sí necesita tres nodos de cinco. El lado de {n1} tiene dos: «más tarde». El de {n3} tiene tres: sí.',
     },
     'one-rider': {
       title: 'Un ciclista',

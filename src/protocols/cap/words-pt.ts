@@ -52,7 +52,7 @@ export const words: LabTexts = {
     'try-later': {
       title: 'Mais tarde',
       caption:
-        'Ana e Emil querem a mesma bicicleta. {n1} alcança dois nós de cinco: talvez os outros a estejam alugando, então diz “mais tarde”. {n3} alcança três: sim.',
+        'Ana e Emil querem uma bicicleta. Um sim precisa de três nós de cinco. O lado de {n1} tem dois: “mais tarde”. O de {n3} tem três: sim.',
     },
     'one-rider': {
       title: 'Um ciclista',

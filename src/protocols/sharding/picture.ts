@@ -175,12 +175,15 @@ export const picture: ProtocolPicture<Sharding, ShardingNode, Memory> = {
           rangeFill: fillOf(member),
           isVirtual,
         })),
-        keys: [...holders].map(([photo, holder]) => ({
-          position: positionOf(photo),
-          holder,
-          ...(reachable.has(photo) && { hue: hueOf(holder), fill: fillOf(holder) }),
-          isChanged: moved.has(photo) || isBrowsed(photo),
-        })),
+        // In an order that does not depend on their holders, since it decides how far a dot is from the ring.
+        keys: [...holders]
+          .sort(([left], [right]) => positionOf(left) - positionOf(right))
+          .map(([photo, holder]) => ({
+            position: positionOf(photo),
+            holder,
+            ...(reachable.has(photo) && { hue: hueOf(holder), fill: fillOf(holder) }),
+            isChanged: moved.has(photo) || isBrowsed(photo),
+          })),
         metric: metric(),
       }
     }

@@ -45,8 +45,8 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         name: 'three-arcs',
         title: 'Three laptops',
         caption: 'Each dot is a photo, and a colour is a laptop. Each laptop keeps the photos of one arc of the ring.',
-        when: { receives: 'upload' },
-        count: photoNames.length,
+        when: { receives: 'storeReply' },
+        count: 30, // the photos that were uploaded to another laptop than their owner
       },
       {
         name: 'one-arc-moves',
@@ -79,7 +79,7 @@ export const scenarios: readonly Scenario<Sharding, ShardingOptions>[] = [
         name: 'all-have-to-move',
         title: 'A fourth',
         caption:
-          'Each dot is a photo, placed by a remainder: 7÷3 leaves 1. With {n4}, 7÷4 leaves 3. Two out of three, the circled ones, must move.',
+          'Each dot is a photo, placed by its number: 7÷3 leaves 1. With {n4}, 7÷4 leaves 3. Two out of three, the circled ones, must move.',
         when: { node: n4, receives: 'store' },
         isOpening: true,
       },

@@ -90,7 +90,7 @@ export const words: LabTexts = {
     'all-have-to-move': {
       title: 'Un cuarto',
       caption:
-        'Cada punto es una foto, colocada según un resto: 7÷3 deja 1. Con {n4}, 7÷4 deja 3. Dos de cada tres, las marcadas, deben moverse.',
+        'Cada punto es una foto, colocada según su número: 7÷3 deja 1. Con {n4}, 7÷4 deja 3. Dos de cada tres, las marcadas, deben moverse.',
     },
     'three-arcs': {
       title: 'Tres portátiles',

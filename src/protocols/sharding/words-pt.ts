@@ -89,7 +89,7 @@ export const words: LabTexts = {
     'all-have-to-move': {
       title: 'Um quarto',
       caption:
-        'Cada ponto é uma foto, colocada por um resto: 7÷3 deixa 1. Com {n4}, 7÷4 deixa 3. Duas de cada três, as circuladas, têm de se mudar.',
+        'Cada ponto é uma foto, colocada pelo seu número: 7÷3 deixa 1. Com {n4}, 7÷4 deixa 3. Duas de cada três, as circuladas, têm de se mudar.',
     },
     'three-arcs': {
       title: 'Três laptops',

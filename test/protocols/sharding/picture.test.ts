@@ -46,3 +46,18 @@ test('laptops with one place stand on the ring, until the sixth would cover the 
   )
   expect(signCounts).toEqual([4, 5, 0, 0])
 })
+
+test('between the two moments of the ring, photos leave one laptop only, and all for the new one', () => {
+  const session = new LabSession(new SimulatedRun({ lab, seed: 1, scenario: 'by-the-ring' }))
+  const [before, after] = ['three-arcs', 'one-arc-moves'].map(moment => {
+    session.goToKeyMoment(moment)
+    const { keys } = (drawSession(session).picture as ColumnPart).parts.find(part => part.type === 'ring')!
+    return new Map(keys!.map(({ position, holder }) => [position, holder]))
+  })
+  const moves = [...before!]
+    .map(([position, holder]) => [holder, after!.get(position)])
+    .filter(([from, to]) => from !== to)
+  expect(before!.size).toBe(48)
+  expect([...after!.keys()]).toEqual([...before!.keys()]) // so each dot keeps its place
+  expect(new Set(moves.map(String))).toEqual(new Set(['n1,n4']))
+})
