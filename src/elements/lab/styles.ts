@@ -133,6 +133,6 @@ export const labStyles = css`
     .player-track ol:has(:nth-child(5)) li:not(.now) > button { block-size: 0; opacity: 0; overflow: clip; }
     .player-track ol:has(:nth-child(5)) .now > button { justify-content: center; white-space: nowrap; }
     .player-track ol:has(:nth-child(5)) .now span { display: block; max-inline-size: 55cqi; text-overflow: ellipsis; }
-    .player-track ol:has(:nth-child(5)) .now:nth-last-child(-n + 2) > button { justify-content: end; }
+    .player-track ol:has(:nth-child(5)) .now:nth-last-child(-n + 2) > button { place-content: start end; justify-items: end; }
   }
 `

@@ -15,7 +15,7 @@ test('opens with both stores, and other scenarios with their own comparison or n
   await expect(titles).toHaveText(['Rather no answer', 'Rather a wrong answer'])
   await expect(page.locator('.compared-verdicts .broken')).toContainText('as if they were one computer')
   await expect(page.getByRole('button', { name: 'Look inside' })).toBeVisible()
-  await expect(page.getByText('No rule is broken').filter({ visible: true })).toHaveCount(1) // of the first store alone
+  await expect(page.locator('.verdict.holds:visible')).toHaveCount(1) // of the first store alone
   await page.locator('select.scenario').selectOption('nothing-is-cut')
   await expect(titles).toHaveText(['Nothing is cut', 'Nobody is asked'])
   await page.locator('select.scenario').selectOption('one-in-both')
