@@ -31,12 +31,12 @@ export function serializePredictions({ questions, seats }: ClassReport): string 
     const counts = countPredictions(question, predictions)
     const happened = (option: number) => (outcome === null ? '' : option === outcome ? 'yes' : 'no')
     if (seats === null) return options.map((option, index) => [text, option, counts[index] ?? 0, happened(index)])
-    return [...predictions].map(([student, option]) => [
-      text,
-      options[option]!,
-      nameIn(seats, student),
-      happened(option),
-    ])
+    return options.flatMap((option, index) => {
+      const names = [...predictions].flatMap(([student, chosen]) => (chosen === index ? [nameIn(seats, student)] : []))
+      // After a recovery on another device, earlier predictions are known only by their number.
+      while (names.length < (counts[index] ?? 0)) names.push('')
+      return names.map(name => [text, option, name, happened(index)])
+    })
   })
   const header = ['question', 'option', seats === null ? 'predictions' : 'student', 'happened']
   return [header, ...rows].map(row => `${row.map(csvCell).join(',')}\r\n`).join('')

@@ -38,6 +38,8 @@ export interface LecturerViewOptions {
   readonly lab: TemplateResult | typeof nothing
   readonly labElement: () => SwarmLab | null
   readonly chooseLab: (name: string) => void
+  /** The lab that the page names, while a class that began on an earlier page shows another. */
+  readonly namedLab: { readonly title: string; readonly open: () => void } | null
   readonly toggleLobby: () => void
   readonly leave: () => void
 }
@@ -51,12 +53,16 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
       <button type="button" part="button" aria-expanded=${isLobbyOpen} @click=${toggleLobby}>
         ${isLobbyOpen ? texts.hideClassCode : texts.showClassCode}</button>
       ${renderRecoveryCode(recoveryCode, texts)}
-      <button type="button" part="button" @click=${leave}>${texts.leave}</button>
+      <details class="leave"><summary>${texts.leave}</summary>
+        <p>${texts.leaveHint}</p>
+        <button type="button" part="button" @click=${leave}>${texts.confirmLeave}</button>
+      </details>
     </header>
     ${isLobbyOpen ? renderLobby(classCode, texts) : nothing}
     <div class="lesson">
       <div class="controls">${renderControls(options)}</div>
-      <div class="shown">${options.lab} ${renderRunWallet(options.labSynchronizer.run, options.room)}</div>
+      <div class="shown">${options.labSynchronizer.isJoiningRun ? html`<p class="lead">${texts.joiningRun}</p>` : nothing}
+        ${options.lab} ${renderRunWallet(options.labSynchronizer.run, options.room)}</div>
       <div class="class">
         <section aria-labelledby="seats"><h3 id="seats">${texts.seats}</h3>${renderSeats(options)}</section>
         <section aria-labelledby="prediction"><h3 id="prediction">${texts.prediction}</h3>
@@ -67,8 +73,9 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
 }
 
 function renderControls(options: LecturerViewOptions): TemplateResult {
-  const { labSynchronizer, labChoice, texts, language, trouble, lab, labElement, chooseLab } = options
-  return html`<div class="row">
+  const { labSynchronizer, labChoice, texts, language, trouble, lab, labElement, chooseLab, namedLab } = options
+  return html`${namedLab === null ? nothing : html`<button type="button" class="primary" @click=${namedLab.open}>${texts.openLab(namedLab.title)}</button>`}
+    <div class="row">
       ${labChoice.render(labElement()?.protocol ?? '', language, texts, chooseLab)}
       ${lab === nothing ? nothing : [renderRunForm(options), renderPermission(options)]}
     </div>

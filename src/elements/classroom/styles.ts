@@ -13,6 +13,7 @@ export const classroomStyles = css`
   .bar, .row { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); }
   .bar, .trouble.row { align-items: center; }
   .bar label { flex: 1 1 9rem; max-inline-size: 16rem; }
+  .leave { max-inline-size: 26rem; }
   .bar > :last-child { margin-inline-start: auto; }
   label { display: grid; gap: var(--space-1); font-size: var(--small); font-weight: 600; min-inline-size: 0; }
   .check { display: flex; align-items: baseline; gap: var(--space-2); font-size: inherit; font-weight: 400; }

@@ -20,6 +20,7 @@ import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
 import { classCodeLength, keysFromRecoveryCode, newRecoveryCode, parseCode } from './class-keys.ts'
+import { type FirstLab, renderClassLab, renderSharedRun } from './class-lab-view.ts'
 import { type ClassRecords, storeRecords, takeRecords } from './class-records.ts'
 import { ClassSession } from './class-session.ts'
 import { ClassJoinedEvent } from './events.ts'
@@ -43,9 +44,6 @@ interface JoinedClass {
   readonly lab: LabSynchronizer
   readonly records: ClassRecords
 }
-
-type FirstLab = Pick<SwarmClassroom, 'protocol'> &
-  Partial<Pick<SwarmClassroom, 'scenario' | 'seed' | 'nodes' | 'mutant' | 'options' | 'beside'>>
 
 export class SwarmClassroom extends LitElement {
   static override readonly styles = [baseStyles, classroomStyles]
@@ -96,6 +94,8 @@ export class SwarmClassroom extends LitElement {
   readonly #labChoice = new LabChoice(this)
   /** Of the lab element, which changes its lab by itself from then on. */
   #firstLab: FirstLab | null = null
+  /** A lecturer who follows the link of another lesson plan returns to the class that is going on. */
+  #isNamedLabOffered = true
 
   constructor() {
     super()
@@ -193,11 +193,18 @@ export class SwarmClassroom extends LitElement {
   }
 
   /** By the lecturer. */
-  #chooseLab(protocol: string): void {
-    this.isLobbyOpen = false
-    this.#firstLab ??= { protocol }
-    if (this.#lab !== null) Object.assign(this.#lab, defaultRun, { scenario: null, beside: null, protocol })
+  #chooseLab(chosen: FirstLab): void {
+    this.isLobbyOpen = this.#isNamedLabOffered = false
+    this.#firstLab ??= chosen
+    const given = Object.entries(chosen).filter(([, value]) => value !== '')
+    if (this.#lab !== null)
+      Object.assign(this.#lab, defaultRun, { scenario: null, beside: null }, Object.fromEntries(given))
     this.requestUpdate()
+  }
+
+  get #namedLab(): FirstLab {
+    const { protocol, scenario, seed, nodes, mutant, options, beside } = this
+    return { protocol, scenario, seed, nodes, mutant, options, beside }
   }
 
   protected override willUpdate(): void {
@@ -216,18 +223,20 @@ export class SwarmClassroom extends LitElement {
   protected override render(): TemplateResult {
     const { texts } = this.#language
     return html`<section part="classroom" aria-label=${texts.title}>
+      ${this.joined === null && !this.isJoining ? renderSharedRun() : nothing}
       ${this.joined === null ? this.#renderEntrance() : this.joined.recoveryCode === null ? this.#renderStudent(this.joined) : this.#renderLecturer(this.joined, this.joined.recoveryCode)}
     </section>`
   }
 
   #renderEntrance(): TemplateResult {
     const { texts } = this.#language
-    const { isJoining, trouble, protocol, scenario, seed, nodes, mutant, options, beside } = this
+    const { isJoining, trouble, protocol } = this
     return renderEntrance({
       ...{ texts, isJoining, trouble },
       labTitle: protocol === '' ? null : this.#labChoice.titleOf(protocol, this.#language.code),
       start: () => {
-        if (protocol !== '') this.#firstLab = { protocol, scenario, seed, nodes, mutant, options, beside }
+        if (protocol !== '') this.#firstLab = this.#namedLab
+        this.#isNamedLabOffered = false
         this.isLobbyOpen = true
         void this.#lead(newRecoveryCode())
       },
@@ -252,32 +261,26 @@ export class SwarmClassroom extends LitElement {
   }
 
   #renderLecturer(joined: JoinedClass, recoveryCode: string): TemplateResult {
-    const {
-      classCode,
-      room,
-      session,
-      lab,
-      records: { attendance },
-    } = joined
+    const { classCode, room, session, lab, records } = joined
+    const isOffered = this.#isNamedLabOffered && this.protocol !== this.#lab?.protocol
+    const title = isOffered ? this.#labChoice.titleOf(this.protocol, this.#language.code) : null
     return renderLecturerView({
-      ...{ classCode, recoveryCode, room, session, labSynchronizer: lab, attendance, trouble: this.trouble },
-      ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen },
+      ...{ classCode, recoveryCode, room, session, labSynchronizer: lab, attendance: records.attendance },
+      ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen, trouble: this.trouble },
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts, language: this.#language.code },
       lab: this.#renderLab(true),
       labElement: () => this.#lab,
-      chooseLab: name => this.#chooseLab(name),
+      chooseLab: protocol => this.#chooseLab({ protocol }),
+      namedLab: title === null ? null : { title, open: () => this.#chooseLab(this.#namedLab) },
       toggleLobby: () => void (this.isLobbyOpen = !this.isLobbyOpen),
       leave: () => this.#leaveAndForget(),
     })
   }
 
-  /** A lab that only follows has no panels, and does not react to a touch. It can be read with a screen reader. */
   #renderLab(isFree: boolean): TemplateResult | typeof nothing {
     if (this.#firstLab === null) return nothing
-    const { protocol, scenario, seed, nodes, mutant, options, beside } = this.#firstLab
-    return html`<swarm-lab class=${this.joined?.lab.isJoiningRun ? 'joining' : nothing} loading="eager" protocol=${protocol} scenario=${scenario || nothing} seed=${seed || nothing}
-      nodes=${nodes || nothing} mutant=${mutant || nothing} options=${options || nothing} beside=${beside || nothing}
-      ?compact=${!isFree} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'} @swarm-run=${() => this.requestUpdate()}></swarm-lab>`
+    const isHidden = this.joined?.lab.isJoiningRun === true
+    return renderClassLab({ firstLab: this.#firstLab, isFree, isHidden, changed: () => this.requestUpdate() })
   }
 }
 

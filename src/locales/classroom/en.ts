@@ -19,6 +19,10 @@ export const en: ClassroomTexts = {
   joining: 'Joining…',
   failed: reason => `Could not join: ${reason}`,
   leave: 'Leave',
+  leaveHint:
+    'Save first: predictions by name and attendance are lost. The students stay in the class, and only the recovery code leads you back to it.',
+  confirmLeave: 'Leave the class',
+  openLab: labTitle => `Show “${labTitle}” to the class`,
   animals: [
     'Badger',
     'Beaver',
@@ -100,7 +104,8 @@ export const en: ClassroomTexts = {
   markOutcome: 'What happened? Choose it here.',
   continueLesson: 'Continue',
   save: 'Save',
-  saveHint: 'Names and attendance are only in this page, and in files that you save with them.',
+  saveHint:
+    'Names and attendance are only in this page, and in files that you save with them. Any lab opens a recording, under “Share”.',
   withNames: 'With names and attendance',
   saveResults: 'Predictions (CSV)',
   saveReport: 'Report (JSON)',

@@ -19,6 +19,10 @@ export const es: ClassroomTexts = {
   joining: 'Entrando…',
   failed: reason => `No se pudo entrar: ${reason}`,
   leave: 'Salir',
+  leaveHint:
+    'Guarda antes: se pierden las predicciones con nombre y la asistencia. Los estudiantes siguen en la clase, y solo el código de recuperación te devuelve a ella.',
+  confirmLeave: 'Salir de la clase',
+  openLab: labTitle => `Mostrar «${labTitle}» a la clase`,
   animals: [
     'Abeja',
     'Búho',
@@ -104,7 +108,8 @@ export const es: ClassroomTexts = {
   markOutcome: '¿Qué ocurrió? Elígelo aquí.',
   continueLesson: 'Continuar',
   save: 'Guardar',
-  saveHint: 'Los nombres y la asistencia solo están en esta página y en los archivos que guardes con ellos.',
+  saveHint:
+    'Los nombres y la asistencia solo están en esta página y en los archivos que guardes con ellos. Cualquier laboratorio abre una grabación, en «Compartir».',
   withNames: 'Con nombres y asistencia',
   saveResults: 'Predicciones (CSV)',
   saveReport: 'Informe (JSON)',

@@ -19,6 +19,10 @@ export const pt: ClassroomTexts = {
   joining: 'Entrando…',
   failed: reason => `Não foi possível entrar: ${reason}`,
   leave: 'Sair',
+  leaveHint:
+    'Salve antes: as previsões com nome e a presença se perdem. Os estudantes continuam na aula, e só o código de recuperação leva você de volta a ela.',
+  confirmLeave: 'Sair da aula',
+  openLab: labTitle => `Mostrar “${labTitle}” à turma`,
   animals: [
     'Abelha',
     'Andorinha',
@@ -103,7 +107,8 @@ export const pt: ClassroomTexts = {
   markOutcome: 'O que aconteceu? Escolha aqui.',
   continueLesson: 'Continuar',
   save: 'Salvar',
-  saveHint: 'Nomes e presença ficam só nesta página e nos arquivos que você salvar com eles.',
+  saveHint:
+    'Nomes e presença ficam só nesta página e nos arquivos que você salvar com eles. Qualquer laboratório abre uma gravação, em “Compartilhar”.',
   withNames: 'Com nomes e presença',
   saveResults: 'Previsões (CSV)',
   saveReport: 'Relatório (JSON)',

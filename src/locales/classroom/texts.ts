@@ -17,6 +17,9 @@ export interface ClassroomTexts {
   readonly joining: string
   readonly failed: (reason: string) => string
   readonly leave: string
+  readonly leaveHint: string
+  readonly confirmLeave: string
+  readonly openLab: (labTitle: string) => string
   /** For names such as `Otter 47`. */
   readonly animals: readonly string[]
 

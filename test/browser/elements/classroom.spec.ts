@@ -39,7 +39,7 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   await expect(lecturer.getByText('A new class begins with “Raft')).toBeVisible()
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
   const code = (await lecturer.locator('.class-code').textContent())!
-  await lecturer.getByText('Recovery code').click()
+  await lecturer.getByText('Recovery code', { exact: true }).click()
   const recoveryCode = (await lecturer.locator('.recovery code').textContent())!
   const [ann, ben] = [await open(context, `?class=${code}`), await open(context)]
   await ben.getByLabel('Class code').fill('AAAA-AAAA')
@@ -80,7 +80,7 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   await expect(lecturer.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
   await expect(lecturer.locator('.seat', { hasText: 'side B' })).toHaveCount(1)
   await expect(ann.getByText('You are on side')).toBeVisible()
-  await expect(ann.locator('.player li.fault')).toHaveCount(1)
+  await expect(ann.locator('.player li.fault').last()).toContainText('partitioned') // again whenever a node changes sides
   await lecturer.getByLabel('Students may use the lab themselves').check()
   await ann.getByRole('button', { name: 'Break something' }).press('Enter')
   await expect(ann.locator('form.ask')).toBeVisible()
@@ -91,13 +91,16 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   const { position = 0 } = await shownBy(ann)
   await expect.poll(async () => (await shownBy(ann)).position).toBeGreaterThan(position)
 
-  const other = await open(context)
+  const other = await open(context, '?protocol=ping')
   await other.locator('summary').click()
   await other.getByLabel('Recovery code').fill(recoveryCode)
   await other.getByLabel('Recovery code').press('Enter')
   await expect(other.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
   await other.getByRole('button', { name: 'Reconnect all' }).press('Enter')
   await expect(other.locator('.seat', { hasText: 'side' })).toHaveCount(0)
+
+  await other.getByRole('button', { name: /^Show “.*” to the class/ }).press('Enter')
+  await expect(ann.locator('swarm-lab')).toHaveAttribute('protocol', 'ping')
 
   await other.emulateMedia({ reducedMotion: 'reduce' })
   await other.getByRole('button', { name: 'Show the class code' }).press('Enter')
@@ -111,4 +114,15 @@ test('students follow the lecturer, predict and host a run, which outlives the p
       }
     },
   })
+})
+
+test('a share link from a class shows its run to somebody who is in none', async ({ context }) => {
+  const lecturer = await open(context, '?protocol=ping')
+  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
+  await lecturer.getByRole('button', { name: 'Share' }).press('Enter')
+  const link = await lecturer.getByLabel('Link to this point of the run').first().inputValue()
+  const reader = await openWindow(context)
+  await reader.goto(link)
+  await expect(reader.locator('swarm-lab .player')).toBeVisible()
+  expect(await shownBy(reader)).toEqual(await shownBy(lecturer))
 })

@@ -119,3 +119,8 @@ test('files contain names and attendance only on request, and no formula that a 
     { name: '=HYPERLINK("x")', joined: '1970-01-01T00:00:00.000Z', left: null },
   ])
 })
+
+test('predictions from before a recovery, of which only the number is known, have lines without a name', () => {
+  const questions = report.questions.map(({ question }) => ({ question, predictions: new Map() }))
+  expect(serializePredictions({ ...report, questions, seats: [] })).toContain('"Yes, or no?",Yes,,no')
+})
