@@ -2,6 +2,7 @@
 
 import { html, type TemplateResult } from 'lit'
 import { MalformedError } from '../core/byte-reader-writer.ts'
+import { accepts } from '../core/codec.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Fields, Schema } from '../core/schema.ts'
 import type { LocalizedFormatter } from '../lab/localized-formatter.ts'
@@ -102,7 +103,7 @@ export function parseTypedText(
   const { domain } = schema
   const isText =
     domain?.type === 'text' || domain?.type === 'choice' || domain?.type === 'peer' || domain?.type === 'bitmap'
-  const value = isText ? typed : parseJsonOrText(typed.trim())
+  const value = isText ? typed : parseJsonOrText(typed.trim(), schema)
   try {
     return schema.check(value, name)
   } catch (error) {
@@ -123,9 +124,11 @@ export function parseTypedText(
 const textOf = (value: unknown): string =>
   value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value)
 
-function parseJsonOrText(text: string): unknown {
+/** `9` is text where the schema allows text but no number. */
+function parseJsonOrText(text: string, schema: Schema<any>): unknown {
   try {
-    return JSON.parse(text) as unknown
+    const value: unknown = JSON.parse(text)
+    return !accepts(schema, value) && accepts(schema, text) ? text : value
   } catch {
     return text
   }

@@ -6,6 +6,8 @@ import type { Fields, RecordOf } from '../core/schema.ts'
 
 export interface RequestForm<V extends Vocabulary = any, Node = any, F extends Fields = any> {
   readonly fields: F
+  /** What the fields contain at first; the others are empty. */
+  readonly defaults?: Partial<RecordOf<F>>
   /** Text fields that must not be blank. */
   readonly requiredFields?: readonly string[]
   /** `node`: the one that receives it. */

@@ -192,7 +192,7 @@ export class SwarmFaults extends LabViewElement {
         </select></label
       >
       ${Object.entries((forms[name]?.fields ?? {}) as Fields).map(([field, schema]) =>
-        renderSchemaControl(field, schema, undefined, this.#controlContext(session)),
+        renderSchemaControl(field, schema, forms[name]?.defaults?.[field], this.#controlContext(session)),
       )}
       <button>${texts.sendTo(node ?? '')}</button>
     </form>`

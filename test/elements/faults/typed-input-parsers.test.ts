@@ -24,6 +24,9 @@ describe('typed values', () => {
     [bool, 'true', true],
     [list(peer), '["n1","n2"]', ['n1', 'n2']],
     [nullable(peer), 'null', null],
+    [nullable(text), '9', '9'],
+    [nullable(text), 'null', null],
+    [nullable(uint), '9', 9],
     [intRangeBetween(1, 9), '[2,3]', [2, 3]],
   ] as [Schema<any>, string, unknown][])('%o: %j is %j', (schema, typed, value) => {
     expect(parse(schema, typed)).toEqual(value)
