@@ -4,12 +4,16 @@ import { churnFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { labWithoutRules } from './lab-without-rules.ts'
 import { mutants } from './mutants.ts'
+import { requestForms } from './request-forms.ts'
 import { rules } from './rules.ts'
 
 export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  requestForms,
+  /** A class can watch each round. With rounds of 100 ms, thirty nodes fill the recording in six minutes. */
+  onRealPeers: { options: { cycleMs: 1_000 }, hasNodePerParticipant: false },
   faultSchedule: churnFaultSchedule,
   variedOptions: { variant: ['push-pull-feedback-counter', 'push-blind-coin', 'pull-feedback-coin'] },
 })
