@@ -1,5 +1,5 @@
 // Goal: the labs that compute on the laptops of a class get the right result with thirty, and each has work. Method: the simulator,
-// with the options for real peers and the requests of a reader.
+// with the options for real peers and the requests of a reader. Kademlia finds the names of all thirty.
 
 import { expect, test } from 'vitest'
 import { memberIds } from '../../src/core/ids.ts'
@@ -7,6 +7,7 @@ import { type Lab, openingScenarioOf } from '../../src/lab/define-lab.ts'
 import { prepareExperiment } from '../../src/lab/experiment.ts'
 import allReduce from '../../src/protocols/all-reduce/lab.ts'
 import { recognise } from '../../src/protocols/all-reduce/perceptron.ts'
+import kademlia from '../../src/protocols/kademlia/lab.ts'
 import mapReduce from '../../src/protocols/map-reduce/lab.ts'
 import { coordinator } from '../../src/protocols/map-reduce/protocol.ts'
 import type { Task } from '../../src/protocols/map-reduce/task-scheduler.ts'
@@ -72,4 +73,19 @@ test.each(['ring', 'star'])('thirty laptops learn one model that recognises the 
   const { weights } = models()[0]
   for (const model of models()) expect(model).toMatchObject({ round: 4, weights })
   expect(drawings.map(({ pixels }) => recognise(weights, pixels))).toEqual(drawings.map(({ digit }) => digit))
+})
+
+test.each([16, laptopCount])('%i nodes of Kademlia find the names of a class, also after two minutes', nodeCount => {
+  const simulator = startClass(kademlia, nodeCount)
+  const nodes = memberIds(nodeCount)
+  const names = Array.from({ length: laptopCount }, (_, index) => `Student ${index}`)
+  const found: unknown[] = []
+  simulator.runTo(10_000)
+  for (const [index, key] of names.entries())
+    simulator.ask(nodes[index % nodeCount]!, { type: 'put', key, value: 'cat' }, () => {})
+  simulator.runTo(130_000)
+  for (const [index, key] of names.entries())
+    simulator.ask(nodes[(index + 1) % nodeCount]!, { type: 'get', key }, outcome => void found.push(outcome))
+  simulator.runTo(133_000)
+  expect(found).toEqual(names.map(() => ({ type: 'answered', answer: 'cat' })))
 })

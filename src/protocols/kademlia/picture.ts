@@ -1,7 +1,7 @@
 // The picture of Kademlia: all ids as the leaves of a tree, and what is left of it while a node looks for a key. If a node
 // is selected: whom it knows in each part of the tree.
 
-import type { PeerId } from '../../core/ids.ts'
+import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { PictureMessage } from '../../pictures/model/marks.ts'
@@ -34,6 +34,8 @@ interface Search {
   key: string | null
   /** Null if it was only stored. */
   asker: PeerId | null
+  /** The asker may serve earlier requests at the same time. */
+  ticket: Ticket | null
   /** How many first digits the closest node asked so far shares with the key. */
   sharedDigits: number
   /** So many have been asked. */
@@ -43,7 +45,15 @@ interface Search {
 }
 
 export const picture: ProtocolPicture<Kademlia, KademliaNode, Search> = {
-  memory: () => ({ key: null, asker: null, sharedDigits: 0, questionCount: 0, isOver: false, arrow: null }),
+  memory: () => ({
+    key: null,
+    asker: null,
+    ticket: null,
+    sharedDigits: 0,
+    questionCount: 0,
+    isOver: false,
+    arrow: null,
+  }),
   observe(search, event) {
     if (event.type !== 'step') return
     const { node, input, effects, atMs } = event
@@ -51,6 +61,7 @@ export const picture: ProtocolPicture<Kademlia, KademliaNode, Search> = {
       Object.assign(search, {
         key: input.request.key,
         asker: input.request.type === 'get' ? node : null,
+        ticket: input.ticket,
         sharedDigits: 0,
         questionCount: 0,
         isOver: false,
@@ -58,12 +69,14 @@ export const picture: ProtocolPicture<Kademlia, KademliaNode, Search> = {
       })
     for (const effect of effects) {
       if (effect.type === 'send' && effect.message.type === 'findValue' && node === search.asker) {
+        if (effect.message.key !== search.key) continue
         search.questionCount++
         const sharedDigits = sharedPrefixLength(idOf(effect.to), idOf(effect.message.key))
         if (sharedDigits < search.sharedDigits) continue
         Object.assign(search, { sharedDigits, arrow: { from: node, to: effect.to, isQuestion: true, atMs } })
       }
-      if ((effect.type === 'answer' || effect.type === 'abandon') && node === search.asker) search.isOver = true
+      if ((effect.type === 'answer' || effect.type === 'abandon') && node === search.asker)
+        search.isOver ||= effect.ticket === search.ticket
       if (effect.type !== 'emit' || effect.event.type === 'lostContact' || effect.event.key !== search.key) continue
       if (effect.event.type !== 'expired' && input.type === 'message')
         search.arrow = { from: input.from, to: node, isQuestion: false, atMs }

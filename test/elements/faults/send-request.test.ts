@@ -19,7 +19,9 @@ import { en } from '../../../src/locales/inspector/en.ts'
 import { es } from '../../../src/locales/inspector/es.ts'
 import allReduce from '../../../src/protocols/all-reduce/lab.ts'
 import crdt from '../../../src/protocols/crdt/lab.ts'
+import gossip from '../../../src/protocols/gossip/lab.ts'
 import hotstuff from '../../../src/protocols/hotstuff/lab.ts'
+import kademlia from '../../../src/protocols/kademlia/lab.ts'
 import masterWorker from '../../../src/protocols/master-worker/lab.ts'
 import paxos from '../../../src/protocols/paxos/lab.ts'
 import pbft from '../../../src/protocols/pbft/lab.ts'
@@ -108,6 +110,42 @@ test.each([
   expect(ask('findBuyer', { seat: 'Z' })).toBe('Pia has seat Z.')
   expect(refusalsIn(drawSession(session).picture)).toEqual(refusals.filter(text => text === 'Yolanda'))
   expect(session.brokenRuleCount).toBe(0)
+})
+
+test.each([
+  {
+    lab: gossip,
+    scenario: 'push-and-pull',
+    forms: ['write', 'read'],
+    sentences: [
+      'This node has not heard of “Zoe”.',
+      'This node knows the news now, and spreads it.',
+      'This node has heard “Zoe: 7”.',
+    ],
+  },
+  {
+    lab: kademlia,
+    scenario: 'phone-book',
+    forms: ['put', 'get'],
+    sentences: [
+      'Nothing is found for “Zoe”. Spelling and capital letters count.',
+      '“Zoe” is stored.',
+      'Found for “Zoe”: 7',
+    ],
+  },
+])('$lab.name answers in words, and ignores spaces around a key', ({ lab, scenario, forms, sentences }) => {
+  const session = sessionAt(1_000, lab, scenario)
+  const ask = (node: PeerId, form: string, values: SentRequest['values']) => {
+    const sent = sendRequest(session, node, form, values)!
+    session.play(800)
+    return sentenceOf(sent, session)
+  }
+  const [write, read] = forms as [string, string]
+  expect([
+    ask(n2, read, { key: 'Zoe' }),
+    ask(n1, write, { key: 'Zoe ', value: '7' }),
+    ask(n2, read, { key: ' Zoe' }),
+  ]).toEqual(sentences)
 })
 
 test('ZAB takes an order, and tells who has ordered a dish', () => {

@@ -1,6 +1,7 @@
 // Goal: the picture of each key moment contains what its caption says.
 
 import { expect, test } from 'vitest'
+import { peerId } from '../../../src/core/ids.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
 import type { Picture } from '../../../src/pictures/model/parts.ts'
@@ -35,4 +36,20 @@ test('there are two copies, then one, then two again', () => {
 
 test('who has the value is shown when a lookup ends in vain', () => {
   expect(drawnAt('number-hidden', open('two-liars')).holders).toEqual(['n3', 'n15'])
+})
+
+test('a lookup is drawn to its end with its own questions, while its node serves an earlier one', () => {
+  const metricsDuring = (keys: readonly string[]) => {
+    const session = open('phone-book')
+    session.play(4_000)
+    for (const key of keys) session.perform({ type: 'request', node: peerId('n4'), request: { type: 'get', key } })
+    const seen = new Set<string>()
+    for (let step = 0; step < 90; step++) {
+      session.play(10)
+      const [, metrics] = (drawSession(session).picture as Extract<Picture, { type: 'column' }>).parts
+      seen.add(JSON.stringify(metrics))
+    }
+    return [...seen]
+  }
+  expect(metricsDuring(['Zoe', 'Rosa'])).toEqual(metricsDuring(['Rosa']))
 })
