@@ -10,6 +10,8 @@ export default defineLab({
   ...labWithoutRules,
   rules,
   mutants,
+  /** A class can watch a suspicion before the node is given up. With periods of 250 ms, 16 nodes fill the recording in seven minutes. */
+  onRealPeers: { options: { intervalMs: 1_000, pingTimeoutMs: 300, suspicionMs: 4_000 }, hasNodePerParticipant: false },
   faultSchedule: churnFaultSchedule,
   variedOptions: { detector: ['swim', 'swim', 'timeout', 'phi-accrual'] },
 })
