@@ -29,6 +29,7 @@ export const displayNames: DisplayNames = {
   context: ['known versions', 'versiones conocidas', 'versões conhecidas'],
   confirmed: ['done', 'hecho', 'feito'],
   found: ['asked enough replicas', 'preguntó a bastantes réplicas', 'perguntou a réplicas suficientes'],
+  missedQuorum: ['too few answers', 'muy pocas respuestas', 'poucas respostas'],
   repaired: ['repaired', 'reparó', 'reparou'],
   handedOver: ['handed over', 'entregó', 'entregou'],
   hintExpired: ['gave up a copy', 'renunció a una copia', 'desistiu de uma cópia'],

@@ -1,12 +1,14 @@
 // The picture of the quorum store: what each replica says of one key, who has confirmed a write, and whom a read asked.
 
 import { toHex } from '../../core/bytes.ts'
-import type { PeerId, Ticket } from '../../core/ids.ts'
+import type { PeerId } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { DiagramNode, Hue, PictureCell } from '../../pictures/model/marks.ts'
 import type { Picture, TreePart } from '../../pictures/model/parts.ts'
-import { type Content, valuesOf } from './dotted-version-vectors.ts'
+import type { TraceEvent } from '../../trace/event.ts'
+import { type ClientMemory, emptyClientMemory, observeClients, type Person } from './client-memory.ts'
+import { valuesOf } from './dotted-version-vectors.ts'
 import type { QuorumStoreOptions } from './options.ts'
 import { hashOfLeaves, preferenceList, sharedLeaves } from './placement.ts'
 import type { QuorumStoreNode } from './protocol.ts'
@@ -28,67 +30,30 @@ export const names: DisplayNames = {
 
 const valueHues: readonly Hue[] = ['blue', 'vermillion', 'green', 'purple']
 /** More have no room. */
-const [peopleMax, boardsMax] = [3, 6]
+const boardsMax = 6
+/** A longer name would be too small in the sign of a client, and stands beside it. */
+const lettersInSignMax = 4
 
 /** While clients ask, the picture shows what they get. */
 const quietMs = 500
 
-interface Person {
-  readonly name: string
-  readonly ticket: Ticket
-  readonly type: 'put' | 'get'
-  outcome: readonly string[] | 'none' | null
-}
-
-interface Memory {
-  /** What was asked for last. */
-  key: string | null
+interface Memory extends ClientMemory {
   askedAtMs: number
-  people: readonly Person[]
-  written: readonly PeerId[]
-  read: { readonly client: string; readonly replicas: readonly PeerId[] } | null
-  /** All values of a key, in the order in which they were written: each has a colour. */
-  readonly values: Map<string, readonly string[]>
   /** Since clients last asked. */
   comparisons: readonly Comparison[]
 }
 
 export const picture: ProtocolPicture<QuorumStore, QuorumStoreNode, Memory> = {
-  memory: () => ({ key: null, askedAtMs: 0, people: [], written: [], read: null, values: new Map(), comparisons: [] }),
+  memory: () => ({ ...emptyClientMemory(), askedAtMs: 0, comparisons: [] }),
 
   observe(memory, event) {
     if (event.type !== 'step') return
-    const { input, effects } = event
-    if (input.type === 'request') {
-      const { type, client: name, key } = input.request
-      if (type === 'put') {
-        memory.written = []
-        const values = memory.values.get(key) ?? []
-        const { value } = input.request
-        if (value !== null && !values.includes(value)) memory.values.set(key, [...values, value])
-      }
-      if (type === 'put' || key !== memory.key) memory.read = null
-      const others = key === memory.key ? memory.people.filter(person => person.name !== name).slice(1 - peopleMax) : []
-      memory.people = [...others, { name, ticket: input.ticket, type, outcome: null }]
-      memory.key = key
+    observeClients(memory, event)
+    if (event.input.type === 'request') {
       memory.askedAtMs = event.atMs
-    }
-    for (const effect of effects) {
-      if (effect.type === 'emit' && 'key' in effect.event && effect.event.key === memory.key) {
-        if (effect.event.type === 'confirmed') memory.written = effect.event.replicas
-        if (effect.event.type === 'handedOver') {
-          const { owner } = effect.event
-          memory.written = memory.written.map(peer => (peer === event.node ? owner : peer))
-        }
-        const reader = memory.people.findLast(({ type, outcome }) => type === 'get' && outcome === null)
-        if (effect.event.type === 'found' && reader !== undefined)
-          memory.read = { client: reader.name, replicas: effect.event.replicas }
-      }
-      const person = 'ticket' in effect && memory.people.find(({ ticket }) => ticket === effect.ticket)
-      if (person) person.outcome = effect.type === 'answer' ? valuesOf(effect.answer as Content) : 'none'
-    }
-    if (input.type === 'request') memory.comparisons = []
-    else if (event.atMs - memory.askedAtMs > quietMs) memory.comparisons = observeComparisons(memory.comparisons, event)
+      memory.comparisons = []
+    } else if (event.atMs - memory.askedAtMs > quietMs)
+      memory.comparisons = observeComparisons(memory.comparisons, event)
   },
 
   draw(moment) {
@@ -122,14 +87,14 @@ export const picture: ProtocolPicture<QuorumStore, QuorumStoreNode, Memory> = {
           type: 'column',
           title: key === null ? '' : text('boards', { key }),
           parts: [
-            { type: 'nodes', nodes: people.map(signOf) },
+            { type: 'nodes', nodes: people.map(signOf).map(withLegibleName) },
             {
               type: 'quorum-overlap',
               replicas: shown.map(id => {
                 const index = nodes.findIndex(node => node.id === id)
                 return { ...cellOf(nodes[index]!), node: signs[index]! }
               }),
-              written: { text: text('told'), ids: written },
+              written: { text: text('told'), ids: written.get(key ?? '') ?? [] },
               ...(read && { read: { text: text('asked', read), ids: read.replicas } }),
             },
           ],
@@ -165,7 +130,12 @@ export const picture: ProtocolPicture<QuorumStore, QuorumStoreNode, Memory> = {
   },
 }
 
-type ObservedEvent = Parameters<NonNullable<ProtocolPicture<QuorumStore>['observe']>>[1]
+function withLegibleName(sign: DiagramNode): DiagramNode {
+  const letters = Array.from(sign.id)
+  return letters.length > lettersInSignMax
+    ? { ...sign, label: letters[0]!, caption: `${sign.id} ${sign.caption}` }
+    : sign
+}
 
 /** Two servers whose trees differ, and the parts that they have compared. */
 interface Comparison {
@@ -182,7 +152,7 @@ interface Part {
 const comparisonsMax = 6
 
 /** A comparison begins here once it goes on below the root. */
-function observeComparisons(comparisons: readonly Comparison[], event: ObservedEvent): readonly Comparison[] {
+function observeComparisons(comparisons: readonly Comparison[], event: TraceEvent<QuorumStore>): readonly Comparison[] {
   if (event.type !== 'step' || event.input.type !== 'message') return comparisons
   const { node: one, effects } = event
   const { from: other } = event.input

@@ -246,8 +246,10 @@ export function quorumStore(
       ctx.answer(ticket, write.content)
     }
     if (write.openCalls > 0) return
-    if (!write.isAnswered) ctx[decisions.endOfUnconfirmedWrite()](ticket, 'too few servers answer')
     node.writes.delete(ticket)
+    if (write.isAnswered) return
+    ctx.emit({ type: 'missedQuorum', key: write.key })
+    ctx[decisions.endOfUnconfirmedWrite()](ticket, 'too few servers answer')
   }
 
   function continueRead(node: QuorumStoreNode, read: Read, ticket: StoreTicket, ctx: StoreContext): void {
@@ -263,7 +265,10 @@ export function quorumStore(
     }
     if (read.openCalls > 0) return
     node.reads.delete(ticket)
-    if (!read.isAnswered) ctx.refuse(ticket, 'too few servers answer')
+    if (!read.isAnswered) {
+      ctx.emit({ type: 'missedQuorum', key })
+      ctx.refuse(ticket, 'too few servers answer')
+    }
     for (const replica of settings.readRepair === 'none' ? [] : outdated) {
       ctx.emit({ type: 'repaired', key, replica })
       if (replica === ctx.self) keep(node, key, content, ctx)

@@ -1,19 +1,59 @@
-// The requests that a reader of the lab sends. Whoever writes has read what the server knows.
+// The requests that a reader of the lab sends, and their answers in words. Whoever writes has read what the server knows.
 
+import { accepts } from '../../core/codec.ts'
 import { emptyVersionVector } from '../../core/crdt/version-vector.ts'
-import { formsOfRequests, type RequestForm, type RequestForms } from '../../lab/request-forms.ts'
+import type { AnswerDescription, RequestForm, RequestForms } from '../../lab/request-forms.ts'
+import { type Content, content, valuesOf } from './dotted-version-vectors.ts'
 import type { QuorumStoreNode } from './protocol.ts'
+import { train } from './scenarios/script-lines.ts'
 import { type QuorumStore, vocabulary } from './schemas.ts'
 
 const { context: _, ...fields } = vocabulary.requests.put.ask
 
 const put: RequestForm<QuorumStore, QuorumStoreNode, typeof fields> = {
   fields,
+  defaults: { key: train, value: '9' },
+  requiredFields: ['client', 'key', 'value'],
   requestFor: (values, node) => ({
     type: 'put',
     ...values,
     context: node?.saved.entries.get(values.key)?.context ?? emptyVersionVector,
   }),
+  describeAnswer: () => ({
+    sentence: [
+      'Done: enough servers know it.',
+      'Hecho: bastantes servidores lo saben.',
+      'Feito: servidores suficientes sabem.',
+    ],
+  }),
 }
 
-export const requestForms: RequestForms = { put, ...formsOfRequests(vocabulary, ['get']) }
+const get: RequestForm<QuorumStore, QuorumStoreNode, typeof vocabulary.requests.get.ask> = {
+  fields: vocabulary.requests.get.ask,
+  defaults: { key: train },
+  requiredFields: ['client', 'key'],
+  requestFor: values => ({ type: 'get', ...values }),
+  describeAnswer: (answer, { key }) =>
+    accepts(content, answer) ? describePlatforms(key, valuesOf(answer as Content)) : null,
+}
+
+export const requestForms: RequestForms = { put, get }
+
+function describePlatforms(key: string, platforms: readonly string[]): AnswerDescription {
+  if (platforms.length === 0)
+    return {
+      sentence: [
+        `The servers that answered know no platform of the ${key}.`,
+        `Los servidores que respondieron no saben el andén del tren de las ${key}.`,
+        `Os servidores que responderam não sabem a plataforma do trem das ${key}.`,
+      ],
+      isNegative: true,
+    }
+  return {
+    sentence: [
+      `The ${key} leaves from platform ${platforms.join(' or ')}.`,
+      `El tren de las ${key} sale del andén ${platforms.join(' o ')}.`,
+      `O trem das ${key} sai da plataforma ${platforms.join(' ou ')}.`,
+    ],
+  }
+}

@@ -84,6 +84,36 @@ export const scenarios: readonly Scenario<QuorumStore, QuorumStoreOptions>[] = [
     ],
   },
   {
+    name: 'tell-three-ask-one',
+    description: 'All three servers are told, so that it is enough to ask one.',
+    ...slowNews,
+    durationMs: 2_500,
+    options: { ...patient, writeQuorum: 3, readQuorum: 1, readRepair: 'none' },
+    script: [...slowNews.script, lookAt(2_100, 'Ana', n2)],
+    keyMoments: [
+      {
+        name: 'one-is-missing',
+        title: 'One is missing',
+        caption: 'This time all three must know it. {n1} and {n2} have it, and Otto still waits for {n3}.',
+        when: { node: n2, receives: 'store' },
+        count: 2,
+        isOpening: true,
+      },
+      {
+        name: 'all-have-it',
+        title: 'All have it',
+        caption: 'Otto hears “done” only when the slowest server has answered, after almost a second.',
+        when: { node: n1, emits: 'confirmed' },
+      },
+      {
+        name: 'one-is-enough',
+        title: 'One is enough',
+        caption: '{Ana} asks a single server, and reads 9 at once. The writer waits, so that readers need not.',
+        when: { node: n2, emits: 'found' },
+      },
+    ],
+  },
+  {
     name: 'new-then-old',
     description: 'Two and two, but the news is still on its way: Ana reads it, and Ben, who asks later, does not.',
     ...slowNews,

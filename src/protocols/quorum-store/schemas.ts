@@ -64,6 +64,8 @@ export const vocabulary = {
   events: {
     confirmed: { key, replicas: list(peer) },
     found: { key, replicas: list(peer) },
+    /** Too few replicas have answered a read, or confirmed a write. */
+    missedQuorum: { key },
     /** A read has found a replica that is out of date. */
     repaired: { key, replica: peer },
     handedOver: { key, owner: peer },

@@ -20,6 +20,7 @@ export const words: LabTexts = {
   scenarioTitles: {
     'tell-one-ask-one': 'Avisar a uno, preguntar a uno',
     'tell-two-ask-two': 'Avisar a dos, preguntar a dos',
+    'tell-three-ask-one': 'Avisar a tres, preguntar a uno',
     'new-then-old': 'Nuevo, y luego viejo',
     'write-back': 'Responder más tarde',
     'neighbour-keeps-it': 'Lo guarda un vecino',
@@ -32,6 +33,7 @@ export const words: LabTexts = {
     'tell-one-ask-one': 'Se avisa a un servidor, y se pregunta a uno: dos distintos.',
     'tell-two-ask-two':
       'Se avisa a dos servidores, y se pregunta a dos: uno de los tres tiene que estar en ambos grupos.',
+    'tell-three-ask-one': 'Se avisa a los tres servidores, así que basta con preguntar a uno.',
     'new-then-old': 'Dos y dos, pero la noticia aún está en camino: Ana la lee, y Ben, que pregunta después, no.',
     'write-back': 'Lo mismo, pero Ana recibe respuesta solo cuando dos servidores tienen lo que ella leyó.',
     'neighbour-keeps-it':
@@ -62,6 +64,7 @@ export const words: LabTexts = {
   events: {
     confirmed: '{node} dice «hecho»: bastantes servidores saben el andén del tren de las {key}.',
     found: '{node} ha preguntado a bastantes servidores por el andén del tren de las {key}.',
+    missedQuorum: '{node} abandona una petición sobre el tren de las {key}: responden muy pocos servidores.',
     repaired: '{node} envía a {replica} la noticia del tren de las {key} que le falta.',
     handedOver: '{node} entrega a {owner} la noticia del tren de las {key}.',
     hintExpired: '{node} deja de esperar a {owner}, y tira la noticia del tren de las {key} que le guardaba.',
@@ -89,6 +92,19 @@ export const words: LabTexts = {
       title: 'Uno en ambos',
       caption:
         '{Ana} también pregunta a dos. Dos y dos son más que tres, así que un servidor está en ambos grupos. Cuenta la respuesta más nueva.',
+    },
+    'one-is-missing': {
+      title: 'Falta uno',
+      caption: 'Esta vez deben saberlo los tres. {n1} y {n2} lo tienen, y Otto sigue esperando a {n3}.',
+    },
+    'all-have-it': {
+      title: 'Todos lo tienen',
+      caption: 'Otto oye «hecho» solo cuando ha respondido el servidor más lento, casi un segundo después.',
+    },
+    'one-is-enough': {
+      title: 'Basta con uno',
+      caption:
+        '{Ana} pregunta a un solo servidor, y lee 9 al instante. Quien escribe espera, para que no espere quien lee.',
     },
     'ana-is-lucky': {
       title: 'Ana tiene suerte',

@@ -20,6 +20,7 @@ export const words: LabTexts = {
   scenarioTitles: {
     'tell-one-ask-one': 'Informar um, consultar um',
     'tell-two-ask-two': 'Informar dois, consultar dois',
+    'tell-three-ask-one': 'Informar três, consultar um',
     'new-then-old': 'Novo, e depois velho',
     'write-back': 'Responder mais tarde',
     'neighbour-keeps-it': 'Um vizinho guarda',
@@ -32,6 +33,7 @@ export const words: LabTexts = {
     'tell-one-ask-one': 'Um servidor é informado, e um é consultado: dois diferentes.',
     'tell-two-ask-two':
       'Dois servidores são informados, e dois são consultados: um dos três precisa estar nos dois grupos.',
+    'tell-three-ask-one': 'Os três servidores são informados, então basta consultar um.',
     'new-then-old': 'Dois e dois, mas a notícia ainda está a caminho: Ana a lê, e Ben, que pergunta depois, não.',
     'write-back': 'O mesmo, mas Ana só recebe resposta quando dois servidores têm o que ela leu.',
     'neighbour-keeps-it':
@@ -62,6 +64,7 @@ export const words: LabTexts = {
   events: {
     confirmed: '{node} diz “feito”: servidores suficientes sabem a plataforma do trem das {key}.',
     found: '{node} perguntou a servidores suficientes pela plataforma do trem das {key}.',
+    missedQuorum: '{node} desiste de uma requisição sobre o trem das {key}: poucos servidores respondem.',
     repaired: '{node} envia a {replica} a notícia do trem das {key} que lhe falta.',
     handedOver: '{node} entrega a {owner} a notícia do trem das {key}.',
     hintExpired: '{node} desiste de {owner}, e joga fora a notícia do trem das {key} que guardava para ele.',
@@ -88,6 +91,19 @@ export const words: LabTexts = {
       title: 'Um nos dois grupos',
       caption:
         '{Ana} também pergunta a dois. Dois e dois são mais que três, então um servidor está nos dois grupos. Vale a resposta mais nova.',
+    },
+    'one-is-missing': {
+      title: 'Falta um',
+      caption: 'Desta vez os três precisam saber. {n1} e {n2} já sabem, e Otto ainda espera por {n3}.',
+    },
+    'all-have-it': {
+      title: 'Todos sabem',
+      caption: 'Otto só ouve “feito” quando o servidor mais lento responde, quase um segundo depois.',
+    },
+    'one-is-enough': {
+      title: 'Basta um',
+      caption:
+        '{Ana} consulta um só servidor, e lê 9 na hora. Quem escreve espera, para que quem lê não precise esperar.',
     },
     'ana-is-lucky': {
       title: 'Ana tem sorte',

@@ -1,0 +1,79 @@
+// What the picture remembers of the clients: the key that it shows, who asked for it last, and which replicas served them.
+
+import type { PeerId, Ticket } from '../../core/ids.ts'
+import type { Request } from '../../core/protocol.ts'
+import type { StepTraceEvent } from '../../trace/event.ts'
+import { type Content, valuesOf } from './dotted-version-vectors.ts'
+import type { QuorumStore } from './schemas.ts'
+
+/** More have no room. */
+const peopleMax = 3
+
+export interface Person {
+  readonly name: string
+  /** The coordinator of the request. Another one may use the same ticket. */
+  readonly node: PeerId
+  readonly ticket: Ticket
+  readonly type: 'put' | 'get'
+  outcome: readonly string[] | 'none' | null
+}
+
+export interface ClientMemory {
+  /** What was asked for last. */
+  key: string | null
+  people: readonly Person[]
+  /** The replicas that answered one of `people`. */
+  read: { readonly client: string; readonly replicas: readonly PeerId[] } | null
+  /** The replicas that confirmed the latest write of each key. */
+  readonly written: Map<string, readonly PeerId[]>
+  /** All values of a key, in the order in which they were written: each has a colour. */
+  readonly values: Map<string, readonly string[]>
+}
+
+export const emptyClientMemory = (): ClientMemory => ({
+  key: null,
+  people: [],
+  read: null,
+  written: new Map(),
+  values: new Map(),
+})
+
+export function observeClients(memory: ClientMemory, { node, input, effects }: StepTraceEvent<QuorumStore>): void {
+  if (input.type === 'request') observeRequest(memory, input.request, node, input.ticket)
+  const waiting = memory.people.filter(person => person.node === node && person.outcome === null)
+  for (const effect of effects) {
+    const person = 'ticket' in effect && waiting.find(({ ticket }) => ticket === effect.ticket)
+    if (person) person.outcome = effect.type === 'answer' ? valuesOf(effect.answer as Content) : 'none'
+    if (effect.type !== 'emit') continue
+    const { event } = effect
+    if (event.type === 'confirmed') memory.written.set(event.key, event.replicas)
+    if (event.type === 'handedOver') {
+      const holders = memory.written.get(event.key) ?? []
+      memory.written.set(
+        event.key,
+        holders.map(peer => (peer === node ? event.owner : peer)),
+      )
+    }
+    if (event.type === 'found' && event.key === memory.key) {
+      // The answer follows in the same step, unless the read writes back first.
+      const answer = effects.find(other => other.type === 'answer')
+      const reader = waiting.find(({ type, ticket }) => type === 'get' && (!answer || answer.ticket === ticket))
+      if (reader) memory.read = { client: reader.name, replicas: event.replicas }
+    }
+  }
+}
+
+function observeRequest(memory: ClientMemory, request: Request<QuorumStore>, node: PeerId, ticket: Ticket): void {
+  const { type, client: name, key } = request
+  if (type === 'put') {
+    memory.written.delete(key)
+    const values = memory.values.get(key) ?? []
+    if (request.value !== null && !values.includes(request.value)) memory.values.set(key, [...values, request.value])
+  }
+  // In a class, one mistyped key would otherwise empty the picture for all.
+  if (memory.values.size > 0 && !memory.values.has(key)) return
+  const others = key === memory.key ? memory.people.filter(person => person.name !== name).slice(1 - peopleMax) : []
+  if (type === 'put' || !others.some(person => person.name === memory.read?.client)) memory.read = null
+  memory.people = [...others, { name, node, ticket, type, outcome: null }]
+  memory.key = key
+}
