@@ -49,6 +49,7 @@ export const cellStyles = css`
     text-decoration: line-through;
   }
   .cell.lost { border: calc(3 * var(--px)) solid var(--vermillion); background: none; color: var(--ink); }
+  tr:has(.lost > i) .cell.lost { border-color: var(--hue); } /* in a log, vermillion would name another leader */
   .cell.lost > b { text-decoration: line-through; text-decoration-thickness: calc(1.5 * var(--px)); }
   .cell.unavailable { border: var(--edge) dashed var(--line); background: none; color: var(--quiet); }
   .cell.closed { background: var(--hatching); color: var(--ink); }

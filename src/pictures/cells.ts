@@ -194,6 +194,7 @@ export const cellsStyles = css`
   @container part (inline-size < 47.5em) {
     .cells.compact td > b { font-size: var(--text); }
     .cells .wide-only, .cells.many td > i { display: none; }
+    .cells.collapsed:has(.wide-only) thead :nth-child(2) > * { opacity: 0; } /* its range lacks the hidden columns */
   }
   @container part (inline-size < 32.5em) {
     .cells { --heads: 2.75; --node: 2.5; }

@@ -2,9 +2,13 @@
 
 import type { ClusterMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { CellRow, CellsPart, Picture } from '../../pictures/model/parts.ts'
-import { type CommandLog, isRefusedSale } from './refused-sales.ts'
+import { type CommandLog, valueAtRefusal } from './refused-sales.ts'
+import { buyerOf } from './theatre-seats.ts'
 
-export const refusedSaleNames = { taken: ['{seat} is taken', '{seat}: ocupado', '{seat}: ocupado'] } as const
+export const refusedSaleNames = {
+  taken: ['{buyer} has {seat}', '{seat}: de {buyer}', '{seat}: de {buyer}'],
+  notTaken: ['{seat} is free', '{seat}: libre', '{seat}: livre'],
+} as const
 
 /** `logOf`: for the row of a node with this state. The columns of the picture must be the indices of the log. */
 export const withRefusedSales = <Node>(
@@ -32,11 +36,14 @@ export const withRefusedSales = <Node>(
       )?.state
       if (state === undefined) return row
       const log = logOf(state, moment)
-      const cells = row.cells.map((cell, place) =>
-        typeof cell === 'object' && cell?.status === 'committed' && isRefusedSale(log, Number(columns[place]))
-          ? ({ ...cell, status: 'lost', detail: moment.text('taken', { seat: cell.detail }) } as const)
-          : cell,
-      )
+      const cells = row.cells.map((cell, place) => {
+        if (typeof cell !== 'object' || cell?.status !== 'committed') return cell
+        const value = valueAtRefusal(log, Number(columns[place]))
+        if (value === null) return cell
+        // The sale that succeeded may have left the picture.
+        const detail = moment.text(value === '' ? 'notTaken' : 'taken', { seat: cell.detail, buyer: buyerOf(value) })
+        return { ...cell, status: 'lost', detail } as const
+      })
       return { ...row, cells }
     }
   },

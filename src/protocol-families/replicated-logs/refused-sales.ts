@@ -21,9 +21,10 @@ export interface LoggedCommand {
   readonly command: KeyValueCommand
 }
 
-export function isRefusedSale({ snapshot, commands }: CommandLog, index: number): boolean {
+/** The value of the seat that made the sale at this index fail; null if there is no refused sale. */
+export function valueAtRefusal({ snapshot, commands }: CommandLog, index: number): string | null {
   const sale = commands.find(logged => logged.index === index)
-  if (sale?.command.type !== 'cas') return false
+  if (sale?.command.type !== 'cas') return null
   const seen = new Set<string>()
   const onSeat = commands.filter(({ id, command }) => command.key === sale.command.key && !seen.has(id) && seen.add(id))
   const original = onSeat.find(({ id }) => id === sale.id)! // a retry has its result
@@ -35,7 +36,8 @@ export function isRefusedSale({ snapshot, commands }: CommandLog, index: number)
     isInSnapshot && inSnapshot.some(({ command }) => mayHaveLedTo(machine, command)) ? keyValue.initialState : machine
   for (const { command } of onSeat.slice(isInSnapshot ? 0 : inSnapshot.length, onSeat.indexOf(original)))
     state = keyValue.apply(state, command).state
-  return keyValue.apply(state, sale.command).answer.type === 'differs'
+  if (keyValue.apply(state, sale.command).answer.type !== 'differs') return null
+  return state.pairs.find(({ key }) => key === sale.command.key)?.value ?? ''
 }
 
 const mayHaveLedTo = ({ pairs }: KeyValueState, command: KeyValueCommand): boolean =>

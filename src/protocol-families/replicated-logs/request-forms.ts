@@ -14,11 +14,15 @@ import { buySeat } from './theatre-seats.ts'
 
 type RequestOfCommand<V extends Vocabulary, Node> = (command: KeyValueCommand, node: Node | undefined) => Request<V>
 
+/** Readers who change nothing compete for the same seat. */
+const defaultSeat = 'C'
+
 /** A sale succeeds only if the seat is free. */
 export const saleForm = <V extends Vocabulary, Node>(
   requestOf: RequestOfCommand<V, Node>,
 ): RequestForm<V, Node, { seat: typeof text; buyer: typeof text }> => ({
   fields: { seat: text, buyer: text },
+  defaults: { seat: defaultSeat },
   requiredFields: ['seat', 'buyer'],
   requestFor: ({ seat, buyer }, node) => requestOf(buySeat(letterOf(seat), buyer.trim()), node),
   describeAnswer(answer, values) {
@@ -53,6 +57,7 @@ export const buyerLookupForm = <V extends Vocabulary, Node>(
   requestOf: RequestOfCommand<V, Node>,
 ): RequestForm<V, Node, { seat: typeof text }> => ({
   fields: { seat: text },
+  defaults: { seat: defaultSeat },
   requiredFields: ['seat'],
   requestFor: ({ seat }, node) => requestOf({ type: 'get', key: buySeat(letterOf(seat), '').key }, node),
   describeAnswer(answer, values) {

@@ -11,8 +11,13 @@ const people = ['Ana', 'Ben', 'Cleo', 'Dan', 'Emil', 'Finn', 'Gina', 'Hugo', 'Id
 /** Null if the command only reads; '' if the seat becomes free. */
 export function buyerIn(command: KeyValueCommand): string | null {
   const value = 'value' in command ? command.value : 'next' in command ? command.next : null
+  return value === null ? null : buyerOf(value)
+}
+
+/** Who has a seat with this value. */
+export function buyerOf(value: string): string {
   // The 36th operation of the simulated client `c1` writes `c1.36;`, and each client stands for a person.
-  const client = value?.match(/c(\d+)\.\d+;$/)?.[1]
+  const client = value.match(/c(\d+)\.\d+;$/)?.[1]
   return client === undefined ? value : people[(Number(client) - 1) % people.length]!
 }
 

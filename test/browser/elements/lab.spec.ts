@@ -317,7 +317,7 @@ test('the form asks the leader, and tells that a sale waits, and that its seat i
   await lab.getByText('Client request', { exact: true }).click()
   const send = lab.getByRole('button', { name: 'Send to n4' }) // the leader of the majority
   const outcomes = lab.locator('.outcomes[role=status]')
-  await lab.locator('input[name=seat]').fill('C')
+  await expect(lab.locator('input[name=seat]')).toHaveValue('C')
   await send.click()
   await expect(lab.getByText('Fill in “buyer”.')).toBeVisible()
   await lab.locator('input[name=buyer]').fill('Pia')
@@ -325,7 +325,7 @@ test('the form asks the leader, and tells that a sale waits, and that its seat i
   await expect(outcomes).toContainText('Waiting for the answer of n4')
   await lab.getByRole('button', { name: 'Play', exact: true }).click()
   await expect(outcomes).toContainText('No, seat C is already taken.')
-  await expect(lab.locator('swarm-picture .cell.lost').first()).toContainText(/Pia\s*seat C is taken/)
+  await expect(lab.locator('swarm-picture .cell.lost').first()).toContainText(/Pia\s*Emil has seat C/)
 })
 
 test('another protocol for the same problem stands beside the lab, in the scenario that both have', async ({

@@ -1,15 +1,15 @@
-// Goal: a sale is found to be refused exactly if its seat was taken, also across retries and snapshots.
+// Goal: a sale is found to be refused exactly if its seat was taken, and by whom, also across retries and snapshots.
 
 import { expect, test } from 'vitest'
 import { type KeyValueCommand, keyValue } from '../../../src/core/replicated-state-machines/key-value-store.ts'
-import { isRefusedSale } from '../../../src/protocol-families/replicated-logs/refused-sales.ts'
+import { valueAtRefusal } from '../../../src/protocol-families/replicated-logs/refused-sales.ts'
 import { buySeat } from '../../../src/protocol-families/replicated-logs/theatre-seats.ts'
 
 const giveBack: KeyValueCommand = { type: 'put', key: 'seat A', value: '' }
 const [ana, ben, cleo] = [buySeat('A', 'Ana'), buySeat('A', 'Ben'), buySeat('B', 'Cleo')]
 
 /** The same object twice is a retry. */
-function refusedIndices(all: readonly KeyValueCommand[], { snapshotIndex = 0, compactedIndex = 0 } = {}) {
+function refusals(all: readonly KeyValueCommand[], { snapshotIndex = 0, compactedIndex = 0 } = {}) {
   const machine = all
     .slice(0, snapshotIndex)
     .reduce((state, command) => keyValue.apply(state, command).state, keyValue.initialState)
@@ -17,15 +17,18 @@ function refusedIndices(all: readonly KeyValueCommand[], { snapshotIndex = 0, co
     .map((command, place) => ({ index: place + 1, id: `${all.indexOf(command)}`, command }))
     .slice(compactedIndex)
   const log = { snapshot: { index: snapshotIndex, machine }, commands }
-  return commands.map(({ index }) => index).filter(index => isRefusedSale(log, index))
+  return commands.flatMap(({ index }) => {
+    const buyer = valueAtRefusal(log, index)
+    return buyer === null ? [] : `${index} ${buyer}`
+  })
 }
 
 test.each([
-  ['a second buyer is refused', [ana, cleo, ben], [3]],
-  ['so is a second sale to the same buyer', [ana, { ...ana }], [2]],
-  ['a retry has the result of its original', [ana, ben, ana, giveBack, ben], [2, 5]],
+  ['a second buyer is refused', [ana, cleo, ben], ['3 Ana']],
+  ['so is a second sale to the same buyer', [ana, { ...ana }], ['2 Ana']],
+  ['a retry has the result of its original', [ana, ben, ana, giveBack, ben], ['2 Ana', '5 Ana']],
   ['a seat that was given back is sold again', [ana, giveBack, ben], []],
-])('%s', (_, commands, refused) => expect(refusedIndices(commands)).toEqual(refused))
+])('%s', (_, commands, refused) => expect(refusals(commands)).toEqual(refused))
 
 test.each([
   [1, 1],
@@ -33,5 +36,5 @@ test.each([
   [3, 0],
   [3, 1],
 ])('a snapshot up to %i changes nothing, with the log compacted up to %i', (snapshotIndex, compactedIndex) =>
-  expect(refusedIndices([ana, cleo, ben], { snapshotIndex, compactedIndex })).toEqual([3]),
+  expect(refusals([ana, cleo, ben], { snapshotIndex, compactedIndex })).toEqual(['3 Ana']),
 )
