@@ -255,6 +255,7 @@ export class SwarmLab extends LitElement {
       <header class="bar" part="header">
         <h2>${title}</h2>
         ${session === null || labTexts === null ? nothing : renderScenarioChoice(session, labTexts, texts, change => this.#changeRun(session, change))}
+        ${session && this.#panels.value?.renderChangedOptions(session)}
       </header>
       <slot></slot>
       ${this.trouble === null ? nothing : html`<p class="trouble" part="trouble" role="alert">${texts.error}. ${this.trouble}</p>`}

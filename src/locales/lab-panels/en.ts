@@ -104,6 +104,7 @@ export const en: LabPanelsTexts = {
   withoutMutant: 'Without the bug',
   compareWith: 'Compare with',
   nothing: 'nothing',
+  changedOptions: 'Changed',
   withFault: 'With the fault',
   randomFaults: 'Random faults',
   options: 'Protocol options',

@@ -104,6 +104,7 @@ export const es: LabPanelsTexts = {
   withoutMutant: 'Sin el error',
   compareWith: 'Comparar con',
   nothing: 'nada',
+  changedOptions: 'Cambiado',
   withFault: 'Con el fallo',
   randomFaults: 'Fallos aleatorios',
   options: 'Opciones del protocolo',

@@ -105,6 +105,7 @@ export const pt: LabPanelsTexts = {
   withoutMutant: 'Sem o erro',
   compareWith: 'Comparar com',
   nothing: 'nada',
+  changedOptions: 'Alterado',
   withFault: 'Com a falha',
   randomFaults: 'Falhas aleatórias',
   options: 'Opções do protocolo',

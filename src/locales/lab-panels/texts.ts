@@ -73,6 +73,8 @@ export interface LabPanelsTexts {
   readonly compareWith: string
   readonly nothing: string
   readonly withFault: string
+  /** Before the options that differ from those of the scenario. */
+  readonly changedOptions: string
   readonly randomFaults: string
   readonly options: string
   readonly defaultOptions: string

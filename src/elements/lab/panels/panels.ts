@@ -7,14 +7,12 @@ import { type Challenge, isChangeAllowed } from '../../../lab/interactive/challe
 import { PredictionQuiz } from '../../../lab/interactive/prediction-quiz.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { mayCrashNodes } from '../../../lab/permitted-faults.ts'
-import type { LabTexts } from '../../../lab/texts.ts'
 import { en as diagramTexts } from '../../../locales/diagrams/en.ts'
 import { loadDiagramTexts } from '../../../locales/diagrams/load-texts.ts'
 import { en as eventLogTexts } from '../../../locales/event-log/en.ts'
 import { loadEventLogTexts } from '../../../locales/event-log/load-texts.ts'
 import { en as inspectorTexts } from '../../../locales/inspector/en.ts'
 import { loadInspectorTexts } from '../../../locales/inspector/load-texts.ts'
-import type { LabShellTexts } from '../../../locales/lab/texts.ts'
 import { en } from '../../../locales/lab-panels/en.ts'
 import { loadLabPanelsTexts } from '../../../locales/lab-panels/load-texts.ts'
 import { loadElement } from '../../element-loaders.ts'
@@ -37,6 +35,7 @@ import { ActionFocusController } from './action-focus-controller.ts'
 import { renderBranchTree } from './branch-tree.ts'
 import { BrokenRuleEvents } from './broken-rule-events.ts'
 import { renderChallengeList, renderCurrentChallenge } from './challenge-list.ts'
+import { renderChangedOptions } from './changed-options.ts'
 import { type ComparingHost, followDefaultComparison } from './default-comparison.ts'
 import { renderFaultSwitch } from './fault-switch.ts'
 import { renderKeyboardShortcutsDialog } from './keyboard-shortcuts-dialog.ts'
@@ -45,6 +44,7 @@ import { reconnectNetwork } from './reconnect-network.ts'
 import { createRunCaptions } from './run-captions.ts'
 import { renderExperimentForm } from './run-settings-form.ts'
 import { renderRequestForm, type SectionName, sectionNames, showSection, viewsOf } from './sections.ts'
+import type { ShownLab } from './shown-lab.ts'
 import { panelsStyles } from './styles.ts'
 import { renderBrokenRules, renderFullRecording, renderUndecidedRules, renderVerdict } from './verdict.ts'
 
@@ -59,19 +59,6 @@ export interface PanelActions {
   changeAttributes(change: LabAttributes, challenge: Challenge | null): void
   /** Shows another run; if opening fails, the lab keeps the current one and shows the error. */
   openSession(opening: Promise<OpenedSession>): Promise<void>
-}
-
-/** What the lab element currently shows. */
-export interface ShownLab {
-  readonly session: LabSession
-  readonly labTexts: LabTexts
-  readonly shellTexts: LabShellTexts
-  readonly attributes: LabAttributes
-  readonly challenge: Challenge | null
-  /** Name of the room whose peers can run the lab, and its relays. */
-  readonly room: string | null
-  readonly relays: string | null
-  readonly meet: string | null
 }
 
 export class LabPanels {
@@ -167,6 +154,10 @@ export class LabPanels {
   afterUpdate(session: LabSession): void {
     this.#pictureHeight.keep(this.#query('swarm-picture'), session)
     this.#brokenRuleEvents.update(session)
+  }
+
+  renderChangedOptions(session: LabSession): TemplateResult | typeof nothing {
+    return renderChangedOptions(session, this.#language.texts, this.#formatter.formatter)
   }
 
   /** The controls for running on real peers; nothing for a lab without a room. */
