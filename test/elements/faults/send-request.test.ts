@@ -170,6 +170,16 @@ describe('a sale in Raft', () => {
     expect(refusalsIn(drawSession(session).picture)).toEqual(['Emil'])
   })
 
+  test('that has left the picture is named by those that were refused, and counted in the first column', () => {
+    const session = sessionAt(3_000, raft, 'two-leaders')
+    for (let buyer = 0; buyer < 15; buyer++) sell(session, n4, 'F', `Fan${buyer}`)
+    session.play(200)
+    const picture = JSON.stringify(drawSession(session).picture)
+    expect(picture).not.toContain('"text":"Fan0"')
+    expect(picture).toContain('"detail":"Fan0 has seat F"')
+    expect(picture).toContain('"columns":["1",')
+  })
+
   test('succeeds for each of twenty seats at once', () => {
     const session = sessionAt(3_000, raft, 'two-leaders')
     const sales = Array.from({ length: 20 }, (_, seat) => sell(session, n4, `${seat}`, 'Pia'))

@@ -5,8 +5,9 @@ import { css } from 'lit'
 const pinned = css`:host(:not(:fullscreen)) .lab:has(#section-break[aria-expanded='true']):not(:has(.compared))`
 
 export const panelsStyles = css`
-  /* It never wraps, so that the picture stays in place while a reader changes an option in it. */
+  /* In a simulation it never wraps, so that the picture stays in place while a reader changes an option in it. */
   .changed-options { flex: 1 1 0; min-inline-size: 0; overflow: hidden; white-space: nowrap; text-overflow: ellipsis; font-size: var(--small); font-weight: 700; }
+  .badge + .changed-options { flex: initial; white-space: normal; }
   .about button { margin-block: calc((1lh - 2.75rem) / 2); color: var(--ink); font-weight: 700; text-decoration: underline; text-underline-offset: 0.25em; }
   .about .main-action { font-size: var(--text); }
   :host([compact]) :is(.node-hint, .next) { display: none; }
