@@ -44,7 +44,7 @@ export function drawLogs<Node extends DrawnNode, Entry extends DrawnEntry>(
     type: 'cells',
     label: text('logs'),
     // If entries are left out, there are so many columns that the first ones are collapsed into one, which stands for those too.
-    columns: indices.with(0, 1).map(String),
+    columns: indices.map((index, place) => `${place === 0 ? 1 : index}`),
     collapsedColumns: commands.length > 0 ? Math.max(0, Math.min(...commands) - first) : 0,
     messages,
     rows: rowsByPartition(moment, text('partition'), (node, place) => [

@@ -1,8 +1,7 @@
 // What the picture remembers of the clients: the key that it shows, who asked for it last, and which replicas served them.
 
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import type { Request } from '../../core/protocol.ts'
-import type { StepTraceEvent } from '../../trace/event.ts'
+import type { Effect, Input, Request } from '../../core/protocol.ts'
 import { type Content, valuesOf } from './dotted-version-vectors.ts'
 import type { QuorumStore } from './schemas.ts'
 
@@ -38,7 +37,13 @@ export const emptyClientMemory = (): ClientMemory => ({
   values: new Map(),
 })
 
-export function observeClients(memory: ClientMemory, { node, input, effects }: StepTraceEvent<QuorumStore>): void {
+interface ServerStep {
+  readonly node: PeerId
+  readonly input: Input<QuorumStore>
+  readonly effects: readonly Effect<QuorumStore>[]
+}
+
+export function observeClients(memory: ClientMemory, { node, input, effects }: ServerStep): void {
   if (input.type === 'request') observeRequest(memory, input.request, node, input.ticket)
   const waiting = memory.people.filter(person => person.node === node && person.outcome === null)
   for (const effect of effects) {

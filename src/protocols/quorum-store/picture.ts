@@ -6,7 +6,6 @@ import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { DiagramNode, Hue, PictureCell } from '../../pictures/model/marks.ts'
 import type { Picture, TreePart } from '../../pictures/model/parts.ts'
-import type { TraceEvent } from '../../trace/event.ts'
 import { type ClientMemory, emptyClientMemory, observeClients, type Person } from './client-memory.ts'
 import { valuesOf } from './dotted-version-vectors.ts'
 import type { QuorumStoreOptions } from './options.ts'
@@ -137,6 +136,8 @@ function withLegibleName(sign: DiagramNode): DiagramNode {
     : sign
 }
 
+type ObservedEvent = Parameters<NonNullable<ProtocolPicture<QuorumStore>['observe']>>[1]
+
 /** Two servers whose trees differ, and the parts that they have compared. */
 interface Comparison {
   readonly one: PeerId
@@ -152,7 +153,7 @@ interface Part {
 const comparisonsMax = 6
 
 /** A comparison begins here once it goes on below the root. */
-function observeComparisons(comparisons: readonly Comparison[], event: TraceEvent<QuorumStore>): readonly Comparison[] {
+function observeComparisons(comparisons: readonly Comparison[], event: ObservedEvent): readonly Comparison[] {
   if (event.type !== 'step' || event.input.type !== 'message') return comparisons
   const { node: one, effects } = event
   const { from: other } = event.input

@@ -5,8 +5,8 @@ import { emptyVersionVector } from '../../core/crdt/version-vector.ts'
 import type { AnswerDescription, RequestForm, RequestForms } from '../../lab/request-forms.ts'
 import { type Content, content, valuesOf } from './dotted-version-vectors.ts'
 import type { QuorumStoreNode } from './protocol.ts'
-import { train } from './scenarios/script-lines.ts'
 import { type QuorumStore, vocabulary } from './schemas.ts'
+import { train } from './train.ts'
 
 const { context: _, ...fields } = vocabulary.requests.put.ask
 

@@ -4,7 +4,8 @@ import { networkLatency } from '../../../faults/network-conditions.ts'
 import type { Scenario } from '../../../trace/scenario.ts'
 import type { QuorumStoreOptions } from '../options.ts'
 import type { QuorumStore } from '../schemas.ts'
-import { lookAt, n1, n2, n3, n4, station, tellAt, train } from './script-lines.ts'
+import { train } from '../train.ts'
+import { lookAt, n1, n2, n3, n4, station, tellAt } from './script-lines.ts'
 
 /** Eight trains, each in another leaf of the Merkle tree, in this order. */
 const morning = [train, '8:55', '9:06', '9:12', '9:20', '9:26', '9:33', '9:38']

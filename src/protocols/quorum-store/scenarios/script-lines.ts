@@ -5,10 +5,9 @@ import { type PeerId, peerId } from '../../../core/ids.ts'
 import { linkKey, networkLatency } from '../../../faults/network-conditions.ts'
 import type { ScriptLine } from '../../../trace/scenario.ts'
 import type { QuorumStore } from '../schemas.ts'
+import { train } from '../train.ts'
 
 export const [n1, n2, n3, n4] = [peerId('n1'), peerId('n2'), peerId('n3'), peerId('n4')]
-/** Its replicas are n1, n2 and n3, and n4 stands in for them. */
-export const train = '8:44'
 
 interface Telling {
   readonly node?: PeerId
