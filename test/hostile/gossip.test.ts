@@ -1,9 +1,12 @@
-// Goal: a neighbour in a large room cannot use up the time of others with signatures that they have to verify. Method: a
+// Goal: a neighbour in a large room cannot use up the time of others with what they have to verify or parse. Method: a
 // neighbour that forwards thousands of forged messages.
 
-import { afterEach, it } from 'vitest'
+import { RPC } from '@chainsafe/libp2p-gossipsub/message'
+import { publicKeyToProtobuf } from '@libp2p/crypto/keys'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { concatBytes } from '../../src/core/bytes.ts'
 import type { PeerId } from '../../src/core/ids.ts'
-import { type GossipNetwork, openGossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
+import { type GossipNetwork, gossipEntryRate, openGossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { eventually } from '../swarm/eventually.ts'
 
@@ -19,7 +22,7 @@ afterEach(async () => {
   members.clear()
 })
 
-async function join(forge: (bytes: Uint8Array) => Uint8Array = bytes => bytes): Promise<Member> {
+async function join(forge: (bytes: Uint8Array) => Uint8Array = bytes => bytes, hasMet = () => true): Promise<Member> {
   const privateKey = await generateKeyPair()
   const self = peerIdOfKey(privateKey)
   const received: string[] = []
@@ -32,7 +35,7 @@ async function join(forge: (bytes: Uint8Array) => Uint8Array = bytes => bytes): 
         queueMicrotask(() => members.get(to)?.gossip.receive(self, chunk))
         return undefined
       },
-      hasMet: () => true,
+      hasMet,
       shouldForward: () => true,
       received: (author, bytes) => received.push(`${author} ${bytes.length}`),
     },
@@ -65,3 +68,25 @@ it('a neighbour that forwards forged messages is ignored soon, and the others ar
   await bob.gossip.publish(new Uint8Array(32))
   await eventually(() => ann.received).toEqual([`${bob.self} 32`])
 })
+
+it('a neighbour cannot keep a page busy with tiny entries, and the others are heard', async () => {
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now()) // so the rate allows only its burst
+  onTestFinished(() => clock.mockRestore())
+  const hasMet = vi.fn(() => false) // asked once for each message that is looked at
+  const [ann, eve] = [await join(undefined, hasMet), await join()]
+  connect(ann, eve)
+  await eventually(() => ann.gossip.subscribers().size).toBe(1)
+  const from = Uint8Array.of(0, 36, ...publicKeyToProtobuf((await generateKeyPair()).publicKey))
+  const rpc = RPC.encode({ subscriptions: [], messages: Array(1000).fill({ from, topic: 'room' }) })
+  const framed = lengthPrefixed(rpc)
+  for (let count = 0; count < 100; count++) ann.gossip.receive(eve.self, { isFirst: false, bytes: framed })
+  await eventually(() => hasMet.mock.calls.length).toBeGreaterThan(0.9 * gossipEntryRate.capacity)
+  const bob = await join()
+  connect(ann, bob)
+  await eventually(() => ann.gossip.subscribers().size).toBe(2)
+  expect(hasMet.mock.calls.length).toBeLessThanOrEqual(gossipEntryRate.capacity)
+})
+
+/** For 16 kB to 2 MB. */
+const lengthPrefixed = (rpc: Uint8Array): Uint8Array =>
+  concatBytes(Uint8Array.of((rpc.length & 0x7f) | 0x80, ((rpc.length >> 7) & 0x7f) | 0x80, rpc.length >> 14), rpc)

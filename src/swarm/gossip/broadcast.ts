@@ -10,8 +10,9 @@ import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { MemberProfile } from '../messaging/room-peer.ts'
 import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
 import { DedupWindow, type SequenceNumber } from './dedup-window.ts'
+import type { GossipChunk } from './emulated-connection.ts'
 import { FailureDetector, HeartbeatSchedule } from './failure-detector.ts'
-import type { BroadcastCopies, GossipChunk, GossipListener, GossipNetwork } from './gossipsub.ts'
+import type { BroadcastCopies, GossipListener, GossipNetwork } from './gossipsub.ts'
 import { SessionProofs } from './session-proofs.ts'
 
 /** Loads gossipsub and joins the room's topic as this peer. */

@@ -10,26 +10,19 @@ import {
   StrictSign,
   TopicValidatorResult,
 } from '@chainsafe/libp2p-gossipsub'
+import type { RPC } from '@chainsafe/libp2p-gossipsub/message'
 import { createTopicScoreParams } from '@chainsafe/libp2p-gossipsub/score'
 import { publicKeyFromProtobuf } from '@libp2p/crypto/keys'
-import type { Connection, PrivateKey, Startable, StreamHandler, Topology } from '@libp2p/interface'
-import { peerIdFromPrivateKey, peerIdFromPublicKey, peerIdFromString } from '@libp2p/peer-id'
-import { multiaddr } from '@multiformats/multiaddr'
+import type { PrivateKey, Startable } from '@libp2p/interface'
+import { peerIdFromPrivateKey, peerIdFromPublicKey } from '@libp2p/peer-id'
 import { assert } from '../../core/assert.ts'
 import { toHex } from '../../core/bytes.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
-import { peerUnsentBytesMax } from '../connections/peer-stream.ts'
 import { noopLogger } from '../libp2p/noop-logger.ts'
-import { StreamAdapter } from '../libp2p/stream-adapter.ts'
-import { streamChunkBytesMax } from '../messaging/messages.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
-import { WriteCoalescer } from './write-coalescer.ts'
-
-/** Part of the byte stream that one member's gossipsub writes to another's. The first chunk opens the stream. */
-export interface GossipChunk {
-  readonly isFirst: boolean
-  readonly bytes: Uint8Array
-}
+import { type GossipChunk, GossipConnection, GossipsubRegistrar } from './emulated-connection.ts'
+import { RpcFilter } from './rpc-filter.ts'
 
 export interface GossipListener {
   /** A returned promise asks to wait before more is sent to this member. */
@@ -85,10 +78,18 @@ const topicScore = createTopicScoreParams({
   invalidMessageDeliveriesDecay: 0.9,
 })
 
+const rpcBytesMax = 2 * adapterMessageBytesMax
+/**
+ * Of the RPCs of one neighbour and the entries in them, each of which takes microseconds and can have two bytes. More than a page
+ * can verify broadcasts. Nobody is disconnected above it, as a neighbour may be passing on the flood of others.
+ */
+export const gossipEntryRate = { perSecond: 20_000, capacity: 40_000 } as const
+
 /** Parts of gossipsub that its interface leaves out. The peer score records who sent a message again. */
 type Gossipsub = GossipSub &
   Startable & {
     getMeshPeers(topic: string): PeerId[]
+    handleReceivedRpc(from: { toString(): string }, rpc: RPC): Promise<void>
     readonly score: {
       readonly deliveryRecords: { ensureRecord(messageId: string): { readonly peers: ReadonlySet<PeerId> } }
     }
@@ -105,6 +106,7 @@ class GossipsubNetwork implements GossipNetwork {
   readonly #listener: GossipListener
   readonly #registrar = new GossipsubRegistrar()
   readonly #connections = new Map<PeerId, GossipConnection>()
+  readonly #entryRate = new RateLimiter<string>(gossipEntryRate)
   readonly #gossipsub: Gossipsub
 
   constructor({ privateKey, topic, listener }: GossipNetworkOptions) {
@@ -117,7 +119,7 @@ class GossipsubNetwork implements GossipNetwork {
       allowedTopics: [topic],
       tagMeshPeers: false,
       ...mesh,
-      maxInboundDataLength: 2 * adapterMessageBytesMax,
+      maxInboundDataLength: rpcBytesMax,
       // A whole class may share one IP address; the room's own limits disconnect peers that flood.
       scoreParams: { IPColocationFactorWeight: 0, behaviourPenaltyWeight: 0, topics: { [topic]: topicScore } },
       // One message of each neighbour at a time: the rest of a flood waits, until the neighbour is ignored.
@@ -142,7 +144,11 @@ class GossipsubNetwork implements GossipNetwork {
   }
 
   async start(): Promise<void> {
-    const { topicValidators } = this.#gossipsub
+    const { topicValidators, handleReceivedRpc } = this.#gossipsub
+    this.#gossipsub.handleReceivedRpc = async (from, rpc) => {
+      const waitMs = this.#entryRate.overdraw(from.toString(), entryCountOf(rpc), performance.now())
+      if (waitMs === 0) await handleReceivedRpc.call(this.#gossipsub, from, rpc)
+    }
     topicValidators.set(this.#topic, (_, message) => {
       const shouldForward = this.#listener.shouldForward(authorOf(message), message.data)
       return shouldForward ? TopicValidatorResult.Accept : TopicValidatorResult.Ignore
@@ -180,8 +186,9 @@ class GossipsubNetwork implements GossipNetwork {
   receive(from: PeerId, { isFirst, bytes }: GossipChunk): void {
     const gossipConnection = this.#connections.get(from)
     if (gossipConnection === undefined) return // its connection was lost meanwhile
-    if (isFirst) void this.#registrar.handler?.(gossipConnection.openInboundStream(), gossipConnection.connection)
-    else gossipConnection.receive(bytes)
+    if (!isFirst) return gossipConnection.receive(bytes)
+    const filter = new RpcFilter(rpcBytesMax, () => this.#entryRate.take(from, 1, performance.now()))
+    void this.#registrar.handler?.(gossipConnection.openInboundStream(filter), gossipConnection.connection)
   }
 
   async publish(bytes: Uint8Array): Promise<void> {
@@ -198,78 +205,14 @@ class GossipsubNetwork implements GossipNetwork {
   }
 }
 
-/**
- * Registrar stub: stores the handler and topology that gossipsub registers, which are the same for each protocol
- * version.
- */
-class GossipsubRegistrar {
-  handler: StreamHandler | null = null
-  topology: Topology | null = null
-
-  async handle(_protocol: string, handler: StreamHandler): Promise<void> {
-    this.handler = handler
-  }
-
-  async unhandle(): Promise<void> {
-    this.handler = null
-  }
-
-  async register(protocol: string, topology: Topology): Promise<string> {
-    this.topology = topology
-    return protocol
-  }
-
-  unregister(): void {
-    this.topology = null
-  }
+function entryCountOf({ subscriptions, messages, control }: RPC): number {
+  const controls = Object.values<readonly object[]>({ ...control }).flat()
+  const idCount = controls.reduce(
+    (sum, entry) => sum + ((entry as Partial<RPC.ControlIWant>).messageIDs?.length ?? 0),
+    0,
+  )
+  return subscriptions.length + messages.length + controls.length + idCount
 }
-
-/** Emulated connection to one member: an outbound and an inbound stream. */
-class GossipConnection {
-  readonly remotePeer
-  readonly connection: Connection
-  readonly writes = new WriteCoalescer(bytes => this.#sendAndTrackDrain({ isFirst: false, bytes }))
-  readonly #sendChunk: (chunk: GossipChunk) => Promise<void> | undefined
-  #inboundStream: StreamAdapter | null = null
-  /** Pending backpressure of the member. */
-  drained: Promise<void> | undefined
-
-  constructor(peer: PeerId, sendChunk: (chunk: GossipChunk) => Promise<void> | undefined) {
-    this.#sendChunk = sendChunk
-    this.remotePeer = peerIdFromString(peer)
-    this.connection = {
-      remotePeer: this.remotePeer,
-      remoteAddr: multiaddr(`/memory/room/p2p/${peer}`),
-      direction: 'outbound',
-      status: 'open',
-      newStream: async (protocols: string | string[]) => {
-        const [protocol] = [protocols].flat()
-        assert(protocol !== undefined, 'gossipsub names its protocol')
-        this.writes.clear()
-        this.#sendAndTrackDrain({ isFirst: true, bytes: noBytes })
-        return gossipStream(protocol, bytes => this.writes.write(bytes))
-      },
-    } as unknown as Connection // the part of a connection that gossipsub uses
-  }
-
-  /** The member opened a stream, or opened it again. */
-  openInboundStream(): StreamAdapter {
-    this.#inboundStream = gossipStream('gossip', () => {})
-    return this.#inboundStream
-  }
-
-  receive(bytes: Uint8Array): void {
-    if (this.#inboundStream?.readStatus === 'readable' || this.#inboundStream?.readStatus === 'paused')
-      this.#inboundStream.onData(bytes)
-  }
-
-  #sendAndTrackDrain(chunk: GossipChunk): void {
-    this.drained = this.#sendChunk(chunk)
-  }
-}
-
-const gossipStream = (protocol: string, write: (bytes: Uint8Array) => void): StreamAdapter =>
-  new StreamAdapter({ protocol, write, maxMessageSize: streamChunkBytesMax, maxReadBufferLength: peerUnsentBytesMax })
 
 /** Each message arrives several times, and encoding an id takes a sixth of the time of verifying a signature. */
 const peerIdsByMultihash = new Map<string, PeerId>()

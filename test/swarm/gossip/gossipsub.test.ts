@@ -2,7 +2,8 @@
 
 import { afterEach, describe, expect, it } from 'vitest'
 import type { PeerId } from '../../../src/core/ids.ts'
-import { type GossipChunk, type GossipNetwork, openGossipNetwork } from '../../../src/swarm/gossip/gossipsub.ts'
+import type { GossipChunk } from '../../../src/swarm/gossip/emulated-connection.ts'
+import { type GossipNetwork, openGossipNetwork } from '../../../src/swarm/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import { eventually } from '../eventually.ts'
 

@@ -1,0 +1,45 @@
+// Leaves whole RPCs out of the byte stream of a gossipsub neighbour: those that are empty, too large, or above its rate. Gossipsub has no
+// rate limit, and stops reading for good after one that is too large, which an honest answer with many missed broadcasts can be.
+
+import { Uint8ArrayList } from 'uint8arraylist'
+
+/** Of the unsigned varint before each RPC. */
+const prefixBytesMax = 5
+
+export class RpcFilter {
+  readonly #rpcBytesMax: number
+  readonly #isWithinRate: () => boolean
+  readonly #prefix: number[] = []
+  #remainingBytes = 0
+  #isKept = false
+
+  /** `isWithinRate` counts one RPC. */
+  constructor(rpcBytesMax: number, isWithinRate: () => boolean) {
+    this.#rpcBytesMax = rpcBytesMax
+    this.#isWithinRate = isWithinRate
+  }
+
+  /** What remains of the next chunk. RPCs and their prefixes can span chunks. */
+  filter(chunk: Uint8Array): Uint8Array {
+    const kept = new Uint8ArrayList()
+    let isAboveRate = false // then it is not asked again for each of thousands of RPCs
+    for (let at = 0; at < chunk.length; ) {
+      if (this.#remainingBytes > 0) {
+        const length = Math.min(this.#remainingBytes, chunk.length - at)
+        if (this.#isKept) kept.append(chunk.subarray(at, at + length))
+        this.#remainingBytes -= length
+        at += length
+        continue
+      }
+      const byte = chunk[at++]!
+      if (this.#prefix.push(byte) < prefixBytesMax && byte >= 0x80) continue
+      this.#remainingBytes = this.#prefix.reduceRight((length, next) => length * 0x80 + (next & 0x7f), 0)
+      const isValid = byte < 0x80 && this.#remainingBytes > 0 && this.#remainingBytes <= this.#rpcBytesMax
+      isAboveRate ||= isValid && !this.#isWithinRate()
+      this.#isKept = isValid && !isAboveRate
+      if (this.#isKept) kept.append(Uint8Array.from(this.#prefix))
+      this.#prefix.length = 0
+    }
+    return kept.subarray()
+  }
+}
