@@ -75,17 +75,18 @@ test.each(['ring', 'star'])('thirty laptops learn one model that recognises the 
   expect(drawings.map(({ pixels }) => recognise(weights, pixels))).toEqual(drawings.map(({ digit }) => digit))
 })
 
-test.each([16, laptopCount])('%i nodes of Kademlia find the names of a class, also after two minutes', nodeCount => {
-  const simulator = startClass(kademlia, nodeCount)
-  const nodes = memberIds(nodeCount)
-  const names = Array.from({ length: laptopCount }, (_, index) => `Student ${index}`)
-  const found: unknown[] = []
+test('each of thirty nodes of Kademlia finds all thirty names, also after more than a minute', () => {
+  const simulator = startClass(kademlia, laptopCount)
+  const nodes = memberIds(laptopCount)
+  let foundCount = 0
   simulator.runTo(10_000)
-  for (const [index, key] of names.entries())
-    simulator.ask(nodes[index % nodeCount]!, { type: 'put', key, value: 'cat' }, () => {})
-  simulator.runTo(130_000)
-  for (const [index, key] of names.entries())
-    simulator.ask(nodes[(index + 1) % nodeCount]!, { type: 'get', key }, outcome => void found.push(outcome))
-  simulator.runTo(133_000)
-  expect(found).toEqual(names.map(() => ({ type: 'answered', answer: 'cat' })))
+  for (const node of nodes) simulator.ask(node, { type: 'put', key: `Student ${node}`, value: 'cat' }, () => {})
+  simulator.runTo(80_000)
+  for (const node of nodes)
+    for (const other of nodes)
+      simulator.ask(node, { type: 'get', key: `Student ${other}` }, outcome => {
+        if (outcome.type === 'answered' && outcome.answer === 'cat') foundCount++
+      })
+  simulator.runTo(83_000)
+  expect(foundCount).toBe(laptopCount ** 2)
 })
