@@ -5,7 +5,8 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import { mergeTimeoutMs } from '../../src/swarm/cluster/log-merger.ts'
-import { clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
+import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
+import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 
@@ -18,10 +19,16 @@ afterEach(async () => {
 const [lecturer, n1] = [peerId('lecturer'), peerId('n1')]
 const epoch = { generation: 0, startedMs: 5, id: 'run' }
 
-async function open(name: string) {
-  const isFounder = name === lecturer
-  const permissions = { epoch, isFounder, trustedParticipant: () => lecturer, injectorsOf: () => [lecturer] }
-  const page = pages.open(name, { nodes: 1, protocol: () => effectsProtocol, isObserver: isFounder, permissions })
+async function open(name: string, overrides: Partial<ClusterPermissions> = {}) {
+  const isLecturer = name === lecturer
+  const permissions = {
+    epoch,
+    isFounder: isLecturer,
+    trustedParticipant: () => lecturer,
+    injectorsOf: () => [lecturer],
+    ...overrides,
+  }
+  const page = pages.open(name, { nodes: 1, protocol: () => effectsProtocol, isObserver: isLecturer, permissions })
   await vi.advanceTimersByTimeAsync(1000)
   return await page
 }
@@ -63,4 +70,22 @@ it('a student who claims the crashed node of another one does not keep the lectu
   await claim([n1])
   await inject({ type: 'restart', node: n1 })
   expect([nodePlacementOf(page), ann.cluster.livenessCore]).toEqual(['n1@ann', [n1]])
+})
+
+it('a student who claims the epoch of the run does not move the page of the lecturer into another one', async () => {
+  vi.useFakeTimers()
+  const eve = pages.join('eve')
+  const channel = eve.channel('cluster test', { ask: clusterAsk, answer: clusterAnswer, message: clusterMessage })
+  const state = { epoch: { ...epoch, generation: 1 }, config: '', members: [n1], initialMembers: [n1], entries: [] }
+  channel.answer(({ type }) =>
+    type === 'time' ? { type, nowUs: 1 } : { type: 'mergedLog', ...state, isLastPage: true },
+  )
+  const status = { epoch, writer: newWriter(eve.self), entryCount: 0, hostedNodes: [], isObserver: true }
+  channel.onMessage((from, message) => {
+    if (message.type === 'status' && message.expectsReply)
+      void channel.send(from, { type: 'status', ...status, expectsReply: false })
+  })
+  const page = await open(lecturer, { trustedParticipant: () => null })
+  expect(page.cluster.epoch).toEqual(epoch)
+  expect(page.troubles).toContain('eve: could not fetch its log: it is in another epoch than it claims')
 })

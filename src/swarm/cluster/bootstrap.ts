@@ -145,7 +145,8 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
   /** Rejects if the participant is not in the epoch that it claims, or if this page does not support the configuration. */
   async #fetchState({ peer, epoch }: ClaimedEpoch, signal: AbortSignal): Promise<RemoteClusterState> {
     const state = await fetchClusterState(this.#options.channel, peer, signal)
-    if (compareEpochs(state.epoch, epoch) > 0) throw new AskError('refused', 'it is in another epoch than it claims')
+    if (compareEpochs(state.epoch, epoch) > 0 || !this.#mayJoin(state.epoch))
+      throw new AskError('refused', 'it is in another epoch than it claims')
     this.#options.clusterOptions.protocol(state.config)
     return state
   }
