@@ -89,3 +89,18 @@ it('a student who claims the epoch of the run does not move the page of the lect
   expect(page.cluster.epoch).toEqual(epoch)
   expect(page.troubles).toContain('eve: could not fetch its log: it is in another epoch than it claims')
 })
+
+it('a newcomer applies the faults of a participant whose permission was taken back since', async () => {
+  vi.useFakeTimers()
+  let injectors = [lecturer, peerId('ann')]
+  const permissions = { injectorsOf: () => injectors }
+  const [page, ann] = [await open(lecturer, permissions), await open('ann', permissions)]
+  ann.cluster.injectFault({ type: 'join', node: peerId('n2') })
+  await vi.advanceTimersByTimeAsync(1000)
+  injectors = [lecturer]
+  const bob = await open('bob', permissions)
+  expect([page.cluster.members, bob.cluster.members]).toEqual([
+    ['n1', 'n2'],
+    ['n1', 'n2'],
+  ])
+})

@@ -241,7 +241,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     // A node that has just migrated is still known here, and its new page has restarted it.
     const isHostedHere = 'node' in fault && this.environment.hosts.has(fault.node)
     if (isHostedHere && fault.type !== 'join' && fault.type !== 'leave') return
-    if (!this.options.mayLogFault(position.writer, fault)) return
+    if (!this.mergedLog.mayLogFault(position.writer, fault)) return
     this.#applyFault(fault, this.#causeNumbers.numberOf(position))
   }
 

@@ -89,6 +89,11 @@ export class MergedLog<V extends Vocabulary, Node> {
     return fault.type !== 'join' || this.members.length < clusterNodesMax
   }
 
+  /** A copied log is not judged by the permissions of today. */
+  mayLogFault(writer: string, fault: Fault): boolean {
+    return this.#isCopying || this.#options.mayLogFault?.(writer, fault) !== false
+  }
+
   /** State of a node on another page, as of the last merged entry. */
   replayerOf(peer: PeerId): NodeReplayer<V, Node> | undefined {
     return this.#writersOfRunningNodes.has(peer) ? this.#replayers.get(peer) : undefined
@@ -242,7 +247,7 @@ export class MergedLog<V extends Vocabulary, Node> {
 
   /** False when the fault has no effect: only the page that hosts a node knows when it becomes Byzantine. */
   #applyFault({ fault }: Extract<TraceEvent<V>, { type: 'fault' }>, writer: string): boolean {
-    if (!this.#isCopying && this.#options.mayLogFault?.(writer, fault) === false) return false
+    if (!this.mayLogFault(writer, fault)) return false
     if (!('node' in fault)) {
       if (isChangedLinkTooMany(this.#network, fault)) return false
       this.#network = conditionsAfterFault(this.#network, fault, healthyNetwork)
