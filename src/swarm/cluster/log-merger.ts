@@ -14,8 +14,10 @@ export const mergeTimeoutMs = 3000
 export const restartTimeoutMs = 30_000
 /** Limit of one writer's entries that wait to be merged. Later ones are asked for again. */
 const unmergedEntriesMax = 20_000
-/** Characters of all entries that wait. Above it, the writer with the most is rejected. */
-export const unmergedLengthMax = 16 * logEntryBytesMax
+/** Characters of all entries that wait: twice what a merged log holds. Above it, the writer with the most is rejected. */
+export const unmergedLengthMax = 4 * logEntryBytesMax
+/** The record of an entry counts, too: the shortest text has only 23 characters. */
+const lengthOf = ({ text }: UnmergedEntry): number => text.length + 128
 
 /** In a large cluster, most participants only watch: those are not waited for until they write their first entry. */
 export const sendsWatermarks = (entryCount: number, otherParticipantCount: number): boolean =>
@@ -37,6 +39,8 @@ interface WriterLog {
   readonly isOwn: boolean
   /** Index of the next entry to merge. */
   nextIndex: number
+  /** Index of the first entry that has not been received. Later ones are behind a gap. */
+  missingIndex: number
   readonly unmergedEntries: Map<number, UnmergedEntry>
   /** All entries before this time have been received or announced. */
   watermarkMs: number
@@ -45,9 +49,10 @@ interface WriterLog {
   isRejected: boolean
 }
 
-interface UnmergedEntry {
+/** Without the parsed event, which can take twenty times the memory of its text. */
+interface UnmergedEntry extends Pick<ClusterLogEntry, 'atMs' | 'cause'> {
   readonly text: string
-  readonly entry: ClusterLogEntry
+  readonly isRestart: boolean
   readonly receivedMs: number
   /** The event itself, for entries of this page; they need no validation. */
   readonly own: TraceEvent<any> | null
@@ -82,8 +87,12 @@ export class LogMerger {
     if (index >= log.nextIndex + unmergedEntriesMax) return
     try {
       const entry = decodeLogEntry(text)
-      log.unmergedEntries.set(index, { text, entry, receivedMs: this.#options.nowMs(), own })
-      this.#unmergedLength += text.length
+      const { atMs, cause, event } = entry
+      const isRestart = event.type === 'fault' && (event.fault as Partial<Fault> | null)?.type === 'restart'
+      const unmerged = { text, atMs, cause, isRestart, receivedMs: this.#options.nowMs(), own }
+      log.unmergedEntries.set(index, unmerged)
+      while (log.unmergedEntries.has(log.missingIndex)) log.missingIndex++
+      this.#unmergedLength += lengthOf(unmerged)
       if (this.#unmergedLength > unmergedLengthMax) this.#rejectLongest()
       if (own === null) this.#options.entryReceived({ writer, index }, entry)
     } catch (error) {
@@ -95,15 +104,20 @@ export class LogMerger {
   #rejectLongest(): void {
     const lengths = [...this.#logs.values()].map(({ writer, isOwn, unmergedEntries }) => ({
       writer,
-      length: isOwn ? 0 : [...unmergedEntries.values()].reduce((sum, { text }) => sum + text.length, 0),
+      length: isOwn ? 0 : [...unmergedEntries.values()].reduce((sum, unmerged) => sum + lengthOf(unmerged), 0),
     }))
     const { writer } = lengths.reduce((most, other) => (other.length > most.length ? other : most))
     this.rejectWriter(writer, `more than ${unmergedLengthMax} characters wait to be merged`)
   }
 
   #remove(log: WriterLog, index: number): void {
-    this.#unmergedLength -= log.unmergedEntries.get(index)?.text.length ?? 0
+    this.#unmergedLength -= lengthOf(log.unmergedEntries.get(index)!)
     log.unmergedEntries.delete(index)
+  }
+
+  #removeFrom(log: WriterLog, first: number): void {
+    for (const index of log.unmergedEntries.keys()) if (index >= first) this.#remove(log, index)
+    log.missingIndex = first
   }
 
   /**
@@ -123,11 +137,7 @@ export class LogMerger {
   }
 
   nextIndexOf(writer: string): number {
-    const log = this.#logs.get(writer)
-    if (log === undefined) return 0
-    let next = log.nextIndex
-    while (log.unmergedEntries.has(next)) next++
-    return next
+    return this.#logs.get(writer)?.missingIndex ?? 0
   }
 
   /** Ignores the writer's log from now on. */
@@ -135,7 +145,7 @@ export class LogMerger {
     const log = this.#logOf(writer)
     if (log !== null) {
       log.isRejected = true
-      for (const index of [...log.unmergedEntries.keys()]) this.#remove(log, index)
+      this.#removeFrom(log, log.nextIndex)
     }
     this.#options.writerRejected(writer, reason)
   }
@@ -145,6 +155,11 @@ export class LogMerger {
    * others.
    */
   *takeReady(isImmediate: boolean): Generator<ReadyLogEntry> {
+    for (const log of this.#logs.values()) {
+      // Only its writer can fill a gap. If it returns, it is asked for the later entries again.
+      const hasGap = log.unmergedEntries.size > log.missingIndex - log.nextIndex
+      if (hasGap && !this.#options.otherWriters().includes(log.writer)) this.#removeFrom(log, log.missingIndex)
+    }
     const logs = isImmediate ? [] : this.#options.otherWriters().flatMap(writer => this.#logOf(writer) ?? [])
     const others = logs.filter(log => sendsWatermarks(log.nextIndex + log.unmergedEntries.size, logs.length))
     for (let head = this.#earliestHead(); head !== null; head = this.#earliestHead()) {
@@ -161,6 +176,7 @@ export class LogMerger {
     if (log === undefined || unmerged === undefined) return null
     for (const earlier of log.unmergedEntries.keys()) if (earlier < index) this.#remove(log, earlier)
     log.nextIndex = index
+    log.missingIndex = Math.max(log.missingIndex, index + 1)
     return this.#take({ log, unmerged })
   }
 
@@ -190,13 +206,14 @@ export class LogMerger {
       const present = new Set(this.#options.otherWriters())
       const left = [...this.#logs.values()].find(log => !log.isOwn && !present.has(log.writer))
       if (left === undefined) return null
-      for (const index of [...left.unmergedEntries.keys()]) this.#remove(left, index)
+      this.#removeFrom(left, left.nextIndex)
       this.#logs.delete(left.writer)
     }
     const log: WriterLog = {
       writer,
       isOwn,
       nextIndex: 0,
+      missingIndex: 0,
       unmergedEntries: new Map(),
       watermarkMs: 0,
       awaitedSinceMs: null,
@@ -206,10 +223,10 @@ export class LogMerger {
     return log
   }
 
-  #take({ log, unmerged: { text, entry, own } }: LogHead): ReadyLogEntry {
+  #take({ log, unmerged: { text, own } }: LogHead): ReadyLogEntry {
     const index = log.nextIndex++
     this.#remove(log, index)
-    return { writer: log.writer, index, text, entry, own }
+    return { writer: log.writer, index, text, entry: decodeLogEntry(text), own }
   }
 
   #heads(): LogHead[] {
@@ -224,16 +241,14 @@ export class LogMerger {
   #earliestHead(): LogHead | null {
     let earliest: LogHead | null = null
     for (const head of this.#heads()) {
-      if (earliest !== null && head.unmerged.entry.atMs >= earliest.unmerged.entry.atMs) continue
+      if (earliest !== null && head.unmerged.atMs >= earliest.unmerged.atMs) continue
       if (this.#isCauseMerged(head.unmerged)) earliest = head
     }
     return earliest
   }
 
   /** The cause is merged, or will never arrive. */
-  #isCauseMerged({ entry, receivedMs }: UnmergedEntry): boolean {
-    const { cause } = entry
-    const isRestart = entry.event.type === 'fault' && (entry.event.fault as Partial<Fault> | null)?.type === 'restart'
+  #isCauseMerged({ cause, isRestart, receivedMs }: UnmergedEntry): boolean {
     const timeoutMs = isRestart ? restartTimeoutMs : mergeTimeoutMs
     if (cause === null || this.#options.nowMs() - receivedMs > timeoutMs) return true
     const log = this.#logs.get(cause.writer)
@@ -257,9 +272,9 @@ export class LogMerger {
   }
 
   /** A writer that exceeded the timeout is not waited for until it sends something. */
-  #isWatermarkAwaited(log: WriterLog, { entry, receivedMs }: UnmergedEntry): boolean {
+  #isWatermarkAwaited(log: WriterLog, { atMs, receivedMs }: UnmergedEntry): boolean {
     const nowMs = this.#options.nowMs()
-    const isCovered = log.watermarkMs >= Math.min(entry.atMs, receivedMs) // the writer's clock may be ahead
+    const isCovered = log.watermarkMs >= Math.min(atMs, receivedMs) // the writer's clock may be ahead
     if (isCovered || log.isRejected || nowMs - receivedMs > mergeTimeoutMs) return false
     log.awaitedSinceMs ??= nowMs
     return nowMs - log.awaitedSinceMs <= mergeTimeoutMs
