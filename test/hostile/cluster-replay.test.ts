@@ -37,7 +37,7 @@ beforeEach(() => {
     members,
     nowMs: () => nowMs,
     otherWriters: () => ['bob', 'eve'],
-    entryReceived: () => {},
+    faultReceived: () => {},
     eventMerged: () => {},
     writerRejected: (writer, reason) => rejected.push(`${writer}: ${reason}`),
   })

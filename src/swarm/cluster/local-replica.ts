@@ -14,7 +14,7 @@ import { Throttle } from '../limits/throttle.ts'
 import { CauseNumbers } from './cause-numbers.ts'
 import type { ClusterStore } from './durable-store.ts'
 import { LiveHostEnvironment } from './host-environment.ts'
-import { type ClusterLogEntry, encodeLogEntry, sendableEntry } from './log-entry.ts'
+import { encodeLogEntry, sendableEntry } from './log-entry.ts'
 import { isChangedLinkTooMany, MergedLog, type MergedLogEntry } from './merged-log.ts'
 import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
 import { clusterNodesMax, newWriter } from './messages.ts'
@@ -92,7 +92,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       otherWriters: () => callbacks.otherWriters(),
       isHostedBy: (node, writer) => callbacks.isHostedBy(node, writer),
       mayLogFault: options.mayLogFault,
-      entryReceived: (position, { event }) => this.#applyReceivedFault(position, event),
+      faultReceived: (position, fault) => this.#applyReceivedFault(position, fault),
       eventMerged: (event, entry) => callbacks.eventMerged(event, entry),
       writerRejected: (writer, reason) => callbacks.reportProblem(writer, reason),
     })
@@ -235,9 +235,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
   }
 
   /** Throws `MalformedError`. */
-  #applyReceivedFault(position: ClusterLogPosition, event: ClusterLogEntry['event']): void {
-    if (event.type !== 'fault') return
-    const fault = faultSchema.check(event.fault, 'fault')
+  #applyReceivedFault(position: ClusterLogPosition, value: unknown): void {
+    const fault = faultSchema.check(value, 'fault')
     // A node that has just migrated is still known here, and its new page has restarted it.
     const isHostedHere = 'node' in fault && this.environment.hosts.has(fault.node)
     if (isHostedHere && fault.type !== 'join' && fault.type !== 'leave') return

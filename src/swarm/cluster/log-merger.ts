@@ -28,8 +28,8 @@ export interface LogMergerOptions {
   readonly nowMs: () => number
   /** Log writers of the other participants: their watermarks are waited for. */
   readonly otherWriters: () => readonly string[]
-  /** A new entry of another participant, which is merged later. */
-  readonly entryReceived: (position: ClusterLogPosition, entry: ClusterLogEntry) => void
+  /** A fault of another participant, not validated yet, once all entries before it are here. It is merged later. */
+  readonly faultReceived: (position: ClusterLogPosition, fault: unknown) => void
   /** A writer sent an invalid entry: its log is ignored from then on. */
   readonly writerRejected: (writer: string, reason: string) => void
 }
@@ -52,6 +52,7 @@ interface WriterLog {
 /** Without the parsed event, which can take twenty times the memory of its text. */
 interface UnmergedEntry extends Pick<ClusterLogEntry, 'atMs' | 'cause'> {
   readonly text: string
+  readonly isFault: boolean
   readonly isRestart: boolean
   readonly receivedMs: number
   /** The event itself, for entries of this page; they need no validation. */
@@ -80,24 +81,36 @@ export class LogMerger {
     this.#options = options
   }
 
-  /** Adds an entry; duplicates are ignored. */
-  add(writer: string, index: number, text: string, own: TraceEvent<any> | null): void {
+  /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
+  add(writer: string, index: number, text: string, own: TraceEvent<any> | null, skipsGap = false): void {
     const log = this.#logOf(writer, own !== null)
     if (log === null || log.isRejected || index < log.nextIndex || log.unmergedEntries.has(index)) return
     if (index >= log.nextIndex + unmergedEntriesMax) return
+    if (skipsGap) {
+      this.#removeFrom(log, log.nextIndex)
+      log.nextIndex = log.missingIndex = index
+    }
     try {
-      const entry = decodeLogEntry(text)
-      const { atMs, cause, event } = entry
-      const isRestart = event.type === 'fault' && (event.fault as Partial<Fault> | null)?.type === 'restart'
-      const unmerged = { text, atMs, cause, isRestart, receivedMs: this.#options.nowMs(), own }
+      const { atMs, cause, event } = decodeLogEntry(text)
+      const isFault = event.type === 'fault'
+      const isRestart = isFault && (event.fault as Partial<Fault> | null)?.type === 'restart'
+      const unmerged = { text, atMs, cause, isFault, isRestart, receivedMs: this.#options.nowMs(), own }
       log.unmergedEntries.set(index, unmerged)
-      while (log.unmergedEntries.has(log.missingIndex)) log.missingIndex++
       this.#unmergedLength += lengthOf(unmerged)
       if (this.#unmergedLength > unmergedLengthMax) this.#rejectLongest()
-      if (own === null) this.#options.entryReceived({ writer, index }, entry)
+      this.#advanceMissingIndex(log)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.rejectWriter(writer, error.message)
+    }
+  }
+
+  #advanceMissingIndex(log: WriterLog): void {
+    while (log.unmergedEntries.has(log.missingIndex)) {
+      const index = log.missingIndex++
+      const { isFault, own, text } = log.unmergedEntries.get(index)!
+      if (isFault && own === null)
+        this.#options.faultReceived({ writer: log.writer, index }, decodeLogEntry(text).event.fault)
     }
   }
 
@@ -169,15 +182,11 @@ export class LogMerger {
     this.#resolveCatchUpWaiters()
   }
 
-  /** Removes and returns this entry if it has been received, and skips the earlier ones of its writer. */
+  /** Removes and returns this entry if it is the next of its writer. */
   takeAt({ writer, index }: ClusterLogPosition): ReadyLogEntry | null {
     const log = this.#logs.get(writer)
     const unmerged = log?.unmergedEntries.get(index)
-    if (log === undefined || unmerged === undefined) return null
-    for (const earlier of log.unmergedEntries.keys()) if (earlier < index) this.#remove(log, earlier)
-    log.nextIndex = index
-    log.missingIndex = Math.max(log.missingIndex, index + 1)
-    return this.#take({ log, unmerged })
+    return log?.nextIndex === index && unmerged !== undefined ? this.#take({ log, unmerged }) : null
   }
 
   /** Resolves when everything received so far is merged, except restarts whose cause is overdue: it may be invented. */
@@ -233,7 +242,7 @@ export class LogMerger {
     const heads: LogHead[] = []
     for (const log of this.#logs.values()) {
       const unmerged = log.unmergedEntries.get(log.nextIndex)
-      if (unmerged !== undefined) heads.push({ log, unmerged })
+      if (unmerged !== undefined && log.nextIndex < log.missingIndex) heads.push({ log, unmerged })
     }
     return heads
   }

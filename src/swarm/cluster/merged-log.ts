@@ -162,7 +162,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   #add(writer: string, index: number, text: string, own: TraceEvent<V> | null): void {
-    if (!this.isFull) this.#merger.add(writer, index, text, own)
+    if (!this.isFull) this.#merger.add(writer, index, text, own, this.#isCopying && own === null)
   }
 
   #mergedIndexOf({ writer, index }: ClusterLogPosition): number | undefined {

@@ -6,14 +6,16 @@ import { beforeEach, expect, it } from 'vitest'
 import { LogMerger } from '../../../src/swarm/cluster/log-merger.ts'
 
 let present: string[]
+let faults: unknown[]
 let merger: LogMerger
 
 beforeEach(() => {
   present = ['ann', 'eve']
+  faults = []
   merger = new LogMerger({
     nowMs: () => 0,
     otherWriters: () => present,
-    entryReceived: () => {},
+    faultReceived: (_, fault) => faults.push(fault),
     writerRejected: () => {},
   })
 })
@@ -38,4 +40,17 @@ it('drops the entries behind a gap when their writer has left, and no others', (
   expect([...merger.takeReady(true)].map(({ writer }) => writer)).toEqual(['ann', 'eve'])
   for (const writer of ['ann', 'eve']) merger.add(writer, 1, entry({}), null)
   expect([merger.nextIndexOf('ann'), merger.nextIndexOf('eve')]).toEqual([3, 2])
+})
+
+it('reports a fault only when the entries before it are there, in their order', () => {
+  merger.add('eve', 2, entry({ type: 'fault', fault: 'third' }), null)
+  merger.add('eve', 1, entry({ type: 'fault', fault: 'second' }), null)
+  expect(faults).toEqual([])
+  merger.add('eve', 0, entry({}), null)
+  expect(faults).toEqual(['second', 'third'])
+})
+
+it('reports a fault of a copied log, in which entries before it were skipped', () => {
+  merger.add('ann', 2, entry({ type: 'fault', fault: 'copied' }), null, true)
+  expect([faults, merger.nextIndexOf('ann')]).toEqual([['copied'], 3])
 })

@@ -27,7 +27,7 @@ beforeEach(() => {
     members: new MemberList([ann, bob]),
     nowMs: () => nowMs,
     otherWriters: () => [...present],
-    entryReceived: () => {},
+    faultReceived: () => {},
     eventMerged: () => {},
     writerRejected: (writer, reason) => refusals.push(`${writer}: ${reason}`),
   })
@@ -224,7 +224,7 @@ describe('the order of the merged log', () => {
     const all = mergedLog.events
     const { entries } = mergedLog
     const other = new MergedLog<EffectsVocabulary, any>({
-      entryReceived: () => {},
+      faultReceived: () => {},
       protocol: effectsProtocol,
       members: new MemberList([ann, bob]),
       nowMs: () => nowMs,
