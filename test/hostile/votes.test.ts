@@ -1,8 +1,10 @@
 // Goal: no member can keep the others from voting, or their pages busy. Method: members that speak the messages of a vote, in
 // sequences that no honest page would send.
 
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
+import { signRequest } from '../../src/protocol-families/byzantine-replicas/signed-requests.ts'
+import { createSigner } from '../../src/protocols/pbft/server/signatures.ts'
 import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
 import type { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { BallotBox, VoterCommands } from '../../src/swarm/voting/ballot-box.ts'
@@ -14,6 +16,7 @@ import {
   type SignedElection,
   votersMax,
 } from '../../src/swarm/voting/election.ts'
+import { requestRate } from '../../src/swarm/voting/message-limiter.ts'
 import {
   type VoteAnswerMessage,
   type VoteChannel,
@@ -21,8 +24,10 @@ import {
   voteChannelName,
   voteChannelSchemas,
 } from '../../src/swarm/voting/messages.ts'
+import { agreementSignatures } from '../../src/swarm/voting/result-certificate.ts'
 import { invitationRate } from '../../src/swarm/voting/roll-call.ts'
 import { SavedVote } from '../../src/swarm/voting/saved-vote.ts'
+import { VoteReplica } from '../../src/swarm/voting/vote-replica.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { openPage, openPages, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
@@ -197,4 +202,43 @@ it('the time that a chair claims decides neither that a vote is continued for ev
   expect(await saved.load()).toBe(null)
   await saved.save({ signed: electionOf(1, 0), own: hers })
   expect(await saved.load()).not.toBe(null)
+})
+
+/** A member that accepts each invitation, and signs each roll. */
+function joinAsVoter(network: InMemoryNetwork, own: OwnVoter) {
+  return joinRoom(network, own.voter.id, question =>
+    question.type === 'sign'
+      ? { type: 'signed', acceptance: acceptElection(question.election, own) }
+      : { type: 'invited', voter: own.voter },
+  )
+}
+
+/** Neither do rate limits recover, nor do roll calls expire. */
+function stopClock(): void {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now())
+  onTestFinished(() => now.mockRestore())
+}
+
+it('a replica that forwards the many requests of one voter is still heard', async () => {
+  const { network, pages } = await openPages('ann')
+  const { session, room } = pages[0]!
+  const ben = joinAsVoter(network, createVoter(peerId('ben'), 'Ben'))
+  joinAsVoter(network, hers)
+  await eventually(() => [room.peers.size, ben.room.peers.size]).toEqual([2, 2])
+  await session.start(zooOrSea, [...room.peers.keys()])
+  const { election, id: electionId } = session.vote!
+  const signer = createSigner(agreementSignatures(election, hers.secretKey))
+  const request = signRequest(signer, eve, { sequenceNumber: 1, lowestOutstanding: 1, command: null })
+  const receive = vi.spyOn(VoteReplica.prototype, 'receive').mockImplementation(() => {})
+  onTestFinished(() => receive.mockRestore())
+  stopClock()
+  for (const client of [...Array(60).fill(eve), 'nobody', 'ben'])
+    await ben.channel.send(room.self, {
+      type: 'agreement',
+      electionId,
+      message: { type: 'request', request: { ...request, client } },
+    })
+  await ben.channel.ask(room.self, { type: 'follow', electionId: null, digest: null })
+  const clients = receive.mock.calls.map(([, message]) => message.type === 'request' && message.request.client)
+  expect(clients).toEqual([...Array(requestRate.capacity).fill(eve), 'ben'])
 })

@@ -9,7 +9,6 @@ import type { Pbft } from '../../protocols/pbft/schemas.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { browserClusterStore, type ClusterStore, memoryClusterStore } from '../cluster/durable-store.ts'
 import { randomInteger } from '../identity/random-id.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Room } from '../room/room.ts'
 import type { VoteCommand } from './ballot-box.ts'
@@ -27,6 +26,7 @@ import {
   type Voter,
   votersMax,
 } from './election.ts'
+import { VoteMessageLimiter } from './message-limiter.ts'
 import {
   type VoteAnswerMessage,
   type VoteChannel,
@@ -42,10 +42,6 @@ import { TwoFacedReplica } from './two-faced-replica.ts'
 import { type Replica, VoteReplica } from './vote-replica.ts'
 
 const followIntervalMs = 1_000
-/** In signatures, each of which takes a millisecond or two to verify. A ballot takes five messages of each member. */
-const messageRate = { perSecond: 100, capacity: 500 }
-/** For each request, the committee verifies the signatures of all its members. */
-const requestCost = 10
 /** Nobody who only watches follows a vote that begins later, or it would hide all votes until then. */
 const clockErrorMsMax = 600_000
 
@@ -62,7 +58,7 @@ export class VoteSession {
   readonly #saved: SavedVote
   readonly #channel: VoteChannel
   readonly #rollCall: RollCall
-  readonly #messageRate = new RateLimiter<PeerId>(messageRate)
+  readonly #limiter = new VoteMessageLimiter()
   readonly #stopListening: readonly (() => void)[]
   readonly #latecomers = new Map<PeerId, Voter>()
   /** The latest result to which this page has contributed: anybody can begin another vote before people have read it. */
@@ -231,7 +227,7 @@ export class VoteSession {
   }
 
   async #answer(from: PeerId, question: VoteQuestion): Promise<VoteAnswerMessage> {
-    if (!this.#messageRate.take(from, 1, performance.now())) throw new AskError('refused', 'too many questions')
+    if (!this.#limiter.takeQuestion(from, performance.now())) throw new AskError('refused', 'too many questions')
     const vote = this.#vote
     switch (question.type) {
       case 'invite':
@@ -268,7 +264,8 @@ export class VoteSession {
   }
 
   #receive(from: PeerId, message: VoteMessage): void {
-    if (!this.#messageRate.take(from, costOf(message), performance.now())) return // as if it was lost: PBFT asks for it again
+    const voters = this.#vote?.election.voters ?? []
+    if (!this.#limiter.takeMessage(from, message, voters, performance.now())) return // as if it was lost: PBFT asks for it again
     if (message.type === 'begin') this.#begin(message.signed)
     else if (message.electionId !== this.#vote?.id) return
     else if (message.type === 'agreement') this.#replica?.receive(from, message.message)
@@ -292,9 +289,4 @@ export class VoteSession {
     if (news.certified !== null) vote?.handleCertifiedState(news.certified, false)
     void vote?.openOwnBallot()
   }
-}
-
-function costOf(message: VoteMessage): number {
-  if (message.type === 'begin') return 1 + message.signed.acceptances.length
-  return message.type === 'agreement' && message.message.type === 'request' ? requestCost : 1
 }

@@ -1,0 +1,33 @@
+// Rate limits of what the members of a room send to the votes of a page. Time is an input.
+
+import type { PeerId } from '../../core/ids.ts'
+import { pendingRequestsMax } from '../../protocol-families/byzantine-replicas/client-requests.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
+import type { Voter } from './election.ts'
+import type { VoteMessage } from './messages.ts'
+
+/** In signatures, each of which takes a millisecond or two to verify. A ballot takes five messages of each member. */
+const messageRate = { perSecond: 100, capacity: 500 }
+/** For each request, the committee verifies the signatures of all its members. A voter needs only a few in all. */
+export const requestRate = { perSecond: 1, capacity: pendingRequestsMax }
+
+export class VoteMessageLimiter {
+  readonly #messages = new RateLimiter<PeerId>(messageRate)
+  /** By sender and client: honest replicas forward the requests of a client that sends too many. */
+  readonly #requests = new RateLimiter<string>(requestRate)
+
+  takeQuestion(from: PeerId, nowMs: number): boolean {
+    return this.#messages.take(from, 1, nowMs)
+  }
+
+  /** Only the voters of the signed roll have nodes that make or forward requests. */
+  takeMessage(from: PeerId, message: VoteMessage, voters: readonly Voter[], nowMs: number): boolean {
+    if (message.type === 'begin') return this.#messages.take(from, 1 + message.signed.acceptances.length, nowMs)
+    if (message.type === 'agreement' && message.message.type === 'request') {
+      const { client } = message.message.request
+      const areVoters = [from, client].every(member => voters.some(({ id }) => id === member))
+      if (!areVoters || !this.#requests.take(`${from} ${client}`, 1, nowMs)) return false
+    }
+    return this.#messages.take(from, 1, nowMs)
+  }
+}
