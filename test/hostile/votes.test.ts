@@ -38,7 +38,7 @@ const hers = createVoter(eve, 'Eve')
 function joinRoom(
   network: InMemoryNetwork,
   id: PeerId,
-  answer: (question: VoteQuestion) => VoteAnswerMessage = () => ({ type: 'done' }),
+  answer: (question: VoteQuestion) => VoteAnswerMessage | Promise<VoteAnswerMessage> = () => ({ type: 'done' }),
 ) {
   const room = join(network, id)
   const channel: VoteChannel = room.channel(voteChannelName(''), voteChannelSchemas)
@@ -242,3 +242,27 @@ it('a replica that forwards the many requests of one voter is still heard', asyn
   const clients = receive.mock.calls.map(([, message]) => message.type === 'request' && message.request.client)
   expect(clients).toEqual([...Array(requestRate.capacity).fill(eve), 'ben'])
 })
+
+it.each(['follows another chair', 'was invited too often', 'follows another chair before it signs'])(
+  'a member that %s is named to the chair, and left out only by the chair',
+  async situation => {
+    const { network, pages } = await openPages('ann', 'ben', 'cleo')
+    const { session, room } = pages[0]!
+    const [ben, cleo] = [peerId('ben'), peerId('cleo')]
+    const inviteBen = () => rival.channel.ask(ben, { type: 'invite' })
+    // The lowest id comes first. Ben has the chair's invitation when the rival has it.
+    const rival = joinRoom(network, peerId('a-eve'), async ({ type }): Promise<VoteAnswerMessage> => {
+      if (type === 'invite' && situation === 'follows another chair before it signs') await inviteBen()
+      return { type: 'done' }
+    })
+    await eventually(() => [room.peers.size, rival.room.peers.size]).toEqual([3, 3])
+    stopClock()
+    if (situation === 'follows another chair') await inviteBen()
+    if (situation === 'was invited too often')
+      for (let count = 0; count < invitationRate.capacity; count++) await session.start(zooOrSea, [ben])
+    expect(await session.start(zooOrSea, [ben, cleo, rival.room.self])).toBe(false)
+    expect(session.busyMembers).toEqual([ben])
+    expect(await session.start(zooOrSea, [cleo])).toBe(true)
+    expect(session.vote!.voters.map(({ id }) => id)).toEqual(['ann', 'cleo'])
+  },
+)

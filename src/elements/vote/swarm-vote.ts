@@ -243,7 +243,8 @@ export class SwarmVote extends LitElement {
 
   readonly #start = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault()
-    const { texts } = this.#language
+    const { texts, code } = this.#language
+    const session = this.#session!
     const fields = new FormData(event.target as HTMLFormElement)
     const question = this.question || String(fields.get('question'))
     const options = voteOptions(this.options || String(fields.get('options') ?? ''), question)
@@ -256,10 +257,12 @@ export class SwarmVote extends LitElement {
       isSecret: fields.has('secret'),
       traitors: chosen('traitor'),
     }
-    const hasBegun = await this.#session!.start(draft, chosen('voter'))
+    const hasBegun = await session.start(draft, chosen('voter'))
     this.progress = 'idle'
-    this.isDraftOpen = false
-    if (!hasBegun) this.trouble = texts.notStarted
+    if (hasBegun || session.busyMembers.length === 0) this.isDraftOpen = false
+    if (hasBegun || session !== this.#session) return
+    const busy = this.#members().flatMap(({ id, name }) => (session.busyMembers.includes(id) ? [name] : []))
+    this.trouble = busy.length === 0 ? texts.notStarted : texts.busy(new Intl.ListFormat(code).format(busy))
   }
 
   async #save({ record, election }: CurrentVote): Promise<void> {

@@ -35,6 +35,8 @@ export const en: VoteTexts = {
   start: 'Start the vote',
   starting: 'Waiting for the others…',
   notStarted: 'The vote did not start. Somebody else is starting one, or still votes. Try again.',
+  busy: names =>
+    `The vote did not start. Busy with another vote, or invited too often: ${names}. Try again in a minute, or uncheck these names to start without them.`,
   vote: 'Vote',
   sending: 'The others are writing down your ballot.',
   yourChoice: option => `You chose ${option}.`,

@@ -35,6 +35,8 @@ export const es: VoteTexts = {
   start: 'Empezar la votación',
   starting: 'Esperando a los demás…',
   notStarted: 'La votación no empezó. Otra persona está empezando una, o todavía vota. Inténtalo de nuevo.',
+  busy: names =>
+    `La votación no empezó. En otra votación, o con demasiadas invitaciones: ${names}. Inténtalo de nuevo en un minuto, o desmarca esos nombres para empezar sin ellos.`,
   vote: 'Votar',
   sending: 'Los demás están anotando tu voto.',
   yourChoice: option => `Elegiste ${option}.`,

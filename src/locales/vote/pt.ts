@@ -35,6 +35,8 @@ export const pt: VoteTexts = {
   start: 'Começar a votação',
   starting: 'Esperando os outros…',
   notStarted: 'A votação não começou. Outra pessoa está começando uma, ou ainda vota. Tente de novo.',
+  busy: names =>
+    `A votação não começou. Em outra votação, ou com convites demais: ${names}. Tente de novo em um minuto, ou desmarque esses nomes para começar sem eles.`,
   vote: 'Votar',
   sending: 'Os outros estão anotando o seu voto.',
   yourChoice: option => `Você escolheu ${option}.`,

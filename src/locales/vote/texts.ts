@@ -27,6 +27,7 @@ export interface VoteTexts {
   readonly start: string
   readonly starting: string
   readonly notStarted: string
+  readonly busy: (names: string) => string
   readonly vote: string
   readonly sending: string
   readonly yourChoice: (option: string) => string

@@ -1,5 +1,5 @@
 // How a vote begins: its chair asks all members for a new key, and then for their signatures under the roll of those who
-// answered. Who does not sign is left out, and the others sign a new roll.
+// answered. Who does not sign is left out, and the others sign a new roll. If a member is busy, the vote does not begin.
 
 import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
@@ -33,6 +33,13 @@ const callLifetimeMs = 3 * answerTimeoutMs
 /** Of one chair. Each invitation draws the committee again, and keeps a page from following others. */
 export const invitationRate = { perSecond: 1 / 60, capacity: 2 * attemptsMax }
 
+/** Why an honest page refuses. Another member can cause each of these, and must not choose the voters that way. */
+const busyReasons = {
+  otherVote: 'another vote has begun',
+  invitationLimit: 'too many invitations',
+  otherCall: 'this is another vote',
+}
+
 export type VoteDraft = Pick<Election, 'question' | 'options' | 'isSecret' | 'traitors'>
 
 export interface RollCallOptions {
@@ -57,12 +64,18 @@ export class RollCall {
   readonly #options: RollCallOptions
   readonly #invitations = new RateLimiter<PeerId>(invitationRate)
   #call: Call | null = null
+  #busyMembers: PeerId[] = []
 
   constructor(options: RollCallOptions) {
     this.#options = options
   }
 
-  /** Null if another member starts a vote at the same time, or if too many do not answer. */
+  /** Because of them, the latest `start` has failed. */
+  get busyMembers(): readonly PeerId[] {
+    return this.#busyMembers
+  }
+
+  /** Null if another member starts a vote at the same time, if a member is busy, or if too many do not answer. */
   async start({ question, options, ...others }: VoteDraft, members: readonly PeerId[]): Promise<SignedElection | null> {
     const choices = new Set(options.map(option => cleanText(option, optionBytesMax)).filter(option => option !== ''))
     const draft = {
@@ -71,6 +84,7 @@ export class RollCall {
       options: [...choices].slice(0, optionsMax),
     }
     const { self } = this.#options
+    this.#busyMembers = []
     let candidates = members
     for (let attempt = 1; attempt <= attemptsMax; attempt++) {
       if (!this.#mayFollow(self)) return null
@@ -80,10 +94,12 @@ export class RollCall {
         candidates,
       )
       if (this.#call !== call) return null // another chair came first
+      if (this.#busyMembers.length > 0) return null
       call.signedId = electionIdOf(election)
       const acceptances = await this.#collectSignatures(election, call.own)
       if (acceptances.size === election.voters.length)
         return { election, acceptances: election.voters.map(({ id }) => acceptances.get(id)!) }
+      if (this.#busyMembers.length > 0) return null
       candidates = [...acceptances.keys()].filter(id => id !== self)
     }
     return null
@@ -119,8 +135,9 @@ export class RollCall {
   }
 
   handleInvitation(chair: PeerId): Voter {
-    if (!this.#mayFollow(chair)) throw new AskError('refused', 'another vote has begun')
-    if (!this.#invitations.take(chair, 1, this.#options.nowMs())) throw new AskError('refused', 'too many invitations')
+    if (!this.#mayFollow(chair)) throw new AskError('refused', busyReasons.otherVote)
+    if (!this.#invitations.take(chair, 1, this.#options.nowMs()))
+      throw new AskError('refused', busyReasons.invitationLimit)
     return this.#follow(chair).own.voter
   }
 
@@ -134,7 +151,7 @@ export class RollCall {
       election.voters.some(voter => deepEqual(voter, call.own.voter)) &&
       isPossibleElection(election) &&
       this.#options.isAcceptable(election)
-    if (!isExpected) throw new AskError('refused', 'this is another vote')
+    if (!isExpected) throw new AskError('refused', busyReasons.otherCall)
     call.signedId = id
     return acceptElection(election, call.own)
   }
@@ -165,9 +182,15 @@ export class RollCall {
 
   async #askAll(members: readonly PeerId[], question: VoteQuestion): Promise<ReadonlyMap<PeerId, VoteAnswerMessage>> {
     const answers = new Map<PeerId, VoteAnswerMessage>()
-    const ask = async (member: PeerId) =>
-      answers.set(member, await this.#options.channel.ask(member, question, { timeoutMs: answerTimeoutMs }))
-    await Promise.allSettled(members.map(ask)) // who has left, is busy or does not show the vote does not answer
+    const ask = async (member: PeerId) => {
+      try {
+        answers.set(member, await this.#options.channel.ask(member, question, { timeoutMs: answerTimeoutMs }))
+      } catch (error) {
+        // Any other member has left, or does not show the vote.
+        if (Object.values(busyReasons).includes((error as Error).message)) this.#busyMembers.push(member)
+      }
+    }
+    await Promise.all(members.map(ask))
     return answers
   }
 }

@@ -110,6 +110,11 @@ export class VoteSession {
     return [...this.#latecomers.values()].filter(({ id }) => !this.#vote?.voters.some(voter => voter.id === id))
   }
 
+  /** They have refused the latest `start`. The chair can try again, or leave them out. */
+  get busyMembers(): readonly PeerId[] {
+    return this.#rollCall.busyMembers
+  }
+
   /** Asks these members to vote with this page. Returns whether a vote has begun. */
   async start(draft: VoteDraft, members: readonly PeerId[]): Promise<boolean> {
     const signed = await this.#rollCall.start(draft, members)
