@@ -266,3 +266,21 @@ it.each(['follows another chair', 'was invited too often', 'follows another chai
     expect(session.vote!.voters.map(({ id }) => id)).toEqual(['ann', 'cleo'])
   },
 )
+
+it('a page notices that the roll has its id with the key of somebody else', async () => {
+  const { network, pages } = await openPages('ann', 'ben', 'cleo')
+  const { room, channel } = joinRoom(network, eve)
+  await eventually(() => room.peers.size).toBe(3)
+  const ann = peerId('ann')
+  const { voter } = (await channel.ask(ann, { type: 'invite' })) as Extract<VoteAnswerMessage, { type: 'invited' }>
+  const forged = createVoter(peerId('ben'), 'ben')
+  const election: Election = { ...zooOrSea, chair: eve, startedMs: 1, voters: [hers.voter, voter, forged.voter] }
+  const { acceptance } = (await channel.ask(ann, { type: 'sign', election })) as Extract<
+    VoteAnswerMessage,
+    { type: 'signed' }
+  >
+  const acceptances = [acceptElection(election, hers), acceptance, acceptElection(election, forged)]
+  await channel.broadcast({ type: 'begin', signed: { election, acceptances } })
+  await eventually(() => pages.map(phaseOn)).toEqual(['voting', 'voting', 'voting'])
+  expect(pages.map(page => page.session.vote!.isImpersonated(page.room.self))).toEqual([false, true, false])
+})

@@ -10,6 +10,7 @@ import { renderPracticeNote, renderResult } from './result-view.ts'
 export interface CurrentVoteViewOptions {
   readonly vote: CurrentVote
   readonly latecomers: readonly Voter[]
+  readonly isImpersonated: boolean
   readonly isPresent: (member: PeerId) => boolean
   readonly texts: VoteTexts
   readonly language: string
@@ -27,6 +28,7 @@ export function renderCurrentVote(options: CurrentVoteViewOptions): TemplateResu
   return html`<h2 id="title">${election.question}</h2>
     ${renderPracticeNote(election, { texts, language })}
     ${provenTraitors.length === 0 ? nothing : html`<p class="warning" role="alert">${texts.contradiction(names(provenTraitors))}</p>`}
+    ${options.isImpersonated ? html`<p class="warning" role="alert">${texts.impersonated}</p>` : nothing}
     ${phase === 'closed' ? renderClosed(options) : renderOpen(options, names)}`
 }
 

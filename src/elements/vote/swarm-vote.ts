@@ -142,6 +142,7 @@ export class SwarmVote extends LitElement {
     return renderCurrentVote({
       vote,
       latecomers: session.latecomers,
+      isImpersonated: vote.isImpersonated(room.self),
       isPresent: member => member === room.self || room.peers.has(member),
       texts,
       language: code,

@@ -57,6 +57,8 @@ export const en: VoteTexts = {
   whoChoseWhat: 'Who chose what',
   noBallot: 'did not vote',
   unopened: 'left before the ballots were opened',
+  impersonated:
+    'You are on the list of voters, but this page does not have your key. Either it was lost, or somebody else can vote in your name. Tell the others.',
   contradiction: names =>
     `There are two results, and both are signed. ${names} signed both: too many laptops lie. Do not trust this vote.`,
   save: 'Save the result',

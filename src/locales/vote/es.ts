@@ -58,6 +58,8 @@ export const es: VoteTexts = {
   whoChoseWhat: 'Quién eligió qué',
   noBallot: 'no votó',
   unopened: 'se fue antes de que se abrieran los votos',
+  impersonated:
+    'Estás en la lista de votantes, pero esta página no tiene tu clave. O se perdió, o alguien más puede votar en tu nombre. Avisa a los demás.',
   contradiction: names =>
     `Hay dos resultados, y ambos están firmados. ${names} firmó los dos: mienten demasiados portátiles. No confíes en esta votación.`,
   save: 'Guardar el resultado',

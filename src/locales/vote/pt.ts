@@ -58,6 +58,8 @@ export const pt: VoteTexts = {
   whoChoseWhat: 'Quem escolheu o quê',
   noBallot: 'não votou',
   unopened: 'saiu antes de os votos serem abertos',
+  impersonated:
+    'Você está na lista de votantes, mas esta página não tem a sua chave. Ou ela se perdeu, ou outra pessoa pode votar em seu nome. Avise os outros.',
   contradiction: names =>
     `Há dois resultados, e ambos estão assinados. ${names} assinou os dois: notebooks demais mentem. Não confie nesta votação.`,
   save: 'Salvar o resultado',

@@ -47,6 +47,7 @@ export interface VoteTexts {
   readonly whoChoseWhat: string
   readonly noBallot: string
   readonly unopened: string
+  readonly impersonated: string
   readonly contradiction: (names: string) => string
   readonly save: string
   readonly fileName: string

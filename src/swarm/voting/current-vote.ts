@@ -136,6 +136,11 @@ export class CurrentVote {
     this.#options.changed()
   }
 
+  /** Whether the roll has the id of this page with a key that the page does not have: nothing binds a key to an id. */
+  isImpersonated(self: PeerId): boolean {
+    return !this.isVoter && this.voters.some(({ id }) => id === self)
+  }
+
   /** Whether the committee would accept the command now. */
   isAcceptable(command: VoteCommand): boolean {
     return this.#verifier.box.apply(this.#state, command).answer === 'accepted'
