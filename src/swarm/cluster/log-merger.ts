@@ -98,19 +98,21 @@ export class LogMerger {
       log.unmergedEntries.set(index, unmerged)
       this.#unmergedLength += lengthOf(unmerged)
       if (this.#unmergedLength > unmergedLengthMax) this.#rejectLongest()
-      this.#advanceMissingIndex(log)
+      this.#advanceMissingIndex(log, index, event)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.rejectWriter(writer, error.message)
     }
   }
 
-  #advanceMissingIndex(log: WriterLog): void {
+  /** The event that was just added is at hand, and need not be parsed again. */
+  #advanceMissingIndex(log: WriterLog, addedIndex: number, addedEvent: ClusterLogEntry['event']): void {
     while (log.unmergedEntries.has(log.missingIndex)) {
       const index = log.missingIndex++
       const { isFault, own, text } = log.unmergedEntries.get(index)!
-      if (isFault && own === null)
-        this.#options.faultReceived({ writer: log.writer, index }, decodeLogEntry(text).event.fault)
+      if (!isFault || own !== null) continue
+      const { fault } = index === addedIndex ? addedEvent : decodeLogEntry(text).event
+      this.#options.faultReceived({ writer: log.writer, index }, fault)
     }
   }
 
