@@ -35,6 +35,8 @@ export const en: VoteTexts = {
   start: 'Start the vote',
   starting: 'Waiting for the others…',
   notStarted: 'The vote did not start. Somebody else is starting one, or still votes. Try again.',
+  busy: names =>
+    `The vote did not start. Busy with another vote, or invited too often: ${names}. Try again in a minute, or uncheck these names to start without them.`,
   vote: 'Vote',
   sending: 'The others are writing down your ballot.',
   yourChoice: option => `You chose ${option}.`,
@@ -55,6 +57,8 @@ export const en: VoteTexts = {
   whoChoseWhat: 'Who chose what',
   noBallot: 'did not vote',
   unopened: 'left before the ballots were opened',
+  impersonated:
+    'You are on the list of voters, but this page does not have your key. Either it was lost, or somebody else can vote in your name. Tell the others.',
   contradiction: names =>
     `There are two results, and both are signed. ${names} signed both: too many laptops lie. Do not trust this vote.`,
   save: 'Save the result',

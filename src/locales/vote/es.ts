@@ -35,6 +35,8 @@ export const es: VoteTexts = {
   start: 'Empezar la votación',
   starting: 'Esperando a los demás…',
   notStarted: 'La votación no empezó. Otra persona está empezando una, o todavía vota. Inténtalo de nuevo.',
+  busy: names =>
+    `La votación no empezó. En otra votación, o con demasiadas invitaciones: ${names}. Inténtalo de nuevo en un minuto, o desmarca esos nombres para empezar sin ellos.`,
   vote: 'Votar',
   sending: 'Los demás están anotando tu voto.',
   yourChoice: option => `Elegiste ${option}.`,
@@ -56,6 +58,8 @@ export const es: VoteTexts = {
   whoChoseWhat: 'Quién eligió qué',
   noBallot: 'no votó',
   unopened: 'se fue antes de que se abrieran los votos',
+  impersonated:
+    'Estás en la lista de votantes, pero esta página no tiene tu clave. O se perdió, o alguien más puede votar en tu nombre. Avisa a los demás.',
   contradiction: names =>
     `Hay dos resultados, y ambos están firmados. ${names} firmó los dos: mienten demasiados portátiles. No confíes en esta votación.`,
   save: 'Guardar el resultado',

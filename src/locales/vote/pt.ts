@@ -35,6 +35,8 @@ export const pt: VoteTexts = {
   start: 'Começar a votação',
   starting: 'Esperando os outros…',
   notStarted: 'A votação não começou. Outra pessoa está começando uma, ou ainda vota. Tente de novo.',
+  busy: names =>
+    `A votação não começou. Em outra votação, ou com convites demais: ${names}. Tente de novo em um minuto, ou desmarque esses nomes para começar sem eles.`,
   vote: 'Votar',
   sending: 'Os outros estão anotando o seu voto.',
   yourChoice: option => `Você escolheu ${option}.`,
@@ -56,6 +58,8 @@ export const pt: VoteTexts = {
   whoChoseWhat: 'Quem escolheu o quê',
   noBallot: 'não votou',
   unopened: 'saiu antes de os votos serem abertos',
+  impersonated:
+    'Você está na lista de votantes, mas esta página não tem a sua chave. Ou ela se perdeu, ou outra pessoa pode votar em seu nome. Avise os outros.',
   contradiction: names =>
     `Há dois resultados, e ambos estão assinados. ${names} assinou os dois: notebooks demais mentem. Não confie nesta votação.`,
   save: 'Salvar o resultado',

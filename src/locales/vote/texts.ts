@@ -27,6 +27,7 @@ export interface VoteTexts {
   readonly start: string
   readonly starting: string
   readonly notStarted: string
+  readonly busy: (names: string) => string
   readonly vote: string
   readonly sending: string
   readonly yourChoice: (option: string) => string
@@ -46,6 +47,7 @@ export interface VoteTexts {
   readonly whoChoseWhat: string
   readonly noBallot: string
   readonly unopened: string
+  readonly impersonated: string
   readonly contradiction: (names: string) => string
   readonly save: string
   readonly fileName: string

@@ -14,8 +14,10 @@ export const mergeTimeoutMs = 3000
 export const restartTimeoutMs = 30_000
 /** Limit of one writer's entries that wait to be merged. Later ones are asked for again. */
 const unmergedEntriesMax = 20_000
-/** Characters of all entries that wait. Above it, the writer with the most is rejected. */
-export const unmergedLengthMax = 16 * logEntryBytesMax
+/** Characters of all entries that wait: twice what a merged log holds. Above it, the writer with the most is rejected. */
+export const unmergedLengthMax = 4 * logEntryBytesMax
+/** The record of an entry counts, too: the shortest text has only 23 characters. */
+const lengthOf = ({ text }: UnmergedEntry): number => text.length + 128
 
 /** In a large cluster, most participants only watch: those are not waited for until they write their first entry. */
 export const sendsWatermarks = (entryCount: number, otherParticipantCount: number): boolean =>
@@ -26,8 +28,8 @@ export interface LogMergerOptions {
   readonly nowMs: () => number
   /** Log writers of the other participants: their watermarks are waited for. */
   readonly otherWriters: () => readonly string[]
-  /** A new entry of another participant, which is merged later. */
-  readonly entryReceived: (position: ClusterLogPosition, entry: ClusterLogEntry) => void
+  /** A fault of another participant, not validated yet, once all entries before it are here. It is merged later. */
+  readonly faultReceived: (position: ClusterLogPosition, fault: unknown) => void
   /** A writer sent an invalid entry: its log is ignored from then on. */
   readonly writerRejected: (writer: string, reason: string) => void
 }
@@ -37,6 +39,8 @@ interface WriterLog {
   readonly isOwn: boolean
   /** Index of the next entry to merge. */
   nextIndex: number
+  /** Index of the first entry that has not been received. Later ones are behind a gap. */
+  missingIndex: number
   readonly unmergedEntries: Map<number, UnmergedEntry>
   /** All entries before this time have been received or announced. */
   watermarkMs: number
@@ -45,9 +49,11 @@ interface WriterLog {
   isRejected: boolean
 }
 
-interface UnmergedEntry {
+/** Without the parsed event, which can take twenty times the memory of its text. */
+interface UnmergedEntry extends Pick<ClusterLogEntry, 'atMs' | 'cause'> {
   readonly text: string
-  readonly entry: ClusterLogEntry
+  readonly isFault: boolean
+  readonly isRestart: boolean
   readonly receivedMs: number
   /** The event itself, for entries of this page; they need no validation. */
   readonly own: TraceEvent<any> | null
@@ -75,35 +81,58 @@ export class LogMerger {
     this.#options = options
   }
 
-  /** Adds an entry; duplicates are ignored. */
-  add(writer: string, index: number, text: string, own: TraceEvent<any> | null): void {
+  /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
+  add(writer: string, index: number, text: string, own: TraceEvent<any> | null, skipsGap = false): void {
     const log = this.#logOf(writer, own !== null)
     if (log === null || log.isRejected || index < log.nextIndex || log.unmergedEntries.has(index)) return
     if (index >= log.nextIndex + unmergedEntriesMax) return
+    if (skipsGap) {
+      this.#removeFrom(log, log.nextIndex)
+      log.nextIndex = log.missingIndex = index
+    }
     try {
-      const entry = decodeLogEntry(text)
-      log.unmergedEntries.set(index, { text, entry, receivedMs: this.#options.nowMs(), own })
-      this.#unmergedLength += text.length
+      const { atMs, cause, event } = decodeLogEntry(text)
+      const isFault = event.type === 'fault'
+      const isRestart = isFault && (event.fault as Partial<Fault> | null)?.type === 'restart'
+      const unmerged = { text, atMs, cause, isFault, isRestart, receivedMs: this.#options.nowMs(), own }
+      log.unmergedEntries.set(index, unmerged)
+      this.#unmergedLength += lengthOf(unmerged)
       if (this.#unmergedLength > unmergedLengthMax) this.#rejectLongest()
-      if (own === null) this.#options.entryReceived({ writer, index }, entry)
+      this.#advanceMissingIndex(log, index, event)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.rejectWriter(writer, error.message)
     }
   }
 
+  /** The event that was just added is at hand, and need not be parsed again. */
+  #advanceMissingIndex(log: WriterLog, addedIndex: number, addedEvent: ClusterLogEntry['event']): void {
+    while (log.unmergedEntries.has(log.missingIndex)) {
+      const index = log.missingIndex++
+      const { isFault, own, text } = log.unmergedEntries.get(index)!
+      if (!isFault || own !== null) continue
+      const { fault } = index === addedIndex ? addedEvent : decodeLogEntry(text).event
+      this.#options.faultReceived({ writer: log.writer, index }, fault)
+    }
+  }
+
   #rejectLongest(): void {
     const lengths = [...this.#logs.values()].map(({ writer, isOwn, unmergedEntries }) => ({
       writer,
-      length: isOwn ? 0 : [...unmergedEntries.values()].reduce((sum, { text }) => sum + text.length, 0),
+      length: isOwn ? 0 : [...unmergedEntries.values()].reduce((sum, unmerged) => sum + lengthOf(unmerged), 0),
     }))
     const { writer } = lengths.reduce((most, other) => (other.length > most.length ? other : most))
     this.rejectWriter(writer, `more than ${unmergedLengthMax} characters wait to be merged`)
   }
 
   #remove(log: WriterLog, index: number): void {
-    this.#unmergedLength -= log.unmergedEntries.get(index)?.text.length ?? 0
+    this.#unmergedLength -= lengthOf(log.unmergedEntries.get(index)!)
     log.unmergedEntries.delete(index)
+  }
+
+  #removeFrom(log: WriterLog, first: number): void {
+    for (const index of log.unmergedEntries.keys()) if (index >= first) this.#remove(log, index)
+    log.missingIndex = first
   }
 
   /**
@@ -123,11 +152,7 @@ export class LogMerger {
   }
 
   nextIndexOf(writer: string): number {
-    const log = this.#logs.get(writer)
-    if (log === undefined) return 0
-    let next = log.nextIndex
-    while (log.unmergedEntries.has(next)) next++
-    return next
+    return this.#logs.get(writer)?.missingIndex ?? 0
   }
 
   /** Ignores the writer's log from now on. */
@@ -135,7 +160,7 @@ export class LogMerger {
     const log = this.#logOf(writer)
     if (log !== null) {
       log.isRejected = true
-      for (const index of [...log.unmergedEntries.keys()]) this.#remove(log, index)
+      this.#removeFrom(log, log.nextIndex)
     }
     this.#options.writerRejected(writer, reason)
   }
@@ -145,6 +170,11 @@ export class LogMerger {
    * others.
    */
   *takeReady(isImmediate: boolean): Generator<ReadyLogEntry> {
+    for (const log of this.#logs.values()) {
+      // Only its writer can fill a gap. If it returns, it is asked for the later entries again.
+      const hasGap = log.unmergedEntries.size > log.missingIndex - log.nextIndex
+      if (hasGap && !this.#options.otherWriters().includes(log.writer)) this.#removeFrom(log, log.missingIndex)
+    }
     const logs = isImmediate ? [] : this.#options.otherWriters().flatMap(writer => this.#logOf(writer) ?? [])
     const others = logs.filter(log => sendsWatermarks(log.nextIndex + log.unmergedEntries.size, logs.length))
     for (let head = this.#earliestHead(); head !== null; head = this.#earliestHead()) {
@@ -154,14 +184,11 @@ export class LogMerger {
     this.#resolveCatchUpWaiters()
   }
 
-  /** Removes and returns this entry if it has been received, and skips the earlier ones of its writer. */
+  /** Removes and returns this entry if it is the next of its writer. */
   takeAt({ writer, index }: ClusterLogPosition): ReadyLogEntry | null {
     const log = this.#logs.get(writer)
     const unmerged = log?.unmergedEntries.get(index)
-    if (log === undefined || unmerged === undefined) return null
-    for (const earlier of log.unmergedEntries.keys()) if (earlier < index) this.#remove(log, earlier)
-    log.nextIndex = index
-    return this.#take({ log, unmerged })
+    return log?.nextIndex === index && unmerged !== undefined ? this.#take({ log, unmerged }) : null
   }
 
   /** Resolves when everything received so far is merged, except restarts whose cause is overdue: it may be invented. */
@@ -190,13 +217,14 @@ export class LogMerger {
       const present = new Set(this.#options.otherWriters())
       const left = [...this.#logs.values()].find(log => !log.isOwn && !present.has(log.writer))
       if (left === undefined) return null
-      for (const index of [...left.unmergedEntries.keys()]) this.#remove(left, index)
+      this.#removeFrom(left, left.nextIndex)
       this.#logs.delete(left.writer)
     }
     const log: WriterLog = {
       writer,
       isOwn,
       nextIndex: 0,
+      missingIndex: 0,
       unmergedEntries: new Map(),
       watermarkMs: 0,
       awaitedSinceMs: null,
@@ -206,17 +234,17 @@ export class LogMerger {
     return log
   }
 
-  #take({ log, unmerged: { text, entry, own } }: LogHead): ReadyLogEntry {
+  #take({ log, unmerged: { text, own } }: LogHead): ReadyLogEntry {
     const index = log.nextIndex++
     this.#remove(log, index)
-    return { writer: log.writer, index, text, entry, own }
+    return { writer: log.writer, index, text, entry: decodeLogEntry(text), own }
   }
 
   #heads(): LogHead[] {
     const heads: LogHead[] = []
     for (const log of this.#logs.values()) {
       const unmerged = log.unmergedEntries.get(log.nextIndex)
-      if (unmerged !== undefined) heads.push({ log, unmerged })
+      if (unmerged !== undefined && log.nextIndex < log.missingIndex) heads.push({ log, unmerged })
     }
     return heads
   }
@@ -224,16 +252,14 @@ export class LogMerger {
   #earliestHead(): LogHead | null {
     let earliest: LogHead | null = null
     for (const head of this.#heads()) {
-      if (earliest !== null && head.unmerged.entry.atMs >= earliest.unmerged.entry.atMs) continue
+      if (earliest !== null && head.unmerged.atMs >= earliest.unmerged.atMs) continue
       if (this.#isCauseMerged(head.unmerged)) earliest = head
     }
     return earliest
   }
 
   /** The cause is merged, or will never arrive. */
-  #isCauseMerged({ entry, receivedMs }: UnmergedEntry): boolean {
-    const { cause } = entry
-    const isRestart = entry.event.type === 'fault' && (entry.event.fault as Partial<Fault> | null)?.type === 'restart'
+  #isCauseMerged({ cause, isRestart, receivedMs }: UnmergedEntry): boolean {
     const timeoutMs = isRestart ? restartTimeoutMs : mergeTimeoutMs
     if (cause === null || this.#options.nowMs() - receivedMs > timeoutMs) return true
     const log = this.#logs.get(cause.writer)
@@ -257,9 +283,9 @@ export class LogMerger {
   }
 
   /** A writer that exceeded the timeout is not waited for until it sends something. */
-  #isWatermarkAwaited(log: WriterLog, { entry, receivedMs }: UnmergedEntry): boolean {
+  #isWatermarkAwaited(log: WriterLog, { atMs, receivedMs }: UnmergedEntry): boolean {
     const nowMs = this.#options.nowMs()
-    const isCovered = log.watermarkMs >= Math.min(entry.atMs, receivedMs) // the writer's clock may be ahead
+    const isCovered = log.watermarkMs >= Math.min(atMs, receivedMs) // the writer's clock may be ahead
     if (isCovered || log.isRejected || nowMs - receivedMs > mergeTimeoutMs) return false
     log.awaitedSinceMs ??= nowMs
     return nowMs - log.awaitedSinceMs <= mergeTimeoutMs

@@ -1,0 +1,56 @@
+// Log merger: what it does with entries behind a gap, which may never be merged.
+
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import { beforeEach, expect, it } from 'vitest'
+import { LogMerger } from '../../../src/swarm/cluster/log-merger.ts'
+
+let present: string[]
+let faults: unknown[]
+let merger: LogMerger
+
+beforeEach(() => {
+  present = ['ann', 'eve']
+  faults = []
+  merger = new LogMerger({
+    nowMs: () => 0,
+    otherWriters: () => present,
+    faultReceived: (_, fault) => faults.push(fault),
+    writerRejected: () => {},
+  })
+})
+
+const entry = (event: object): string => JSON.stringify({ atMs: 0, cause: null, ...event })
+
+it('keeps only the text of an entry that waits', () => {
+  setFlagsFromString('--expose-gc')
+  const usedBytes = () => {
+    runInNewContext('gc')()
+    return process.memoryUsage().heapUsed
+  }
+  const text = entry({ padding: Array(20_000).fill({}) })
+  const before = usedBytes()
+  for (let index = 1; index <= 10; index++) merger.add('eve', index, text, null)
+  expect(usedBytes() - before).toBeLessThan(4_000_000) // parsed, they take 13 MB
+})
+
+it('drops the entries behind a gap when their writer has left, and no others', () => {
+  for (const writer of present) for (const index of [0, 2]) merger.add(writer, index, entry({}), null)
+  present = ['ann']
+  expect([...merger.takeReady(true)].map(({ writer }) => writer)).toEqual(['ann', 'eve'])
+  for (const writer of ['ann', 'eve']) merger.add(writer, 1, entry({}), null)
+  expect([merger.nextIndexOf('ann'), merger.nextIndexOf('eve')]).toEqual([3, 2])
+})
+
+it('reports a fault only when the entries before it are there, in their order', () => {
+  merger.add('eve', 2, entry({ type: 'fault', fault: 'third' }), null)
+  merger.add('eve', 1, entry({ type: 'fault', fault: 'second' }), null)
+  expect(faults).toEqual([])
+  merger.add('eve', 0, entry({}), null)
+  expect(faults).toEqual(['second', 'third'])
+})
+
+it('reports a fault of a copied log, in which entries before it were skipped', () => {
+  merger.add('ann', 2, entry({ type: 'fault', fault: 'copied' }), null, true)
+  expect([faults, merger.nextIndexOf('ann')]).toEqual([['copied'], 3])
+})
