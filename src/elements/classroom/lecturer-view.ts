@@ -62,7 +62,7 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
     <div class="lesson">
       <div class="controls">${renderControls(options)}</div>
       <div class="shown">${options.labSynchronizer.isJoiningRun ? html`<p class="lead">${texts.joiningRun}</p>` : nothing}
-        ${options.lab} ${renderRunWallet(options.labSynchronizer.run, options.room)}</div>
+        ${options.lab} ${renderRunWallet(options.labSynchronizer.run, options.room, session.lesson, texts)}</div>
       <div class="class">
         <section aria-labelledby="seats"><h3 id="seats">${texts.seats}</h3>${renderSeats(options)}</section>
         <section aria-labelledby="prediction"><h3 id="prediction">${texts.prediction}</h3>
@@ -114,8 +114,8 @@ function renderRunForm({ labSynchronizer, attendance, texts, labElement }: Lectu
     const nodes = Number(new FormData(event.target as HTMLFormElement).get('nodes'))
     void labSynchronizer.startRun(nodes > 0 ? nodes : null)
   }
-  const students = run !== null ? 0 : Math.min(attendance.present.length, proposedNodesMax)
-  const nodes = Math.max(students, shown?.members.length ?? 0)
+  const shownNodes = shown?.members.length ?? 0
+  const nodes = run !== null ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), proposedNodesMax)
   return html`<form id="run" class="row" @submit=${start}>
     ${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}<input name="nodes" type="number" min="1" max="128" .value=${`${nodes || ''}`} /></label>`}
     <button ?disabled=${isBusy}>${run === null ? texts.runOnDevices : texts.restartRun}</button>

@@ -56,7 +56,7 @@ export function renderStudentView(options: StudentViewOptions): TemplateResult {
       ${lab}
     </div>
     ${lab === nothing || mayUseLab(session.lesson, room.self) ? nothing : html`<p class="quiet small">${texts.following}</p>`}
-    ${renderRunWallet(run, room)}`
+    ${renderRunWallet(run, room, session.lesson, texts)}`
 }
 
 /** What the lecturer has done to the run on the devices, as far as it concerns this student. */

@@ -1,11 +1,18 @@
 // Mining and paying in a run of the class, for a lab about money.
 
 import { html, nothing, type TemplateResult } from 'lit'
+import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { loadElement } from '../element-loaders.ts'
 import type { ClassCluster } from './class-cluster.ts'
+import type { Lesson } from './signed-lesson.ts'
 
-export function renderRunWallet(run: ClassCluster | null, room: Room): TemplateResult | typeof nothing {
+export function renderRunWallet(
+  run: ClassCluster | null,
+  room: Room,
+  { lecturers }: Lesson,
+  texts: ClassroomTexts,
+): TemplateResult | typeof nothing {
   const wallet = run?.session.lab.onRealPeers?.wallet
   if (run === null || wallet === undefined) return nothing
   void loadElement('swarm-wallet')
@@ -13,7 +20,7 @@ export function renderRunWallet(run: ClassCluster | null, room: Room): TemplateR
   const names = new Map(
     [...cluster.participantsByNode].map(([node, peer]) => [
       node,
-      (peer === room.self ? room : room.peers.get(peer))?.name || node,
+      lecturers.includes(peer) ? texts.lecturer : (peer === room.self ? room : room.peers.get(peer))?.name || node,
     ]),
   )
   return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names} .mayMine=${run.mayMine}></swarm-wallet>`

@@ -75,6 +75,7 @@ export const en: ClassroomTexts = {
     'The recording is full: the screens show no further events. A restart begins a new recording, and discards this one.',
   saveFullRecording: 'Save the recording',
   mayExplore: 'Students may use the lab themselves',
+  lecturer: 'Lecturer',
   seats: 'Seats',
   noSeats: 'Nobody has joined yet.',
   cutHint: 'Draw a line through the seats to cut the class in two.',

@@ -78,6 +78,7 @@ export const es: ClassroomTexts = {
     'La grabación está llena: las pantallas no muestran más eventos. Al reiniciar empieza una grabación nueva, y esta se descarta.',
   saveFullRecording: 'Guardar la grabación',
   mayExplore: 'Los estudiantes pueden usar el laboratorio',
+  lecturer: 'Docente',
   seats: 'Asientos',
   noSeats: 'Todavía no ha entrado nadie.',
   cutHint: 'Traza una línea entre los asientos para cortar la clase en dos.',

@@ -77,6 +77,7 @@ export const pt: ClassroomTexts = {
     'A gravação está cheia: as telas não mostram mais eventos. Ao reiniciar, começa uma nova gravação, e esta é descartada.',
   saveFullRecording: 'Salvar a gravação',
   mayExplore: 'Os estudantes podem usar o laboratório',
+  lecturer: 'Professor',
   seats: 'Lugares',
   noSeats: 'Ninguém entrou ainda.',
   cutHint: 'Trace uma linha entre os lugares para cortar a turma em duas.',

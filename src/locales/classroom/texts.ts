@@ -48,6 +48,7 @@ export interface ClassroomTexts {
   readonly recordingIsFull: string
   readonly saveFullRecording: string
   readonly mayExplore: string
+  readonly lecturer: string
   readonly seats: string
   readonly noSeats: string
   readonly cutHint: string

@@ -1,6 +1,5 @@
-// Gossipsub over the connections of a room: members forward broadcasts, signed by their authors. The libp2p connections
-// and streams that gossipsub expects are emulated by room messages, so the room's encryption applies, and a member can
-// change its route at any time.
+// Gossipsub over the connections of a room: members forward broadcasts, signed by their authors. It writes to room
+// messages, so the room's encryption applies, and a member can change its route at any time.
 
 import {
   type GossipSub,
