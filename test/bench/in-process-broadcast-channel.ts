@@ -2,6 +2,15 @@
 
 const channelsByName = new Map<string, Set<InProcessBroadcastChannel>>()
 
+const deliveries: (() => void)[] = []
+
+/** One in each turn of the event loop. All at once would keep the sockets of all members waiting for up to a second. */
+function deliverNext(): void {
+  deliveries[0]!()
+  deliveries.shift()
+  if (deliveries.length > 0) setImmediate(deliverNext)
+}
+
 export class InProcessBroadcastChannel extends EventTarget {
   onmessage: ((event: { readonly data: unknown }) => void) | null = null
   readonly #channels: Set<InProcessBroadcastChannel>
@@ -13,9 +22,10 @@ export class InProcessBroadcastChannel extends EventTarget {
   }
 
   postMessage(data: unknown): void {
-    setImmediate(() => {
+    const count = deliveries.push(() => {
       for (const other of this.#channels) if (other !== this) other.onmessage?.({ data })
     })
+    if (count === 1) setImmediate(deliverNext)
   }
 
   close(): void {
