@@ -17,9 +17,10 @@ type Part = Parameters<AxeBuilder['include']>[0]
  * Each broken rule, with an element that breaks it. By default axe collects its results in a second tab, which takes longer
  * than the analysis and only pages with frames of another origin need.
  */
-export async function findAccessibilityViolations(page: Page, part?: Part): Promise<string[]> {
+export async function findAccessibilityViolations(page: Page, part?: Part, without?: Part): Promise<string[]> {
   const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
   if (part !== undefined) axe.include(part)
+  if (without !== undefined) axe.exclude(without)
   const { violations } = await axe.analyze()
   return violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)
 }
@@ -27,6 +28,7 @@ export async function findAccessibilityViolations(page: Page, part?: Part): Prom
 export interface AccessibilityOptions {
   /** Checks only this part of the page. */
   readonly part?: Part
+  readonly without?: Part
   /** Waits until the page is translated, and checks what else depends on the length of its words. */
   inEachLanguage?(language: Language): Promise<void>
 }
@@ -37,6 +39,16 @@ export async function expectAccessible(page: Page, options: AccessibilityOptions
     await page.emulateMedia({ colorScheme })
     await page.evaluate(lang => void (document.documentElement.lang = lang), language)
     await options.inEachLanguage?.(language)
-    expect(await findAccessibilityViolations(page, options.part), `${language}, ${colorScheme}`).toEqual([])
+    expect(
+      await findAccessibilityViolations(page, options.part, options.without),
+      `${language}, ${colorScheme}`,
+    ).toEqual([])
   }
 }
+
+/** A panel of a lab, with the first ten rows of its table: the hundreds of others come from the same template, and take half a minute. */
+export const expectAccessiblePanel = (page: Page, element: string): Promise<void> =>
+  expectAccessible(page, {
+    part: { fromShadowDom: ['swarm-lab', element] },
+    without: { fromShadowDom: ['swarm-lab', element, 'tbody tr:nth-child(n + 11)'] },
+  })

@@ -1,7 +1,7 @@
 // What is counted of a run, in the built pages: lines, the table that says the same, and the way from both into the run.
 
 import { expect, type Page, test } from '@playwright/test'
-import { expectAccessible } from './accessibility-checks.ts'
+import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -56,5 +56,5 @@ test('axe finds nothing, with the table open, light and dark, in three languages
   test.setTimeout(180_000)
   await openCharts(page, 'protocol=ping&seed=3')
   await page.locator('swarm-charts details summary').click()
-  await expectAccessible(page, { part: { fromShadowDom: ['swarm-lab', 'swarm-charts'] } }) // the rest of the page has tests of its own
+  await expectAccessiblePanel(page, 'swarm-charts') // the rest of the page has tests of its own
 })

@@ -1,7 +1,7 @@
 // What clients saw, in the built pages: bars, the verdict at the reader's place, its evidence, and the list that says the same.
 
 import { expect, type Page, test } from '@playwright/test'
-import { expectAccessible } from './accessibility-checks.ts'
+import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -76,5 +76,5 @@ test('axe finds nothing, with the list open, light and dark, in three languages'
   await openOperations(page, stale)
   await page.locator('swarm-operations details summary').click()
   await expect(page.locator('swarm-operations .verdict.broken')).toBeVisible()
-  await expectAccessible(page, { part: { fromShadowDom: ['swarm-lab', 'swarm-operations'] } }) // the rest of the page has tests of its own
+  await expectAccessiblePanel(page, 'swarm-operations') // the rest of the page has tests of its own
 })
