@@ -72,7 +72,6 @@ function runStateText({ room, session: { lesson }, run, texts }: StudentViewOpti
 function connectionText({ classCode, room, session, texts, roomTexts }: StudentViewOptions): string {
   const lecturer = session.lecturer === null ? undefined : room.peers.get(session.lecturer)
   if (lecturer !== undefined) return texts.withLecturer(roomTexts.route[stepOfPeerConnection(lecturer.route)])
-  return room.peers.size === 0 || session.lesson.lecturers.length === 0
-    ? texts.alone(formatCode(classCode))
-    : texts.withoutLecturer
+  if (session.lesson.lecturers.length === 0) return texts.searching(formatCode(classCode))
+  return room.peers.size === 0 ? texts.alone : texts.withoutLecturer
 }

@@ -116,7 +116,8 @@ export const en: ClassroomTexts = {
   yourName: 'Your name',
   withLecturer: route => `You are connected with the lecturer: ${route}.`,
   withoutLecturer: 'You are connected with the class. The lecturer is away; the lesson goes on.',
-  alone: code =>
+  alone: 'Nobody else is found. Is this device on the same network as the class?',
+  searching: code =>
     `Looking for the class ${code}. Is this code right, and is this device on the same network as the class?`,
   joiningRun: 'Joining the run of the class…',
   ownRun: 'This is a simulation of your own.',

@@ -120,7 +120,8 @@ export const es: ClassroomTexts = {
   yourName: 'Tu nombre',
   withLecturer: route => `Tienes conexión con el docente: ${route}.`,
   withoutLecturer: 'Tienes conexión con la clase. El docente no está; la lección continúa.',
-  alone: code =>
+  alone: 'No se encuentra a nadie más. ¿Está este dispositivo en la misma red que la clase?',
+  searching: code =>
     `Buscando la clase ${code}. ¿Es correcto el código, y está este dispositivo en la misma red que la clase?`,
   joiningRun: 'Entrando en la ejecución de la clase…',
   ownRun: 'Esta es una simulación tuya.',

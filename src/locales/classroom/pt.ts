@@ -119,7 +119,9 @@ export const pt: ClassroomTexts = {
   yourName: 'Seu nome',
   withLecturer: route => `Você está conectado ao professor: ${route}.`,
   withoutLecturer: 'Você está conectado à turma. O professor não está; a aula continua.',
-  alone: code => `Procurando a aula ${code}. O código está certo, e este dispositivo está na mesma rede que a turma?`,
+  alone: 'Ninguém mais foi encontrado. Este dispositivo está na mesma rede que a turma?',
+  searching: code =>
+    `Procurando a aula ${code}. O código está certo, e este dispositivo está na mesma rede que a turma?`,
   joiningRun: 'Entrando na execução da turma…',
   ownRun: 'Esta é uma simulação sua.',
   returnToClass: 'Voltar à execução da turma',

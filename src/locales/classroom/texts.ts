@@ -89,7 +89,8 @@ export interface ClassroomTexts {
   readonly yourName: string
   readonly withLecturer: (route: string) => string
   readonly withoutLecturer: string
-  readonly alone: (classCode: string) => string
+  readonly alone: string
+  readonly searching: (classCode: string) => string
   readonly joiningRun: string
   readonly ownRun: string
   readonly returnToClass: string
