@@ -112,7 +112,7 @@ export class Host<V extends Vocabulary, Node, Alarm> {
   }
 
   fireTimer(timer: ActiveTimer<V, Alarm>): void {
-    this.#inbox.push({ input: null, timer })
+    if (this.#timers.confirmDue(timer, this.#environment.nowUs)) this.#inbox.push({ input: null, timer })
     this.#processInbox()
   }
 
@@ -207,7 +207,7 @@ export class Host<V extends Vocabulary, Node, Alarm> {
     this.node = environment.step(environment.protocol, this.node, input, context)
     const effects = this.#byzantineTransform?.(context.effects, this.#sentMessages) ?? context.effects
     // No message or answer may depend on state that a crash could still lose.
-    const isSaving = !this.#save(effects)
+    const isSaving = this.#beginSave(effects)
     let event: UntimedTraceEvent<StepTraceEvent<V>> = { type: 'step', cause, node: this.peer, input, effects }
     if (context.nowMs !== Math.floor(nowUs / 1000)) event = { ...event, clockMs: context.nowMs }
     if (isSaving) event = { ...event, isSaving }
@@ -224,13 +224,11 @@ export class Host<V extends Vocabulary, Node, Alarm> {
       this.#runStep({ type: 'timer', timer: timer.timer }, timer.cause)
   }
 
-  /** Begins the last save among the effects. False while it is in flight. */
-  #save(effects: readonly Effect<V>[]): boolean {
+  /** Begins the last save among the effects. True while it is in flight. */
+  #beginSave(effects: readonly Effect<V>[]): boolean {
     for (const effect of effects) if (effect.type === 'save') this.disk.beginSave(effect.durable)
-    if (!this.disk.isSaving) return true
-    const isSynced = this.#environment.save(this)
-    if (isSynced) this.disk.sync()
-    return isSynced
+    if (this.disk.isSaving && this.#environment.save(this)) this.disk.sync()
+    return this.disk.isSaving
   }
 
   /** Performs the effects that waited for the save. */

@@ -54,14 +54,16 @@ export class ActiveTimers<V extends Vocabulary, Alarm> {
     this.#byKey.clear()
   }
 
-  /** Removes a timer whose alarm went off. False if it was cancelled before, or was moved and waits on. */
-  expire(timer: ActiveTimer<V, Alarm>, nowUs: number): boolean {
+  /** For a timer whose alarm went off. False if it was cancelled before, or was moved and now has its next alarm. */
+  confirmDue(timer: ActiveTimer<V, Alarm>, nowUs: number): boolean {
     if (this.#byKey.get(timer.key) !== timer) return false
-    if (timer.deadlineUs > nowUs) {
-      this.#setAlarm(timer)
-      return false
-    }
-    return this.#byKey.delete(timer.key)
+    if (timer.deadlineUs > nowUs) this.#setAlarm(timer)
+    return timer.deadlineUs <= nowUs
+  }
+
+  /** Removes the timer if it is still due: a step may have moved or cancelled it while it waited for the node. */
+  expire(timer: ActiveTimer<V, Alarm>, nowUs: number): boolean {
+    return this.confirmDue(timer, nowUs) && this.#byKey.delete(timer.key)
   }
 
   #setAlarm(timer: ActiveTimer<V, Alarm>): void {
