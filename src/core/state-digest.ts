@@ -43,6 +43,10 @@ export function digestWithNodeNames(value: unknown, nodeRenaming: NodeRenaming):
   }
 }
 
+/** A name can be the whole text, or one of its words, as in the key `n1 n2` of a link. */
+export const renameNodes = (text: string, { names }: NodeRenaming): string =>
+  names.get(text) ?? (text.includes(' ') ? text.replace(/[^ ]+/g, word => names.get(word) ?? word) : text)
+
 /** The digest of a sequence of values, such as the events of a run. */
 export class RunningDigest {
   #high = 0x9e3779b9
@@ -68,7 +72,7 @@ function absorb(value: unknown): void {
     case 'number':
       return absorbNumber(value)
     case 'string':
-      return absorbText(renaming?.names.get(value) ?? value)
+      return absorbText(renaming === null ? value : renameNodes(value, renaming))
     case 'boolean':
       return mix(value ? 3 : 2)
     case 'undefined':
@@ -146,7 +150,7 @@ function absorbRecord(record: Record<string, unknown>): void {
 }
 
 function absorbField(name: string, value: unknown): void {
-  absorbName(name)
+  absorbName(renaming === null ? name : renameNodes(name, renaming))
   if (Array.isArray(value) && renaming?.unorderedFields.has(name)) absorbUnordered(5, value.length, value)
   else absorb(value)
 }

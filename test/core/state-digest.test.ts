@@ -177,6 +177,14 @@ describe('a digest with other names for the nodes', () => {
     expect(digestWithNodeNames(before, unchanged)).not.toBe(digestWithNodeNames(after, unchanged))
   })
 
+  test('renames nodes in field names, and among the words of a text', () => {
+    const [before, after] = [
+      { heard: { n1: 1 }, link: 'n1 n3 7' },
+      { heard: { n2: 1 }, link: 'n2 n3 7' },
+    ]
+    expect(digestWithNodeNames(before, swapped)).toBe(digestWithNodeNames(after, unchanged))
+  })
+
   test.each([
     ['which node voted for which', new Map([['n1', 'n2']]), new Map([['n2', 'n1']])],
     ['in which order nodes wait', { waiting: ['n1', 'n2'] }, { waiting: ['n2', 'n1'] }],

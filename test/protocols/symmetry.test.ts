@@ -3,7 +3,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { memberIds } from '../../src/core/ids.ts'
-import type { NodeRenaming } from '../../src/core/state-digest.ts'
+import { type NodeRenaming, renameNodes } from '../../src/core/state-digest.ts'
 import { protocolOf } from '../../src/lab/define-lab.ts'
 import { explorationBoundsOf, explorationRulesOf } from '../../src/lab/state-space-exploration.ts'
 import { initialTransitions } from '../../src/simulator/exploration/breadth-first-search.ts'
@@ -131,7 +131,7 @@ function renamed(state: State, { positions, nodes }: Renaming): State {
 /** Also reverses the lists that are declared to have no order: steps and rules may not depend on it. */
 function withNames(value: unknown, renaming: NodeRenaming): unknown {
   const rename = (part: unknown) => withNames(part, renaming)
-  if (typeof value === 'string') return renaming.names.get(value) ?? value
+  if (typeof value === 'string') return renameNodes(value, renaming)
   if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value
   if (Array.isArray(value)) return value.map(rename)
   if (value instanceof Map) return new Map([...value].map(([key, item]) => [rename(key), rename(item)]))
@@ -139,7 +139,7 @@ function withNames(value: unknown, renaming: NodeRenaming): unknown {
   return Object.fromEntries(
     Object.entries(value).map(([field, part]) => {
       const isUnordered = Array.isArray(part) && renaming.unorderedFields.has(field)
-      return [field, rename(isUnordered ? part.toReversed() : part)]
+      return [rename(field), rename(isUnordered ? part.toReversed() : part)]
     }),
   )
 }
