@@ -47,6 +47,7 @@ export function entriesFrom(
   return entries.slice(start, start + count)
 }
 
+/** `concat` would call into the runtime of V8, and take a twentieth of a simulation under load. */
 export const appendToLog = (
   { compactedIndex, compactedTerm, entries }: RaftLog,
   fresh: readonly LogEntry[],
