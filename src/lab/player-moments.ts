@@ -115,7 +115,8 @@ export function readerActionsOf({
     const isFirst = event !== undefined && (event.type !== 'step' || isStepOf(action, event))
     const position = isFirst ? start + 1 : start
     const atMs = history.timeAt(position)
-    const isNext = last?.position === start && isPartOf(last.actions[0]!, action)
+    // A live run records a fault later than it was injected.
+    const isNext = (last?.position === start || last?.start === start) && isPartOf(last.actions[0]!, action)
     if (last !== undefined && (isNext || (last.atMs === atMs && areFalseNodes(last.actions[0]!, action))))
       moments[moments.length - 1] = { ...last, actions: [...last.actions, action], position }
     else moments.push({ type: 'action', actions: [action], start, position, atMs })

@@ -107,6 +107,19 @@ describe('a live run', () => {
     expect(moments).toEqual(['pause', 'action', 'resume'])
   })
 
+  test('the cuts that isolate a node are one moment, although the cluster records them later', () => {
+    const { simulator, options } = live()
+    options.cluster.injectFault = (fault: Fault) =>
+      simulator.callAt(simulator.nowMs + 1, () => simulator.injectFault(fault))
+    simulator.runTo(500)
+    const run = new LiveRun(options)
+    run.perform({ type: 'fault', fault: { type: 'cut', from: peerId('n1'), to: null } })
+    run.perform({ type: 'fault', fault: { type: 'cut', from: null, to: peerId('n1') } })
+    simulator.callAt(500, () => simulator.injectFault({ type: 'restart', node: peerId('n2') })) // recorded first
+    simulator.runTo(502)
+    expect(momentsOf(run).map(({ type }) => type)).toEqual(['action'])
+  })
+
   test('ends on disconnect, and its trace can be opened as a file', () => {
     const { simulator, options } = live()
     simulator.runTo(1000)

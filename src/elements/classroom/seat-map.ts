@@ -65,13 +65,15 @@ export class SeatMap {
   }
 
   /** What a line does, for the keyboard. */
-  #renderCutButtons({ texts, cut }: SeatMapOptions): TemplateResult {
+  #renderCutButtons({ lesson, run, texts, cut }: SeatMapOptions): TemplateResult {
+    // Without sides, the lab or an adversary may have cut links.
+    const reconnect = () => (lesson.sides.length > 0 ? cut([]) : run?.cluster.injectFault({ type: 'heal' }))
     const cutInHalf = (direction: 'vertical' | 'horizontal') => this.#cut(middleLine(this.#placedSeats, direction), cut)
     return html`<p class="quiet small">${texts.cutHint}</p>
       <p class="row">
         <button type="button" @click=${() => cutInHalf('vertical')}>${texts.cutLeftRight}</button>
         <button type="button" @click=${() => cutInHalf('horizontal')}>${texts.cutFrontBack}</button>
-        <button type="button" @click=${() => cut([])}>${texts.joinAgain}</button>
+        <button type="button" @click=${reconnect}>${texts.joinAgain}</button>
       </p>`
   }
 

@@ -123,6 +123,8 @@ function latestEventAfter(start: number, { history, position, run }: LabSession,
     const index = keyEventIndices[key]!
     const event = events[index]!
     if (index >= position || !isNews(event, history)) continue
+    // On real peers, this is how a node arrives on another device.
+    if (run.backend !== 'simulated' && event.type === 'fault' && event.fault.type === 'restart') return null
     const text = textOfEvent(event, isScenarioChanged, texts)
     if (text !== null) return { text, isCurrent: index + 1 === position }
   }

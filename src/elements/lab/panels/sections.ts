@@ -21,8 +21,11 @@ const views: Readonly<Record<SectionName, readonly LabView[]>> = {
   break: [
     {
       element: 'swarm-faults',
+      // A student who can only send requests waits for the answer, which stands below the form.
       render: session =>
-        html`<swarm-faults .session=${session} .isRequestForm=${session.isLive && !mayDisturbNetwork(session.run)} @swarm-cluster-action=${showPicture}></swarm-faults>`,
+        session.isLive && !mayDisturbNetwork(session.run)
+          ? html`<swarm-faults .session=${session} .isRequestForm=${true}></swarm-faults>`
+          : html`<swarm-faults .session=${session} @swarm-cluster-action=${showPicture}></swarm-faults>`,
     },
     {
       element: 'swarm-mining',
