@@ -52,7 +52,7 @@ export const scenarios: readonly Scenario<QuorumStore, QuorumStoreOptions>[] = [
       },
       {
         name: 'too-late',
-        title: 'Too late',
+        title: 'The news arrives',
         caption: 'Now every server is right, and {Ana} stands at platform 4. Her train leaves from 9.',
         when: { node: n3, receives: 'store' },
       },
@@ -75,7 +75,7 @@ export const scenarios: readonly Scenario<QuorumStore, QuorumStoreOptions>[] = [
       },
       {
         name: 'one-in-both',
-        title: 'One in both',
+        title: 'n2 in both',
         caption:
           '{Ana} asks two as well. Two and two are more than three, so one server must be in both. The newer answer counts.',
         when: { node: n3, emits: 'found' },

@@ -81,7 +81,7 @@ export const words: LabTexts = {
       caption: '{Ana} pregunta a {n3}. Nadie le ha avisado aún, así que ella va al andén 4.',
     },
     'too-late': {
-      title: 'Demasiado tarde',
+      title: 'Llega la noticia',
       caption: 'Ahora todos los servidores aciertan, y {Ana} está en el andén 4. Su tren sale del 9.',
     },
     'two-have-it': {
@@ -89,7 +89,7 @@ export const words: LabTexts = {
       caption: 'Esta vez deben saberlo dos antes de que Otto oiga «hecho». Espera medio segundo más.',
     },
     'one-in-both': {
-      title: 'Uno en ambos',
+      title: 'n2 en ambos',
       caption:
         '{Ana} también pregunta a dos. Dos y dos son más que tres, así que un servidor está en ambos grupos. Cuenta la respuesta más nueva.',
     },

@@ -80,7 +80,7 @@ export const words: LabTexts = {
       caption: '{Ana} pergunta a {n3}. Ninguém o informou ainda, então ela vai para a plataforma 4.',
     },
     'too-late': {
-      title: 'Tarde demais',
+      title: 'A notícia chega',
       caption: 'Agora todos os servidores estão certos, e {Ana} está na plataforma 4. O trem dela sai da 9.',
     },
     'two-have-it': {
@@ -88,7 +88,7 @@ export const words: LabTexts = {
       caption: 'Desta vez dois precisam saber antes que Otto ouça “feito”. Ele espera meio segundo a mais.',
     },
     'one-in-both': {
-      title: 'Um nos dois grupos',
+      title: 'n2 nos dois',
       caption:
         '{Ana} também pergunta a dois. Dois e dois são mais que três, então um servidor está nos dois grupos. Vale a resposta mais nova.',
     },

@@ -145,9 +145,9 @@ async function saveFiles(): Promise<void> {
 async function assignMiner(): Promise<void> {
   const [miner, other] = students as [Page, Page]
   const stopButton = (page: Page) => page.getByRole('button', { name: 'Stop mining' })
-  await lecturer.getByLabel('Role').selectOption('Miner') // the seat of Ann is still selected
   await lecturer.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
   await expect(other.getByRole('group', { name: /^Lab: Blockchain/ })).toBeVisible()
+  await lecturer.getByLabel('Role').selectOption('Miner') // the seat of Ann is still selected
   await press(lecturer, 'Run on the devices of the class')
   await expect(stopButton(miner)).toBeVisible()
   await expect.poll(() => miningWorkersOf(miner)).toBeGreaterThan(0)
