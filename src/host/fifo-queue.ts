@@ -10,6 +10,11 @@ export class FifoQueue<T> {
     return this.#newest.length + this.#oldest.length
   }
 
+  /** The next to be removed. */
+  get first(): T | undefined {
+    return this.#oldest.at(-1) ?? this.#newest[0]
+  }
+
   push(item: T): void {
     this.#newest.push(item)
   }

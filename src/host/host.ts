@@ -183,7 +183,9 @@ export class Host<V extends Vocabulary, Node, Alarm> {
 
   #processInbox(): void {
     while (this.#inbox.length > 0 && !this.#isPaused && !this.#isStepping && this.#awaitingSync === null) {
-      if (this.#stepEndUs === null && this.stepDurationUs > 0)
+      const queued = this.#inbox.first!
+      const isObsolete = queued.input === null && !this.#timers.has(queued.timer)
+      if (this.#stepEndUs === null && this.stepDurationUs > 0 && !isObsolete)
         this.#stepEndUs = this.#environment.nowUs + this.stepDurationUs
       if (this.#stepEndUs !== null && this.#stepEndUs > this.#environment.nowUs) {
         if (!this.#isWakeUpScheduled) this.#environment.scheduleWakeUp(this, this.#stepEndUs)
@@ -191,9 +193,9 @@ export class Host<V extends Vocabulary, Node, Alarm> {
         return
       }
       this.#stepEndUs = null
-      const queued = this.#inbox.shift()!
-      if (queued.input === null) this.#fireTimer(queued.timer)
-      else this.#runStep(queued.input, queued.cause)
+      this.#inbox.shift()
+      if (queued.input !== null) this.#runStep(queued.input, queued.cause)
+      else if (!isObsolete) this.#fireTimer(queued.timer)
     }
   }
 
@@ -220,8 +222,8 @@ export class Host<V extends Vocabulary, Node, Alarm> {
   }
 
   #fireTimer(timer: ActiveTimer<V, Alarm>): void {
-    if (this.#timers.expire(timer, this.#environment.nowUs))
-      this.#runStep({ type: 'timer', timer: timer.timer }, timer.cause)
+    this.#timers.remove(timer)
+    this.#runStep({ type: 'timer', timer: timer.timer }, timer.cause)
   }
 
   /** Begins the last save among the effects. True while it is in flight. */

@@ -12,6 +12,8 @@ export interface ActiveTimer<V extends Vocabulary, Alarm> {
   /** The scheduled callback, which may be earlier than the deadline: it is then scheduled again. */
   alarm: Alarm | null
   alarmUs: number
+  /** It is due, and waits for the node. */
+  isDue: boolean
 }
 
 export class ActiveTimers<V extends Vocabulary, Alarm> {
@@ -27,8 +29,17 @@ export class ActiveTimers<V extends Vocabulary, Alarm> {
   set(timer: Timer<V>, deadlineUs: number, cause: number): void {
     const key = timerKeyOf(timer)
     const known = this.#byKey.get(key)
-    if (known === undefined) {
-      const added: ActiveTimer<V, Alarm> = { timer, key, deadlineUs, cause, alarm: null, alarmUs: deadlineUs }
+    // One that is due is replaced, or it would keep its place among the inputs that wait.
+    if (known === undefined || known.isDue) {
+      const added: ActiveTimer<V, Alarm> = {
+        timer,
+        key,
+        deadlineUs,
+        cause,
+        alarm: null,
+        alarmUs: deadlineUs,
+        isDue: false,
+      }
       this.#setAlarm(added)
       this.#byKey.set(key, added)
       return
@@ -56,14 +67,20 @@ export class ActiveTimers<V extends Vocabulary, Alarm> {
 
   /** For a timer whose alarm went off. False if it was cancelled before, or was moved and now has its next alarm. */
   confirmDue(timer: ActiveTimer<V, Alarm>, nowUs: number): boolean {
-    if (this.#byKey.get(timer.key) !== timer) return false
-    if (timer.deadlineUs > nowUs) this.#setAlarm(timer)
-    return timer.deadlineUs <= nowUs
+    if (!this.has(timer)) return false
+    timer.isDue = timer.deadlineUs <= nowUs
+    if (!timer.isDue) this.#setAlarm(timer)
+    return timer.isDue
   }
 
-  /** Removes the timer if it is still due: a step may have moved or cancelled it while it waited for the node. */
-  expire(timer: ActiveTimer<V, Alarm>, nowUs: number): boolean {
-    return this.confirmDue(timer, nowUs) && this.#byKey.delete(timer.key)
+  /** False once it has fired, or was cancelled or replaced. */
+  has(timer: ActiveTimer<V, Alarm>): boolean {
+    return this.#byKey.get(timer.key) === timer
+  }
+
+  /** When it fires. */
+  remove(timer: ActiveTimer<V, Alarm>): void {
+    this.#byKey.delete(timer.key)
   }
 
   #setAlarm(timer: ActiveTimer<V, Alarm>): void {

@@ -13,6 +13,6 @@ test('a queue returns its items in the order in which they were added', () => {
       queue.push(item)
       expected.push(item)
     } else expect(queue.shift()).toBe(expected.shift())
-    expect(queue.length).toBe(expected.length)
+    expect([queue.length, queue.first]).toEqual([expected.length, expected[0]])
   }
 })

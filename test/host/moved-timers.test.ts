@@ -30,3 +30,20 @@ test('it overtakes no input that waits for a paused node', () => {
 test('its first alarm takes no time of a slow node', () => {
   expect(stepsAfter({ type: 'slow', node, byMs: 30 })).toEqual(['request 140', 'timer 230'])
 })
+
+test.each([20, 500])(
+  'set again to %i ms while it waits for a slow node, it loses its place and takes no time',
+  delayMs => {
+    const simulator = new Simulator({ protocol: effectsProtocol, members: 1, seed: 1 })
+    simulator.ask(node, { type: 'set', round: 1, delayMs: 60 })
+    simulator.runTo(50)
+    const steps: string[] = []
+    simulator.watch(event => event.type === 'step' && steps.push(`${event.input.type} ${event.atMs}`))
+    simulator.injectFault({ type: 'slow', node, byMs: 30 })
+    simulator.ask(node, { type: 'set', round: 1, delayMs })
+    simulator.runTo(70)
+    simulator.ask(node, { type: 'cancel', round: 1 })
+    simulator.runTo(1000)
+    expect(steps).toEqual(['request 80', 'request 110'])
+  },
+)
