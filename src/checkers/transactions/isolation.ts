@@ -39,11 +39,15 @@ export function* isolated(history: OperationHistory, level: IsolationLevel): Sli
   return problem == null ? holds : unknown(problem)
 }
 
-/** Unknown elements at the beginning of a list may have been there before the history. */
+/** Unknown elements at the beginning of a list may have been there before the history, if every read has them. */
 function unexplainedElement(order: VersionOrder): string | null {
   const firstKnown = order.elements.findIndex(element => order.appendOf(element) !== null)
-  const unexplained = order.elements.find((element, index) => index > firstKnown && order.appendOf(element) === null)
-  if (firstKnown < 0 || unexplained === undefined) return null
+  const initialCountMax = order.reads.reduce(
+    (count, { elements }) => Math.min(count, elements.length),
+    firstKnown < 0 ? order.elements.length : firstKnown,
+  )
+  const unexplained = order.elements.slice(initialCountMax).find(element => order.appendOf(element) === null)
+  if (unexplained === undefined) return null
   return `nobody is known to have appended ${JSON.stringify(unexplained)} to ${JSON.stringify(order.key)}`
 }
 

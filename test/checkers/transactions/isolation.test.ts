@@ -136,6 +136,12 @@ test('an element that nobody appended leaves the order of appends open, unless i
   expect(verdict('strict-serializable', 'ok ax1', 'ok rx31')).toBe('holds')
 })
 
+test('an element that nobody appended was not there at first if a read lacks it', () => {
+  expect(verdict('strict-serializable', 'ok rx7', 'ok rx7')).toBe('holds')
+  expect(verdict('strict-serializable', 'ok rx7', 'ok rx')).toBe('unknown')
+  expect(verdict('strict-serializable', 'ok rx', 'ok rx7')).toBe('unknown')
+})
+
 test('a long history is checked in several slices for each transaction, so that a page stays responsive', () => {
   const lines = Array.from({ length: 1000 }, (_, index) => `p0 ok ax${index}`)
   const slices = [...isolated(transactionHistory(...lines), 'strict-serializable')]
