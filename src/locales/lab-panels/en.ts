@@ -53,6 +53,7 @@ export const en: LabPanelsTexts = {
       leave: 'You removed {node}.',
     },
     isolate: 'You isolated {node}.',
+    crashLosingDisk: 'You crashed {node} and erased its disk.',
     stopSending: 'You kept {node} from sending.',
     makeHonest: 'You made {node} honest again.',
     addFalseNodes: 'You added false nodes.',

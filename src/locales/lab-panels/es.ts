@@ -53,6 +53,7 @@ export const es: LabPanelsTexts = {
       leave: 'Has quitado {node}.',
     },
     isolate: 'Has aislado {node}.',
+    crashLosingDisk: 'Has hecho caer {node} y has borrado su disco.',
     stopSending: 'Has impedido que {node} envíe mensajes.',
     makeHonest: 'Has hecho que {node} vuelva a ser honesto.',
     addFalseNodes: 'Has añadido nodos falsos.',

@@ -53,6 +53,7 @@ export const pt: LabPanelsTexts = {
       leave: 'Você removeu {node}.',
     },
     isolate: 'Você isolou {node}.',
+    crashLosingDisk: 'Você derrubou {node} e apagou o disco dele.',
     stopSending: 'Você impediu {node} de enviar mensagens.',
     makeHonest: 'Você tornou {node} honesto de novo.',
     addFalseNodes: 'Você adicionou nós falsos.',

@@ -20,6 +20,7 @@ export interface ReaderActionTexts {
   readonly fault: Readonly<Record<keyof FaultTexts, string>>
   /** All links of a node. */
   readonly isolate: string
+  readonly crashLosingDisk: string
   readonly stopSending: string
   readonly makeHonest: string
   readonly addFalseNodes: string

@@ -9,6 +9,8 @@ import {
   withHues,
 } from '../../../src/elements/lab/caption.ts'
 import { createRunCaptions } from '../../../src/elements/lab/panels/run-captions.ts'
+import { clusterMomentOf } from '../../../src/elements/lab/picture/cluster-moment.ts'
+import { MessageArrivalTimes } from '../../../src/elements/network/state/message-arrival-times.ts'
 import type { ByzantineAction } from '../../../src/faults/byzantine-action.ts'
 import { isLinkCut } from '../../../src/faults/network-conditions.ts'
 import { baseScenarioOf, type Lab } from '../../../src/lab/define-lab.ts'
@@ -126,6 +128,19 @@ test('a student who follows a class is told that the lecturer has acted', () => 
   expect(captionOf(session, textsOf(raft, true)).text).toBe(
     'The lecturer has intervened. n4 crashes. Its saved state remains.',
   )
+})
+
+test.each([
+  ['synced', 'You crashed {n4}.', true],
+  ['lost', 'You crashed {n4} and erased its disk.', false],
+] as const)('after a crash with the disk %s, caption and picture agree on what is left', (disk, text, isStateShown) => {
+  const session = atTwoLeaders()
+  const texts = textsOf(raft)
+  session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[3]!, disk } })
+  expect(captionOf(session, texts).text).toBe(text)
+  const view = { language: 'en', arrivalTimes: new MessageArrivalTimes(), selected: null, mentioned: new Set<string>() }
+  const { nodes } = clusterMomentOf({ session, labTexts: texts.labTexts, ...view })
+  expect(nodes[3]!.state !== undefined).toBe(isStateShown)
 })
 
 test('what a traitor announces is no news', () => {

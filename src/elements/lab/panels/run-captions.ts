@@ -102,6 +102,7 @@ function lecturerActionSentence(
 }
 
 function ofFault(fault: Fault, texts: ReaderActionTexts): string {
+  if (fault.type === 'crash' && fault.disk === 'lost') return withNode(texts.crashLosingDisk, fault.node)
   const text = fault.type === 'byzantine' ? ofByzantineActions(fault.actions, texts) : texts.fault[fault.type]
   return 'node' in fault ? withNode(text, fault.node) : text
 }

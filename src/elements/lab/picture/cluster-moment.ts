@@ -94,11 +94,18 @@ function nodeMomentOf(session: LabSession, id: PeerId): NodeMoment {
   return { id, status, isHonest, state: node ?? (isCrowd ? undefined : lastStateOf(session, id)), previousState }
 }
 
-/** The state of a node before it crashed. */
+/** The state of a node before it crashed; none if it has lost its disk. */
 function lastStateOf({ history, position }: LabSession, id: PeerId): unknown {
   for (let index = position - 1; index >= 0; index--) {
     const event = history.events[index]!
     if (event.type === 'step' && event.node === id) return history.nodeAt(id, index + 1).node
+    if (
+      event.type === 'fault' &&
+      event.fault.type === 'crash' &&
+      event.fault.node === id &&
+      event.fault.disk === 'lost'
+    )
+      break
   }
   return undefined
 }
