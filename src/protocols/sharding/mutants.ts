@@ -66,7 +66,7 @@ export const mutants: readonly Mutant<ShardingOptions, ShardingDecisions>[] = [
     name: 'confirmsAnyVersion',
     description: 'A laptop takes the confirmation of an old version for that of a newer one.',
     breaks: 'R5',
-    demonstration: { scenario: 'album', seed: 101, hasRandomFaults: true },
+    demonstration: { scenario: 'album', seed: 119, hasRandomFaults: true },
     decisions: { isVersionConfirmed: () => true },
   },
   {
