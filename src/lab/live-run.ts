@@ -16,7 +16,7 @@ import { runMomentsMax } from './player-moments.ts'
 import { clusterViewAtEnd } from './recording/cluster-view.ts'
 import { RunHistory } from './recording/run-history.ts'
 import { RuleVerdicts } from './rule-verdicts.ts'
-import type { PerformedAction, Run } from './run-interface.ts'
+import type { PerformedAction, RecordedFault, Run } from './run-interface.ts'
 
 /** A cluster of real peers with the events known so far. */
 export interface LiveCluster<V extends Vocabulary, Node> extends Cluster<V, Node> {
@@ -77,7 +77,7 @@ export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, N
   readonly ruleVerdicts: RuleVerdicts
   readonly actions: PerformedAction<V>[] = []
   readonly overruledFaults = []
-  readonly faultsOfOthers: { readonly fault: Fault; readonly position: number }[] = []
+  readonly faultsOfOthers: RecordedFault[] = []
   readonly endMs = null
   readonly #options: LiveRunOptions<V, Node>
   readonly #stop: () => void

@@ -22,6 +22,12 @@ export interface PerformedAction<V extends Vocabulary = any> {
   readonly result?: ManualRequestResult | undefined
 }
 
+export interface RecordedFault {
+  readonly fault: Fault
+  /** Number of events up to and including it. */
+  readonly position: number
+}
+
 export interface Run<V extends Vocabulary = any, Node = any> {
   readonly lab: Lab
   readonly backend: Backend
@@ -33,8 +39,8 @@ export interface Run<V extends Vocabulary = any, Node = any> {
   readonly actions: readonly PerformedAction<V>[]
   /** Faults of the script that would have undone an action of the reader. */
   readonly overruledFaults: readonly OverruledFault[]
-  /** Only a live run has them: what others did to it, as numbers of events up to and including each fault. */
-  readonly faultsOfOthers?: readonly { readonly fault: Fault; readonly position: number }[]
+  /** Only a live run has them: what others did to it. */
+  readonly faultsOfOthers?: readonly RecordedFault[]
   readonly nowMs: number
   /** End of the scenario, beyond which a simulation may still be extended; null for live runs. */
   readonly endMs: number | null
