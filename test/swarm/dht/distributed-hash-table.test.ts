@@ -235,10 +235,11 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     const version = { value: 'bGllcw', sequence: 1, signature: null }
     let callId = 0
     for (let number = 0; number < 11; number++) {
-      const { send } = await table.seatLiar(() => null)
+      const { send } = await table.seatLiar(knowsOnly())
       for (let count = 0; count < valuesPerMemberMax; count++)
         send(victim.self, { type: 'store', version, lifetimeMs: 60_000, key: `spam ${++callId}`, callId })
     }
-    expect(await writer.dht.put('lesson', bytesOf('raft'))).toContain(victim.self)
+    const keyClosestToVictim = victim.self // only eight of the thirteen members store a value
+    expect(await writer.dht.put(keyClosestToVictim, bytesOf('raft'))).toEqual([victim.self])
   })
 })
