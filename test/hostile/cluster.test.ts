@@ -7,7 +7,8 @@ import { encode, schemasOf } from '../../src/core/codec.ts'
 import { peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import raftLab from '../../src/protocols/raft/lab.ts'
-import { logPageRate, nodeMessageRate } from '../../src/swarm/cluster/message-routing.ts'
+import { logPageRate } from '../../src/swarm/cluster/log-transfer.ts'
+import { nodeMessageRate } from '../../src/swarm/cluster/message-routing.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,

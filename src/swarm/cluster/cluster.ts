@@ -29,6 +29,7 @@ import {
 } from './messages.ts'
 import type { RoomClusterOptions } from './options.ts'
 import { type ClusterPermissions, mayInject } from './permissions.ts'
+import { statusIntervalMs } from './status-sender.ts'
 
 /** Interval at which new log entries are sent to the other participants. */
 export const logIntervalMs = 40
@@ -93,6 +94,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
       () => this.#router.status.cancel(),
       room.on('left', ({ id }) => this.#removeParticipant(id)),
       startInterval(logIntervalMs, () => this.#router.tick()),
+      startInterval(statusIntervalMs, () => this.#router.status.repeat()),
     ]
     room.onLeave(() => this.#stop())
   }

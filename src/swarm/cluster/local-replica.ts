@@ -77,6 +77,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
   readonly #causeNumbers: CauseNumbers
   readonly #pausedNodes = new Set<PeerId>()
   readonly #latestStartIndexes = new Map<PeerId, number>()
+  /** Index of the crash of the node that was last stopped for migration. */
+  #latestOfferIndex = -1
 
   constructor(options: LocalReplicaOptions<V, Node>) {
     const { protocol, members, epoch, clock, callbacks, store, name } = options
@@ -168,6 +170,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const disk = durable === undefined ? null : encode(schemasOf(this.options.protocol.vocabulary).durable, durable)
     if (disk !== null && disk.length > durableBytesMax) return null
     const index = this.environment.latestLogIndex + 1
+    this.#latestOfferIndex = index
     this.inject({ type: 'crash', node, disk: 'synced' })
     return { disk, position: { writer: this.writer, index } }
   }
@@ -221,7 +224,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
 
   #appendToLog(event: TraceEvent<V>): void {
     if (this.mergedLog.isFull) return
-    const text = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber))
+    const isOffer = event.index === this.#latestOfferIndex
+    const text = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber), isOffer)
     this.ownLog.append(sendableEntry(text, event.atMs))
     this.mergedLog.appendOwn(this.writer, event.index, text, event)
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)

@@ -17,15 +17,22 @@ export interface ClusterLogEntry {
   readonly cause: ClusterLogCause | null
   /** Digest of the effects of a step. */
   readonly effects: Digest | null
+  /** The crash of a node that its page offers to another one. */
+  readonly isOffer: boolean
   /** The event without node, cause and effects. Not validated yet. */
   readonly event: Readonly<Record<string, unknown>>
 }
 
 /** Causes within a page are numbers; `causeOf` returns the log position of each. */
-export function encodeLogEntry(event: TraceEvent, causeOf: (number: number) => ClusterLogCause): string {
+export function encodeLogEntry(
+  event: TraceEvent,
+  causeOf: (number: number) => ClusterLogCause,
+  isOffer = false,
+): string {
   const { index: _, cause, ...rest } = event
   const entry = rest.type === 'step' ? { ...rest, effects: digest(rest.effects) } : rest
-  return JSON.stringify(toJson({ ...entry, cause: cause === null ? null : encodeCause(causeOf(cause)) }))
+  const offer = isOffer ? { isOffer } : {}
+  return JSON.stringify(toJson({ ...entry, ...offer, cause: cause === null ? null : encodeCause(causeOf(cause)) }))
 }
 
 /** A placeholder for an entry that is too long to send, so that later ones keep their index. */
@@ -36,11 +43,12 @@ export const sendableEntry = (text: string, atMs: number): string =>
 export function decodeLogEntry(source: string): ClusterLogEntry {
   const value = fromJson(parseJson(source))
   if (!isRecord(value)) return failCheck('entry', 'record', value)
-  const { atMs, cause, effects, ...event } = value
+  const { atMs, cause, effects, isOffer, ...event } = value
   return {
     atMs: timestampMs.check(atMs, 'atMs'),
     cause: cause === null ? null : decodeCause(cause),
     effects: event.type === 'step' ? (text.check(effects, 'effects') as Digest) : null,
+    isOffer: isOffer === true,
     event,
   }
 }

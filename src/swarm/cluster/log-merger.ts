@@ -10,7 +10,7 @@ import { type ClusterLogPosition, logEntryBytesMax, writersMax } from './message
 
 /** How long an entry waits for its cause and for earlier entries of others, whose page may be busy or gone. */
 export const mergeTimeoutMs = 3000
-/** How long the restart of a node that has migrated waits for its end on the other page: before that, it would be skipped. */
+/** How long the restart of a node that has migrated waits for its end on the other page, and for the steps before it. */
 export const restartTimeoutMs = 30_000
 /** Limit of one writer's entries that wait to be merged. Later ones are asked for again. */
 const unmergedEntriesMax = 20_000
@@ -264,6 +264,7 @@ export class LogMerger {
     if (cause === null || this.#options.nowMs() - receivedMs > timeoutMs) return true
     const log = this.#logs.get(cause.writer)
     if (log !== undefined && cause.writtenUpTo < log.nextIndex) return true
+    if (isRestart) return false // its former page may be absent for a moment only
     return log?.unmergedEntries.has(cause.writtenUpTo) !== true && !this.#options.otherWriters().includes(cause.writer)
   }
 

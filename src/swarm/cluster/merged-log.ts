@@ -14,6 +14,7 @@ import { NodeReplayer } from '../../trace/node-replayer.ts'
 import type { ClusterLogEntry } from './log-entry.ts'
 import { LogMerger, type LogMergerOptions, type ReadyLogEntry } from './log-merger.ts'
 import { type ClusterLogPosition, clusterNodesMax } from './messages.ts'
+import { NodeWriters, type NodeWritersOptions } from './node-writers.ts'
 
 /** With those that were skipped. Later events are not recorded. */
 export const mergedLogEntriesMax = 100_000
@@ -26,11 +27,9 @@ export const changedLinksMax = 200
 export const isChangedLinkTooMany = ({ cuts, links }: NetworkConditions, fault: Fault): boolean =>
   'from' in fault && fault.type !== 'mend' && cuts.size + links.size >= changedLinksMax
 
-export interface MergedLogOptions<V extends Vocabulary, Node> extends LogMergerOptions {
+export interface MergedLogOptions<V extends Vocabulary, Node> extends LogMergerOptions, NodeWritersOptions {
   readonly protocol: Protocol<V, Node>
   readonly members: MemberList
-  /** Whether the page of this writer is present and says that it hosts the node. */
-  readonly isHostedBy?: (node: PeerId, writer: string) => boolean
   readonly mayLogFault?: (writer: string, fault: Fault) => boolean
   readonly eventMerged: (event: TraceEvent<V>, entry: MergedLogEntry) => void
 }
@@ -52,10 +51,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** By writer and index: the position in the merged log, or -1 for an entry that was skipped. */
   readonly #mergedIndexes = new Map<string, Map<number, number>>()
   readonly #replayers = new Map<PeerId, NodeReplayer<V, Node>>()
-  /** The writer that may record steps of each running node: that of the page where it started. */
-  readonly #writersOfRunningNodes = new Map<PeerId, string>()
-  /** The writer that has started each node last, also while the node is down. */
-  readonly #latestStarters = new Map<PeerId, string>()
+  readonly #writers: NodeWriters
   #isCopying = false
   #members: MemberList
   #network = healthyNetwork
@@ -64,6 +60,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   constructor(options: MergedLogOptions<V, Node>) {
     this.#options = options
     this.#merger = new LogMerger(options)
+    this.#writers = new NodeWriters(options)
     this.#members = options.members
     this.#validateEvent = traceEventValidator(options.protocol.vocabulary)
   }
@@ -96,11 +93,11 @@ export class MergedLog<V extends Vocabulary, Node> {
 
   /** State of a node on another page, as of the last merged entry. */
   replayerOf(peer: PeerId): NodeReplayer<V, Node> | undefined {
-    return this.#writersOfRunningNodes.has(peer) ? this.#replayers.get(peer) : undefined
+    return this.isRunning(peer) ? this.#replayers.get(peer) : undefined
   }
 
   isRunning(peer: PeerId): boolean {
-    return this.#writersOfRunningNodes.has(peer)
+    return this.#writers.runningOf(peer) !== undefined
   }
 
   isMerged(position: ClusterLogPosition): boolean {
@@ -109,7 +106,7 @@ export class MergedLog<V extends Vocabulary, Node> {
 
   /** The log of the page on which the node was last started, also while it is down. */
   writerOf(peer: PeerId): string | undefined {
-    return this.#latestStarters.get(peer)
+    return this.#writers.latestOf(peer)
   }
 
   /**
@@ -209,14 +206,13 @@ export class MergedLog<V extends Vocabulary, Node> {
         cause,
         atMs: roundToMicroseconds(atMs),
       })
-      if (event.type === 'fault' && !this.#applyFault(event, writer)) return null
-      const isOfGivenUpNode = event.type === 'synced' && this.#writersOfRunningNodes.get(event.node) !== writer
+      if (event.type === 'fault' && !this.#applyFault(event.fault, writer, entry.isOffer)) return null
+      const isOfGivenUpNode = event.type === 'synced' && this.#writers.runningOf(event.node) !== writer
       if (isOfGivenUpNode) return null
       return event.type === 'step' ? this.#replayAndVerify(event, entry, writer, own) : event
     } catch (error) {
       this.#merger.rejectWriter(writer, (error as Error).message)
-      for (const [node, other] of this.#writersOfRunningNodes)
-        if (other === writer) this.#writersOfRunningNodes.delete(node)
+      this.#writers.stopAllOf(writer)
       return null
     }
   }
@@ -228,15 +224,14 @@ export class MergedLog<V extends Vocabulary, Node> {
     own: TraceEvent<V> | null,
   ): StepTraceEvent<V> | null {
     const { node, input } = step
-    if (input.type === 'start' && !this.#writersOfRunningNodes.has(node)) {
+    if (input.type === 'start' && !this.#writers.isRunningOnPresentPage(node)) {
       if (this.#members.indexOf(node) < 0 || this.#isTakenFromHost(node, writer)) return null
       // Its new page does not know of Byzantine actions that another writer has set.
-      if (this.#latestStarters.get(node) !== writer) this.#replayers.delete(node)
-      this.#writersOfRunningNodes.set(node, writer)
-      this.#latestStarters.set(node, writer)
+      if (this.#writers.latestOf(node) !== writer) this.#replayers.delete(node)
+      this.#writers.started(node, writer)
     }
     // This writer may be honest: the host can have given it the node without ending it.
-    if (this.#writersOfRunningNodes.get(node) !== writer) return null
+    if (this.#writers.runningOf(node) !== writer) return null
     if (own?.type === 'step') return { ...step, effects: own.effects }
     if ('peers' in input && (input.peers?.length ?? 0) > clusterNodesMax)
       throw new MalformedError(`input.peers: expected at most ${clusterNodesMax}`)
@@ -246,7 +241,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   /** False when the fault has no effect: only the page that hosts a node knows when it becomes Byzantine. */
-  #applyFault({ fault }: Extract<TraceEvent<V>, { type: 'fault' }>, writer: string): boolean {
+  #applyFault(fault: Fault, writer: string, isOffer: boolean): boolean {
     if (!this.mayLogFault(writer, fault)) return false
     if (!('node' in fault)) {
       if (isChangedLinkTooMany(this.#network, fault)) return false
@@ -256,13 +251,14 @@ export class MergedLog<V extends Vocabulary, Node> {
     switch (fault.type) {
       case 'crash':
         if (this.#isTakenFromHost(fault.node, writer)) return false
-        this.#writersOfRunningNodes.delete(fault.node)
+        if (isOffer && this.#writers.latestOf(fault.node) !== writer) return false // late: the node runs elsewhere
+        this.#writers.stopped(fault.node, isOffer)
         break
       case 'byzantine':
-        if ((this.#writersOfRunningNodes.get(fault.node) ?? writer) !== writer) return false
+        if ((this.#writers.runningOf(fault.node) ?? writer) !== writer) return false
         if (this.#isTakenFromHost(fault.node, writer)) return false
         // A node that was offered to another page can start again on the same one.
-        if (fault.actions.length > 0 && (this.#latestStarters.get(fault.node) ?? writer) !== writer) return false
+        if (fault.actions.length > 0 && (this.#writers.latestOf(fault.node) ?? writer) !== writer) return false
         this.#replayerFor(fault.node).setByzantineActions(fault.actions)
         break
       case 'join':
@@ -270,19 +266,16 @@ export class MergedLog<V extends Vocabulary, Node> {
         this.#members = this.#members.with(fault.node)
         break
       case 'leave':
-        this.#writersOfRunningNodes.delete(fault.node)
-        this.#latestStarters.delete(fault.node)
+        this.#writers.left(fault.node)
         this.#replayers.delete(fault.node)
         this.#members = this.#members.without(fault.node)
     }
     return true
   }
 
-  /** A page may end or start the node of another one only when that page has left, or has given the node away. */
+  /** A copied log is not judged by the hosts of today. */
   #isTakenFromHost(node: PeerId, writer: string): boolean {
-    const host = this.#latestStarters.get(node)
-    if (this.#isCopying || host === undefined || host === writer) return false
-    return this.#options.isHostedBy?.(node, host) === true
+    return !this.#isCopying && this.#writers.isHostedElsewhere(node, writer)
   }
 
   #replayerFor(peer: PeerId): NodeReplayer<V, Node> {

@@ -12,8 +12,7 @@ import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import type { ClusterStore } from './durable-store.ts'
 import type { LocalReplica } from './local-replica.ts'
-import { LogFetcher } from './log-fetcher.ts'
-import { mergedLogPage } from './log-pagination.ts'
+import { LogTransfer } from './log-transfer.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,
@@ -29,8 +28,6 @@ import { StatusSender } from './status-sender.ts'
 
 /** Limit of unsent bytes to one page; further messages are lost, as on a congested network. */
 export const inFlightBytesMax = 4_194_304
-/** Pages of the log for one participant: a newcomer needs a hundred. Each takes some milliseconds. */
-export const logPageRate = { perSecond: 10, capacity: 300 } as const
 /** Messages of one page to the nodes of this one; more are lost, too. All pages repeat each step, in a fifth of a millisecond. */
 export const nodeMessageRate = { perSecond: 1000, capacity: 5000 } as const
 /** In messages: a request can be a step of each node, and a restarted node takes some milliseconds. */
@@ -64,15 +61,14 @@ export class MessageRouter<V extends Vocabulary, Node> {
   #placement: NodePlacement
   #logSentMs = 0
   readonly #inFlight = new Map<PeerId, number>()
-  readonly #logPageRate = new RateLimiter<PeerId>(logPageRate)
   readonly #nodeMessageRate = new RateLimiter<PeerId>(nodeMessageRate)
   readonly #migrator: NodeMigrator<V, Node>
-  readonly #logFetcher: LogFetcher
+  readonly #logTransfer: LogTransfer
 
   constructor(options: MessageRouterOptions<V, Node>) {
     this.#options = options
     this.status = new StatusSender({ ...options, status: () => this.#ownStatus() })
-    this.#logFetcher = new LogFetcher(options.channel)
+    this.#logTransfer = new LogTransfer(options.channel)
     this.#placement = this.#createPlacement()
     this.#migrator = new NodeMigrator({
       ...options,
@@ -141,7 +137,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
       if ('node' in fault && replica.environment.hosts.has(fault.node)) this.injectFault(replica, fault) // else it has just migrated
     } else if (this.#placement.statusOf(from)?.writer === message.writer) {
       replica.receiveLogBatch(message.writer, message.first, message)
-      void this.#logFetcher.fetchMissingEntries(replica, from, message.writer, message.first + message.entries.length)
+      void this.#logTransfer.fetchMissingEntries(replica, from, message.writer, message.first + message.entries.length)
     }
   }
 
@@ -156,7 +152,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
       const isHost = !replica.environment.hosts.has(node) && this.#placement.participantHosting(node) === from
       if (isBack && isHost && this.#placement.isCoordinator) replica.inject({ type: 'resume', node })
     }
-    void this.#logFetcher.fetchMissingEntries(replica, from, status.writer, status.entryCount)
+    void this.#logTransfer.fetchMissingEntries(replica, from, status.writer, status.entryCount)
     this.#options.placementChanged()
   }
 
@@ -257,17 +253,13 @@ export class MessageRouter<V extends Vocabulary, Node> {
   async handleAsk(from: PeerId, request: ClusterAsk): Promise<ClusterAnswer> {
     const replica = this.#options.replica()
     if (replica === null) throw new AskError('refused', 'this page has not joined a cluster yet')
-    const isForLog = request.type === 'mergedLog' || request.type === 'logEntries'
-    if (isForLog && !this.#logPageRate.take(from, 1, performance.now()))
-      throw new AskError('refused', 'too many questions about the log')
     switch (request.type) {
       case 'mergedLog':
-        // A fault that the new participant received only later would be applied to the next run of its nodes.
-        if (request.from === 0) await replica.mergedLog.caughtUp()
-        return mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
+        return await this.#logTransfer.answer(replica, from, request)
       case 'logEntries':
-        if (request.writer !== replica.writer) return { type: 'logEntries', entries: [], watermarkUs: 0 }
-        return { type: 'logEntries', ...replica.ownLog.batchFrom(request.first) }
+        // Its status was lost, and without it, it is sent no entries.
+        if (this.#placement.statusOf(from) === undefined) this.status.send(from, true)
+        return await this.#logTransfer.answer(replica, from, request)
       case 'time':
         return { type: 'time', nowUs: replica.options.clock.nowUs }
       case 'request': {

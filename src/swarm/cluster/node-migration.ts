@@ -135,7 +135,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     const { node, to, stopped } = move
     this.#isMigrating = true
     this.#moves.set(node, move)
-    this.#options.broadcastStatus() // before the log, whose readers must know that the node may start elsewhere
+    this.#options.broadcastStatus()
     this.#options.sendLog(replica) // the log must contain its end here before its start there
     const { epoch } = replica.options
     try {

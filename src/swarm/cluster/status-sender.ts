@@ -8,6 +8,8 @@ import type { ClusterAnswer, ClusterAsk, ClusterMessage, ParticipantStatus } fro
 
 /** A shared broadcast waits this long for further members who need it. */
 export const sharedStatusDelayMs = 500
+/** A page that has a log repeats its status: whoever has missed it, or the latest entries, would otherwise never know. */
+export const statusIntervalMs = 5000
 
 export interface StatusSenderOptions {
   readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
@@ -30,10 +32,10 @@ export class StatusSender {
     this.#shared.expectsReply ||= expectsReply
   }
 
-  /** A page that has not joined yet broadcasts its status when it does. One that has joined asks only to complete its log. */
+  /** A page that has not joined yet broadcasts its status when it does. Others need it if one of the two has a log. */
   answer(peer: PeerId, asking: ParticipantStatus): void {
     const { epoch, entryCount } = this.#options.status()
-    const isNeeded = epoch !== null && (asking.epoch === null || entryCount > 0)
+    const isNeeded = epoch !== null && (asking.epoch === null || asking.entryCount > 0 || entryCount > 0)
     if (isNeeded || this.#options.isConnected(peer)) this.send(peer, false)
   }
 
@@ -41,6 +43,11 @@ export class StatusSender {
     const { channel, status } = this.#options
     void channel.broadcast({ type: 'status', expectsReply: this.#shared?.expectsReply || expectsReply, ...status() })
     this.cancel()
+  }
+
+  /** To be called every `statusIntervalMs`. */
+  repeat(): void {
+    if (this.#options.status().entryCount > 0) this.broadcast(false)
   }
 
   /** Drops the shared broadcast, if one waits. */

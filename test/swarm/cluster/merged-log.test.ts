@@ -6,7 +6,7 @@ import { peerId } from '../../../src/core/ids.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { StepContext, step } from '../../../src/core/step.ts'
 import { encodeLogEntry } from '../../../src/swarm/cluster/log-entry.ts'
-import { mergeTimeoutMs } from '../../../src/swarm/cluster/log-merger.ts'
+import { mergeTimeoutMs, restartTimeoutMs } from '../../../src/swarm/cluster/log-merger.ts'
 import { MergedLog, mergedLogEntriesMax } from '../../../src/swarm/cluster/merged-log.ts'
 import type { ClusterLogCause } from '../../../src/swarm/cluster/messages.ts'
 import type { TraceEvent } from '../../../src/trace/event.ts'
@@ -49,10 +49,11 @@ const skew = (atMs: number, cause: ClusterLogCause | null = null): string =>
     () => cause!,
   )
 
-const crash = (atMs: number): string =>
+const crash = (atMs: number, isOffer = false): string =>
   encodeLogEntry(
     { type: 'fault', fault: { type: 'crash', node: ann, disk: 'synced' }, index: 0, atMs, cause: null },
     () => null!,
+    isOffer,
   )
 
 const times = (): number[] => mergedLog.events.map(({ atMs }: TraceEvent) => atMs)
@@ -63,17 +64,6 @@ describe('the order of the merged log', () => {
     mergedLog.receiveBatch('blue', 0, [skew(900)], 990)
     mergedLog.mergeReady(false)
     expect(times()).toEqual([900])
-  })
-  it('keeps a node that has migrated, when the log of its former page arrives seconds later', () => {
-    mergedLog.receiveBatch('blue', 0, [start(ann, 800)])
-    const restart = { type: 'fault', fault: { type: 'restart', node: ann }, index: 0, atMs: 950, cause: 0 } as const
-    const entry = encodeLogEntry(restart, () => ({ writer: 'blue', index: 1, writtenUpTo: 1 }))
-    mergedLog.receiveBatch('red', 0, [entry, start(ann, 950)])
-    nowMs += 2 * mergeTimeoutMs
-    mergedLog.mergeReady(false)
-    mergedLog.receiveBatch('blue', 1, [crash(900)])
-    mergedLog.mergeReady(true)
-    expect([times(), mergedLog.writerOf(ann)]).toEqual([[800, 900, 950, 950], 'red'])
   })
   it('follows time: an entry waits until no writer can send an earlier one', () => {
     mergedLog.receiveBatch('red', 0, [skew(900), skew(980)], 990)
@@ -238,6 +228,27 @@ describe('the order of the merged log', () => {
     expect(other.events).toEqual(all)
     expect(other.replayerOf(ann)?.node).toEqual(mergedLog.replayerOf(ann)?.node)
     expect(refusals).toEqual([])
+  })
+})
+
+describe('a node that has migrated is kept', () => {
+  beforeEach(() => {
+    const restart = { type: 'fault', fault: { type: 'restart', node: ann }, index: 0, atMs: 950, cause: 0 } as const
+    const entry = encodeLogEntry(restart, () => ({ writer: 'blue', index: 1, writtenUpTo: 1 }))
+    mergedLog.receiveBatch('blue', 0, [start(ann, 800)])
+    mergedLog.receiveBatch('red', 0, [entry, start(ann, 950)])
+  })
+  it.each([
+    ['arrives seconds later', 2 * mergeTimeoutMs, ['red', 'blue'], [800, 900, 950, 950]],
+    ['arrives after that page was absent', 2 * mergeTimeoutMs, ['red'], [800, 900, 950, 950]],
+    ['comes too late', restartTimeoutMs + 1, ['red'], [800, 950, 950]],
+  ])('when the log of its former page %s', (_, lateMs, writers, expectedTimes) => {
+    present = new Set(writers)
+    nowMs += lateMs
+    mergedLog.mergeReady(false)
+    mergedLog.receiveBatch('blue', 1, [crash(900, true)])
+    mergedLog.mergeReady(true)
+    expect([times(), mergedLog.writerOf(ann), mergedLog.isRunning(ann)]).toEqual([expectedTimes, 'red', true])
   })
 })
 

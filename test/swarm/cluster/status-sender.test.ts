@@ -40,6 +40,7 @@ it('opens no connection: members without one share a broadcast', () => {
 it.each([
   ['a newcomer', joined, searching, ['all']],
   ['a participant, if this page has a log', { ...joined, entryCount: 1 }, joined, ['all']],
+  ['a participant that has a log', joined, { ...joined, entryCount: 1 }, ['all']],
   ['no participant otherwise', joined, joined, []],
   ['nobody before it has joined', searching, searching, []],
 ])('of the members without a connection, it answers %s', (_, status, asking, receivers) => {

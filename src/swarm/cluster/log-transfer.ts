@@ -1,17 +1,39 @@
-// Fetches the log entries of other pages that did not arrive here, from the page that wrote them.
+// Log transfer on request: fetches the entries that did not arrive here from the page that wrote them, and answers such questions.
 
 import type { PeerId } from '../../core/ids.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import type { LocalReplica } from './local-replica.ts'
+import { mergedLogPage } from './log-pagination.ts'
 import type { ClusterAnswer, ClusterAsk, ClusterMessage } from './messages.ts'
 
-export class LogFetcher {
+/** Pages of the log for one participant: a newcomer needs a hundred. Each takes some milliseconds. */
+export const logPageRate = { perSecond: 10, capacity: 300 } as const
+
+export class LogTransfer {
   readonly #channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
   readonly #fetchingFrom = new Set<PeerId>()
+  readonly #pageRate = new RateLimiter<PeerId>(logPageRate)
 
   constructor(channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>) {
     this.#channel = channel
+  }
+
+  async answer(
+    replica: LocalReplica<any, any>,
+    from: PeerId,
+    request: Extract<ClusterAsk, { type: 'mergedLog' | 'logEntries' }>,
+  ): Promise<ClusterAnswer> {
+    if (!this.#pageRate.take(from, 1, performance.now()))
+      throw new AskError('refused', 'too many questions about the log')
+    if (request.type === 'logEntries') {
+      if (request.writer !== replica.writer) return { type: 'logEntries', entries: [], watermarkUs: 0 }
+      return { type: 'logEntries', ...replica.ownLog.batchFrom(request.first) }
+    }
+    // A fault that the new participant received only later would be applied to the next run of its nodes.
+    if (request.from === 0) await replica.mergedLog.caughtUp()
+    return mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
   }
 
   /** Unless all `count` entries that the writer has sent are here. */
