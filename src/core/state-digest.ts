@@ -18,6 +18,8 @@ const fieldNameStatesMax = 1024
 
 /** If the value is digested with renamed nodes. */
 let renaming: NodeRenaming | null = null
+/** If the order of insertion counts. */
+let isOrdered = false
 
 export interface NodeRenaming {
   /** Need not be unique. */
@@ -33,13 +35,15 @@ export function digest(value: unknown): Digest {
   return toDigest()
 }
 
-/** The digest of a value in which nodes have other names: equal for values that differ only by a renaming. */
-export function digestWithNodeNames(value: unknown, nodeRenaming: NodeRenaming): Digest {
+/** For model checking: nodes may have other names, and the order of fields, maps and sets may count. */
+export function digestWith(value: unknown, nodeRenaming: NodeRenaming | null, countsOrder = false): Digest {
   renaming = nodeRenaming
+  isOrdered = countsOrder
   try {
     return digest(value)
   } finally {
     renaming = null
+    isOrdered = false
   }
 }
 
@@ -104,14 +108,15 @@ function absorbList(items: readonly unknown[]): void {
   for (let index = 0; index < items.length; index++) absorb(items[index])
 }
 
-/** Sums the digests of the items, which does not depend on their order. */
+/** Sums the digests of the items, which does not depend on their order, unless each includes its position. */
 function absorbUnordered(kind: number, size: number, items: Iterable<unknown>): void {
   const [highBefore, lowBefore] = [high, low]
   let highSum = 0
   let lowSum = 0
+  let position = 0
   for (const item of items) {
     high = 0x85ebca6b
-    low = 0xc2b2ae35
+    low = isOrdered && kind !== 5 ? position++ : 0xc2b2ae35
     if (kind === 7) absorbList(item as [key: unknown, value: unknown])
     else absorb(item)
     finalize()
@@ -136,6 +141,7 @@ function absorbRecord(record: Record<string, unknown>): void {
     high = 0x85ebca6b
     low = 0xc2b2ae35
     absorbField(name, record[name])
+    if (isOrdered) mix(size)
     finalize()
     size++
     highSum = (highSum + high) | 0

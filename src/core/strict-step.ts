@@ -65,7 +65,7 @@ export const strictStep: StepFunction = (protocol, node, original, context) => {
   if (saved !== undefined && input.type !== 'start')
     assertEqual(save?.durable ?? savedBefore, saved, 'saved', `${name}: what a node calls saved must be on its disk`)
   state.lastEffects = snapshotOf(effects)
-  context.effects = deepClone(effects)
+  context.effects = effects.map(effect => asReceived(protocol, effect))
   return after
 }
 
@@ -91,6 +91,15 @@ function assertEqual(expected: unknown, actual: unknown, path: string, whatMustH
   assert(difference === null, `${whatMustHold}, but ${path}${difference} differs`)
 }
 
+/** The encoding sorts maps and sets: a protocol that relies on their order in a message has another digest with `step`. */
+function asReceived<V extends Vocabulary>({ name, vocabulary }: Protocol<V, any>, effect: Effect<V>): Effect<V> {
+  if (effect.type !== 'send') return deepClone(effect)
+  const schema = schemasOf(vocabulary).message
+  const message = decode(schema, encode(schema, effect.message), name)
+  assert(deepEqual(message, effect.message), `${name}: ${effect.message.type} must survive encoding`)
+  return { ...effect, message }
+}
+
 function checkEffect<V extends Vocabulary>(
   protocol: Protocol<V, any>,
   effect: Effect<V>,
@@ -99,12 +108,9 @@ function checkEffect<V extends Vocabulary>(
   const { name, vocabulary } = protocol
   const schemas = schemasOf(vocabulary)
   switch (effect.type) {
-    case 'send': {
+    case 'send':
       schemas.message.check(effect.message, `${name}.message`)
-      const decoded = decode(schemas.message, encode(schemas.message, effect.message), name)
-      assert(deepEqual(decoded, effect.message), `${name}: ${effect.message.type} must survive encoding`)
       break
-    }
     case 'save':
       schemas.durable.check(effect.durable, `${name}.durable`)
       break

@@ -5,9 +5,8 @@ import type { Finding, Rule } from '../checkers/rules/rule.ts'
 import { RuleError } from '../checkers/rules/rule-error.ts'
 import { resultOf } from '../checkers/time-slicing.ts'
 import { holds } from '../checkers/verdict.ts'
+import { defaultExplorationBounds, type ExplorationBounds } from '../simulator/exploration/bounds.ts'
 import {
-  defaultExplorationBounds,
-  type ExplorationBounds,
   type ExplorationProgress,
   type ExplorationResult,
   exploreProtocol,

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { digest, digestWithNodeNames, RunningDigest } from '../../src/core/state-digest.ts'
+import { digest, digestWith, RunningDigest } from '../../src/core/state-digest.ts'
 
 describe('a digest', () => {
   test('of the same fields, entries or items is the same in whatever order they came', () => {
@@ -173,8 +173,8 @@ describe('a digest with other names for the nodes', () => {
   test('equals that of the renamed value, in which unordered lists may be sorted', () => {
     const before = { leader: 'n1', votes: new Map([['n2', ['n2']]]), members: ['n1', 'n2'] }
     const after = { leader: 'n2', votes: new Map([['n1', ['n1']]]), members: ['n1', 'n2'] }
-    expect(digestWithNodeNames(before, swapped)).toBe(digestWithNodeNames(after, unchanged))
-    expect(digestWithNodeNames(before, unchanged)).not.toBe(digestWithNodeNames(after, unchanged))
+    expect(digestWith(before, swapped)).toBe(digestWith(after, unchanged))
+    expect(digestWith(before, unchanged)).not.toBe(digestWith(after, unchanged))
   })
 
   test('renames nodes in field names, and among the words of a text', () => {
@@ -182,13 +182,13 @@ describe('a digest with other names for the nodes', () => {
       { heard: { n1: 1 }, link: 'n1 n3 7' },
       { heard: { n2: 1 }, link: 'n2 n3 7' },
     ]
-    expect(digestWithNodeNames(before, swapped)).toBe(digestWithNodeNames(after, unchanged))
+    expect(digestWith(before, swapped)).toBe(digestWith(after, unchanged))
   })
 
   test.each([
     ['which node voted for which', new Map([['n1', 'n2']]), new Map([['n2', 'n1']])],
     ['in which order nodes wait', { waiting: ['n1', 'n2'] }, { waiting: ['n2', 'n1'] }],
   ])('tells apart %s', (_, left, right) => {
-    expect(digestWithNodeNames(left, unchanged)).not.toBe(digestWithNodeNames(right, unchanged))
+    expect(digestWith(left, unchanged)).not.toBe(digestWith(right, unchanged))
   })
 })

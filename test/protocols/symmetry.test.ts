@@ -4,25 +4,12 @@
 import { describe, expect, test } from 'vitest'
 import { memberIds } from '../../src/core/ids.ts'
 import { type NodeRenaming, renameNodes } from '../../src/core/state-digest.ts'
-import { protocolOf } from '../../src/lab/define-lab.ts'
-import { explorationBoundsOf, explorationRulesOf } from '../../src/lab/state-space-exploration.ts'
-import { initialTransitions } from '../../src/simulator/exploration/breadth-first-search.ts'
-import {
-  type ClusterState,
-  ClusterStateView,
-  clusterFingerprint,
-  type Renaming,
-  statePart,
-} from '../../src/simulator/exploration/cluster-state.ts'
-import { checkRules } from '../../src/simulator/exploration/rule-checking.ts'
+import type { Renaming } from '../../src/simulator/exploration/cluster-state.ts'
 import { NodeSymmetry } from '../../src/simulator/exploration/symmetry.ts'
-import { TransitionGenerator } from '../../src/simulator/exploration/transitions.ts'
 import { labFolders } from './all-labs.ts'
-
-type State = ClusterState<any, any>
+import { fingerprintUnder, mapState, type State, stateSpaceOf, statesMax } from './explored-states.ts'
 
 const members = memberIds(3)
-const statesMax = 300
 
 /** All permutations: the new position of each node. */
 const permutations = [
@@ -34,13 +21,8 @@ const permutations = [
   [2, 1, 0],
 ]
 
-const fingerprintUnder = (renaming: Renaming, state: State): string =>
-  JSON.stringify(clusterFingerprint(state, renaming))
-
 describe.each(labFolders.filter(({ lab }) => lab.explorationBounds?.isSymmetric))('$folder', ({ lab }) => {
-  const bounds = { ...explorationBoundsOf(lab), crashes: 1, drops: 1, duplicates: 1 }
-  const generator = new TransitionGenerator(protocolOf(lab, lab.defaultOptions), members, bounds)
-  const rules = lab.rules.flatMap(rule => explorationRulesOf(rule, lab.defaultOptions))
+  const { bounds, firstStates, successorFingerprints } = stateSpaceOf(lab, members)
   const renamings = permutations.map(
     (positions, index): Renaming => ({
       index: 1_000 + index,
@@ -58,7 +40,7 @@ describe.each(labFolders.filter(({ lab }) => lab.explorationBounds?.isSymmetric)
     ['swapping two nodes', swap],
     ['rotating all', rotation],
   ])('%s commutes with every step and rule', (_, renaming) => {
-    const states = someStates()
+    const states = firstStates()
     expect(states).toHaveLength(statesMax)
     for (const state of states)
       expect(successorFingerprints(renamed(state, renaming), unchanged)).toEqual(successorFingerprints(state, renaming))
@@ -66,67 +48,22 @@ describe.each(labFolders.filter(({ lab }) => lab.explorationBounds?.isSymmetric)
 
   test('two states have the same canonical fingerprint exactly if one is the other with renamed nodes', () => {
     const symmetry = new NodeSymmetry(members, bounds.unorderedFields)
-    const states = someStates()
+    const states = firstStates()
     const canonical = new Set(states.map(state => JSON.stringify(symmetry.canonicalFingerprint(state))))
     const orbits = new Set(states.map(state => renamings.map(to => fingerprintUnder(to, state)).sort()[0]))
     expect(canonical.size).toBe(orbits.size)
     for (const state of states)
       expect(symmetry.canonicalFingerprint(renamed(state, rotation))).toEqual(symmetry.canonicalFingerprint(state))
   })
-
-  function successors(state: State): readonly State[] {
-    const view = new ClusterStateView(members, state)
-    return [...generator.from(state)].map(transition => {
-      const checked = checkRules(rules, state, transition, view)
-      if ('rule' in checked) throw new Error(`${checked.rule}: ${checked.explanation}`)
-      return checked
-    })
-  }
-
-  const successorFingerprints = (state: State, renaming: Renaming): readonly string[] =>
-    successors(state)
-      .map(next => fingerprintUnder(renaming, next))
-      .sort()
-
-  /** The first states of a breadth-first search, without those in which some nodes have not started. */
-  function someStates(): readonly State[] {
-    let started = initialTransitions(members, rules, bounds)[0]!.state
-    while (started.startedCount < members.length) started = successors(started)[0]!
-    const states = new Map([[fingerprintUnder(unchanged, started), started]])
-    for (const state of states.values()) {
-      for (const next of successors(state)) {
-        if (states.size === statesMax) return [...states.values()]
-        const key = fingerprintUnder(unchanged, next)
-        if (!states.has(key)) states.set(key, next)
-      }
-    }
-    return [...states.values()]
-  }
 })
 
 /** The same state of a cluster whose nodes have other names. */
-function renamed(state: State, { positions, nodes }: Renaming): State {
-  const rename = <T>(value: T): T => withNames(value, nodes!) as T
-  const hosts: State['hosts'][number][] = []
-  for (const [index, { content, node, durable, timers }] of state.hosts.entries())
-    hosts[positions[index]!] = {
-      ...statePart(rename(content)),
-      node: rename(node),
-      durable: rename(durable),
-      timers: timers.map(timer => ({ ...timer, ...statePart(rename(timer.content)) })),
-    }
-  return {
-    ...state,
-    hosts,
-    pendingInputs: state.pendingInputs.map(({ content, to, input, cause }) => ({
-      ...statePart(rename(content)),
-      to: positions[to]!,
-      input: rename(input),
-      cause,
-    })),
-    ruleMemories: state.ruleMemories.map(({ content }) => statePart(rename(content))),
-  }
-}
+const renamed = (state: State, { positions, nodes }: Renaming): State =>
+  mapState(
+    state,
+    value => withNames(value, nodes!),
+    index => positions[index]!,
+  )
 
 /** Also reverses the lists that are declared to have no order: steps and rules may not depend on it. */
 function withNames(value: unknown, renaming: NodeRenaming): unknown {

@@ -1,7 +1,8 @@
 // `tabswarm explore`: searches every order of events in a small cluster for the shortest path to a broken rule.
 
+import type { Lab } from '../../lab/define-lab.ts'
 import { explorationBoundsOf, exploreLab as search } from '../../lab/state-space-exploration.ts'
-import { defaultExplorationBounds, type ExplorationBounds } from '../../simulator/exploration/breadth-first-search.ts'
+import { defaultExplorationBounds, type ExplorationBounds } from '../../simulator/exploration/bounds.ts'
 import { toJson } from '../../trace/extended-json.ts'
 import { formatTraceEvent } from '../../trace/printer.ts'
 import type { ParsedArguments } from '../arguments.ts'
@@ -69,15 +70,30 @@ export const explore: Command = {
       const { depth: depthAsked } = bounds
       const result = { protocol: lab.name, nodes, mutant, depthAsked, isSymmetric, ...seen, verdict: toJson(verdict) }
       io.writeOutput(JSON.stringify(result))
-    } else if (verdict.type === 'holds') io.writeOutput(`holds: ${count}, and there are no others within the bounds`)
-    else if (verdict.type === 'unknown') io.writeOutput(`nothing found: ${count}; ${textsOfUnknown[verdict.reason]}`)
-    else {
+    } else if ('trace' in verdict) {
       const lines = verdict.trace.map(event => `#${event.index}`.padEnd(7) + formatTraceEvent(event))
-      io.writeOutput([...lines, `[${verdict.rule}] ${verdict.explanation}`, `broken: ${count}`].join('\n'))
+      const rule = verdict.type === 'broken' ? `[${verdict.rule}] ` : ''
+      io.writeOutput([...lines, rule + verdict.explanation, `broken: ${count}`].join('\n'))
+    } else {
+      const result =
+        verdict.type === 'holds'
+          ? `holds: ${count}, and there are no others within the bounds`
+          : `nothing found: ${count}; ${textsOfUnknown[verdict.reason]}`
+      io.writeOutput(`${result}\nnot checked: ${uncheckedOf(lab, bounds).join('; ')}`)
     }
-    if (verdict.type === 'broken') return 1
+    if ('trace' in verdict) return 1
     return verdict.type === 'unknown' && verdict.reason !== 'depth' ? 3 : 0
   },
+}
+
+function uncheckedOf({ rules }: Lab, { messagesInFlightMax }: ExplorationBounds): readonly string[] {
+  const isBounded = messagesInFlightMax < Infinity
+  const skipped = rules.filter(({ type }) => type === 'sometimes' || (type === 'eventually' && isBounded))
+  return [
+    ...(skipped.length > 0 ? [skipped.map(({ id }) => id).join(', ')] : []),
+    ...(isBounded ? ['what rules decide at the end of a run'] : []),
+    'what rules say of the operations of clients, such as linearizability',
+  ]
 }
 
 function givenBounds(args: ParsedArguments, nodes: number): Partial<ExplorationBounds> {

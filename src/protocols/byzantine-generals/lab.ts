@@ -24,5 +24,10 @@ export default defineLab({
     byzantineActions: signedByzantineActions(options.defaultOptions.commander),
   },
   variedOptions: { algorithm: ['oral', 'signed'], order: ['attack', 'retreat'] },
-  explorationBounds: { isSynchronous: true, byzantineNodes: 1, byzantineActions: oralByzantineActions },
+  explorationBounds: {
+    ignoresInsertionOrder: true,
+    isSynchronous: true,
+    byzantineNodes: 1,
+    byzantineActions: oralByzantineActions,
+  },
 })

@@ -24,6 +24,7 @@ export default defineLab({
   variedScenarios: ['sixteen-days', 'busy-box-office', 'disks-wear-out'],
   /** Two proposers with one attempt each: the smallest case in which they can disagree. Whoever knows the decision is done. */
   explorationBounds: {
+    ignoresInsertionOrder: true,
     requests: [
       { type: 'propose', slot: 1, value: 'beach' },
       { type: 'propose', slot: 1, value: 'museum' },

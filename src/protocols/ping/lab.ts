@@ -14,5 +14,5 @@ export default defineLab({
   challenges,
   faultSchedule: churnFaultSchedule,
   variedOptions: { timeoutMs: [250, 1_000] },
-  explorationBounds: { isSymmetric: true },
+  explorationBounds: { isSymmetric: true, ignoresInsertionOrder: true },
 })

@@ -53,6 +53,7 @@ export default defineLab({
   // Enough for a commit, a crash of the leader and the election of a second one. No heartbeats.
   explorationBounds: {
     isSymmetric: true,
+    ignoresInsertionOrder: true,
     unorderedFields: ['incoming', 'outgoing', 'learners'],
     depth: 16,
     crashes: 1,

@@ -5,9 +5,9 @@
 // may fire at any time, unless rounds are synchronous. States are compared by a 64-bit fingerprint.
 
 import { memberIds, type PeerId } from '../../core/ids.ts'
-import type { Protocol, Request, Vocabulary } from '../../core/protocol.ts'
-import type { ByzantineAction } from '../../faults/byzantine-action.ts'
+import type { Protocol, Vocabulary } from '../../core/protocol.ts'
 import type { TraceEvent } from '../../trace/event.ts'
+import { defaultExplorationBounds, type ExplorationBounds } from './bounds.ts'
 import {
   type ClusterState,
   ClusterStateView,
@@ -17,54 +17,10 @@ import {
   statePart,
 } from './cluster-state.ts'
 import { checkRules, checkTerminalRules, type ExplorationRule, type RuleViolation } from './rule-checking.ts'
+import { StepError } from './step-error.ts'
 import { NodeSymmetry } from './symmetry.ts'
 import { type Transition, TransitionGenerator } from './transitions.ts'
 import { VisitedStates } from './visited-states.ts'
-
-export interface ExplorationBounds<V extends Vocabulary = any, Node = any> {
-  /** How many events after all nodes have started. */
-  readonly depth: number
-  readonly statesMax: number
-  readonly drops: number
-  readonly duplicates: number
-  readonly crashes: number
-  /** The network loses messages that exceed this capacity; every choice of them is explored. */
-  readonly messagesInFlightMax: number
-  /** Where it does not hold for a running node, rules are checked, and the search goes no further. */
-  stateConstraint(node: Node): boolean
-  /** Made in this order, each at any moment and to any node. */
-  readonly requests: readonly Request<V>[]
-  /** Messages arrive before the next timer fires, and timers fire in the order of their delays. */
-  readonly isSynchronous: boolean
-  /**
-   * States that differ only by a permutation of the nodes count as one. Only for protocols whose behaviour does not depend
-   * on the order or value of ids, and for requests that name no nodes.
-   */
-  readonly isSymmetric: boolean
-  /** Fields whose lists of nodes have no order, such as the members of a group. Only for `isSymmetric`. */
-  readonly unorderedFields: readonly string[]
-  /** How many nodes are Byzantine; every choice of them is explored. */
-  readonly byzantineNodes: number
-  /** What a Byzantine node may do to a message; each is explored for each message. */
-  byzantineActions(node: PeerId): readonly (readonly ByzantineAction[])[]
-}
-
-export const defaultExplorationBounds: ExplorationBounds = {
-  depth: 10,
-  // About three gigabytes with Raft: the last two levels of the search are in memory, with 5 kB a state.
-  statesMax: 1_000_000,
-  drops: 0,
-  duplicates: 0,
-  crashes: 0,
-  messagesInFlightMax: Infinity,
-  stateConstraint: () => true,
-  requests: [],
-  isSynchronous: false,
-  isSymmetric: false,
-  unorderedFields: [],
-  byzantineNodes: 0,
-  byzantineActions: () => [[]],
-}
 
 export type ExplorationVerdict =
   | {
@@ -73,6 +29,8 @@ export type ExplorationVerdict =
       readonly explanation: string
       readonly trace: readonly TraceEvent[]
     }
+  /** A handler has thrown in the step after the trace. */
+  | { readonly type: 'threw'; readonly explanation: string; readonly trace: readonly TraceEvent[] }
   /** All states within the bounds on faults were visited. */
   | { readonly type: 'holds' }
   /** No violation was found before the search ended at a limit. */
@@ -156,7 +114,7 @@ class Explorer<V extends Vocabulary, Node> {
       for (let index = 0; index < level.length; index++) {
         if (index % statesPerProgress === 0 && this.#isCancelled())
           return this.#conclude({ type: 'unknown', reason: 'time' })
-        const broken = this.#expand(level[index]!, next)
+        const broken = this.#expandOrReport(level[index]!, next)
         if (broken !== null) return this.#conclude(broken)
         if (this.#visited.size > this.#bounds.statesMax) return this.#conclude({ type: 'unknown', reason: 'states' })
       }
@@ -177,6 +135,15 @@ class Explorer<V extends Vocabulary, Node> {
 
   #conclude(verdict: ExplorationVerdict): ExplorationResult {
     return { verdict, isSymmetric: this.#symmetry !== null, ...this.#progress }
+  }
+
+  #expandOrReport(from: FrontierState<V, Node>, next: FrontierState<V, Node>[]): ExplorationVerdict | null {
+    try {
+      return this.#expand(from, next)
+    } catch (error) {
+      if (!(error instanceof StepError)) throw error
+      return { type: 'threw', explanation: error.message, trace: this.#traceTo(from.index) }
+    }
   }
 
   /** Adds the unvisited successors of a state to the next level. */

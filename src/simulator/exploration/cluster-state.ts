@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import type { Input, Milliseconds, Timer, Vocabulary } from '../../core/protocol.ts'
-import { digest, digestWithNodeNames, type NodeRenaming } from '../../core/state-digest.ts'
+import { digestWith, type NodeRenaming } from '../../core/state-digest.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 
 /** A 64-bit digest, as two 32-bit integers. */
@@ -15,11 +15,17 @@ export interface Fingerprint {
 export interface StatePart {
   /** What distinguishes it from other parts. */
   readonly content: unknown
+  /** Whether the order of insertion into its maps, sets and records does so, too: handlers can read it. */
+  readonly isOrdered: boolean
   /** By the index of a renaming; each is computed when it is first needed. */
   readonly fingerprints: Fingerprint[]
 }
 
-export const statePart = <Content>(content: Content) => ({ content, fingerprints: [] as Fingerprint[] })
+export const statePart = <Content>(content: Content, isOrdered = false) => ({
+  content,
+  isOrdered,
+  fingerprints: [] as Fingerprint[],
+})
 
 /** The names and positions of the nodes under which a state is digested. */
 export interface Renaming {
@@ -78,10 +84,13 @@ export interface ClusterState<V extends Vocabulary, Node> {
   readonly eventCount: number
 }
 
-export function fingerprintOf({ content, fingerprints }: StatePart, { index, nodes }: Renaming): Fingerprint {
+export function fingerprintOf(
+  { content, isOrdered, fingerprints }: StatePart,
+  { index, nodes }: Renaming,
+): Fingerprint {
   const known = fingerprints[index]
   if (known !== undefined) return known
-  const hex = nodes === null ? digest(content) : digestWithNodeNames(content, nodes)
+  const hex = digestWith(content, nodes, isOrdered)
   const fingerprint = { high: Number.parseInt(hex.slice(0, 8), 16) | 0, low: Number.parseInt(hex.slice(8), 16) | 0 }
   fingerprints[index] = fingerprint
   return fingerprint

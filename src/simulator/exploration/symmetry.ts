@@ -5,7 +5,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import type { Request, Vocabulary } from '../../core/protocol.ts'
-import { digest, digestWithNodeNames, type NodeRenaming } from '../../core/state-digest.ts'
+import { digest, digestWith, type NodeRenaming } from '../../core/state-digest.ts'
 import {
   type ClusterState,
   clusterFingerprint,
@@ -34,7 +34,7 @@ export class NodeSymmetry {
   /** Whether all nodes start alike and requests name none. Options of a protocol may name nodes. */
   appliesTo<V extends Vocabulary>(started: ClusterState<V, unknown>, requests: readonly Request<V>[]): boolean {
     const keys = this.#sortingKeysOf(started)
-    const namesNone = digestWithNodeNames(requests, this.#anonymous[0]!.nodes) === digest(requests)
+    const namesNone = digestWith(requests, this.#anonymous[0]!.nodes) === digest(requests)
     return namesNone && keys.every(key => compareFingerprints(key, keys[0]!) === 0)
   }
 

@@ -1,17 +1,18 @@
 // All transitions out of a state: each delivery, timer, request, crash, restart and Byzantine action, one at a time.
 
-import { unreachable } from '../../core/assert.ts'
 import { MemberList } from '../../core/cluster-members.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import type { Effect, Input, Job, JobDefinition, Protocol, Request, Vocabulary } from '../../core/protocol.ts'
+import type { Input, Protocol, Request, Vocabulary } from '../../core/protocol.ts'
 import { deriveSeed, type RandomState, SeededRandom } from '../../core/seeded-random.ts'
 import { deepClone } from '../../core/state-value.ts'
 import { StepContext, step } from '../../core/step.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { MessageLostTraceEvent, TraceEvent } from '../../trace/event.ts'
-import type { ExplorationBounds } from './breadth-first-search.ts'
+import type { ExplorationBounds } from './bounds.ts'
 import { byzantineVariants } from './byzantine-variants.ts'
-import { type ClusterState, type HostState, isSamePart, type PendingInput, statePart } from './cluster-state.ts'
+import { type ClusterState, isSamePart, type PendingInput, statePart } from './cluster-state.ts'
+import { EffectPerformer } from './effects.ts'
+import { StepError } from './step-error.ts'
 
 /** A successor state, before the rules have checked its events. */
 export interface Transition<V extends Vocabulary, Node> {
@@ -27,6 +28,7 @@ export class TransitionGenerator<V extends Vocabulary, Node> {
   readonly #protocol: Protocol<V, Node>
   readonly #members: readonly PeerId[]
   readonly #bounds: ExplorationBounds<V>
+  readonly #effects: EffectPerformer<V, Node>
   readonly #contexts: readonly StepContext<V>[]
   /** Every step of a node draws the same random numbers, except that each start after a crash draws new ones. */
   readonly #random: readonly RandomState[]
@@ -35,6 +37,7 @@ export class TransitionGenerator<V extends Vocabulary, Node> {
     this.#protocol = protocol
     this.#members = members
     this.#bounds = bounds
+    this.#effects = new EffectPerformer(protocol, members, bounds)
     const all = new MemberList(members)
     this.#contexts = members.map(member => new StepContext<V>(member, all))
     this.#random = members.map((_, index) => this.#drawRandom(index, 0))
@@ -182,7 +185,12 @@ export class TransitionGenerator<V extends Vocabulary, Node> {
     for (let nodeIndex = 0; nodeIndex < hosts.length; nodeIndex++) {
       const host = hosts[nodeIndex]!
       if (host.node === undefined) continue
-      const down = { ...host, ...statePart([host.durable]), node: undefined, timers: [] }
+      const down = {
+        ...host,
+        ...statePart([host.durable], !this.#bounds.ignoresInsertionOrder),
+        node: undefined,
+        timers: [],
+      }
       const fault: Fault = { type: 'crash', node: this.#members[nodeIndex]!, disk: 'synced' }
       yield {
         state: {
@@ -218,7 +226,7 @@ export class TransitionGenerator<V extends Vocabulary, Node> {
     context.nowMs = state.nowMs
     context.random.state = this.#random[nodeIndex]!
     const before = input.type === 'start' ? undefined : deepClone(state.hosts[nodeIndex]!.node)
-    const node = step(this.#protocol, before, input, context)
+    const node = this.#step(before, input, context)
     const honest = context.effects
     const isByzantine = state.byzantineHosts.has(nodeIndex)
     const variants = isByzantine
@@ -228,7 +236,7 @@ export class TransitionGenerator<V extends Vocabulary, Node> {
       const { eventCount: index, nowMs: atMs } = state
       const self = this.#members[nodeIndex]!
       const event: TraceEvent<V> = { type: 'step', index, atMs, cause, node: self, input, effects }
-      const { host, causedInputs } = this.#performEffects(state, nodeIndex, node, effects)
+      const { host, causedInputs } = this.#effects.perform(state, nodeIndex, node, effects)
       const hosts = state.hosts.with(nodeIndex, host)
       const pendingInputs = [...(change.pendingInputs ?? state.pendingInputs), ...causedInputs]
       const next = { ...state, ...change, hosts, pendingInputs, eventCount: index + 1 }
@@ -236,55 +244,12 @@ export class TransitionGenerator<V extends Vocabulary, Node> {
     }
   }
 
-  /** The node's host after these effects, and the inputs that follow from them. */
-  #performEffects(
-    state: ClusterState<V, Node>,
-    nodeIndex: number,
-    node: Node,
-    effects: readonly Effect<V>[],
-  ): { readonly host: HostState<V, Node>; readonly causedInputs: readonly PendingInput<V>[] } {
-    let { durable, timers } = state.hosts[nodeIndex]!
-    const causedInputs: PendingInput<V>[] = []
-    const cause = state.eventCount
-    for (const effect of effects) {
-      switch (effect.type) {
-        case 'save':
-          durable = effect.durable
-          break
-        case 'send': {
-          const { message } = effect
-          const to = this.#members.indexOf(effect.to)
-          const input = { type: 'message', from: this.#members[nodeIndex]!, message } as const
-          if (to >= 0) causedInputs.push({ to, input, cause, ...statePart([effect.to, input.from, message]) })
-          break
-        }
-        case 'startJob': {
-          const { job } = effect
-          const { run } = this.#protocol.jobs![job.type] as JobDefinition<Job<V>, unknown>
-          const result = run(job)
-          const input = { type: 'done', job, result } as const
-          causedInputs.push({ to: nodeIndex, input, cause, ...statePart([this.#members[nodeIndex], job, result]) })
-          break
-        }
-        case 'set':
-        case 'cancel': {
-          const changed = statePart(effect.timer)
-          timers = timers.filter(timer => !isSamePart(timer, changed))
-          if (effect.type === 'cancel') break
-          const dueMs = this.#bounds.isSynchronous ? state.nowMs + effect.delayMs : 0
-          timers = [...timers, { dueMs, cause, ...changed }]
-          break
-        }
-        case 'answer': // clients do not react to outcomes
-        case 'refuse':
-        case 'abandon':
-        case 'emit': // for the rules, which read the event of the step
-          break
-        default:
-          unreachable(effect)
-      }
+  #step(node: Node | undefined, input: Input<V>, context: StepContext<V>): Node {
+    try {
+      return step(this.#protocol, node, input, context)
+    } catch (error) {
+      throw new StepError(context.self, input, error)
     }
-    return { host: { node, durable, timers, ...statePart([durable, node]) }, causedInputs }
   }
 }
 

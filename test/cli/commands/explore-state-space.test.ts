@@ -33,7 +33,7 @@ test('reaching the depth limit without a violation exits with 0', async () => {
   const { code, out } = await runCommand('explore', 'ping', '--nodes', '2', '--depth', '4')
   expect(code).toBe(0)
   expect(out).toMatch(
-    /^nothing found: \d+ states up to permutations of the nodes, \d+ steps between them; the search ended at the depth it was given\n$/,
+    /^nothing found: \d+ states up to permutations of the nodes, \d+ steps between them; the search ended at the depth it was given\nnot checked: R4; what rules say of the operations of clients, such as linearizability\n$/,
   )
 })
 

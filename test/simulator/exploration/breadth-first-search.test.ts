@@ -2,6 +2,7 @@
 // Method: protocols with few enough states to count by hand, and a mutant of Raft.
 
 import { describe, expect, test } from 'vitest'
+import { assert } from '../../../src/core/assert.ts'
 import { withCalls } from '../../../src/core/calls.ts'
 import { peerId } from '../../../src/core/ids.ts'
 import type { AnyProtocol, Context, Protocol, Vocabulary } from '../../../src/core/protocol.ts'
@@ -11,11 +12,8 @@ import type { StepContext } from '../../../src/core/step.ts'
 import { mutants } from '../../../src/protocols/raft/mutants.ts'
 import { raft } from '../../../src/protocols/raft/protocol.ts'
 import { raftDecisions } from '../../../src/protocols/raft/server/decision-functions.ts'
-import {
-  type ExplorationBounds,
-  type ExplorationProgress,
-  exploreProtocol,
-} from '../../../src/simulator/exploration/breadth-first-search.ts'
+import type { ExplorationBounds } from '../../../src/simulator/exploration/bounds.ts'
+import { type ExplorationProgress, exploreProtocol } from '../../../src/simulator/exploration/breadth-first-search.ts'
 import type { ExplorationRule } from '../../../src/simulator/exploration/rule-checking.ts'
 
 const vocabulary = {
@@ -305,5 +303,41 @@ describe('in Raft', () => {
       type: 'unknown',
       reason: 'depth',
     })
+  })
+})
+
+describe('a node that keeps tokens in a set, in the order of arrival', () => {
+  const queue = (served: (heard: Set<number>) => void): AnyProtocol => ({
+    ...tokens('at once'),
+    start(ctx: Context<typeof vocabulary>) {
+      tokens('at once').start(ctx, undefined)
+      return { heard: new Set() }
+    },
+    onMessage: {
+      token(
+        { heard }: { heard: Set<number> },
+        { number }: { number: number },
+        _: unknown,
+        ctx: Context<typeof vocabulary>,
+      ) {
+        if (heard.add(number).size === 2) ctx.setTimer({ type: 'first' }, 1)
+      },
+    },
+    onTimer: { first: ({ heard }: { heard: Set<number> }) => served(heard) },
+  })
+  const firstIsOne = queue(([first]) => assert(first === 1, 'the first token is served first'))
+  const search = (bounds: Partial<ExplorationBounds>) =>
+    exploreProtocol({ protocol: firstIsOne, nodes: 2, rules: [], bounds })
+
+  test('is explored in both orders, and an exception of its handler has a trace', () => {
+    expect(search({}).verdict).toMatchObject({
+      type: 'threw',
+      explanation: expect.stringMatching(/^n2 threw at .*"first".*the first token is served first/),
+      trace: [{}, {}, { input: { message: { number: 2 } } }, { input: { message: { number: 1 } } }],
+    })
+  })
+
+  test('is explored in one order if it is declared not to matter', () => {
+    expect(search({ ignoresInsertionOrder: true }).verdict).toEqual({ type: 'holds' })
   })
 })
