@@ -307,25 +307,21 @@ describe('in Raft', () => {
 })
 
 describe('a node that keeps tokens in a set, in the order of arrival', () => {
-  const queue = (served: (heard: Set<number>) => void): AnyProtocol => ({
-    ...tokens('at once'),
-    start(ctx: Context<typeof vocabulary>) {
-      tokens('at once').start(ctx, undefined)
-      return { heard: new Set() }
+  const firstIsOne: Protocol<typeof vocabulary, Set<number>> = {
+    name: 'queue',
+    vocabulary,
+    start(ctx) {
+      if (ctx.self === 'n1') for (const number of [1, 2]) ctx.broadcast({ type: 'token', number })
+      return new Set()
     },
     onMessage: {
-      token(
-        { heard }: { heard: Set<number> },
-        { number }: { number: number },
-        _: unknown,
-        ctx: Context<typeof vocabulary>,
-      ) {
+      token(heard, { number }, _, ctx) {
         if (heard.add(number).size === 2) ctx.setTimer({ type: 'first' }, 1)
       },
     },
-    onTimer: { first: ({ heard }: { heard: Set<number> }) => served(heard) },
-  })
-  const firstIsOne = queue(([first]) => assert(first === 1, 'the first token is served first'))
+    onTimer: { first: ([first]) => assert(first === 1, 'the first token is served first'), second() {} },
+    onRequest: { send() {} },
+  }
   const search = (bounds: Partial<ExplorationBounds>) =>
     exploreProtocol({ protocol: firstIsOne, nodes: 2, rules: [], bounds })
 
