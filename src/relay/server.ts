@@ -77,10 +77,10 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     ? createTlsServer({
         cert: pemOf(tls.cert),
         key: pemOf(tls.key),
-        ...requestTimeouts,
+        ...httpOptions,
         handshakeTimeout: limits.joinTimeoutMs,
       })
-    : createServer(requestTimeouts)
+    : createServer(httpOptions)
   server.setTimeout(limits.downloadTimeoutMs)
   const socketLimit = new SocketLimit(limits.socketsMax)
   const requestLimit = new RequestLimit({ limits, metrics, isBehindProxy })
@@ -109,6 +109,7 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     if (response.socket === null) request.socket.destroy()
     else if (requestLimit.admitRequest(request, response)) httpHandler(request, response)
   })
+  server.on('checkExpectation', request => request.socket.destroy()) // Node would answer by itself, without a limit
   server.on('upgrade', (request, socket, head) => {
     if (isRelayPath(request)) acceptor.handleUpgrade(request, socket, head)
     else {
@@ -143,8 +144,14 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   return relay
 }
 
-/** Otherwise connections without a request stay open for a minute or more, and use up the process's file descriptors. */
-const requestTimeouts = { headersTimeout: 10_000, requestTimeout: 15_000, connectionsCheckingInterval: 5000 }
+const httpOptions = {
+  // Otherwise connections without a request stay open for a minute or more, and use up the process's file descriptors.
+  headersTimeout: 10_000,
+  requestTimeout: 15_000,
+  connectionsCheckingInterval: 5000,
+  // Node would answer by itself, and the check of pipelined requests would not see it.
+  requireHostHeader: false,
+}
 
 interface HttpHandlerOptions {
   readonly siteHandler: PageHandler | null

@@ -126,3 +126,21 @@ it.runIf(process.platform === 'linux')(
     await eventually(openCount, { timeout: 2_000 }).toBe(3)
   },
 )
+
+it.each([
+  ['an unknown expectation', 'Host: relay\r\nExpect: x\r\n'],
+  ['no host', ''],
+])('closes a connection with a pipelined request for another protocol that has %s', async (_, headers) => {
+  await start()
+  const withUpgrade = (headers: string) =>
+    `GET /health HTTP/1.1\r\n${headers}Connection: upgrade\r\nUpgrade: h2c\r\n\r\n`
+  const client = (await request(withUpgrade('Host: relay\r\n') + withUpgrade(headers))).resume()
+  // Node has answered the second one by itself, and ended the process with the answer to a third.
+  await eventually(() => client.closed, { timeout: 4000 }).toBe(true) // an idle connection is kept for five seconds
+})
+
+it('answers no request with an unknown expectation, which would not be counted', async () => {
+  await start()
+  const client = await request('GET /health HTTP/1.1\r\nHost: relay\r\nExpect: x\r\n\r\n')
+  expect(client.bytesRead).toBe(0)
+})
