@@ -39,6 +39,8 @@ export const sessionRate = { perSecond: 16, capacity: 64 } as const
  * once. The others use tunnels, and try again later.
  */
 export const offerRate = { perSecond: 24, capacity: 128 } as const
+/** To all peers together: a relay counts them against this one. A dial that gets no refusal times out. */
+export const refusalRate = { perSecond: 50, capacity: 200 } as const
 /** A direct path is found within two seconds or not at all, even through two home routers. */
 export const directDialTimeoutMs = 8000
 
@@ -83,6 +85,7 @@ export class Dialer {
   readonly #sessions = new Map<string, DialSession>()
   readonly #sessionRate = new RateLimiter<PeerId>(sessionRate)
   readonly #offerRate = new TokenBucket({ ...offerRate, nowMs: performance.now() })
+  readonly #refusalRate = new TokenBucket({ ...refusalRate, nowMs: performance.now() })
   #listener: DialerListener | null = null
   #closeAdapters: (() => void)[] = []
   #preparedConnection: PreparedPeerConnection | null
@@ -179,7 +182,7 @@ export class Dialer {
     if (negotiation === null && !isTunnel) {
       this.#countDropped()
       // Servers of third parties limit how much this peer sends, so others must not cause refusals there.
-      if (carriesTunnels(signaling))
+      if (carriesTunnels(signaling) && this.#refusalRate.take(1, nowMs))
         adapter.send(from, encodeWithSchema(signalingMessage, { type: 'end', session: message.session }))
     } else if (negotiation !== null) {
       negotiation.port.then(

@@ -10,6 +10,7 @@ import type { NetworkAdapter } from '../../../src/swarm/network-adapters/network
 import {
   Dialer,
   offerRate,
+  refusalRate,
   type SignalingAdapter,
   sessionRate,
   sessionsPerPeerMax,
@@ -114,6 +115,17 @@ describe('the dialer', () => {
     await eventually(() => target.made.droppedMessageCount).toBe(1)
     await Promise.resolve() // a refusal would be delivered now
     expect(received).toEqual([])
+  })
+  it('refuses only some stray messages, as a relay counts refusals against their sender', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] })
+    const network = new InMemoryNetwork()
+    const target = crossing(network.adapter(ann))
+    const stranger = network.adapter(eve)
+    let refusalCount = 0
+    stranger.open({ receive: () => refusalCount++, peersChanged: () => {} })
+    const stray = encodeWithSchema(signalingMessage, { type: 'tunnelData', session: 1, bytes: new Uint8Array(0) })
+    for (let count = 0; count < 1000; count++) stranger.send(ann, stray)
+    await eventually(() => [target.made.droppedMessageCount, refusalCount]).toEqual([1000, refusalRate.capacity])
   })
   it('limits how fast a peer begins sessions, each of which may need a peer connection of the browser', async () => {
     const network = new InMemoryNetwork()
