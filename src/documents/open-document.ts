@@ -89,6 +89,7 @@ class OpenDocument implements SharedDocument {
       doc,
       announce: (to, message) => channel.announce(to, message),
       multicast: message => void this.#synchronizer.multicast(message),
+      mayWrite: peer => this.#mayPeerWrite(peer),
       onHostilePeer,
     })
     this.#synchronizer = new DocumentSynchronizer({
@@ -137,7 +138,11 @@ class OpenDocument implements SharedDocument {
   mayWrite(client: number): boolean {
     if (client === this.awareness.clientID) return this.#canWrite
     const peer = this.#awarenessSync.peerOf(client)
-    return peer !== null && this.#synchronizer.peerStates.get(peer)?.mayWrite === true
+    return peer !== null && this.#mayPeerWrite(peer)
+  }
+
+  #mayPeerWrite(peer: PeerId): boolean {
+    return this.#synchronizer.peerStates.get(peer)?.mayWrite === true
   }
 
   flush(): Promise<boolean> {

@@ -22,6 +22,7 @@ export interface AwarenessSyncOptions {
   readonly announce: (to: PeerId, message: DocumentMessage) => void
   /** Sends a message to all peers that have the document open. */
   readonly multicast: (message: DocumentMessage) => void
+  readonly mayWrite: (peer: PeerId) => boolean
   readonly onHostilePeer: (peer: PeerId, reason: string) => void
 }
 
@@ -85,7 +86,13 @@ export class AwarenessSync {
     } catch (error) {
       return this.#options.onHostilePeer(from, `awareness: ${(error as Error).message}`)
     }
-    if (this.#belongsToAnotherPeer(client, from)) return // a peer may only report its own presence
+    if (client === this.awareness.clientID) return
+    const owner = this.peerOf(client) ?? from
+    if (owner !== from) {
+      // A peer may only report its own presence. The first claim counts, unless a writer disputes that of a reader.
+      if (this.#options.mayWrite(owner) || !this.#options.mayWrite(from)) return
+      this.handlePeerLeft(owner)
+    }
     const previous = this.#clientIds.get(from)
     const isReloaded = previous !== undefined && previous !== client
     try {
@@ -96,11 +103,6 @@ export class AwarenessSync {
     }
     this.#clientIds.set(from, client)
     if (isReloaded) this.sendOwnStateTo(from) // after the reload it lacks the state of this peer
-  }
-
-  #belongsToAnotherPeer(client: number, peer: PeerId): boolean {
-    const owner = this.peerOf(client)
-    return client === this.awareness.clientID || (owner !== null && owner !== peer)
   }
 
   #onAwarenessUpdate({ added, updated, removed }: AwarenessChange, origin: unknown): void {

@@ -77,7 +77,7 @@ export class CatchUpScheduler {
   /** To be called when a peer sent its state digest, or an update that depends on missing ones. */
   compareState(peerState: PeerSyncState, isReply = false): void {
     if (peerState.stateDigest === this.#options.ownStateDigest()) {
-      peerState.hasSynced = true
+      peerState.hasSynced ||= peerState.mayWrite // any reader can claim to have the same
       peerState.isResponseIncomplete = false
     } else if (peerState.id === this.#earlyRequestPeer && isReply && peerState.mayWrite)
       this.#expectResponse(peerState) // it already has the request
@@ -99,7 +99,9 @@ export class CatchUpScheduler {
         peerState.stateDigest ??= this.#options.ownStateDigest()
         peerState.hasSynced = true
       }
-      this.#finishRequest(peerState)
+      // The peer has nothing more to offer until it reports another state.
+      peerState.fetchedStateDigest = this.#pendingRequest.state ?? peerState.stateDigest
+      this.#finishRequest()
     }
     if (isComplete) return
     peerState.fetchedStateDigest = null
@@ -107,7 +109,7 @@ export class CatchUpScheduler {
   }
 
   handlePeerLeft(peerState: PeerSyncState): void {
-    if (this.#pendingRequest?.peerState === peerState) this.#finishRequest(peerState)
+    if (this.#pendingRequest?.peerState === peerState) this.#finishRequest()
   }
 
   close(): void {
@@ -171,14 +173,12 @@ export class CatchUpScheduler {
     const { peerState, deadlineMs } = this.#pendingRequest!
     const remainingMs = deadlineMs - this.#options.now()
     this.#cancelResponseTimeout = startTimeout(Math.min(syncResponseTimeoutMs, remainingMs), () => {
-      peerState.isUnresponsive = true
-      this.#finishRequest(peerState)
+      peerState.isUnresponsive = true // it is asked again when no other peer has more
+      this.#finishRequest()
     })
   }
 
-  /** The peer has nothing more to offer until it reports another state. */
-  #finishRequest(peerState: PeerSyncState): void {
-    peerState.fetchedStateDigest = this.#pendingRequest!.state ?? peerState.stateDigest
+  #finishRequest(): void {
     this.#pendingRequest = null
     this.#cancelResponseTimeout?.()
     this.#cancelResponseTimeout = null

@@ -19,6 +19,7 @@ export class SyncResponder {
   readonly #options: SyncResponderOptions
   /** Size of the response that each peer is reading. */
   readonly #unreadBytes = new Map<PeerId, number>()
+  #isDamageReported = false
 
   constructor(options: SyncResponderOptions) {
     this.#options = options
@@ -38,6 +39,8 @@ export class SyncResponder {
     try {
       missing = encodedState.diffFor(stateVector)
     } catch (error) {
+      if (this.#isDamageReported) return // peers ask again and again
+      this.#isDamageReported = true
       const message = `the document cannot be encoded: ${(error as Error).message}`
       return onTrouble({ is: 'storage', reason: 'damaged', message })
     }
