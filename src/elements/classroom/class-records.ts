@@ -22,7 +22,7 @@ type StoredRecords = Infer<typeof storedRecords>
 export function storeRecords(classCode: string, { attendance, predictions }: ClassRecords): void {
   const stored: StoredRecords = {
     classCode,
-    seats: attendance.all.map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),
+    seats: attendance.all.slice(0, seatsMax).map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),
     questions: [...predictions].map(([id, options]) => ({
       id,
       predictions: [...options].map(([student, option]) => ({ student, option })),
