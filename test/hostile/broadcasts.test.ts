@@ -4,11 +4,8 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
 import { decodeOrNull, encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
-import {
-  type BroadcastContent,
-  type BroadcastMessage,
-  failureCheckIntervalMs,
-} from '../../src/swarm/gossip/broadcast.ts'
+import { failureCheckIntervalMs } from '../../src/swarm/gossip/broadcast.ts'
+import type { BroadcastContent, BroadcastMessage } from '../../src/swarm/gossip/broadcast-message.ts'
 import { sessionsPerAuthorMax } from '../../src/swarm/gossip/dedup-window.ts'
 import { heartbeatIntervalMs, suspicionRate, suspicionTimeoutMs } from '../../src/swarm/gossip/failure-detector.ts'
 import type { GossipListener, GossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
@@ -40,14 +37,15 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
   await vi.advanceTimersByTimeAsync(0)
   const hear = (author: PeerId, number: number, content: BroadcastContent) => {
     const bytes = encodeWithSchema(roomMessage, { ...content, session: 1, number, name: '', heard: [] })
-    if (listener.shouldForward(author, bytes))
+    if (listener.shouldForward(author, bytes, author))
       listener.received(author, bytes, { firstFrom: author, duplicatesFrom: new Set() })
   }
   /** Eve passes on a broadcast of Bob. */
   const forward = (session: number, number: number, heard: number[] = []) => {
     const content = { type: 'broadcast', bytes: Uint8Array.of(number), name: '' } as const
     const bytes = encodeWithSchema(roomMessage, { ...content, session, number, heard })
-    if (listener.shouldForward(bob, bytes)) listener.received(bob, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
+    if (listener.shouldForward(bob, bytes, eve))
+      listener.received(bob, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
   }
   const nextHeartbeat = async () => {
     await vi.advanceTimersByTimeAsync(heartbeatIntervalMs)

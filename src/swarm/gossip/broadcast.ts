@@ -4,11 +4,14 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { fullMeshNeighboursMax } from '../connections/topology.ts'
+import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
-import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
+import { TokenBucket } from '../limits/token-bucket.ts'
+import { roomMessage } from '../messaging/messages.ts'
 import type { MemberProfile } from '../messaging/room-peer.ts'
 import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
+import { type BroadcastContent, type BroadcastMessage, decodeBroadcast } from './broadcast-message.ts'
 import { DedupWindow, type SequenceNumber } from './dedup-window.ts'
 import type { GossipChunk } from './emulated-connection.ts'
 import { FailureDetector, HeartbeatSchedule } from './failure-detector.ts'
@@ -29,19 +32,8 @@ export const newcomerPeriodMs = 10_000
 export const slowestHopTimeoutMs = 10_000
 /** Broadcasts buffered while gossipsub is being loaded. */
 export const bufferedBroadcastsMax = 256
-
-/**
- * Each broadcast carries a sequence number and its author's name, so that a receiver can identify an author it is not
- * connected with.
- */
-export type BroadcastMessage = Extract<RoomMessage, { readonly heard: unknown }>
-export type BroadcastContent = BroadcastMessage extends infer Message
-  ? Message extends BroadcastMessage
-    ? Omit<Message, keyof SequenceNumber | 'name' | 'heard'>
-    : never
-  : never
-
-export const isBroadcastMessage = (message: RoomMessage): message is BroadcastMessage => 'heard' in message
+/** In bytes. A small room needs gossip only while it shrinks, but any member can begin it, to have others send copies. */
+export const smallRoomForwardingRate = { perSecond: 32_768, capacity: 262_144 } as const
 
 export interface BroadcasterOptions {
   readonly self: PeerId
@@ -78,9 +70,11 @@ export class Broadcaster {
   #checkedMs = 0
   readonly #session = randomInteger(32)
   #nextNumber = 0
+  readonly #smallRoomForwarding: TokenBucket
 
   constructor(options: BroadcasterOptions) {
     this.#options = options
+    this.#smallRoomForwarding = new TokenBucket({ ...smallRoomForwardingRate, nowMs: options.now() })
   }
 
   /**
@@ -229,7 +223,7 @@ export class Broadcaster {
       send: (to, { isFirst, bytes }) =>
         this.#options.send(to, encodeWithSchema(roomMessage, { type: 'gossip', isFirst, bytes })),
       hasMet,
-      shouldForward: (author, bytes) => this.#isNew(author, bytes) && this.#options.accepts(author, bytes.length),
+      shouldForward: (author, bytes, from) => this.#shouldForward(author, bytes, from),
       received: (author, bytes, copies) => {
         const message = decodeBroadcast(bytes)
         if (message !== null) this.receiveBroadcast(author, message, copies)
@@ -242,10 +236,16 @@ export class Broadcaster {
       })
   }
 
-  /** Gossipsub forgets after two minutes what it has forwarded, and would forward it again, at the cost of its author. */
-  #isNew(author: PeerId, bytes: Uint8Array): boolean {
+  #shouldForward(author: PeerId, bytes: Uint8Array, firstFrom: PeerId): boolean {
     const message = decodeBroadcast(bytes)
-    return message !== null && !this.#dedupWindow.has(author, message)
+    // Gossipsub forgets after two minutes what it has forwarded, and would forward it again, at the cost of its author.
+    if (message === null || this.#dedupWindow.has(author, message)) return false
+    if (!this.#options.accepts(author, bytes.length)) return false
+    const isSmallRoom = this.#isFullMesh() && this.#connectedPeers.size <= fullMeshNeighboursMax
+    if (!isSmallRoom || this.#smallRoomForwarding.take(bytes.length, this.#options.now())) return true
+    // Gossipsub delivers only what it forwards.
+    this.receiveBroadcast(author, message, { firstFrom, duplicatesFrom: new Set() })
+    return false
   }
 
   async #gossipStarted(gossip: GossipNetwork): Promise<void> {
@@ -288,8 +288,3 @@ export class Broadcaster {
 }
 
 const directCopy = (author: PeerId): BroadcastCopies => ({ firstFrom: author, duplicatesFrom: new Set() })
-
-function decodeBroadcast(bytes: Uint8Array): BroadcastMessage | null {
-  const message = decodeOrNull(roomMessage, bytes, 'gossip')
-  return message !== null && isBroadcastMessage(message) ? message : null
-}

@@ -29,7 +29,7 @@ export interface GossipListener {
   /** Messages of other authors are dropped before their signature is verified. */
   hasMet(author: PeerId): boolean
   /** Whether the message is forwarded. Its signature has been verified. */
-  shouldForward(author: PeerId, bytes: Uint8Array): boolean
+  shouldForward(author: PeerId, bytes: Uint8Array, from: PeerId): boolean
   received(author: PeerId, bytes: Uint8Array, copies: BroadcastCopies): void
 }
 
@@ -148,8 +148,8 @@ class GossipsubNetwork implements GossipNetwork {
       const waitMs = this.#entryRate.overdraw(from.toString(), entryCountOf(rpc), performance.now())
       if (waitMs === 0) await handleReceivedRpc.call(this.#gossipsub, from, rpc)
     }
-    topicValidators.set(this.#topic, (_, message) => {
-      const shouldForward = this.#listener.shouldForward(authorOf(message), message.data)
+    topicValidators.set(this.#topic, (from, message) => {
+      const shouldForward = this.#listener.shouldForward(authorOf(message), message.data, peerId(from.toString()))
       return shouldForward ? TopicValidatorResult.Accept : TopicValidatorResult.Ignore
     })
     this.#gossipsub.addEventListener('gossipsub:message', ({ detail: { msg, msgId, propagationSource } }) =>

@@ -4,13 +4,8 @@
 import type { PeerId } from '../../core/ids.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
-import {
-  type BroadcastContent,
-  Broadcaster,
-  type BroadcastMessage,
-  isBroadcastMessage,
-  type OpenGossipNetwork,
-} from '../gossip/broadcast.ts'
+import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
+import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from '../gossip/broadcast-message.ts'
 import type { BroadcastCopies } from '../gossip/gossipsub.ts'
 import { largestAbove } from '../limits/shared-memory-limit.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'

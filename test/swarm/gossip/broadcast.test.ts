@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
+import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
 import {
   Broadcaster,
   type BroadcasterOptions,
@@ -9,6 +10,7 @@ import {
   newcomerPeriodMs,
 } from '../../../src/swarm/gossip/broadcast.ts'
 import type { GossipListener, GossipNetwork } from '../../../src/swarm/gossip/gossipsub.ts'
+import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -53,6 +55,25 @@ it('checks for silent members while some are not connected, and stops when all a
   await broadcaster.close()
 })
 
+it('in a small room, forwards few bytes for a member that begins gossip, and delivers the others too', async () => {
+  let listener!: GossipListener
+  const received = vi.fn()
+  const openGossip = async (opened: GossipListener) => {
+    listener = opened
+    return gossip
+  }
+  const broadcaster = new Broadcaster({ ...options, self: bob, received, openGossip })
+  broadcaster.peerConnected(eve, { session: 1, number: 0 })
+  broadcaster.receiveGossip(eve, { isFirst: true, bytes: new Uint8Array(0) })
+  const content = { type: 'broadcast', bytes: new Uint8Array(100_000), session: 1, name: '', heard: [] } as const
+  const forwarded = [0, 1, 2, 3].map(number =>
+    listener.shouldForward(eve, encodeWithSchema(roomMessage, { ...content, number }), eve),
+  )
+  expect(forwarded).toEqual([true, true, false, false])
+  expect(received.mock.calls.map(([, { number }]) => number)).toEqual([2, 3]) // gossipsub delivers what it forwards
+  await broadcaster.close()
+})
+
 /** A member that is connected with nobody: all that it hears and says passes through Eve. */
 async function joinBehindEve(self: PeerId) {
   const [signed, received]: [Uint8Array[], number[][]] = [[], []]
@@ -81,7 +102,7 @@ async function joinBehindEve(self: PeerId) {
   const say = (number: number) => void broadcaster.send({ type: 'broadcast', bytes: Uint8Array.of(number) })
   const hear = (author: PeerId, bytes: Uint8Array) =>
     listener.received(author, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
-  const forwards = (author: PeerId, bytes: Uint8Array) => listener.shouldForward(author, bytes)
+  const forwards = (author: PeerId, bytes: Uint8Array) => listener.shouldForward(author, bytes, eve)
   const rename = (name: string) => {
     profile.name = name
     broadcaster.sendProfile()
