@@ -43,6 +43,13 @@ describe('§5.1 terms', () => {
     expect(server.node.role.type).toBe('candidate')
   })
 
+  it('[R11] a candidate adopts the higher term of a denied vote', () => {
+    const server = new RaftServerHarness(n1, { term: 5 }, plainly).fire('electionTimeout')
+    server.receive(n2, { type: 'vote', term: 9, voteGranted: false })
+    expect(server.node.role.type).toBe('follower')
+    expect(server.saved).toMatchObject({ term: 9, votedFor: null })
+  })
+
   it('[R11] a term above the limit is ignored', () => {
     const server = new RaftServerHarness(n1, { term: 5 }, plainly)
     server.receive(n2, ballot(Number.MAX_SAFE_INTEGER)).receive(n2, append({ term: Number.MAX_SAFE_INTEGER }))

@@ -198,6 +198,20 @@ describe('§7 log compaction', () => {
     expect(server.node).toMatchObject({ commitIndex: 3, machine: 4 })
   })
 
+  it('[R13] a follower takes over the client sessions of a snapshot', () => {
+    const sessions = [{ id: 1, lastUsedIndex: 2, lowestOutstanding: 0, answers: [{ sequenceNumber: 1, answer: 7 }] }]
+    const server = new RaftServerHarness(n1, null, plainly)
+    server.receive(n2, wholeSnapshot(1, { snapshot: { index: 2, term: 1, machine: 7 }, sessions }))
+    expect(server.node.sessions).toEqual(sessions)
+  })
+
+  it('[R8] of an AppendEntries that starts within its snapshot, a follower stores the entries that follow it', () => {
+    const server = new RaftServerHarness(n1, { snapshot: { index: 3, term: 1 } }, plainly)
+    server.receive(n2, append({ term: 3, prevLogIndex: 1, prevLogTerm: 1, entries: entries(1, 1, 2, 3) }))
+    expect(server.saved?.log).toEqual(createLog({ index: 3, term: 1 }, entries(2, 3)))
+    expect(server.sent('appendEntriesAccepted', n2)).toMatchObject([{ matchIndex: 5 }])
+  })
+
   it('[R6] a snapshot older than the commit index changes nothing', () => {
     const server = new RaftServerHarness(n1, { log: entries(1, 1, 1) }, plainly)
     server.receive(n2, append({ term: 1, prevLogIndex: 3, prevLogTerm: 1, leaderCommit: 3 }))

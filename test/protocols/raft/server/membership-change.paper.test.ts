@@ -21,6 +21,14 @@ describe('§6 joint consensus', () => {
     expect(entryAt(server.node.log, 2).content.type).toBe('configuration')
   })
 
+  it('[R29] in a joint configuration, a read also waits for a majority of the old voters', () => {
+    const server = new RaftServerHarness(n1, { voters: [n1, n2, n3, n4, n5] }, plainly).leadWith(n2, n3)
+    server.ask(reconfigure(n1, n2))
+    const ticket = server.ask({ type: 'read', query: { type: 'get' } })
+    expect(server.acknowledge(n2, 1).outcome(ticket)).toBeNull()
+    expect(server.acknowledge(n3, 1).outcome(ticket)).toBe('answer 0')
+  })
+
   it('[R16] after committing C_old,new the leader appends C_new, and answers once that is committed', () => {
     const server = new RaftServerHarness(n1, {}, plainly).leadWith(n2)
     const ticket = server.ask(reconfigure(n1, n2))
