@@ -251,7 +251,8 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     breaks: 'R21',
     demonstration: { scenario: 'stale-leader' },
     options: { preVote: false },
-    decisions: { mustStepDown: () => false },
+    // Of the messages that are checked here, only the replies of followers have a heartbeat round.
+    decisions: { mustStepDown: (ownTerm, message) => message.term > ownTerm && !('round' in message) },
   },
   {
     name: 'nonVotersNeverCampaign',

@@ -155,3 +155,4 @@ export const vocabulary = {
 
 export type Raft = typeof vocabulary
 export type AppendEntries = Extract<Message<Raft>, { type: 'appendEntries' }>
+export type MessageWithTerm = Extract<Message<Raft>, { term: number }>

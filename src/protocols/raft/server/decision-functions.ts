@@ -14,6 +14,7 @@ import { findCachedAnswer } from '../../../protocol-families/replicated-logs/exa
 import {
   type LogEntry,
   type MembershipConfiguration,
+  type MessageWithTerm,
   type Raft,
   type RaftLog,
   type RaftSession,
@@ -54,8 +55,8 @@ export const raftDecisions = {
   voteResult: (configuration: MembershipConfiguration, voteOf: VoteOf): VoteResult =>
     jointVoteResult(configuration, voteOf),
 
-  /** A leader steps down when a reply has a higher term; otherwise the replying server could never rejoin (§5.1). */
-  mustStepDown: (ownTerm: number, term: number): boolean => term > ownTerm,
+  /** A server steps down for any higher term, also that of a reply; otherwise its sender could never rejoin (§5.1). */
+  mustStepDown: (ownTerm: number, { term }: MessageWithTerm): boolean => term > ownTerm,
 
   /** Since an earlier term, the follower may have replaced the entries that it acknowledged (§5.1). */
   isCurrentReply: (term: number, ownTerm: number): boolean => term === ownTerm,

@@ -3,12 +3,12 @@
 import type { PeerId } from '../../../core/ids.ts'
 import type { Context, Milliseconds } from '../../../core/protocol.ts'
 import { jointCommittedIndex } from '../../../core/quorum.ts'
-import type { Raft } from '../schemas.ts'
+import type { MessageWithTerm, Raft } from '../schemas.ts'
 import { sendAppendOrSnapshot, sendHeartbeat } from './append-entries-sending.ts'
 import type { RaftVariant } from './handler-dependencies.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import { answerLeaderReads } from './pending-reads.ts'
-import { becomeFollower, termMax } from './role-transitions.ts'
+import { adoptHigherTerm } from './role-transitions.ts'
 
 /**
  * Starts a heartbeat round. A probe or snapshot chunk is not repeated by each round, as every read starts one, but after the
@@ -28,12 +28,13 @@ export function broadcastHeartbeat(node: RaftNode, role: Leader, variant: RaftVa
 /** Checks term and round of a follower's reply. Null if the reply is obsolete or this server is not the leader. */
 export function acceptFollowerReply(
   node: RaftNode,
-  { term, round }: { readonly term: number; readonly round: number },
+  reply: Extract<MessageWithTerm, { round: number }>,
   from: PeerId,
   variant: RaftVariant,
   ctx: Context<Raft>,
 ): { readonly role: Leader; readonly progress: FollowerProgress } | null {
-  if (term <= termMax && variant.decisions.mustStepDown(node.term, term)) becomeFollower(node, term, null, variant, ctx)
+  adoptHigherTerm(node, reply, variant, ctx)
+  const { term, round } = reply
   const { role } = node
   if (role.type !== 'leader' || !variant.decisions.isCurrentReply(term, node.term)) return null
   const progress = role.followers.get(from)

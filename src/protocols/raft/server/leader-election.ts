@@ -1,7 +1,7 @@
 // Leader election: pre-vote, vote, and the start of a new leader's term (§5.2, §5.4.1; thesis §9.6).
 
 import type { PeerId } from '../../../core/ids.ts'
-import type { Context } from '../../../core/protocol.ts'
+import type { Context, Message } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
 import { updateDurableState } from './durable-state.ts'
 import type { RaftVariant } from './handler-dependencies.ts'
@@ -10,6 +10,7 @@ import { type LogPosition, lastIndex, lastTerm } from './log.ts'
 import { isVoter, membersOf, votersOf } from './membership-configuration.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import {
+  adoptHigherTerm,
   becomeFollower,
   changeRole,
   checkQuorumTimer,
@@ -21,11 +22,8 @@ import {
   termMax,
 } from './role-transitions.ts'
 
-interface VoteRequest {
-  readonly term: number
-  readonly lastLogIndex: number
-  readonly lastLogTerm: number
-}
+type VoteRequest = Extract<Message<Raft>, { type: 'requestPreVote' | 'requestVote' }>
+type VoteReply = Extract<Message<Raft>, { type: 'preVote' | 'vote' }>
 
 /** The minimum election timeout has passed without a message from a leader: starts the random remainder. */
 export function onMinElectionTimeout(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>): void {
@@ -68,15 +66,13 @@ export function handleRequestPreVote(
 
 export function handlePreVote(
   node: RaftNode,
-  { term, voteGranted }: { readonly term: number; readonly voteGranted: boolean },
+  reply: VoteReply,
   from: PeerId,
   variant: RaftVariant,
   ctx: Context<Raft>,
 ): void {
-  if (!voteGranted) {
-    if (term > node.term && term <= termMax) becomeFollower(node, term, null, variant, ctx)
-    return
-  }
+  const { term, voteGranted } = reply
+  if (!voteGranted) return adoptHigherTerm(node, reply, variant, ctx)
   if (node.role.type !== 'preCandidate' || term !== node.term + 1) return // from an earlier pre-vote
   node.role.votes.set(from, voteGranted)
   checkPreVoteResult(node, node.role.votes, variant, ctx)
@@ -95,11 +91,15 @@ export function handleRequestVote(
   const isDisturbance =
     !isLeadershipTransfer && variant.options.checkQuorum && variant.decisions.ignoresVoteRequests(node.role)
   if (isDisturbance && term >= node.term) return
-  if (term > node.term) {
-    if (node.role.type === 'leader' && node.role.leadershipTransfer?.transferee === from && isLeadershipTransfer)
-      completeTransfer(node.role, ctx)
-    becomeFollower(node, term, null, variant, ctx)
-  }
+  const { role } = node
+  if (
+    isLeadershipTransfer &&
+    term > node.term &&
+    role.type === 'leader' &&
+    role.leadershipTransfer?.transferee === from
+  )
+    completeTransfer(role, ctx)
+  adoptHigherTerm(node, request, variant, ctx)
   const voteGranted =
     term === node.term &&
     variant.decisions.mayVoteFor(node.votedFor, from) &&
@@ -114,12 +114,13 @@ export function handleRequestVote(
 
 export function handleVote(
   node: RaftNode,
-  { term, voteGranted }: { readonly term: number; readonly voteGranted: boolean },
+  reply: VoteReply,
   from: PeerId,
   variant: RaftVariant,
   ctx: Context<Raft>,
 ): void {
-  if (term > node.term && term <= termMax) return becomeFollower(node, term, null, variant, ctx)
+  adoptHigherTerm(node, reply, variant, ctx)
+  const { term, voteGranted } = reply
   if (node.role.type !== 'candidate' || term !== node.term) return // from an earlier election
   node.role.votes.set(from, voteGranted)
   checkVoteResult(node, node.role.votes, variant, ctx)

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
-import type { Raft } from '../schemas.ts'
+import type { MessageWithTerm, Raft } from '../schemas.ts'
 import { updateDurableState } from './durable-state.ts'
 import type { RaftVariant } from './handler-dependencies.ts'
 import { type Follower, failureReasons, type Leader, type RaftNode, type RaftRole } from './node-state.ts'
@@ -39,6 +39,17 @@ export function resetElectionTimer(node: RaftNode, { options }: RaftVariant, ctx
   if (!node.isRandomTimeoutRunning) return
   node.isRandomTimeoutRunning = false
   ctx.cancelTimer(electionTimeout)
+}
+
+/** A message with a higher term makes any server a follower in that term, of a leader that it does not know yet (§5.1). */
+export function adoptHigherTerm(
+  node: RaftNode,
+  message: MessageWithTerm,
+  variant: RaftVariant,
+  ctx: Context<Raft>,
+): void {
+  if (message.term <= termMax && variant.decisions.mustStepDown(node.term, message))
+    becomeFollower(node, message.term, null, variant, ctx)
 }
 
 /** Follows the sender if it leads the current term or a later one. False for an earlier term or an invalid message. */
