@@ -17,7 +17,7 @@ export type VoteResult = 'won' | 'lost' | 'pending'
 /** Undefined if the voter has not voted yet. */
 export type VoteOf = (voter: PeerId) => boolean | undefined
 
-/** The last index that a voter is known to store; undefined counts as 0. */
+/** What a voter has acknowledged, such as a log index or a heartbeat round; undefined counts as 0. */
 export type AcknowledgedBy = (voter: PeerId) => number | undefined
 
 /** The least number that is more than half, so that any two majorities intersect. */
@@ -25,23 +25,23 @@ export function majority(voterCount: number): number {
   return Math.floor(voterCount / 2) + 1
 }
 
-/** The greatest index that a majority stores; infinite without voters. */
-export function committedIndex(voters: Voters, acknowledgedBy: AcknowledgedBy): number {
+/** The greatest value that a majority has reached; infinite without voters. */
+export function quorumValue(voters: Voters, acknowledgedBy: AcknowledgedBy): number {
   if (voters.length === 0) return Number.POSITIVE_INFINITY
   // Called for every acknowledgement, with few voters: insertion sort takes less than half the time of sort().
   const ascending = new Array<number>(voters.length)
   for (let count = 0; count < voters.length; count++) {
-    const index = acknowledgedBy(voters[count]!) ?? 0
+    const value = acknowledgedBy(voters[count]!) ?? 0
     let slot = count
-    for (; slot > 0 && ascending[slot - 1]! > index; slot--) ascending[slot] = ascending[slot - 1]!
-    ascending[slot] = index
+    for (; slot > 0 && ascending[slot - 1]! > value; slot--) ascending[slot] = ascending[slot - 1]!
+    ascending[slot] = value
   }
   return ascending[voters.length - majority(voters.length)]!
 }
 
-/** An index is committed once both majorities store it. */
-export function jointCommittedIndex({ incoming, outgoing }: JointQuorum, acknowledgedBy: AcknowledgedBy): number {
-  return Math.min(committedIndex(incoming, acknowledgedBy), committedIndex(outgoing, acknowledgedBy))
+/** The greatest value that both majorities have reached. */
+export function jointQuorumValue({ incoming, outgoing }: JointQuorum, acknowledgedBy: AcknowledgedBy): number {
+  return Math.min(quorumValue(incoming, acknowledgedBy), quorumValue(outgoing, acknowledgedBy))
 }
 
 /** Lost as soon as the missing votes cannot change the result. */

@@ -56,7 +56,7 @@ export interface InterventionTraceEvent extends TraceEventBase {
   readonly node: PeerId
   /** The sender, if the pending event is a message. */
   readonly from: PeerId | null
-  /** The type of the message or timer; `saved` for a save in flight, `done` for a running job. */
+  /** The type of the message or timer; `synced` for a save in flight, `done` for a running job. */
   readonly target: { readonly type: string }
 }
 

@@ -4,11 +4,11 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { PeerId } from '../../src/core/ids.ts'
 import {
-  committedIndex,
   type JointQuorum,
-  jointCommittedIndex,
+  jointQuorumValue,
   jointVoteResult,
   majority,
+  quorumValue,
   type Voters,
   voteResult,
 } from '../../src/core/quorum.ts'
@@ -32,14 +32,14 @@ describe('a majority', () => {
   })
 })
 
-describe('the committed index', () => {
+describe('the quorum value', () => {
   test('is the greatest index that a majority holds', () => {
     fc.assert(
       fc.property(anyVoters, anyIndexes, (voters, indexes) => {
         const held = (index: number): boolean =>
           voters.filter(voter => (indexes.get(voter) ?? 0) >= index).length >= majority(voters.length)
         fc.pre(voters.length > 0)
-        const committed = committedIndex(voters, voter => indexes.get(voter))
+        const committed = quorumValue(voters, voter => indexes.get(voter))
         expect(held(committed)).toBe(true)
         expect(held(committed + 1)).toBe(false)
       }),
@@ -47,15 +47,15 @@ describe('the committed index', () => {
   })
 
   test('of no voters at all is infinite', () => {
-    expect(committedIndex([], () => 5)).toBe(Number.POSITIVE_INFINITY)
+    expect(quorumValue([], () => 5)).toBe(Number.POSITIVE_INFINITY)
   })
 
   test('never falls when a voter acknowledges more', () => {
     fc.assert(
       fc.property(anyQuorum, anyIndexes, anyVoter, fc.nat(9), (quorum, indexes, voter, more) => {
-        const before = jointCommittedIndex(quorum, peer => indexes.get(peer))
+        const before = jointQuorumValue(quorum, peer => indexes.get(peer))
         const later = new Map(indexes).set(voter, (indexes.get(voter) ?? 0) + more)
-        expect(jointCommittedIndex(quorum, peer => later.get(peer))).toBeGreaterThanOrEqual(before)
+        expect(jointQuorumValue(quorum, peer => later.get(peer))).toBeGreaterThanOrEqual(before)
       }),
     )
   })
@@ -63,9 +63,9 @@ describe('the committed index', () => {
   test('of a joint quorum is held by a majority of each half', () => {
     fc.assert(
       fc.property(anyQuorum, anyIndexes, (quorum, indexes) => {
-        const committed = jointCommittedIndex(quorum, peer => indexes.get(peer))
+        const committed = jointQuorumValue(quorum, peer => indexes.get(peer))
         for (const half of [quorum.incoming, quorum.outgoing]) {
-          expect(committedIndex(half, peer => indexes.get(peer))).toBeGreaterThanOrEqual(committed)
+          expect(quorumValue(half, peer => indexes.get(peer))).toBeGreaterThanOrEqual(committed)
         }
       }),
     )
@@ -74,9 +74,9 @@ describe('the committed index', () => {
   test('of a quorum joint with itself, or with no voters, is that of the quorum alone', () => {
     fc.assert(
       fc.property(anyVoters, anyIndexes, (voters, indexes) => {
-        const alone = committedIndex(voters, peer => indexes.get(peer))
+        const alone = quorumValue(voters, peer => indexes.get(peer))
         for (const outgoing of [voters, []]) {
-          expect(jointCommittedIndex({ incoming: voters, outgoing }, peer => indexes.get(peer))).toBe(alone)
+          expect(jointQuorumValue({ incoming: voters, outgoing }, peer => indexes.get(peer))).toBe(alone)
         }
       }),
     )
@@ -86,7 +86,7 @@ describe('the committed index', () => {
     fc.assert(
       fc.property(anyVoters, anyIndexes, (voters, indexes) => {
         const acknowledgedBy = (peer: PeerId): number | undefined => indexes.get(peer)
-        expect(committedIndex(voters.toReversed(), acknowledgedBy)).toBe(committedIndex(voters, acknowledgedBy))
+        expect(quorumValue(voters.toReversed(), acknowledgedBy)).toBe(quorumValue(voters, acknowledgedBy))
       }),
     )
   })

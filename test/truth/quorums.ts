@@ -4,13 +4,7 @@
 import { MalformedError } from '../../src/core/byte-reader-writer.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
 import type { PeerId } from '../../src/core/ids.ts'
-import {
-  committedIndex,
-  type JointQuorum,
-  jointCommittedIndex,
-  jointVoteResult,
-  voteResult,
-} from '../../src/core/quorum.ts'
+import { type JointQuorum, jointQuorumValue, jointVoteResult, quorumValue, voteResult } from '../../src/core/quorum.ts'
 import { type CaseResult, compare, defineTopic } from './topic.ts'
 
 interface QuorumCase {
@@ -43,12 +37,12 @@ export const checkQuorums = (cases: readonly QuorumCase[]): CaseResult[] =>
 const jointAnswer = ({ votes, indexes }: QuorumCase, quorum: JointQuorum): string =>
   votes
     ? jointVoteResult(quorum, voter => votes.get(voter))
-    : String(jointCommittedIndex(quorum, voter => indexes.get(voter)))
+    : String(jointQuorumValue(quorum, voter => indexes.get(voter)))
 
 const simpleAnswer = ({ votes, indexes, quorum }: QuorumCase): string =>
   votes
     ? voteResult(quorum.incoming, voter => votes.get(voter))
-    : String(committedIndex(quorum.incoming, voter => indexes.get(voter)))
+    : String(quorumValue(quorum.incoming, voter => indexes.get(voter)))
 
 export const quorums = defineTopic<QuorumCase>({
   files: /^etcd-raft\/quorum\/.*\.txt$/,

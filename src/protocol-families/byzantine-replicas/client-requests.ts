@@ -5,7 +5,7 @@ import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import { applyOnce, type ClientRecord, type CommandResult } from '../replicated-logs/exactly-once.ts'
-import { primaryOf, type ReplicaContext, type ReplicaNode, type ReplicaVariant } from './replica-node.ts'
+import { primaryOf, type ReplicaContext, type ReplicaNode, type ReplicaSetup } from './replica-node.ts'
 import { type ClientVocabulary, clientsMax, type SignedRequest, signRequest } from './signed-requests.ts'
 import {
   awaitExecution,
@@ -23,7 +23,7 @@ export function makeRequest(
   node: ReplicaNode,
   command: WireValue,
   ticket: Ticket<'execute'>,
-  variant: ReplicaVariant,
+  setup: ReplicaSetup,
   ctx: ReplicaContext,
 ): void {
   const sequenceNumber = node.durable.sequenceNumber + 1
@@ -31,35 +31,30 @@ export function makeRequest(
   const whyNot =
     sequenceNumber - lowestOutstanding >= pendingRequestsMax
       ? 'too many requests are pending'
-      : problemWithCommand(command, variant)
+      : problemWithCommand(command, setup)
   if (whyNot !== null) return ctx.refuse(ticket, whyNot)
-  const request = signRequest(variant.signer, ctx.self, { sequenceNumber, lowestOutstanding, command })
+  const request = signRequest(setup.signer, ctx.self, { sequenceNumber, lowestOutstanding, command })
   node.durable = { ...node.durable, sequenceNumber }
   node.pending.set(sequenceNumber, { ticket, request, replies: new Map() })
-  ctx.setTimer({ type: 'retransmission', sequenceNumber }, variant.options.retransmissionMs)
-  sendRequest(node, request, primaryOf(node, node.durable.view), variant, ctx)
+  ctx.setTimer({ type: 'retransmission', sequenceNumber }, setup.options.retransmissionMs)
+  sendRequest(node, request, primaryOf(node, node.durable.view), setup, ctx)
 }
 
 /** To all replicas: the primary may be faulty, or no longer the primary. */
-export function retransmit(
-  node: ReplicaNode,
-  sequenceNumber: number,
-  variant: ReplicaVariant,
-  ctx: ReplicaContext,
-): void {
-  ctx.setTimer({ type: 'retransmission', sequenceNumber }, variant.options.retransmissionMs)
+export function retransmit(node: ReplicaNode, sequenceNumber: number, setup: ReplicaSetup, ctx: ReplicaContext): void {
+  ctx.setTimer({ type: 'retransmission', sequenceNumber }, setup.options.retransmissionMs)
   const { request } = node.pending.get(sequenceNumber)!
-  for (const replica of node.replicas) sendRequest(node, request, replica, variant, ctx)
+  for (const replica of node.replicas) sendRequest(node, request, replica, setup, ctx)
 }
 
 function sendRequest(
   node: ReplicaNode,
   request: SignedRequest,
   to: PeerId,
-  variant: ReplicaVariant,
+  setup: ReplicaSetup,
   ctx: ReplicaContext,
 ): void {
-  if (to === ctx.self) handleRequest(node, request, ctx.self, variant, ctx)
+  if (to === ctx.self) handleRequest(node, request, ctx.self, setup, ctx)
   else ctx.send(to, { type: 'request', request })
 }
 
@@ -67,13 +62,13 @@ export function handleRequest(
   node: ReplicaNode,
   request: SignedRequest,
   from: PeerId,
-  variant: ReplicaVariant,
+  setup: ReplicaSetup,
   ctx: ReplicaContext,
 ): void {
-  if (!isValidRequest(request, variant)) return
-  const result = findResult(node, request, variant)
-  if (result !== null) return reply(node, request, result, variant, ctx)
-  awaitExecution(node, request, variant)
+  if (!isValidRequest(request, setup)) return
+  const result = findResult(node, request, setup)
+  if (result !== null) return reply(node, request, result, setup, ctx)
+  awaitExecution(node, request, setup)
   const primary = primaryOf(node, node.durable.view)
   if (from === request.client && primary !== ctx.self) ctx.send(primary, { type: 'request', request })
 }
@@ -82,21 +77,21 @@ export function handleRequest(
 export function executeNext(
   node: ReplicaNode,
   request: SignedRequest | null,
-  variant: ReplicaVariant,
+  setup: ReplicaSetup,
   ctx: ReplicaContext,
 ): void {
   const sequenceNumber = ++node.lastExecuted
   ctx.emit({ type: 'executed', sequenceNumber, request })
   if (request === null) return
-  reply(node, request, execute(node, request, variant), variant, ctx)
+  reply(node, request, execute(node, request, setup), setup, ctx)
   node.waiting.delete(requestKey(request))
-  dropSettledRequests(node, variant)
+  dropSettledRequests(node, setup)
 }
 
 const newClient: ClientRecord = { lowestOutstanding: 0, answers: [] }
 
-function execute(node: ReplicaNode, { client, ...command }: SignedRequest, variant: ReplicaVariant): CommandResult {
-  const { machine, decisions } = variant
+function execute(node: ReplicaNode, { client, ...command }: SignedRequest, setup: ReplicaSetup): CommandResult {
+  const { machine, decisions } = setup
   const record = node.clients.find(known => known.client === client)
   if (record === undefined && node.clients.length >= clientsMax)
     return { type: 'refused', reason: 'there are too many clients' }
@@ -116,11 +111,11 @@ function reply(
   node: ReplicaNode,
   { client, sequenceNumber }: SignedRequest,
   result: CommandResult,
-  variant: ReplicaVariant,
+  setup: ReplicaSetup,
   ctx: ReplicaContext,
 ): void {
   const message = { type: 'reply', view: node.durable.view, sequenceNumber, result } as const
-  if (client === ctx.self) handleReply(node, message, ctx.self, variant, ctx)
+  if (client === ctx.self) handleReply(node, message, ctx.self, setup, ctx)
   else ctx.send(client, message)
 }
 
@@ -128,7 +123,7 @@ export function handleReply(
   node: ReplicaNode,
   { view, sequenceNumber, result }: Extract<Message<ClientVocabulary>, { readonly type: 'reply' }>,
   from: PeerId,
-  { decisions }: ReplicaVariant,
+  { decisions }: ReplicaSetup,
   ctx: ReplicaContext,
 ): void {
   const pending = node.pending.get(sequenceNumber)

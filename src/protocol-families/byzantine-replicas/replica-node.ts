@@ -40,7 +40,7 @@ export interface PendingRequest {
 }
 
 /** What makes a cluster differ from others that run the same protocol. All handlers receive it. */
-export interface ReplicaVariant {
+export interface ReplicaSetup {
   readonly machine: ReplicatedStateMachine
   readonly options: ReplicaOptions
   readonly decisions: ReplicaDecisions

@@ -4,38 +4,38 @@ import { encodedLength } from '../../core/codec.ts'
 import { type WireValue, wireValue } from '../../core/wire-value.ts'
 import { commandError } from '../replicated-logs/command-error.ts'
 import type { CommandResult } from '../replicated-logs/exactly-once.ts'
-import type { ReplicaContext, ReplicaNode, ReplicaVariant } from './replica-node.ts'
+import type { ReplicaContext, ReplicaNode, ReplicaSetup } from './replica-node.ts'
 import { commandBytesMax, isGenuineRequest, type SignedRequest, waitingRequestsMax } from './signed-requests.ts'
 
 /** A client that signs two requests with one sequence number gets at most one of them executed. */
 export const requestKey = ({ client, sequenceNumber }: SignedRequest): string => `${sequenceNumber} ${client}`
 
-export const isValidRequest = (request: SignedRequest, variant: ReplicaVariant): boolean =>
-  variant.decisions.isRequestAccepted(isGenuineRequest(variant.signer, request)) &&
-  problemWithCommand(request.command, variant) === null
+export const isValidRequest = (request: SignedRequest, setup: ReplicaSetup): boolean =>
+  setup.decisions.isRequestAccepted(isGenuineRequest(setup.signer, request)) &&
+  problemWithCommand(request.command, setup) === null
 
 /** Replicas check the size too: with the large commands of a faulty client, no new view could be sent. */
-export const problemWithCommand = (command: WireValue, { machine }: ReplicaVariant): string | null =>
+export const problemWithCommand = (command: WireValue, { machine }: ReplicaSetup): string | null =>
   encodedLength(wireValue, command) > commandBytesMax ? 'the command is too large' : commandError(command, machine)
 
 /** If there is no room, its client will send it again. */
-export function awaitExecution(node: ReplicaNode, request: SignedRequest, variant: ReplicaVariant): void {
+export function awaitExecution(node: ReplicaNode, request: SignedRequest, setup: ReplicaSetup): void {
   const { waiting } = node
   const key = requestKey(request)
-  if (waiting.has(key) || waiting.size >= waitingRequestsMax || findResult(node, request, variant) !== null) return
+  if (waiting.has(key) || waiting.size >= waitingRequestsMax || findResult(node, request, setup) !== null) return
   waiting.set(key, request)
 }
 
 /** Others may have executed a request, or its client may have given it up. */
-export function dropSettledRequests(node: ReplicaNode, variant: ReplicaVariant): void {
-  for (const [key, request] of node.waiting) if (findResult(node, request, variant) !== null) node.waiting.delete(key)
+export function dropSettledRequests(node: ReplicaNode, setup: ReplicaSetup): void {
+  for (const [key, request] of node.waiting) if (findResult(node, request, setup) !== null) node.waiting.delete(key)
 }
 
 /** Null if the request was not executed yet. */
 export function findResult(
   { clients }: ReplicaNode,
   { client, sequenceNumber }: SignedRequest,
-  { decisions }: ReplicaVariant,
+  { decisions }: ReplicaSetup,
 ): CommandResult | null {
   const record = clients.find(known => known.client === client)
   if (record === undefined) return null
@@ -45,20 +45,20 @@ export function findResult(
 }
 
 /** In an active view: the timer runs for the oldest request, and starts again when that is executed. */
-export function watchOldestRequest(node: ReplicaNode, variant: ReplicaVariant, ctx: ReplicaContext): void {
-  if (node.timedRequest !== null && variant.decisions.keepsTimer(node.waiting.has(node.timedRequest))) return
+export function watchOldestRequest(node: ReplicaNode, setup: ReplicaSetup, ctx: ReplicaContext): void {
+  if (node.timedRequest !== null && setup.decisions.keepsTimer(node.waiting.has(node.timedRequest))) return
   const [oldest = null] = node.waiting.keys()
   if (node.timedRequest !== null) {
     node.failedViews = 0 // the primary works
     ctx.cancelTimer({ type: 'viewChange' })
   }
   node.timedRequest = oldest
-  if (oldest !== null) startViewChangeTimer(node, variant, ctx)
+  if (oldest !== null) startViewChangeTimer(node, setup, ctx)
 }
 
 export function startViewChangeTimer(
   { failedViews }: ReplicaNode,
-  { decisions, options }: ReplicaVariant,
+  { decisions, options }: ReplicaSetup,
   ctx: ReplicaContext,
 ): void {
   const timeoutMs = decisions.viewChangeTimeoutMs(options.viewChangeTimeoutMs, failedViews)

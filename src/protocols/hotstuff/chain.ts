@@ -12,7 +12,7 @@ import {
 } from '../../protocol-families/byzantine-replicas/signed-requests.ts'
 import { dropSettledRequests } from '../../protocol-families/byzantine-replicas/waiting-requests.ts'
 import { isLater } from './decision-functions.ts'
-import { type HotStuffContext, type HotStuffNode, type HotStuffVariant, idOf } from './node-state.ts'
+import { type HotStuffContext, type HotStuffNode, type HotStuffSetup, idOf } from './node-state.ts'
 import type { Block, Certificate, HotStuffMessage } from './schemas.ts'
 
 /** A larger state has no room in one message. */
@@ -27,7 +27,7 @@ export const digestOfState = (state: ReplicatedState): string => sha256Hex(encod
 export function isCertified(
   { replicas }: HotStuffNode,
   { block, endorsements }: Certificate,
-  { signer, decisions }: HotStuffVariant,
+  { signer, decisions }: HotStuffSetup,
 ): boolean {
   if (block.hash === '') return decisions.isGenesisAccepted(block)
   const needed = decisions.quorum(replicas.length)
@@ -45,7 +45,7 @@ export function chainTo(node: HotStuffNode, certificate: Certificate): readonly 
   return chain
 }
 
-function committedBy(node: HotStuffNode, certificate: Certificate, { decisions }: HotStuffVariant): Block | undefined {
+function committedBy(node: HotStuffNode, certificate: Certificate, { decisions }: HotStuffSetup): Block | undefined {
   return decisions.committedOf(...(chainTo(node, certificate).slice(-3) as [Block?, Block?, Block?]))
 }
 
@@ -53,9 +53,9 @@ function committedBy(node: HotStuffNode, certificate: Certificate, { decisions }
 export function executedBefore(
   node: HotStuffNode,
   parent: Certificate,
-  variant: HotStuffVariant,
+  setup: HotStuffSetup,
 ): Block['executed'] | null {
-  const committed = committedBy(node, parent, variant)
+  const committed = committedBy(node, parent, setup)
   if (committed === undefined) return blockOf(node, parent)?.executed ?? beforeAll
   const digest = node.digests.get(committed.height)
   return digest === undefined ? null : { height: committed.height, digest }
@@ -65,7 +65,7 @@ export function executedBefore(
 export function learnCertificate(
   node: HotStuffNode,
   certificate: Certificate,
-  variant: HotStuffVariant,
+  setup: HotStuffSetup,
   ctx: HotStuffContext,
 ): void {
   if (!isLater(certificate.block, node.durable.highest.block)) return
@@ -79,20 +79,20 @@ export function learnCertificate(
   node.durable = {
     ...node.durable,
     highest: certificate,
-    locked: variant.decisions.lockAfter(locked, block.justify.block),
+    locked: setup.decisions.lockAfter(locked, block.justify.block),
   }
   if (block.executed.height === node.lastExecuted && node.lastExecuted > snapshot.height) keepState(node)
-  discardBlocks(node, variant)
-  commit(node, variant, ctx)
+  discardBlocks(node, setup)
+  commit(node, setup, ctx)
 }
 
 /** Executes all blocks up to the one that the highest certificate commits. */
-export function commit(node: HotStuffNode, variant: HotStuffVariant, ctx: HotStuffContext): void {
-  const committed = committedBy(node, node.durable.highest, variant)
+export function commit(node: HotStuffNode, setup: HotStuffSetup, ctx: HotStuffContext): void {
+  const committed = committedBy(node, node.durable.highest, setup)
   if (committed === undefined) return
   for (const { height, request } of chainTo(node, { block: idOf(committed), endorsements: [] })) {
     if (height !== node.lastExecuted + 1) continue
-    executeNext(node, request, variant, ctx)
+    executeNext(node, request, setup, ctx)
     const isSame = request === null && node.digests.has(height - 1)
     node.digests.set(height, isSame ? node.digests.get(height - 1)! : digestOfState(stateOf(node)))
   }
@@ -107,7 +107,7 @@ function keepState(node: HotStuffNode): void {
   for (const known of [...node.digests.keys()]) if (known < height) node.digests.delete(known)
 }
 
-function discardBlocks(node: HotStuffNode, { decisions }: HotStuffVariant): void {
+function discardBlocks(node: HotStuffNode, { decisions }: HotStuffSetup): void {
   const { highest, snapshot } = node.durable
   const blocks = chainTo(node, highest).filter(({ height }) => decisions.isBlockKept(height, snapshot.height))
   node.durable = { ...node.durable, blocks }
@@ -125,20 +125,20 @@ export function sendChain(node: HotStuffNode, certificate: Certificate, to: Peer
 export function handleChain(
   node: HotStuffNode,
   { certificate, blocks, state }: HotStuffMessage<'chain'>,
-  variant: HotStuffVariant,
+  setup: HotStuffSetup,
   ctx: HotStuffContext,
 ): void {
-  if (!isLater(certificate.block, node.durable.highest.block) || !isCertified(node, certificate, variant)) return
+  if (!isLater(certificate.block, node.durable.highest.block) || !isCertified(node, certificate, setup)) return
   const isChain = blocks.every(
     (block, index) => idOf(block).hash === (blocks[index + 1]?.justify ?? certificate).block.hash,
   )
   const [first] = blocks
   if (!isChain || first === undefined) return
-  if (first.height > node.lastExecuted + 1 && !adoptState(node, blocks, state, variant, ctx)) return
+  if (first.height > node.lastExecuted + 1 && !adoptState(node, blocks, state, setup, ctx)) return
   // After a restart it executes the blocks again, so they must follow the state that it has saved.
   if (first.height > node.durable.snapshot.height + 1) keepState(node)
   node.durable = { ...node.durable, blocks }
-  learnCertificate(node, certificate, variant, ctx)
+  learnCertificate(node, certificate, setup, ctx)
 }
 
 /** Whether one of the blocks proves the state, and they follow it without a gap. After a gap it could never vote again. */
@@ -146,20 +146,20 @@ function adoptState(
   node: HotStuffNode,
   blocks: readonly Block[],
   state: ReplicatedState,
-  variant: HotStuffVariant,
+  setup: HotStuffSetup,
   ctx: HotStuffContext,
 ): boolean {
   const digest = digestOfState(state)
   const proven = blocks.findLast(
     ({ executed }) => executed.digest === digest && executed.height + 1 >= blocks[0]!.height,
   )
-  if (!variant.decisions.isStateAccepted(proven !== undefined)) return false
+  if (!setup.decisions.isStateAccepted(proven !== undefined)) return false
   const { height } = (proven ?? blocks.at(-1)!).executed
   Object.assign(node, { lastExecuted: height, machine: state.machine, clients: state.clients })
   node.digests.clear()
   node.digests.set(height, digest)
   keepState(node)
-  dropSettledRequests(node, variant)
+  dropSettledRequests(node, setup)
   ctx.emit({ type: 'restored', height })
   return true
 }

@@ -6,7 +6,7 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Context, Durable, Message } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { replicaOptions } from '../../protocol-families/byzantine-replicas/options.ts'
-import type { ReplicaNode, ReplicaVariant } from '../../protocol-families/byzantine-replicas/replica-node.ts'
+import type { ReplicaNode, ReplicaSetup } from '../../protocol-families/byzantine-replicas/replica-node.ts'
 import { requestContents, type Signer } from '../../protocol-families/byzantine-replicas/signed-requests.ts'
 import type { HotStuffDecisions } from './decision-functions.ts'
 import { type Block, type BlockId, block, blockId, type HotStuff, type HotStuffMessage } from './schemas.ts'
@@ -18,7 +18,7 @@ export const signedContents = { ...requestContents, vote: blockId } as const
 
 export type HotStuffContext = Context<HotStuff>
 
-export interface HotStuffVariant extends ReplicaVariant {
+export interface HotStuffSetup extends ReplicaSetup {
   readonly decisions: HotStuffDecisions
   readonly signer: Signer<typeof signedContents>
 }

@@ -5,23 +5,23 @@ import { primaryOf } from '../../protocol-families/byzantine-replicas/replica-no
 import { startViewChangeTimer } from '../../protocol-families/byzantine-replicas/waiting-requests.ts'
 import { sendChain } from './chain.ts'
 import { isLater } from './decision-functions.ts'
-import { type HotStuffContext, type HotStuffNode, type HotStuffVariant, sendToReplicas } from './node-state.ts'
+import { type HotStuffContext, type HotStuffNode, type HotStuffSetup, sendToReplicas } from './node-state.ts'
 import type { HotStuffMessage } from './schemas.ts'
 
 /** Votes in no view until a quorum wants this one. */
-export function leaveView(node: HotStuffNode, view: number, variant: HotStuffVariant, ctx: HotStuffContext): void {
+export function leaveView(node: HotStuffNode, view: number, setup: HotStuffSetup, ctx: HotStuffContext): void {
   node.durable = { ...node.durable, view, isViewActive: false }
   node.timedRequest = null
   node.failedViews++
   ctx.emit({ type: 'leftView', view })
-  askForView(node, variant, ctx)
+  askForView(node, setup, ctx)
 }
 
 /** Again and again, as messages may be lost. */
-export function askForView(node: HotStuffNode, variant: HotStuffVariant, ctx: HotStuffContext): void {
+export function askForView(node: HotStuffNode, setup: HotStuffSetup, ctx: HotStuffContext): void {
   node.newViews.set(ctx.self, node.durable.view)
   sendToReplicas(node, newViewOf(node), ctx)
-  startViewChangeTimer(node, variant, ctx)
+  startViewChangeTimer(node, setup, ctx)
 }
 
 const newViewOf = ({ durable: { view, highest } }: HotStuffNode): HotStuffMessage<'newView'> => ({
@@ -42,11 +42,11 @@ export function handleNewView(
 }
 
 /** Joins the others once f + 1 want a later view, since one of them is honest; and enters it once a quorum does. */
-export function followNewViews(node: HotStuffNode, variant: HotStuffVariant, ctx: HotStuffContext): void {
-  const joined = viewWantedBy(variant.decisions.othersNeededToJoin(node.replicas.length), node)
-  if (joined > node.durable.view) leaveView(node, joined, variant, ctx)
+export function followNewViews(node: HotStuffNode, setup: HotStuffSetup, ctx: HotStuffContext): void {
+  const joined = viewWantedBy(setup.decisions.othersNeededToJoin(node.replicas.length), node)
+  if (joined > node.durable.view) leaveView(node, joined, setup, ctx)
   const { view, isViewActive } = node.durable
-  const agreed = viewWantedBy(variant.decisions.quorum(node.replicas.length), node)
+  const agreed = viewWantedBy(setup.decisions.quorum(node.replicas.length), node)
   if (!isViewActive && agreed >= view) enterView(node, view, ctx)
 }
 

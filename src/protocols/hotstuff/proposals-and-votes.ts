@@ -10,11 +10,11 @@ import {
 } from '../../protocol-families/byzantine-replicas/waiting-requests.ts'
 import { blockOf, chainTo, executedBefore, learnCertificate } from './chain.ts'
 import { isLater } from './decision-functions.ts'
-import { type HotStuffContext, type HotStuffNode, type HotStuffVariant, idOf, sendToReplicas } from './node-state.ts'
+import { type HotStuffContext, type HotStuffNode, type HotStuffSetup, idOf, sendToReplicas } from './node-state.ts'
 import { type Block, blocksMax, type HotStuffMessage } from './schemas.ts'
 
 /** As leader, once there are votes for the last block. */
-export function propose(node: HotStuffNode, variant: HotStuffVariant, ctx: HotStuffContext): void {
+export function propose(node: HotStuffNode, setup: HotStuffSetup, ctx: HotStuffContext): void {
   const { view, highest, voted } = node.durable
   if (voted.view === view && isLater(voted, highest.block)) return // waits for votes
   const chain = chainTo(node, highest)
@@ -23,7 +23,7 @@ export function propose(node: HotStuffNode, variant: HotStuffVariant, ctx: HotSt
   const knownByAll = chain.at(-1)?.executed.height ?? 0
   const isFinished = chain.every(earlier => earlier.request === null || earlier.height <= knownByAll)
   if (request === null && isFinished) return
-  const executed = executedBefore(node, highest, variant)
+  const executed = executedBefore(node, highest, setup)
   if (executed === null) return
   const block = { view, height: highest.block.height + 1, justify: highest, request, executed }
   sendToReplicas(node, { type: 'proposal', block }, ctx)
@@ -31,32 +31,32 @@ export function propose(node: HotStuffNode, variant: HotStuffVariant, ctx: HotSt
 }
 
 /** For the latest proposal of the leader, at most once for each height. */
-export function vote(node: HotStuffNode, variant: HotStuffVariant, ctx: HotStuffContext): void {
+export function vote(node: HotStuffNode, setup: HotStuffSetup, ctx: HotStuffContext): void {
   const { view, voted, highest } = node.durable
   const leader = primaryOf(node, view)
   const block = node.proposals.get(leader)
   if (block?.view !== view || !isLater(block, highest.block)) return
   const id = idOf(block)
-  if (!variant.decisions.mayVote(id, voted) || !isAcceptable(node, block, variant)) return
+  if (!setup.decisions.mayVote(id, voted) || !isAcceptable(node, block, setup)) return
   const blocks = [...chainTo(node, highest), block]
   node.durable = { ...node.durable, voted: id, blocks }
-  if (block.request !== null) awaitExecution(node, block.request, variant)
-  const message = { type: 'vote', block: id, signature: variant.signer.sign(ctx.self, 'vote', id) } as const
-  for (const receiver of variant.decisions.receiversOfVotes(leader, node.replicas))
-    if (receiver === ctx.self) handleVote(node, message, ctx.self, variant, ctx)
+  if (block.request !== null) awaitExecution(node, block.request, setup)
+  const message = { type: 'vote', block: id, signature: setup.signer.sign(ctx.self, 'vote', id) } as const
+  for (const receiver of setup.decisions.receiversOfVotes(leader, node.replicas))
+    if (receiver === ctx.self) handleVote(node, message, ctx.self, setup, ctx)
     else ctx.send(receiver, message)
 }
 
-function isAcceptable(node: HotStuffNode, block: Block, variant: HotStuffVariant): boolean {
+function isAcceptable(node: HotStuffNode, block: Block, setup: HotStuffSetup): boolean {
   const { justify, request, height, executed } = block
   const isParentKnown = justify.block.hash === '' || blockOf(node, justify) !== undefined
   return (
     isParentKnown &&
     height === justify.block.height + 1 &&
     height - node.durable.snapshot.height < blocksMax &&
-    variant.decisions.isSafe(justify.block, node.durable.locked) &&
-    deepEqual(executed, executedBefore(node, justify, variant)) &&
-    (request === null || isValidRequest(request, variant))
+    setup.decisions.isSafe(justify.block, node.durable.locked) &&
+    deepEqual(executed, executedBefore(node, justify, setup)) &&
+    (request === null || isValidRequest(request, setup))
   )
 }
 
@@ -65,17 +65,17 @@ export function handleVote(
   node: HotStuffNode,
   message: HotStuffMessage<'vote'>,
   from: PeerId,
-  variant: HotStuffVariant,
+  setup: HotStuffSetup,
   ctx: HotStuffContext,
 ): void {
   const { block, signature } = message
   const { view, highest } = node.durable
   if (block.view !== view || primaryOf(node, view) !== ctx.self || !isLater(block, highest.block)) return
-  if (!variant.signer.verify(from, 'vote', block, signature)) return
+  if (!setup.signer.verify(from, 'vote', block, signature)) return
   node.votes.set(from, message)
   const equal = [...node.votes].filter(([, vote]) => deepEqual(vote.block, block))
-  if (equal.length < variant.decisions.quorum(node.replicas.length)) return
+  if (equal.length < setup.decisions.quorum(node.replicas.length)) return
   ctx.emit({ type: 'certified', view, height: block.height })
   const endorsements = equal.map(([by, vote]) => ({ by, signature: vote.signature }))
-  learnCertificate(node, { block, endorsements }, variant, ctx)
+  learnCertificate(node, { block, endorsements }, setup, ctx)
 }

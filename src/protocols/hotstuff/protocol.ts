@@ -22,7 +22,7 @@ import {
   type HotStuffContext,
   type HotStuffNode,
   type HotStuffOptions,
-  type HotStuffVariant,
+  type HotStuffSetup,
   options,
   signedContents,
 } from './node-state.ts'
@@ -36,7 +36,7 @@ export function hotStuff(
 ): Protocol<HotStuff, HotStuffNode> {
   const allOptions = { ...options.defaultOptions, ...given }
   const signer = signerFor(signatureSchemes[allOptions.signatureScheme], signedContents)
-  const variant: HotStuffVariant = { machine, options: allOptions, decisions, signer }
+  const setup: HotStuffSetup = { machine, options: allOptions, decisions, signer }
   const { onInput, amongReplicas } = inputHandlers<HotStuffNode, HotStuffContext>(advance, decisions)
 
   return {
@@ -51,17 +51,17 @@ export function hotStuff(
       const replicas = [...(allOptions.replicas ?? ctx.initialMembers)].sort(compareMembers)
       const node = createNode(replicas, durable, machine)
       if (durable === undefined) ctx.save(node.durable)
-      commit(node, variant, ctx)
-      if (!node.durable.isViewActive) askForView(node, variant, ctx)
+      commit(node, setup, ctx)
+      if (!node.durable.isViewActive) askForView(node, setup, ctx)
       return node
     },
 
     onMessage: {
       request: onInput((node, { request }, from, ctx) => {
-        if (node.replicas.includes(ctx.self)) handleRequest(node, request, from, variant, ctx)
+        if (node.replicas.includes(ctx.self)) handleRequest(node, request, from, setup, ctx)
       }),
       reply: onInput((node, message, from, ctx) => {
-        if (node.replicas.includes(from)) handleReply(node, message, from, variant, ctx)
+        if (node.replicas.includes(from)) handleReply(node, message, from, setup, ctx)
       }),
       proposal: amongReplicas((node, { block }, from, ctx) => {
         if (primaryOf(node, block.view) !== from || !learn(node, block.justify, ctx)) return
@@ -70,31 +70,31 @@ export function hotStuff(
         const { view, isViewActive } = node.durable
         if (block.view === view && !isViewActive) enterView(node, view, ctx)
       }),
-      vote: amongReplicas((node, message, from, ctx) => handleVote(node, message, from, variant, ctx)),
+      vote: amongReplicas((node, message, from, ctx) => handleVote(node, message, from, setup, ctx)),
       newView: amongReplicas((node, message, from, ctx) => {
         if (learn(node, message.highest, ctx)) handleNewView(node, message, from, ctx)
       }),
       getChain: amongReplicas((node, { certificate }, from, ctx) => sendChain(node, certificate, from, ctx)),
-      chain: amongReplicas((node, message, _from, ctx) => handleChain(node, message, variant, ctx)),
+      chain: amongReplicas((node, message, _from, ctx) => handleChain(node, message, setup, ctx)),
     },
 
     onTimer: {
-      retransmission: onInput((node, { sequenceNumber }, ctx) => retransmit(node, sequenceNumber, variant, ctx)),
+      retransmission: onInput((node, { sequenceNumber }, ctx) => retransmit(node, sequenceNumber, setup, ctx)),
       viewChange: onInput((node, _timer, ctx) => {
-        if (node.durable.isViewActive) leaveView(node, node.durable.view + 1, variant, ctx)
-        else askForView(node, variant, ctx)
+        if (node.durable.isViewActive) leaveView(node, node.durable.view + 1, setup, ctx)
+        else askForView(node, setup, ctx)
       }),
     },
 
     onRequest: {
-      execute: onInput((node, { command }, ticket, ctx) => makeRequest(node, command, ticket, variant, ctx)),
+      execute: onInput((node, { command }, ticket, ctx) => makeRequest(node, command, ticket, setup, ctx)),
     },
   }
 
   /** False if the certificate is a lie. */
   function learn(node: HotStuffNode, certificate: Certificate, ctx: HotStuffContext): boolean {
-    if (!isCertified(node, certificate, variant)) return false
-    learnCertificate(node, certificate, variant, ctx)
+    if (!isCertified(node, certificate, setup)) return false
+    learnCertificate(node, certificate, setup, ctx)
     return true
   }
 
@@ -102,12 +102,12 @@ export function hotStuff(
     if (!node.replicas.includes(ctx.self)) return
     const { highest } = node.durable
     if (highest.block.view > node.durable.view) enterView(node, highest.block.view, ctx) // a quorum votes there
-    followNewViews(node, variant, ctx)
+    followNewViews(node, setup, ctx)
     if (!node.durable.isViewActive) return
-    if (primaryOf(node, node.durable.view) === ctx.self) propose(node, variant, ctx)
-    vote(node, variant, ctx)
+    if (primaryOf(node, node.durable.view) === ctx.self) propose(node, setup, ctx)
+    vote(node, setup, ctx)
     if (node.durable.highest !== highest) return advance(node, ctx) // its own vote was the last one that it needed
-    watchOldestRequest(node, variant, ctx)
+    watchOldestRequest(node, setup, ctx)
   }
 }
 

@@ -27,7 +27,7 @@ import { handleCheckpoint, handleState, sendState, stabilizeCheckpoints } from '
 import { pbftDecisions as correctDecisions } from './server/decision-functions.ts'
 import { executeCommitted } from './server/execution.ts'
 import { handleNewView, startNewView } from './server/new-view.ts'
-import { lowWatermark, type PbftContext, type PbftNode, type PbftVariant } from './server/node-state.ts'
+import { lowWatermark, type PbftContext, type PbftNode, type PbftSetup } from './server/node-state.ts'
 import { options, type PbftOptions } from './server/options.ts'
 import { assignWaitingRequests } from './server/request-ordering.ts'
 import { handleStatus, onStatusTimer } from './server/retransmission.ts'
@@ -47,7 +47,7 @@ export function pbft(
 ): Protocol<Pbft, PbftNode> {
   const allOptions = { ...options.defaultOptions, ...given }
   const signer = createSigner(signatures ?? signatureSchemes[allOptions.signatureScheme])
-  const variant: PbftVariant = { machine, options: allOptions, decisions, signer }
+  const setup: PbftSetup = { machine, options: allOptions, decisions, signer }
   const { onInput, amongReplicas } = inputHandlers<PbftNode, PbftContext>(advance, decisions)
 
   return {
@@ -59,55 +59,55 @@ export function pbft(
       const replicas = [...(allOptions.replicas ?? ctx.initialMembers)].sort(compareMembers)
       const node = createNode(replicas, durable, machine)
       if (durable === undefined) ctx.save(node.durable)
-      repeatVotes(node, variant, ctx)
+      repeatVotes(node, setup, ctx)
       advance(node, ctx)
       return node
     },
 
     onMessage: {
       request: onInput((node, { request }, from, ctx) => {
-        if (node.replicas.includes(ctx.self)) handleRequest(node, request, from, variant, ctx)
+        if (node.replicas.includes(ctx.self)) handleRequest(node, request, from, setup, ctx)
       }),
       reply: onInput((node, message, from, ctx) => {
-        if (node.replicas.includes(from)) handleReply(node, message, from, variant, ctx)
+        if (node.replicas.includes(from)) handleReply(node, message, from, setup, ctx)
       }),
-      prePrepare: amongReplicas((node, message, _from, ctx) => handlePrePrepare(node, message, variant, ctx)),
-      prepare: amongReplicas((node, message, from) => handlePrepare(node, message, from, variant)),
-      commit: amongReplicas((node, { proposal }, from) => handleCommit(node, proposal, from, variant)),
-      checkpoint: amongReplicas((node, message, from) => handleCheckpoint(node, message, from, variant)),
-      viewChange: amongReplicas((node, message, from, ctx) => handleViewChange(node, message, from, variant, ctx)),
-      newView: amongReplicas((node, message, _from, ctx) => handleNewView(node, message, variant, ctx)),
-      status: amongReplicas((node, message, from, ctx) => handleStatus(node, message, from, variant, ctx)),
-      state: amongReplicas((node, message, from, ctx) => handleState(node, message, from, variant, ctx)),
+      prePrepare: amongReplicas((node, message, _from, ctx) => handlePrePrepare(node, message, setup, ctx)),
+      prepare: amongReplicas((node, message, from) => handlePrepare(node, message, from, setup)),
+      commit: amongReplicas((node, { proposal }, from) => handleCommit(node, proposal, from, setup)),
+      checkpoint: amongReplicas((node, message, from) => handleCheckpoint(node, message, from, setup)),
+      viewChange: amongReplicas((node, message, from, ctx) => handleViewChange(node, message, from, setup, ctx)),
+      newView: amongReplicas((node, message, _from, ctx) => handleNewView(node, message, setup, ctx)),
+      status: amongReplicas((node, message, from, ctx) => handleStatus(node, message, from, setup, ctx)),
+      state: amongReplicas((node, message, from, ctx) => handleState(node, message, from, setup, ctx)),
       getState: amongReplicas((node, { sequenceNumber, offset }, from, ctx) => {
         // If there is a later state by now, it begins again with that. Otherwise a slow receiver would not catch up.
-        sendState(node, from, sequenceNumber === lowWatermark(node) ? offset : 0, variant, ctx)
+        sendState(node, from, sequenceNumber === lowWatermark(node) ? offset : 0, setup, ctx)
       }),
     },
 
     onTimer: {
-      retransmission: onInput((node, { sequenceNumber }, ctx) => retransmit(node, sequenceNumber, variant, ctx)),
-      viewChange: onInput((node, _timer, ctx) => leaveView(node, node.durable.view + 1, variant, ctx)),
-      status: onInput((node, _timer, ctx) => onStatusTimer(node, variant, ctx)),
+      retransmission: onInput((node, { sequenceNumber }, ctx) => retransmit(node, sequenceNumber, setup, ctx)),
+      viewChange: onInput((node, _timer, ctx) => leaveView(node, node.durable.view + 1, setup, ctx)),
+      status: onInput((node, _timer, ctx) => onStatusTimer(node, setup, ctx)),
     },
 
     onRequest: {
-      execute: onInput((node, { command }, ticket, ctx) => makeRequest(node, command, ticket, variant, ctx)),
+      execute: onInput((node, { command }, ticket, ctx) => makeRequest(node, command, ticket, setup, ctx)),
     },
   }
 
   function advance(node: PbftNode, ctx: PbftContext): void {
     if (!node.replicas.includes(ctx.self)) return
-    followViewChanges(node, variant, ctx)
+    followViewChanges(node, setup, ctx)
     const isPrimary = primaryOf(node, node.durable.view) === ctx.self
-    if (!node.durable.isViewActive && isPrimary) startNewView(node, variant, ctx)
+    if (!node.durable.isViewActive && isPrimary) startNewView(node, setup, ctx)
     if (node.durable.isViewActive) {
-      if (isPrimary) assignWaitingRequests(node, variant, ctx)
-      commitToPrepared(node, variant, ctx)
-      executeCommitted(node, variant, ctx)
+      if (isPrimary) assignWaitingRequests(node, setup, ctx)
+      commitToPrepared(node, setup, ctx)
+      executeCommitted(node, setup, ctx)
     }
-    if (stabilizeCheckpoints(node, variant, ctx)) return advance(node, ctx) // there is room for more requests
-    watchProgress(node, variant, ctx)
+    if (stabilizeCheckpoints(node, setup, ctx)) return advance(node, ctx) // there is room for more requests
+    watchProgress(node, setup, ctx)
   }
 }
 
@@ -153,12 +153,12 @@ function createNode(
 }
 
 /** After a restart, a replica still stands by the votes that it has sent. */
-function repeatVotes(node: PbftNode, variant: PbftVariant, ctx: PbftContext): void {
+function repeatVotes(node: PbftNode, setup: PbftSetup, ctx: PbftContext): void {
   const { view, log } = node.durable
   for (const { sequenceNumber, accepted, prepared } of log) {
     if (accepted?.proposal.view !== view) continue
     const { prepares, commits } = votesAt(node, sequenceNumber)
-    if (primaryOf(node, view) !== ctx.self) prepares.set(ctx.self, ownPrepare(accepted.proposal, variant, ctx))
+    if (primaryOf(node, view) !== ctx.self) prepares.set(ctx.self, ownPrepare(accepted.proposal, setup, ctx))
     if (prepared?.certificate.proposal.view === view) commits.set(ctx.self, accepted.proposal)
   }
 }

@@ -95,7 +95,7 @@ export const displayNames: DisplayNames = {
     'entradas por mensagem, no máximo',
   ],
   appendBytesMax: ['bytes per message, at most', 'bytes por mensaje, como máximo', 'bytes por mensagem, no máximo'],
-  commandBytesMax: ['bytes per command, at most', 'bytes por comando, como máximo', 'bytes por comando, no máximo'],
+  entryBytesMax: ['bytes per entry, at most', 'bytes por entrada, como máximo', 'bytes por entrada, no máximo'],
   entriesInFlightMax: [
     'entries in flight, at most',
     'entradas en tránsito, como máximo',
@@ -206,6 +206,11 @@ export const displayNames: DisplayNames = {
   roundEndIndex: ['up to entry', 'hasta la entrada', 'até a entrada'],
   isRoundLate: ['is late', 'va con retraso', 'está atrasada'],
   lateRounds: ['late rounds', 'rondas con retraso', 'rodadas atrasadas'],
+  answeredHeartbeatRound: [
+    'last heartbeat that all answered',
+    'último latido que todos respondieron',
+    'último heartbeat que todos responderam',
+  ],
   silentTimeouts: ['timeouts without an answer', 'esperas sin respuesta', 'esperas sem resposta'],
   // What a mutant breaks
   'ruleGroup.elections': ['Elections', 'Elecciones', 'Eleições'],

@@ -1,7 +1,7 @@
 // Mutants of Raft: each replaces one decision with a faulty one.
 
 import { encode } from '../../core/codec.ts'
-import { committedIndex } from '../../core/quorum.ts'
+import { quorumValue } from '../../core/quorum.ts'
 import type { Mutant } from '../../lab/define-lab.ts'
 import type { RaftLabOptions } from './initial-logs.ts'
 import { raftSnapshot } from './schemas.ts'
@@ -86,7 +86,7 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     description: 'In a joint configuration, a leader counts only the majority of the new configuration.',
     breaks: 'R8',
     demonstration: { scenario: 'abandoned-change', seed: 2 },
-    decisions: { quorumMatchIndex: ({ incoming }, acknowledgedBy) => committedIndex(incoming, acknowledgedBy) },
+    decisions: { quorumMatchIndex: ({ incoming }, acknowledgedBy) => quorumValue(incoming, acknowledgedBy) },
   },
   {
     name: 'truncatesOnEveryAppend',
@@ -163,7 +163,7 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     breaks: 'R31',
     demonstration: { scenario: 'leases' },
     options: { readMode: 'lease', checkQuorum: true },
-    decisions: { endsLease: () => false },
+    decisions: { mayUseLease: ({ noOpIndex }, commitIndex) => commitIndex >= noOpIndex },
   },
   {
     name: 'repeatsRetriedCommands',
@@ -184,7 +184,7 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     description: 'A leader starts a membership change while another one is in progress.',
     breaks: 'R15',
     demonstration: { scenario: 'busy', seed: 5 },
-    decisions: { canChangeMembership: () => true },
+    decisions: { isMembershipChanging: () => false },
   },
   {
     name: 'skipsJointConfiguration',

@@ -10,7 +10,6 @@ import { handleAppendEntries } from './server/append-entries-handler.ts'
 import { sendMissingEntries } from './server/append-entries-sending.ts'
 import { raftDecisions as correctDecisions, type RaftDecisions } from './server/decision-functions.ts'
 import { firstDurableState } from './server/durable-state.ts'
-import type { RaftVariant } from './server/handler-dependencies.ts'
 import { acceptFollowerReply, broadcastHeartbeat } from './server/heartbeat-rounds.ts'
 import {
   handlePreVote,
@@ -41,14 +40,15 @@ import {
   newFollower,
   resetElectionTimer,
 } from './server/role-transitions.ts'
+import type { RaftSetup } from './server/setup.ts'
 import { handleInstallSnapshot } from './server/snapshot-receiving.ts'
 import { handleInstallSnapshotReply } from './server/snapshot-sending.ts'
 
 export function raft(
-  { machine, ...given }: Partial<RaftOptions> & Pick<RaftVariant, 'machine'>,
+  { machine, ...given }: Partial<RaftOptions> & Pick<RaftSetup, 'machine'>,
   decisions: RaftDecisions = correctDecisions,
 ): Protocol<Raft, RaftNode> {
-  const variant: RaftVariant = { machine, options: { ...options.defaultOptions, ...given }, decisions }
+  const setup: RaftSetup = { machine, options: { ...options.defaultOptions, ...given }, decisions }
 
   return {
     name: 'raft',
@@ -57,83 +57,83 @@ export function raft(
     start(ctx, durable) {
       const remembered =
         durable === undefined
-          ? firstDurableState(ctx, variant.options.initialVoters, machine)
+          ? firstDurableState(ctx, setup.options.initialVoters, machine)
           : decisions.restoreDurableState(durable)
       const node = createNode(remembered, durable !== undefined)
-      resetElectionTimer(node, variant, ctx)
+      resetElectionTimer(node, setup, ctx)
       return node
     },
 
     onMessage: {
-      requestPreVote: (node, request, from, ctx) => handleRequestPreVote(node, request, from, variant, ctx),
-      preVote: (node, vote, from, ctx) => handlePreVote(node, vote, from, variant, ctx),
-      requestVote: (node, request, from, ctx) => handleRequestVote(node, request, from, variant, ctx),
-      vote: (node, vote, from, ctx) => handleVote(node, vote, from, variant, ctx),
-      appendEntries: (node, message, from, ctx) => handleAppendEntries(node, message, from, variant, ctx),
+      requestPreVote: (node, request, from, ctx) => handleRequestPreVote(node, request, from, setup, ctx),
+      preVote: (node, vote, from, ctx) => handlePreVote(node, vote, from, setup, ctx),
+      requestVote: (node, request, from, ctx) => handleRequestVote(node, request, from, setup, ctx),
+      vote: (node, vote, from, ctx) => handleVote(node, vote, from, setup, ctx),
+      appendEntries: (node, message, from, ctx) => handleAppendEntries(node, message, from, setup, ctx),
 
       appendEntriesAccepted(node, reply, from, ctx) {
-        const heard = acceptFollowerReply(node, reply, from, variant, ctx)
+        const heard = acceptFollowerReply(node, reply, from, setup, ctx)
         if (heard === null) return
-        handleAcknowledgement(node, heard.role, heard.progress, reply.matchIndex, variant, ctx)
+        handleAcknowledgement(node, heard.role, heard.progress, reply.matchIndex, setup, ctx)
         continueReplication(node, from, ctx)
       },
 
       appendEntriesRejected(node, reply, from, ctx) {
-        const heard = acceptFollowerReply(node, reply, from, variant, ctx)
+        const heard = acceptFollowerReply(node, reply, from, setup, ctx)
         if (heard === null) return
         handleRejection(node, heard.progress, reply)
         continueReplication(node, from, ctx)
       },
 
-      installSnapshot: (node, chunk, from, ctx) => handleInstallSnapshot(node, chunk, from, variant, ctx),
+      installSnapshot: (node, chunk, from, ctx) => handleInstallSnapshot(node, chunk, from, setup, ctx),
 
       installSnapshotReply(node, reply, from, ctx) {
-        const heard = acceptFollowerReply(node, reply, from, variant, ctx)
+        const heard = acceptFollowerReply(node, reply, from, setup, ctx)
         if (heard === null) return
         handleInstallSnapshotReply(heard.progress, reply)
         continueReplication(node, from, ctx)
       },
 
-      timeoutNow: (node, { term }, from, ctx) => handleTimeoutNow(node, term, from, variant, ctx),
-      requestReadIndex: (node, { requestId }, from, ctx) => handleRequestReadIndex(node, requestId, from, variant, ctx),
-      readIndex: (node, answer, _from, ctx) => handleReadIndex(node, answer, variant, ctx),
+      timeoutNow: (node, { term }, from, ctx) => handleTimeoutNow(node, term, from, setup, ctx),
+      requestReadIndex: (node, { requestId }, from, ctx) => handleRequestReadIndex(node, requestId, from, setup, ctx),
+      readIndex: (node, answer, _from, ctx) => handleReadIndex(node, answer, setup, ctx),
     },
 
     onTimer: {
-      minElectionTimeout: (node, _timer, ctx) => onMinElectionTimeout(node, variant, ctx),
-      electionTimeout: (node, _timer, ctx) => onElectionTimeout(node, variant, ctx),
+      minElectionTimeout: (node, _timer, ctx) => onMinElectionTimeout(node, setup, ctx),
+      electionTimeout: (node, _timer, ctx) => onElectionTimeout(node, setup, ctx),
 
       heartbeat(node, _timer, ctx) {
         if (node.role.type !== 'leader') return // stepped down since the timer was set
-        ctx.setTimer(heartbeatTimer, variant.options.heartbeatIntervalMs)
+        ctx.setTimer(heartbeatTimer, setup.options.heartbeatIntervalMs)
         detectLostAppends(node.role)
-        broadcastHeartbeat(node, node.role, variant, ctx)
+        broadcastHeartbeat(node, node.role, setup, ctx)
       },
 
       checkQuorum(node, _timer, ctx) {
         const { role } = node
         if (role.type !== 'leader') return // stepped down since the timer was set
         // There may be a new leader already (thesis §6.2).
-        if (!decisions.isQuorumActive(role)) return becomeFollower(node, node.term, null, variant, ctx)
+        if (!decisions.isQuorumActive(role)) return becomeFollower(node, node.term, null, setup, ctx)
         role.checkedRound = role.confirmedRound
-        ctx.setTimer(checkQuorumTimer, variant.options.electionTimeoutMs[1])
+        ctx.setTimer(checkQuorumTimer, setup.options.electionTimeoutMs[1])
       },
 
       transferTimeout: (node, _timer, ctx) => abortTransfer(node, ctx),
-      catchUpTimeout: (node, _timer, ctx) => onCatchUpTimeout(node, variant, ctx),
+      catchUpTimeout: (node, _timer, ctx) => onCatchUpTimeout(node, setup, ctx),
       readTimeout: (node, { requestId }, ctx) => onReadTimeout(node, requestId, ctx),
     },
 
     onRequest: {
-      openSession: (node, _ask, ticket, ctx) => propose(node, { type: 'openSession' }, ticket, variant, ctx),
+      openSession: (node, _ask, ticket, ctx) => propose(node, { type: 'openSession' }, ticket, setup, ctx),
 
       propose: (node, { session, sequenceNumber, lowestOutstanding, command }, ticket, ctx) =>
-        propose(node, { type: 'command', session, sequenceNumber, lowestOutstanding, command }, ticket, variant, ctx),
+        propose(node, { type: 'command', session, sequenceNumber, lowestOutstanding, command }, ticket, setup, ctx),
 
       read(node, { query }, ticket, ctx) {
-        const whyNot = commandError(query, variant.machine)
+        const whyNot = commandError(query, setup.machine)
         if (whyNot !== null) return ctx.refuse(ticket, whyNot)
-        handleRead(node, query, ticket, variant, ctx)
+        handleRead(node, query, ticket, setup, ctx)
       },
 
       getLeader({ role }, _ask, ticket, ctx) {
@@ -142,12 +142,12 @@ export function raft(
 
       reconfigure(node, ask, ticket, ctx) {
         if (node.role.type !== 'leader') return ctx.refuse(ticket, failureReasons.notLeader)
-        startMembershipChange(node, node.role, targetConfigurationOf(ask), ticket, variant, ctx)
+        startMembershipChange(node, node.role, targetConfigurationOf(ask), ticket, setup, ctx)
       },
 
       transferLeadership(node, { to }, ticket, ctx) {
         if (node.role.type !== 'leader') return ctx.refuse(ticket, failureReasons.notLeader)
-        startTransfer(node, node.role, to, ticket, variant, ctx)
+        startTransfer(node, node.role, to, ticket, setup, ctx)
       },
     },
   }
@@ -174,8 +174,8 @@ export function raft(
     const { role } = node
     if (role.type !== 'leader') return // committing its own removal made the leader step down
     const progress = role.followers.get(from)
-    if (progress !== undefined) sendMissingEntries(node, role, progress, variant, ctx)
-    if (role.membershipChange !== null) advanceCatchUp(node, role, variant, ctx)
-    if (role.leadershipTransfer !== null) maybeSendTimeoutNow(node, role, variant, ctx)
+    if (progress !== undefined) sendMissingEntries(node, role, progress, setup, ctx)
+    if (role.membershipChange !== null) advanceCatchUp(node, role, setup, ctx)
+    if (role.leadershipTransfer !== null) maybeSendTimeoutNow(node, role, setup, ctx)
   }
 }

@@ -17,7 +17,7 @@ import {
   type ZabContext,
   type ZabNode,
   type ZabOptions,
-  type ZabVariant,
+  type ZabSetup,
 } from './server/node-state.ts'
 
 /** The oldest is abandoned for another one. */
@@ -31,7 +31,7 @@ const emptyDisk = {
 }
 
 export function zab(given: Partial<ZabOptions> = {}, decisions: ZabDecisions = zabDecisions): Protocol<Zab, ZabNode> {
-  const variant: ZabVariant = { options: { ...options.defaultOptions, ...given }, decisions }
+  const setup: ZabSetup = { options: { ...options.defaultOptions, ...given }, decisions }
 
   return {
     name: 'zab',
@@ -44,40 +44,40 @@ export function zab(given: Partial<ZabOptions> = {}, decisions: ZabDecisions = z
       const node: ZabNode = {
         ...{ members: ctx.initialMembers, durable, round: 0 },
         ...{ commitIndex: index, machine, clients: new Map(clients), waiting: [] },
-        role: newElection(durable, variant, ctx),
+        role: newElection(durable, setup, ctx),
       }
-      lookForLeader(node, variant, ctx)
+      lookForLeader(node, setup, ctx)
       return node
     },
 
     onMessage: {
-      ...electionHandlers(variant),
-      ...followerHandlers(variant),
-      ...leaderHandlers(variant),
-      forward: (node, { content }, _from, ctx) => propose(node, content, variant, ctx),
+      ...electionHandlers(setup),
+      ...followerHandlers(setup),
+      ...leaderHandlers(setup),
+      forward: (node, { content }, _from, ctx) => propose(node, content, setup, ctx),
     },
 
     onTimer: {
       sendVote(node, _timer, ctx) {
         const { role } = node
         if (role.type !== 'looking') return // it has found a leader since
-        sendVote(node, role, variant, ctx)
-        countVotes(node, role, variant, ctx)
+        sendVote(node, role, setup, ctx)
+        countVotes(node, role, setup, ctx)
       },
 
       finalizeVote(node, _timer, ctx) {
         const { role } = node
         if (role.type !== 'looking') return
-        if (role.vote.leader === ctx.self) lead(node, variant, ctx)
-        else ctx.setTimer({ type: 'leaderTimeout' }, variant.options.leaderTimeoutMs) // it should hear from it soon
+        if (role.vote.leader === ctx.self) lead(node, setup, ctx)
+        else ctx.setTimer({ type: 'leaderTimeout' }, setup.options.leaderTimeoutMs) // it should hear from it soon
       },
 
       leaderTimeout(node, _timer, ctx) {
-        if (node.role.type !== 'leader') lookForLeader(node, variant, ctx)
+        if (node.role.type !== 'leader') lookForLeader(node, setup, ctx)
       },
 
-      heartbeat: (node, _timer, ctx) => onHeartbeat(node, variant, ctx),
-      quorumCheck: (node, _timer, ctx) => onQuorumCheck(node, variant, ctx),
+      heartbeat: (node, _timer, ctx) => onHeartbeat(node, setup, ctx),
+      quorumCheck: (node, _timer, ctx) => onQuorumCheck(node, setup, ctx),
     },
 
     onRequest: {
@@ -103,7 +103,7 @@ export function zab(given: Partial<ZabOptions> = {}, decisions: ZabDecisions = z
     const { role, waiting } = node
     if (waiting.length === waitingMax) ctx.abandon(waiting.shift()!.ticket, 'too many are waiting')
     waiting.push(request)
-    if (role.type === 'leader') propose(node, request.content, variant, ctx)
+    if (role.type === 'leader') propose(node, request.content, setup, ctx)
     else if (role.type === 'follower' && role.phase === 'broadcast')
       ctx.send(role.leader, { type: 'forward', content: request.content })
   }

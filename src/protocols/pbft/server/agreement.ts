@@ -9,7 +9,7 @@ import {
   lowWatermark,
   type PbftContext,
   type PbftNode,
-  type PbftVariant,
+  type PbftSetup,
   type SlotVotes,
   sendToReplicas,
   slotAt,
@@ -20,62 +20,57 @@ import { proposalOf } from './signatures.ts'
 export function handlePrePrepare(
   node: PbftNode,
   message: PbftMessage<'prePrepare'>,
-  variant: PbftVariant,
+  setup: PbftSetup,
   ctx: PbftContext,
 ): void {
   const { view, sequenceNumber, request, signature } = message
   const assignment = { sequenceNumber, request, signature }
   const primary = primaryOf(node, view)
-  if (!isExpected(node, message, variant) || primary === ctx.self) return
+  if (!isExpected(node, message, setup) || primary === ctx.self) return
   if (view > node.durable.view || !node.durable.isViewActive) {
     votesAt(node, sequenceNumber).early = message
     return
   }
   const earlier = slotAt(node, sequenceNumber)?.accepted?.proposal
-  if (!variant.decisions.mayAccept(earlier, view)) return // repeated, or a lie
+  if (!setup.decisions.mayAccept(earlier, view)) return // repeated, or a lie
   const proposal = proposalOf(view, assignment)
-  if (!variant.decisions.fitsViewStart(proposal, node.durable.viewStart)) return // a lie
-  if (!variant.signer.verify(primary, 'proposal', proposal, signature)) return
-  if (request !== null && !isValidRequest(request, variant)) return
-  acceptProposal(node, assignment, variant, ctx)
+  if (!setup.decisions.fitsViewStart(proposal, node.durable.viewStart)) return // a lie
+  if (!setup.signer.verify(primary, 'proposal', proposal, signature)) return
+  if (request !== null && !isValidRequest(request, setup)) return
+  acceptProposal(node, assignment, setup, ctx)
 }
 
 /** Votes for the request with this number in the current view. The primary has voted by its pre-prepare. */
 export function acceptProposal(
   node: PbftNode,
   { sequenceNumber, request, signature }: Assignment,
-  variant: PbftVariant,
+  setup: PbftSetup,
   ctx: PbftContext,
 ): void {
   const proposal = proposalOf(node.durable.view, { sequenceNumber, request })
   updateSlot(node, sequenceNumber, { accepted: { proposal, request, signature } })
-  if (request !== null) awaitExecution(node, request, variant)
+  if (request !== null) awaitExecution(node, request, setup)
   if (primaryOf(node, proposal.view) === ctx.self) return
-  const message = ownPrepare(proposal, variant, ctx)
+  const message = ownPrepare(proposal, setup, ctx)
   votesAt(node, sequenceNumber).prepares.set(ctx.self, message)
   sendToReplicas(node, message, ctx)
 }
 
 export const ownPrepare = (
   proposal: ProposalId,
-  { signer }: PbftVariant,
+  { signer }: PbftSetup,
   { self }: PbftContext,
 ): PbftMessage<'prepare'> => ({ type: 'prepare', proposal, signature: signer.sign(self, 'proposal', proposal) })
 
-export function handlePrepare(
-  node: PbftNode,
-  message: PbftMessage<'prepare'>,
-  from: PeerId,
-  variant: PbftVariant,
-): void {
+export function handlePrepare(node: PbftNode, message: PbftMessage<'prepare'>, from: PeerId, setup: PbftSetup): void {
   const { proposal, signature } = message
-  if (!isExpected(node, proposal, variant) || !variant.signer.verify(from, 'proposal', proposal, signature)) return
+  if (!isExpected(node, proposal, setup) || !setup.signer.verify(from, 'proposal', proposal, signature)) return
   const { prepares } = votesAt(node, proposal.sequenceNumber)
   if ((prepares.get(from)?.proposal.view ?? 0) <= proposal.view) prepares.set(from, message)
 }
 
-export function handleCommit(node: PbftNode, proposal: ProposalId, from: PeerId, variant: PbftVariant): void {
-  if (!isExpected(node, proposal, variant)) return
+export function handleCommit(node: PbftNode, proposal: ProposalId, from: PeerId, setup: PbftSetup): void {
+  if (!isExpected(node, proposal, setup)) return
   const { commits } = votesAt(node, proposal.sequenceNumber)
   if ((commits.get(from)?.view ?? 0) <= proposal.view) commits.set(from, proposal)
 }
@@ -84,10 +79,10 @@ export function handleCommit(node: PbftNode, proposal: ProposalId, from: PeerId,
 function isExpected(
   node: PbftNode,
   { view, sequenceNumber }: Pick<ProposalId, 'view' | 'sequenceNumber'>,
-  variant: PbftVariant,
+  setup: PbftSetup,
 ): boolean {
   if (view < node.durable.view || sequenceNumber <= lowWatermark(node)) return false
-  const isKept = isInLog(node, sequenceNumber, variant)
+  const isKept = isInLog(node, sequenceNumber, setup)
   if (!isKept || view > node.durable.view) node.isBehind = true
   return isKept
 }
@@ -101,7 +96,7 @@ export function votesAt({ votes }: PbftNode, sequenceNumber: number): SlotVotes 
 }
 
 /** Commits to each request that a quorum has prepared. */
-export function commitToPrepared(node: PbftNode, { decisions }: PbftVariant, ctx: PbftContext): void {
+export function commitToPrepared(node: PbftNode, { decisions }: PbftSetup, ctx: PbftContext): void {
   const { view, log } = node.durable
   const primary = primaryOf(node, view)
   const needed = decisions.quorum(node.replicas.length)
@@ -121,7 +116,7 @@ export function commitToPrepared(node: PbftNode, { decisions }: PbftVariant, ctx
 }
 
 /** Whether this replica has prepared a request in the current view, and a quorum has committed to it. */
-export function isCommitted(node: PbftNode, sequenceNumber: number, { decisions }: PbftVariant): boolean {
+export function isCommitted(node: PbftNode, sequenceNumber: number, { decisions }: PbftSetup): boolean {
   const certificate = slotAt(node, sequenceNumber)?.prepared?.certificate
   if (certificate?.proposal.view !== node.durable.view) return false
   const commits = [...(node.votes.get(sequenceNumber)?.commits.values() ?? [])]

@@ -21,13 +21,13 @@ import {
   lowWatermark,
   type PbftContext,
   type PbftNode,
-  type PbftVariant,
+  type PbftSetup,
   sendToReplicas,
 } from './node-state.ts'
 
 const stateBytesMax = wireValueBytesMax + clientsMax * (answerBytesPerClientMax + 256)
 
-export function takeCheckpoint(node: PbftNode, { signer }: PbftVariant, ctx: PbftContext): void {
+export function takeCheckpoint(node: PbftNode, { signer }: PbftSetup, ctx: PbftContext): void {
   const { lastExecuted: sequenceNumber, machine, clients } = node
   checkSnapshotLimits(machine)
   const state = { machine, clients }
@@ -48,14 +48,14 @@ export function handleCheckpoint(
   node: PbftNode,
   message: PbftMessage<'checkpoint'>,
   from: PeerId,
-  variant: PbftVariant,
+  setup: PbftSetup,
 ): void {
   const { checkpoint, signature } = message
   const { sequenceNumber } = checkpoint
   if (sequenceNumber <= lowWatermark(node)) return // it is stable already
   if (sequenceNumber > node.lastExecuted) node.isBehind = true
-  const isPossible = isInLog(node, sequenceNumber, variant) && sequenceNumber % variant.options.checkpointInterval === 0
-  if (!isPossible || !variant.signer.verify(from, 'checkpoint', checkpoint, signature)) return
+  const isPossible = isInLog(node, sequenceNumber, setup) && sequenceNumber % setup.options.checkpointInterval === 0
+  if (!isPossible || !setup.signer.verify(from, 'checkpoint', checkpoint, signature)) return
   checkpointAt(node, sequenceNumber).votes.set(from, message)
 }
 
@@ -68,7 +68,7 @@ function checkpointAt({ checkpoints }: PbftNode, sequenceNumber: number): Checkp
 }
 
 /** A checkpoint is stable once a quorum has signed its digest. Returns whether there is a new one. */
-export function stabilizeCheckpoints(node: PbftNode, { decisions }: PbftVariant, ctx: PbftContext): boolean {
+export function stabilizeCheckpoints(node: PbftNode, { decisions }: PbftSetup, ctx: PbftContext): boolean {
   const before = lowWatermark(node)
   for (const [sequenceNumber, { own, votes }] of [...node.checkpoints]) {
     if (own === null || sequenceNumber <= lowWatermark(node)) continue
@@ -97,7 +97,7 @@ export function sendState(
   { durable }: PbftNode,
   to: PeerId,
   offset: number,
-  { options }: PbftVariant,
+  { options }: PbftSetup,
   ctx: PbftContext,
 ): void {
   const { stable, state } = durable
@@ -110,11 +110,11 @@ export function handleState(
   node: PbftNode,
   { stable, offset, bytes, isLast }: PbftMessage<'state'>,
   from: PeerId,
-  variant: PbftVariant,
+  setup: PbftSetup,
   ctx: PbftContext,
 ): void {
   const { sequenceNumber, digest } = stable.checkpoint
-  if (!isStable(node, stable, variant)) return
+  if (!isStable(node, stable, setup)) return
   adoptStableCheckpoint(node, stable)
   if (sequenceNumber <= node.lastExecuted) return
   const incoming = offset === 0 ? { sequenceNumber, bytes: new Uint8Array() } : node.incomingStates.get(from)
@@ -125,14 +125,14 @@ export function handleState(
     return ctx.send(from, { type: 'getState', sequenceNumber, offset: received.length })
   }
   node.incomingStates.delete(from)
-  if (!variant.decisions.isStateAccepted(sha256Hex(received) === digest)) return // the sender lies
+  if (!setup.decisions.isStateAccepted(sha256Hex(received) === digest)) return // the sender lies
   const state = decode(replicatedState, received, 'state', stateBytesMax)
   node.incomingStates.clear()
   node.lastExecuted = sequenceNumber
   node.machine = state.machine
   node.clients = state.clients
   discardLog(node, stable, state)
-  dropSettledRequests(node, variant)
+  dropSettledRequests(node, setup)
   ctx.emit({ type: 'restored', sequenceNumber })
 }
 
@@ -147,7 +147,7 @@ export function adoptStableCheckpoint(node: PbftNode, stable: StableCheckpoint):
 export function isStable(
   { replicas }: PbftNode,
   { checkpoint, endorsements }: StableCheckpoint,
-  { signer, decisions }: PbftVariant,
+  { signer, decisions }: PbftSetup,
 ): boolean {
   if (checkpoint.sequenceNumber === 0) return true
   const needed = decisions.quorum(replicas.length)

@@ -3,11 +3,11 @@
 import { executeNext } from '../../../protocol-families/byzantine-replicas/client-requests.ts'
 import { isCommitted } from './agreement.ts'
 import { takeCheckpoint } from './checkpoints.ts'
-import { type PbftContext, type PbftNode, type PbftVariant, slotAt } from './node-state.ts'
+import { type PbftContext, type PbftNode, type PbftSetup, slotAt } from './node-state.ts'
 
-export function executeCommitted(node: PbftNode, variant: PbftVariant, ctx: PbftContext): void {
-  while (isCommitted(node, node.lastExecuted + 1, variant)) {
-    executeNext(node, slotAt(node, node.lastExecuted + 1)!.prepared!.request, variant, ctx)
-    if (node.lastExecuted % variant.options.checkpointInterval === 0) takeCheckpoint(node, variant, ctx)
+export function executeCommitted(node: PbftNode, setup: PbftSetup, ctx: PbftContext): void {
+  while (isCommitted(node, node.lastExecuted + 1, setup)) {
+    executeNext(node, slotAt(node, node.lastExecuted + 1)!.prepared!.request, setup, ctx)
+    if (node.lastExecuted % setup.options.checkpointInterval === 0) takeCheckpoint(node, setup, ctx)
   }
 }

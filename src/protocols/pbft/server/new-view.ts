@@ -5,7 +5,7 @@ import { digestOf } from '../../../protocol-families/byzantine-replicas/signed-r
 import type { PbftMessage, SignedViewChange } from '../schemas.ts'
 import { acceptProposal, handlePrePrepare } from './agreement.ts'
 import { adoptStableCheckpoint } from './checkpoints.ts'
-import { isInLog, type PbftContext, type PbftNode, type PbftVariant, sendToReplicas } from './node-state.ts'
+import { isInLog, type PbftContext, type PbftNode, type PbftSetup, sendToReplicas } from './node-state.ts'
 import { assign, proposalOf } from './signatures.ts'
 import { isValidViewChange, quorumOf, requestsByDigest, viewChangesFor } from './view-change.ts'
 
@@ -17,7 +17,7 @@ interface NewViewContent {
 
 const nullDigest = digestOf(null)
 
-function computeNewView(viewChanges: readonly SignedViewChange[], { decisions }: PbftVariant): NewViewContent {
+function computeNewView(viewChanges: readonly SignedViewChange[], { decisions }: PbftSetup): NewViewContent {
   const contents = viewChanges.map(({ content }) => content)
   const certificates = contents.flatMap(({ prepared }) => prepared)
   const low = Math.max(...contents.map(({ stable }) => stable.checkpoint.sequenceNumber))
@@ -33,47 +33,46 @@ function computeNewView(viewChanges: readonly SignedViewChange[], { decisions }:
 }
 
 /** As the primary of a view for which a quorum waits. */
-export function startNewView(node: PbftNode, variant: PbftVariant, ctx: PbftContext): void {
+export function startNewView(node: PbftNode, setup: PbftSetup, ctx: PbftContext): void {
   const { view } = node.durable
-  const messages = viewChangesFor(node, view).slice(0, quorumOf(node, variant))
-  if (messages.length < quorumOf(node, variant)) return
+  const messages = viewChangesFor(node, view).slice(0, quorumOf(node, setup))
+  if (messages.length < quorumOf(node, setup)) return
   const viewChanges = messages.map(({ signed }) => signed)
   const requests = requestsByDigest(messages)
-  const assignments = computeNewView(viewChanges, variant).proposals.map(({ sequenceNumber, digest }) =>
-    assign(variant.signer, ctx.self, view, sequenceNumber, requests.get(digest)!),
+  const assignments = computeNewView(viewChanges, setup).proposals.map(({ sequenceNumber, digest }) =>
+    assign(setup.signer, ctx.self, view, sequenceNumber, requests.get(digest)!),
   )
   const message = { type: 'newView', view, viewChanges, assignments } as const
   sendToReplicas(node, message, ctx)
-  enterView(node, message, variant, ctx)
+  enterView(node, message, setup, ctx)
 }
 
 /** From the primary, or passed on by another replica: all that matters is signed. */
 export function handleNewView(
   node: PbftNode,
   message: PbftMessage<'newView'>,
-  variant: PbftVariant,
+  setup: PbftSetup,
   ctx: PbftContext,
 ): void {
   const { view, isViewActive } = node.durable
   if (message.view < view || (message.view === view && isViewActive)) return
-  if (isValidNewView(node, message, variant)) enterView(node, message, variant, ctx)
+  if (isValidNewView(node, message, setup)) enterView(node, message, setup, ctx)
 }
 
 function isValidNewView(
   node: PbftNode,
   { view, viewChanges, assignments }: PbftMessage<'newView'>,
-  variant: PbftVariant,
+  setup: PbftSetup,
 ): boolean {
-  const { decisions, signer } = variant
+  const { decisions, signer } = setup
   const senders = new Set(viewChanges.map(({ content }) => content.by))
-  if (senders.size < quorumOf(node, variant) || senders.size < viewChanges.length) return false
-  if (!viewChanges.every(signed => signed.content.view === view && isValidViewChange(node, signed, variant)))
-    return false
+  if (senders.size < quorumOf(node, setup) || senders.size < viewChanges.length) return false
+  if (!viewChanges.every(signed => signed.content.view === view && isValidViewChange(node, signed, setup))) return false
   const given = assignments.map(assignment => proposalOf(view, assignment))
   const isSigned = assignments.every(({ signature }, index) =>
     signer.verify(primaryOf(node, view), 'proposal', given[index]!, signature),
   )
-  const { proposals } = computeNewView(viewChanges, variant)
+  const { proposals } = computeNewView(viewChanges, setup)
   const isAsComputed =
     proposals.length === given.length &&
     proposals.every(
@@ -83,9 +82,9 @@ function isValidNewView(
   return isSigned && decisions.isNewViewAccepted(isAsComputed)
 }
 
-function enterView(node: PbftNode, message: PbftMessage<'newView'>, variant: PbftVariant, ctx: PbftContext): void {
+function enterView(node: PbftNode, message: PbftMessage<'newView'>, setup: PbftSetup, ctx: PbftContext): void {
   const { view, viewChanges, assignments } = message
-  const { low } = computeNewView(viewChanges, variant)
+  const { low } = computeNewView(viewChanges, setup)
   for (const { content } of viewChanges) adoptStableCheckpoint(node, content.stable)
   const viewStart = { low, digests: assignments.map(({ request }) => digestOf(request)) }
   node.durable = { ...node.durable, view, isViewActive: true, viewStart }
@@ -97,7 +96,6 @@ function enterView(node: PbftNode, message: PbftMessage<'newView'>, variant: Pbf
   ctx.cancelTimer({ type: 'viewChange' })
   ctx.emit({ type: 'enteredView', view, primary: primaryOf(node, view) })
   for (const assignment of assignments)
-    if (isInLog(node, assignment.sequenceNumber, variant)) acceptProposal(node, assignment, variant, ctx)
-  for (const { early } of [...node.votes.values()])
-    if (early?.view === view) handlePrePrepare(node, early, variant, ctx)
+    if (isInLog(node, assignment.sequenceNumber, setup)) acceptProposal(node, assignment, setup, ctx)
+  for (const { early } of [...node.votes.values()]) if (early?.view === view) handlePrePrepare(node, early, setup, ctx)
 }

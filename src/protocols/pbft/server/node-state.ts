@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../../core/ids.ts'
 import type { Context, Durable, Message } from '../../../core/protocol.ts'
-import type { ReplicaNode, ReplicaVariant } from '../../../protocol-families/byzantine-replicas/replica-node.ts'
+import type { ReplicaNode, ReplicaSetup } from '../../../protocol-families/byzantine-replicas/replica-node.ts'
 import type { ReplicatedState } from '../../../protocol-families/byzantine-replicas/signed-requests.ts'
 import type { LogSlot, Pbft, PbftMessage, ProposalId } from '../schemas.ts'
 import type { PbftDecisions } from './decision-functions.ts'
@@ -52,7 +52,7 @@ export interface IncomingState {
   readonly bytes: Uint8Array
 }
 
-export interface PbftVariant extends ReplicaVariant {
+export interface PbftSetup extends ReplicaSetup {
   readonly options: PbftOptions
   readonly decisions: PbftDecisions
   readonly signer: PbftSigner
@@ -61,7 +61,7 @@ export interface PbftVariant extends ReplicaVariant {
 /** h of the paper: everything up to here is agreed, and no longer in the log. */
 export const lowWatermark = ({ durable }: PbftNode): number => durable.stable.checkpoint.sequenceNumber
 
-export const isInLog = (node: PbftNode, sequenceNumber: number, { decisions, options }: PbftVariant): boolean =>
+export const isInLog = (node: PbftNode, sequenceNumber: number, { decisions, options }: PbftSetup): boolean =>
   decisions.isBetweenWatermarks(sequenceNumber, lowWatermark(node), options.checkpointInterval)
 
 export const slotAt = ({ durable }: PbftNode, sequenceNumber: number): LogSlot | undefined =>

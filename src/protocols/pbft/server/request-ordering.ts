@@ -2,18 +2,11 @@
 
 import { requestKey } from '../../../protocol-families/byzantine-replicas/waiting-requests.ts'
 import { acceptProposal } from './agreement.ts'
-import {
-  isInLog,
-  lowWatermark,
-  type PbftContext,
-  type PbftNode,
-  type PbftVariant,
-  sendToReplicas,
-} from './node-state.ts'
+import { isInLog, lowWatermark, type PbftContext, type PbftNode, type PbftSetup, sendToReplicas } from './node-state.ts'
 import { assign } from './signatures.ts'
 
 /** As primary, proposes all requests that have no sequence number in this view, as far as the watermarks allow. */
-export function assignWaitingRequests(node: PbftNode, variant: PbftVariant, ctx: PbftContext): void {
+export function assignWaitingRequests(node: PbftNode, setup: PbftSetup, ctx: PbftContext): void {
   const { view, log } = node.durable
   const assigned = new Set(
     log.flatMap(({ accepted }) =>
@@ -23,10 +16,10 @@ export function assignWaitingRequests(node: PbftNode, variant: PbftVariant, ctx:
   for (const [key, request] of node.waiting) {
     if (assigned.has(key)) continue
     const sequenceNumber = Math.max(node.lastAssigned, lowWatermark(node)) + 1
-    if (!isInLog(node, sequenceNumber, variant)) return
+    if (!isInLog(node, sequenceNumber, setup)) return
     node.lastAssigned = sequenceNumber
-    const assignment = assign(variant.signer, ctx.self, view, sequenceNumber, request)
+    const assignment = assign(setup.signer, ctx.self, view, sequenceNumber, request)
     sendToReplicas(node, { type: 'prePrepare', view, ...assignment }, ctx)
-    acceptProposal(node, assignment, variant, ctx)
+    acceptProposal(node, assignment, setup, ctx)
   }
 }

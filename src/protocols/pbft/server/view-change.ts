@@ -9,10 +9,10 @@ import {
 import { startViewChangeTimer } from '../../../protocol-families/byzantine-replicas/waiting-requests.ts'
 import type { PbftMessage, SignedViewChange } from '../schemas.ts'
 import { adoptStableCheckpoint, isStable, sendState } from './checkpoints.ts'
-import { lowWatermark, type PbftContext, type PbftNode, type PbftVariant, sendToReplicas } from './node-state.ts'
+import { lowWatermark, type PbftContext, type PbftNode, type PbftSetup, sendToReplicas } from './node-state.ts'
 
 /** Leaves the current view, and takes part in none until the next one starts. */
-export function leaveView(node: PbftNode, view: number, variant: PbftVariant, ctx: PbftContext): void {
+export function leaveView(node: PbftNode, view: number, setup: PbftSetup, ctx: PbftContext): void {
   node.durable = { ...node.durable, view, isViewActive: false }
   node.newView = null
   node.timedRequest = null
@@ -20,18 +20,18 @@ export function leaveView(node: PbftNode, view: number, variant: PbftVariant, ct
   node.failedViews++
   ctx.cancelTimer({ type: 'viewChange' })
   ctx.emit({ type: 'leftView', view })
-  sendViewChange(node, variant, ctx)
+  sendViewChange(node, setup, ctx)
 }
 
-export function sendViewChange(node: PbftNode, variant: PbftVariant, ctx: PbftContext): void {
-  const message = ownViewChange(node, variant, ctx)
+export function sendViewChange(node: PbftNode, setup: PbftSetup, ctx: PbftContext): void {
+  const message = ownViewChange(node, setup, ctx)
   node.viewChanges.set(ctx.self, message)
   sendToReplicas(node, message, ctx)
 }
 
 function ownViewChange(
   { durable }: PbftNode,
-  { decisions, signer }: PbftVariant,
+  { decisions, signer }: PbftSetup,
   { self }: PbftContext,
 ): PbftMessage<'viewChange'> {
   const { view, stable, log } = durable
@@ -47,35 +47,31 @@ export function handleViewChange(
   node: PbftNode,
   message: PbftMessage<'viewChange'>,
   from: PeerId,
-  variant: PbftVariant,
+  setup: PbftSetup,
   ctx: PbftContext,
 ): void {
   const { content } = message.signed
   const { view, isViewActive } = node.durable
-  if (content.stable.checkpoint.sequenceNumber < lowWatermark(node)) sendState(node, from, 0, variant, ctx)
+  if (content.stable.checkpoint.sequenceNumber < lowWatermark(node)) sendState(node, from, 0, setup, ctx)
   if (content.view < view || (content.view === view && isViewActive)) {
     if (node.newView !== null) ctx.send(from, node.newView) // it has missed the start of this view
     return
   }
   if (content.by !== from || (node.viewChanges.get(from)?.signed.content.view ?? -1) >= content.view) return
-  if (!isValidViewChange(node, message.signed, variant) || !hasRequests(message)) return
+  if (!isValidViewChange(node, message.signed, setup) || !hasRequests(message)) return
   node.viewChanges.set(from, message)
   adoptStableCheckpoint(node, content.stable)
 }
 
-export function isValidViewChange(
-  node: PbftNode,
-  { content, signature }: SignedViewChange,
-  variant: PbftVariant,
-): boolean {
+export function isValidViewChange(node: PbftNode, { content, signature }: SignedViewChange, setup: PbftSetup): boolean {
   const { by, view, stable, prepared } = content
-  const { signer, decisions, options } = variant
+  const { signer, decisions, options } = setup
   const low = stable.checkpoint.sequenceNumber
   const numbers = new Set(prepared.map(({ proposal }) => proposal.sequenceNumber))
   return (
     node.replicas.includes(by) &&
     decisions.isViewChangeAccepted(signer.verify(by, 'viewChange', content, signature)) &&
-    isStable(node, stable, variant) &&
+    isStable(node, stable, setup) &&
     numbers.size === prepared.length &&
     prepared.every(
       ({ proposal, endorsements }) =>
@@ -99,23 +95,22 @@ function hasRequests({ signed, requests }: PbftMessage<'viewChange'>): boolean {
  * Joins the others once f + 1 want a later view, since one of them is honest; and gives the new primary time from the moment
  * when a quorum waits for it (§4.5.2). Who has already lost patience with it counts too: it may be the third of three.
  */
-export function followViewChanges(node: PbftNode, variant: PbftVariant, ctx: PbftContext): void {
+export function followViewChanges(node: PbftNode, setup: PbftSetup, ctx: PbftContext): void {
   const views = [...node.viewChanges.values()].map(({ signed }) => signed.content.view)
   const later = views.filter(view => view > node.durable.view)
-  const isJoining = variant.decisions.joinsViewChange(later.length, node.replicas.length)
-  if (isJoining) leaveView(node, Math.min(...later), variant, ctx)
+  const isJoining = setup.decisions.joinsViewChange(later.length, node.replicas.length)
+  if (isJoining) leaveView(node, Math.min(...later), setup, ctx)
   const { view, isViewActive } = node.durable
   const waiting = [...node.viewChanges.values()].filter(({ signed }) => signed.content.view >= view)
-  if (isViewActive || node.isNewViewTimed || waiting.length < quorumOf(node, variant)) return
+  if (isViewActive || node.isNewViewTimed || waiting.length < quorumOf(node, setup)) return
   node.isNewViewTimed = true
-  startViewChangeTimer(node, variant, ctx)
+  startViewChangeTimer(node, setup, ctx)
 }
 
 export const viewChangesFor = ({ viewChanges }: PbftNode, view: number): readonly PbftMessage<'viewChange'>[] =>
   [...viewChanges.values()].filter(({ signed }) => signed.content.view === view)
 
-export const quorumOf = ({ replicas }: PbftNode, { decisions }: PbftVariant): number =>
-  decisions.quorum(replicas.length)
+export const quorumOf = ({ replicas }: PbftNode, { decisions }: PbftSetup): number => decisions.quorum(replicas.length)
 
 /** The requests that came with view changes, by digest. */
 export const requestsByDigest = (

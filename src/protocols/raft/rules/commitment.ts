@@ -3,7 +3,7 @@
 import { emitted } from '../../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../../checkers/rules/evict-oldest.ts'
 import type { Digest, PeerId } from '../../../core/ids.ts'
-import { jointCommittedIndex } from '../../../core/quorum.ts'
+import { jointQuorumValue } from '../../../core/quorum.ts'
 import { digest } from '../../../core/state-digest.ts'
 import { deepEqual } from '../../../core/state-value.ts'
 import { checkSameState, type OutcomesByIndex } from '../../../protocol-families/replicated-logs/rules.ts'
@@ -61,8 +61,8 @@ export const commitmentRules = [
       const acknowledged = (voter: PeerId) => (holdsEntry(logs.get(voter), commitIndex, entryTerm) ? commitIndex : 0)
       // Committing the joint configuration switches to the new one, which may commit more in the same step.
       const held = Math.max(
-        jointCommittedIndex(before.configuration, acknowledged),
-        jointCommittedIndex(configuration, acknowledged),
+        jointQuorumValue(before.configuration, acknowledged),
+        jointQuorumValue(configuration, acknowledged),
       )
       return held >= commitIndex || `${peer} committed entry ${commitIndex}, which no quorum of the voters stores`
     },

@@ -2,7 +2,7 @@
 
 import { completedStep, emitted } from '../../../checkers/rules/completed-step.ts'
 import type { PeerId } from '../../../core/ids.ts'
-import { jointCommittedIndex, majority } from '../../../core/quorum.ts'
+import { jointQuorumValue, majority } from '../../../core/quorum.ts'
 import type { ClusterView } from '../../../trace/cluster-interface.ts'
 import { membersOf } from '../server/membership-configuration.ts'
 import type { RaftNode } from '../server/node-state.ts'
@@ -95,7 +95,7 @@ export const livenessRules = [
       for (const [peer, { observedFromMs, lastActiveMs, lastReplyMs }] of leaderships) {
         const node = cluster.node(peer)
         if (node === undefined || node.role.type !== 'leader') continue
-        const heard = jointCommittedIndex(node.configuration, voter =>
+        const heard = jointQuorumValue(node.configuration, voter =>
           voter === peer ? lastActiveMs : (lastReplyMs.get(voter) ?? observedFromMs),
         )
         if (lastActiveMs - heard > silenceMsMax)

@@ -5,43 +5,41 @@ import type { Context } from '../../../core/protocol.ts'
 import type { AppendEntries, LogEntry, Raft } from '../schemas.ts'
 import { commitTo } from './apply-committed-entries.ts'
 import { updateDurableState } from './durable-state.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { appendToLog, conflictHint, lastIndex, truncateFrom } from './log.ts'
 import { configurationAt } from './membership-configuration.ts'
 import type { RaftNode } from './node-state.ts'
 import { answerFollowerReads } from './read-index.ts'
 import { recognizeLeader } from './role-transitions.ts'
+import type { RaftSetup } from './setup.ts'
 
 export function handleAppendEntries(
   node: RaftNode,
   message: Omit<AppendEntries, 'type'>,
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { term, round, prevLogIndex, prevLogTerm, entries, leaderCommit } = message
-  if (!recognizeLeader(node, term, from, variant, ctx)) {
+  if (!recognizeLeader(node, term, from, setup, ctx)) {
     // The rejection makes a leader with a lower term step down; otherwise this server could never rejoin (thesis §9.6).
-    if (term < node.term) sendRejection(node, message, from, variant, ctx)
+    if (term < node.term) sendRejection(node, message, from, setup, ctx)
     return
   }
   if (hasFutureTerm(entries, term)) return
   const matchIndex = prevLogIndex + entries.length
   if (prevLogIndex >= node.log.compactedIndex) {
-    if (!variant.decisions.hasMatchingEntry(node.log, { index: prevLogIndex, term: prevLogTerm }))
-      return sendRejection(node, message, from, variant, ctx)
-    if (!maybeAppend(node, prevLogIndex, entries, variant, ctx)) return
+    if (!setup.decisions.hasMatchingEntry(node.log, { index: prevLogIndex, term: prevLogTerm }))
+      return sendRejection(node, message, from, setup, ctx)
+    if (!maybeAppend(node, prevLogIndex, entries, setup, ctx)) return
   } else if (matchIndex > node.log.compactedIndex) {
     // Compacted entries are committed, and therefore equal on both servers.
-    if (
-      !maybeAppend(node, node.log.compactedIndex, entries.slice(node.log.compactedIndex - prevLogIndex), variant, ctx)
-    )
+    if (!maybeAppend(node, node.log.compactedIndex, entries.slice(node.log.compactedIndex - prevLogIndex), setup, ctx))
       return
   }
-  const commitIndex = variant.decisions.followerCommitIndex(leaderCommit, matchIndex, lastIndex(node.log))
+  const commitIndex = setup.decisions.followerCommitIndex(leaderCommit, matchIndex, lastIndex(node.log))
   if (commitIndex > node.commitIndex) {
-    commitTo(node, commitIndex, variant, ctx)
-    if (node.role.type === 'follower') answerFollowerReads(node, node.role, variant, ctx)
+    commitTo(node, commitIndex, setup, ctx)
+    if (node.role.type === 'follower') answerFollowerReads(node, node.role, setup, ctx)
   }
   ctx.send(from, { type: 'appendEntriesAccepted', term: node.term, round, matchIndex })
 }
@@ -51,17 +49,17 @@ function maybeAppend(
   node: RaftNode,
   prevLogIndex: number,
   entries: readonly LogEntry[],
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): boolean {
   if (entries.length === 0 && lastIndex(node.log) === prevLogIndex) return true
-  const conflict = variant.decisions.findConflict(node.log, prevLogIndex, entries)
+  const conflict = setup.decisions.findConflict(node.log, prevLogIndex, entries)
   if (conflict !== null && conflict <= node.commitIndex) return false
   const kept = conflict === null ? node.log : truncateFrom(node.log, conflict)
   const fresh = entries.slice(lastIndex(kept) - prevLogIndex)
   if (conflict === null && fresh.length === 0) return true
   updateDurableState(node, { log: appendToLog(kept, fresh) }, ctx)
-  const isDeleted = conflict !== null && variant.decisions.isConfigurationDeleted(node.configurationIndex, conflict)
+  const isDeleted = conflict !== null && setup.decisions.isConfigurationDeleted(node.configurationIndex, conflict)
   if (isDeleted || fresh.some(({ content }) => content.type === 'configuration')) useLatestConfiguration(node, ctx)
   return true
 }
@@ -78,7 +76,7 @@ function sendRejection(
   { term, log }: RaftNode,
   message: Pick<AppendEntries, 'term' | 'round' | 'prevLogIndex'>,
   from: PeerId,
-  { decisions }: RaftVariant,
+  { decisions }: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { prevLogIndex } = message

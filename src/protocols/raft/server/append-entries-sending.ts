@@ -4,9 +4,9 @@ import { encodedLength } from '../../../core/codec.ts'
 import type { Context } from '../../../core/protocol.ts'
 import { wireValue } from '../../../core/wire-value.ts'
 import { type AppendEntries, type LogEntry, logEntry, type Raft } from '../schemas.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { entriesFrom, entryAt, lastIndex, termAt } from './log.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
+import type { RaftSetup } from './setup.ts'
 import { sendSnapshotChunk } from './snapshot-sending.ts'
 
 /** Sends the entries that a follower lacks, within the limit of entries in flight. */
@@ -14,17 +14,17 @@ export function sendMissingEntries(
   node: RaftNode,
   role: Leader,
   progress: FollowerProgress,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { state } = progress
   if (state.type !== 'replicate') {
-    if (!state.isPaused) sendAppendOrSnapshot(node, role, progress, variant, ctx)
+    if (!state.isPaused) sendAppendOrSnapshot(node, role, progress, setup, ctx)
     return
   }
-  const end = Math.min(lastIndex(node.log), progress.matchIndex + variant.options.entriesInFlightMax)
+  const end = Math.min(lastIndex(node.log), progress.matchIndex + setup.options.entriesInFlightMax)
   while (progress.state.type === 'replicate' && progress.nextIndex <= end)
-    sendAppendOrSnapshot(node, role, progress, variant, ctx)
+    sendAppendOrSnapshot(node, role, progress, setup, ctx)
 }
 
 /** Sends the next entries, or a snapshot if the entry before them is compacted. */
@@ -32,14 +32,14 @@ export function sendAppendOrSnapshot(
   node: RaftNode,
   role: Leader,
   progress: FollowerProgress,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { state } = progress
   const prevLogIndex = progress.nextIndex - 1
   if (state.type === 'snapshot' || prevLogIndex < node.log.compactedIndex)
-    return sendSnapshotChunk(node, role, progress, variant, ctx)
-  const entries = nextEntriesFor(node, progress, variant)
+    return sendSnapshotChunk(node, role, progress, setup, ctx)
+  const entries = nextEntriesFor(node, progress, setup)
   ctx.send(progress.peer, appendEntriesAfter(prevLogIndex, entries, node, role))
   if (state.type === 'replicate') progress.nextIndex += entries.length
   else state.isPaused = true
@@ -63,7 +63,7 @@ function appendEntriesAfter(
 
 const noEntries: readonly LogEntry[] = []
 
-function nextEntriesFor({ log }: RaftNode, progress: FollowerProgress, { options }: RaftVariant): readonly LogEntry[] {
+function nextEntriesFor({ log }: RaftNode, progress: FollowerProgress, { options }: RaftSetup): readonly LogEntry[] {
   const { nextIndex, matchIndex, state } = progress
   const window =
     state.type === 'probe' ? nextIndex + options.entriesPerAppendMax : matchIndex + options.entriesInFlightMax

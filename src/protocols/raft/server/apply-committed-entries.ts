@@ -5,31 +5,31 @@ import { checkSnapshotLimits } from '../../../core/replicated-state-machine.ts'
 import type { Raft, RaftSnapshot } from '../schemas.ts'
 import { answerClient, applyEntry } from './client-sessions.ts'
 import { updateDurableState } from './durable-state.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { compactTo, entryAt, termAt } from './log.ts'
 import { configurationAt } from './membership-configuration.ts'
 import type { RaftNode } from './node-state.ts'
+import type { RaftSetup } from './setup.ts'
 
 /** Advances the commit index, applies the entries up to it, and answers their clients. */
-export function commitTo(node: RaftNode, index: number, variant: RaftVariant, ctx: Context<Raft>): void {
+export function commitTo(node: RaftNode, index: number, setup: RaftSetup, ctx: Context<Raft>): void {
   const { role } = node
   const proposals = role.type === 'leader' ? role.pendingProposals : []
   let settledCount = 0
   while (node.commitIndex < index) {
     const at = ++node.commitIndex
-    const applied = applyEntry(node, entryAt(node.log, at), at, variant)
+    const applied = applyEntry(node, entryAt(node.log, at), at, setup)
     if (proposals[settledCount]?.index === at) answerClient(applied, proposals[settledCount++]!.ticket, ctx)
   }
   if (settledCount > 0) proposals.splice(0, settledCount)
   ctx.emit({ type: 'committed', index })
-  if (isCompactionDue(node, variant)) takeSnapshot(node, variant, ctx)
+  if (isCompactionDue(node, setup)) takeSnapshot(node, setup, ctx)
 }
 
 /**
  * While a leader sends a snapshot, its log may grow to twice the threshold. Otherwise a leader under load could compact the
  * entries after the snapshot before it is installed, and would have to send another one, indefinitely.
  */
-function isCompactionDue({ role, commitIndex, log }: RaftNode, { decisions, options }: RaftVariant): boolean {
+function isCompactionDue({ role, commitIndex, log }: RaftNode, { decisions, options }: RaftSetup): boolean {
   const committed = commitIndex - log.compactedIndex
   if (!decisions.exceedsSnapshotThreshold(committed, options)) return false
   const isSending =
@@ -38,7 +38,7 @@ function isCompactionDue({ role, commitIndex, log }: RaftNode, { decisions, opti
 }
 
 /** Takes a snapshot at the commit index. The log keeps some trailing entries for followers that are slightly behind. */
-function takeSnapshot(node: RaftNode, { options, decisions }: RaftVariant, ctx: Context<Raft>): void {
+function takeSnapshot(node: RaftNode, { options, decisions }: RaftSetup, ctx: Context<Raft>): void {
   checkSnapshotLimits(node.machine)
   const index = node.commitIndex
   const { configuration } = node.configurationIndex <= index ? node : configurationAt(node.log, node.snapshot, index)

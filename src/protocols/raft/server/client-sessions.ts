@@ -8,8 +8,8 @@ import {
   type CommandResult,
 } from '../../../protocol-families/replicated-logs/exactly-once.ts'
 import { type EntryContent, type LogEntry, noSession, type Raft, type RaftSession } from '../schemas.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { failureReasons, type RaftNode } from './node-state.ts'
+import type { RaftSetup } from './setup.ts'
 
 export type ApplyResult = CommandResult | { readonly type: 'done' }
 
@@ -17,12 +17,12 @@ type Command = Extract<EntryContent, { type: 'command' }>
 
 const noResult: ApplyResult = { type: 'done' }
 
-export function applyEntry(node: RaftNode, { content }: LogEntry, index: number, variant: RaftVariant): ApplyResult {
+export function applyEntry(node: RaftNode, { content }: LogEntry, index: number, setup: RaftSetup): ApplyResult {
   switch (content.type) {
     case 'command':
-      return applyCommand(node, content, index, variant)
+      return applyCommand(node, content, index, setup)
     case 'openSession':
-      openSession(node, index, variant)
+      openSession(node, index, setup)
       return { type: 'answered', answer: index }
     default:
       return noResult
@@ -41,7 +41,7 @@ export function answerClient(applied: ApplyResult, ticket: Ticket, ctx: Context<
   }
 }
 
-function openSession(node: RaftNode, index: number, { options }: RaftVariant): void {
+function openSession(node: RaftNode, index: number, { options }: RaftSetup): void {
   if (node.sessions.length >= options.sessionsMax) expireLeastRecentlyUsed(node.sessions)
   node.sessions.push({ id: index, lastUsedIndex: index, lowestOutstanding: 0, answers: [] })
 }
@@ -56,8 +56,8 @@ function expireLeastRecentlyUsed(sessions: RaftSession[]): void {
 export const findSession = (sessions: readonly RaftSession[], id: number): RaftSession | undefined =>
   sessions.find(session => session.id === id)
 
-function applyCommand(node: RaftNode, asked: Command, index: number, variant: RaftVariant): CommandResult {
-  const { machine, options, decisions } = variant
+function applyCommand(node: RaftNode, asked: Command, index: number, setup: RaftSetup): CommandResult {
+  const { machine, options, decisions } = setup
   if (asked.session === noSession) {
     const { state, answer } = applyToMachine(node.machine, asked.command, machine)
     node.machine = state

@@ -5,7 +5,7 @@ import type { PeerId } from '../../../core/ids.ts'
 import type { Durable, Milliseconds } from '../../../core/protocol.ts'
 import {
   type AcknowledgedBy,
-  jointCommittedIndex,
+  jointQuorumValue,
   jointVoteResult,
   type VoteOf,
   type VoteResult,
@@ -22,8 +22,8 @@ import {
   raftSnapshot,
 } from '../schemas.ts'
 import { appendToLog, createLog, type LogPosition, lastIndex, termAt } from './log.ts'
-import { areSameVoters, jointConfiguration } from './membership-configuration.ts'
-import type { Leader, OutgoingSnapshot, RaftRole } from './node-state.ts'
+import { areSameVoters, isJoint, jointConfiguration } from './membership-configuration.ts'
+import type { Leader, OutgoingSnapshot, RaftNode, RaftRole } from './node-state.ts'
 import type { RaftOptions } from './options.ts'
 
 type Sessions = readonly RaftSession[]
@@ -85,7 +85,7 @@ export const raftDecisions = {
 
   /** The highest index stored by a majority; in a joint configuration, by a majority of each (§6). */
   quorumMatchIndex: (configuration: MembershipConfiguration, acknowledgedBy: AcknowledgedBy): number =>
-    jointCommittedIndex(configuration, acknowledgedBy),
+    jointQuorumValue(configuration, acknowledgedBy),
 
   /** Only entries of the leader's current term are committed by counting replicas (§5.4.2, figure 8). */
   canCommitByCounting: (entryTerm: number | null, ownTerm: number): boolean => entryTerm === ownTerm,
@@ -103,8 +103,12 @@ export const raftDecisions = {
   leaseDurationMs: ({ electionTimeoutMs, clockDriftPerMille }: RaftOptions): Milliseconds =>
     Math.floor((electionTimeoutMs[0] * (1000 - clockDriftPerMille)) / 1000),
 
-  /** After `timeoutNow` voters no longer ignore the transferee, so it may be elected at any time (thesis §6.4.1). */
-  endsLease: (isLeaseRevoked: boolean): boolean => isLeaseRevoked,
+  /**
+   * From the commit of the leader's no-op entry until it sends `timeoutNow`: voters do not ignore the transferee, so it may be
+   * elected at any time (thesis §6.4.1).
+   */
+  mayUseLease: ({ noOpIndex, isLeaseRevoked }: Leader, commitIndex: number): boolean =>
+    commitIndex >= noOpIndex && !isLeaseRevoked,
 
   /** The cached answer to a command that was already applied (§8, thesis §6.3). */
   cachedAnswer: findCachedAnswer,
@@ -113,7 +117,9 @@ export const raftDecisions = {
   nextConfiguration: (before: MembershipConfiguration, target: MembershipConfiguration): MembershipConfiguration =>
     areSameVoters(before.incoming, target.incoming) ? target : jointConfiguration(before, target),
 
-  canChangeMembership: (isUnderWay: boolean): boolean => !isUnderWay,
+  /** Until its final configuration is committed, also if an earlier leader started the change. The next one must wait (§6). */
+  isMembershipChanging: (node: RaftNode, role: Leader): boolean =>
+    role.membershipChange !== null || node.configurationIndex > node.commitIndex || isJoint(node.configuration),
 
   /** Whether a truncation of the log deletes the current configuration: then the latest remaining one applies again (§6). */
   isConfigurationDeleted: (configurationIndex: number, truncatedFrom: number): boolean =>

@@ -2,27 +2,27 @@
 
 import type { PeerId } from '../../../core/ids.ts'
 import type { Context, Milliseconds } from '../../../core/protocol.ts'
-import { jointCommittedIndex } from '../../../core/quorum.ts'
+import { jointQuorumValue } from '../../../core/quorum.ts'
 import type { MessageWithTerm, Raft } from '../schemas.ts'
 import { sendAppendOrSnapshot, sendHeartbeat } from './append-entries-sending.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import { answerLeaderReads } from './pending-reads.ts'
 import { adoptHigherTerm } from './role-transitions.ts'
+import type { RaftSetup } from './setup.ts'
 
 /**
  * Starts a heartbeat round. A probe or snapshot chunk is not repeated by each round, as every read starts one, but after the
  * next heartbeat interval.
  */
-export function broadcastHeartbeat(node: RaftNode, role: Leader, variant: RaftVariant, ctx: Context<Raft>): void {
+export function broadcastHeartbeat(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
   role.round++
-  if (variant.options.readMode === 'lease') recordRoundStart(role, ctx.nowMs)
+  if (setup.options.readMode === 'lease') recordRoundStart(role, ctx.nowMs)
   for (const progress of role.followers.values()) {
     const { state } = progress
     if (state.type === 'replicate' || state.isPaused) sendHeartbeat(node, role, progress, ctx)
-    else sendAppendOrSnapshot(node, role, progress, variant, ctx)
+    else sendAppendOrSnapshot(node, role, progress, setup, ctx)
   }
-  confirmRounds(node, role, variant, ctx)
+  confirmRounds(node, role, setup, ctx)
 }
 
 /** Checks term and round of a follower's reply. Null if the reply is obsolete or this server is not the leader. */
@@ -30,18 +30,18 @@ export function acceptFollowerReply(
   node: RaftNode,
   reply: Extract<MessageWithTerm, { round: number }>,
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): { readonly role: Leader; readonly progress: FollowerProgress } | null {
-  adoptHigherTerm(node, reply, variant, ctx)
+  adoptHigherTerm(node, reply, setup, ctx)
   const { term, round } = reply
   const { role } = node
-  if (role.type !== 'leader' || !variant.decisions.isCurrentReply(term, node.term)) return null
+  if (role.type !== 'leader' || !setup.decisions.isCurrentReply(term, node.term)) return null
   const progress = role.followers.get(from)
   if (progress === undefined || round > role.round) return null // not a follower, or a round that was never started
   if (round > progress.answeredRound) {
     progress.answeredRound = round
-    if (round > role.confirmedRound) confirmRounds(node, role, variant, ctx)
+    if (round > role.confirmedRound) confirmRounds(node, role, setup, ctx)
   }
   return { role, progress }
 }
@@ -54,11 +54,11 @@ function recordRoundStart({ unconfirmedRounds, round }: Leader, sentAtMs: Millis
   unconfirmedRounds.push({ round, sentAtMs })
 }
 
-function confirmRounds(node: RaftNode, role: Leader, variant: RaftVariant, ctx: Context<Raft>): void {
+function confirmRounds(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
   const { configuration } = node
   const confirmed = Math.min(
     role.round,
-    jointCommittedIndex(configuration, voter =>
+    jointQuorumValue(configuration, voter =>
       voter === ctx.self ? role.round : role.followers.get(voter)?.answeredRound,
     ),
   )
@@ -66,7 +66,7 @@ function confirmRounds(node: RaftNode, role: Leader, variant: RaftVariant, ctx: 
   role.confirmedRound = confirmed
   while (role.unconfirmedRounds.length > 0 && role.unconfirmedRounds[0]!.round <= confirmed)
     role.leaseStartMs = role.unconfirmedRounds.shift()!.sentAtMs
-  answerLeaderReads(node, role, variant, ctx)
+  answerLeaderReads(node, role, setup, ctx)
   if (role.round === confirmed && role.pendingReads.some(({ round }) => round > confirmed))
-    broadcastHeartbeat(node, role, variant, ctx)
+    broadcastHeartbeat(node, role, setup, ctx)
 }

@@ -4,7 +4,6 @@ import type { PeerId } from '../../../core/ids.ts'
 import type { Context, Message } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
 import { updateDurableState } from './durable-state.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { appendEntry, newProgress } from './leader-replication.ts'
 import { type LogPosition, lastIndex, lastTerm } from './log.ts'
 import { isVoter, membersOf, votersOf } from './membership-configuration.ts'
@@ -21,12 +20,13 @@ import {
   resetElectionTimer,
   termMax,
 } from './role-transitions.ts'
+import type { RaftSetup } from './setup.ts'
 
 type VoteRequest = Extract<Message<Raft>, { type: 'requestPreVote' | 'requestVote' }>
 type VoteReply = Extract<Message<Raft>, { type: 'preVote' | 'vote' }>
 
 /** The minimum election timeout has passed without a message from a leader: starts the random remainder. */
-export function onMinElectionTimeout(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>): void {
+export function onMinElectionTimeout(node: RaftNode, setup: RaftSetup, ctx: Context<Raft>): void {
   const { role } = node
   if (role.type === 'leader') return // leaders have no election timeout
   if (role.type === 'follower') {
@@ -34,17 +34,17 @@ export function onMinElectionTimeout(node: RaftNode, variant: RaftVariant, ctx: 
     role.hasRecentLeaderContact = false
     refusePendingReads(role, ctx)
   }
-  if (!mayCampaign(node, variant, ctx)) return
-  const [low, high] = variant.options.electionTimeoutMs
+  if (!mayCampaign(node, setup, ctx)) return
+  const [low, high] = setup.options.electionTimeoutMs
   node.isRandomTimeoutRunning = true
   ctx.setTimer(electionTimeout, ctx.random.between(0, high - low))
 }
 
-export function onElectionTimeout(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>): void {
+export function onElectionTimeout(node: RaftNode, setup: RaftSetup, ctx: Context<Raft>): void {
   node.isRandomTimeoutRunning = false
-  if (node.role.type === 'leader' || !mayCampaign(node, variant, ctx)) return
-  if (variant.options.preVote) startPreVote(node, variant, ctx)
-  else startElection(node, false, variant, ctx)
+  if (node.role.type === 'leader' || !mayCampaign(node, setup, ctx)) return
+  if (setup.options.preVote) startPreVote(node, setup, ctx)
+  else startElection(node, false, setup, ctx)
 }
 
 /** Answers whether this server would grant its vote, without changing its state (thesis §9.6). */
@@ -52,14 +52,14 @@ export function handleRequestPreVote(
   node: RaftNode,
   request: VoteRequest,
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   if (request.term > termMax) return
   const voteGranted =
     request.term > node.term &&
-    !variant.decisions.ignoresVoteRequests(node.role) &&
-    isCandidateUpToDate(node, request, variant)
+    !setup.decisions.ignoresVoteRequests(node.role) &&
+    isCandidateUpToDate(node, request, setup)
   // A granted pre-vote contains the requested term, a denied one the current term of this server.
   ctx.send(from, { type: 'preVote', term: voteGranted ? request.term : node.term, voteGranted })
 }
@@ -68,28 +68,28 @@ export function handlePreVote(
   node: RaftNode,
   reply: VoteReply,
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { term, voteGranted } = reply
-  if (!voteGranted) return adoptHigherTerm(node, reply, variant, ctx)
+  if (!voteGranted) return adoptHigherTerm(node, reply, setup, ctx)
   if (node.role.type !== 'preCandidate' || term !== node.term + 1) return // from an earlier pre-vote
   node.role.votes.set(from, voteGranted)
-  checkPreVoteResult(node, node.role.votes, variant, ctx)
+  checkPreVoteResult(node, node.role.votes, setup, ctx)
 }
 
 export function handleRequestVote(
   node: RaftNode,
   request: VoteRequest & { readonly isLeadershipTransfer: boolean },
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { term, isLeadershipTransfer } = request
   if (term > termMax) return
   // A server that hears from a leader neither adopts a candidate's higher term nor replies (thesis §4.2.3).
   const isDisturbance =
-    !isLeadershipTransfer && variant.options.checkQuorum && variant.decisions.ignoresVoteRequests(node.role)
+    !isLeadershipTransfer && setup.options.checkQuorum && setup.decisions.ignoresVoteRequests(node.role)
   if (isDisturbance && term >= node.term) return
   const { role } = node
   if (
@@ -99,80 +99,72 @@ export function handleRequestVote(
     role.leadershipTransfer?.transferee === from
   )
     completeTransfer(role, ctx)
-  adoptHigherTerm(node, request, variant, ctx)
+  adoptHigherTerm(node, request, setup, ctx)
   const voteGranted =
-    term === node.term &&
-    variant.decisions.mayVoteFor(node.votedFor, from) &&
-    isCandidateUpToDate(node, request, variant)
+    term === node.term && setup.decisions.mayVoteFor(node.votedFor, from) && isCandidateUpToDate(node, request, setup)
   if (voteGranted) {
-    becomeFollower(node, term, null, variant, ctx)
+    becomeFollower(node, term, null, setup, ctx)
     updateDurableState(node, { votedFor: from }, ctx)
-    resetElectionTimer(node, variant, ctx)
+    resetElectionTimer(node, setup, ctx)
   }
   ctx.send(from, { type: 'vote', term: node.term, voteGranted })
 }
 
-export function handleVote(
-  node: RaftNode,
-  reply: VoteReply,
-  from: PeerId,
-  variant: RaftVariant,
-  ctx: Context<Raft>,
-): void {
-  adoptHigherTerm(node, reply, variant, ctx)
+export function handleVote(node: RaftNode, reply: VoteReply, from: PeerId, setup: RaftSetup, ctx: Context<Raft>): void {
+  adoptHigherTerm(node, reply, setup, ctx)
   const { term, voteGranted } = reply
   if (node.role.type !== 'candidate' || term !== node.term) return // from an earlier election
   node.role.votes.set(from, voteGranted)
-  checkVoteResult(node, node.role.votes, variant, ctx)
+  checkVoteResult(node, node.role.votes, setup, ctx)
 }
 
 /** `isLeadershipTransfer`: the leader requested this election, so voters do not ignore it (thesis §3.10). */
 export function startElection(
   node: RaftNode,
   isLeadershipTransfer: boolean,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   updateDurableState(node, { term: node.term + 1, votedFor: ctx.self }, ctx)
   const votes = new Map([[ctx.self, true]])
   changeRole(node, { type: 'candidate', votes }, ctx)
-  resetElectionTimer(node, variant, ctx)
+  resetElectionTimer(node, setup, ctx)
   const request = { type: 'requestVote', term: node.term, ...lastLogEntryOf(node), isLeadershipTransfer } as const
   for (const voter of votersOf(node.configuration)) if (voter !== ctx.self) ctx.send(voter, request)
-  checkVoteResult(node, votes, variant, ctx)
+  checkVoteResult(node, votes, setup, ctx)
 }
 
-function startPreVote(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>): void {
+function startPreVote(node: RaftNode, setup: RaftSetup, ctx: Context<Raft>): void {
   const votes = new Map([[ctx.self, true]])
   changeRole(node, { type: 'preCandidate', votes }, ctx)
-  resetElectionTimer(node, variant, ctx)
+  resetElectionTimer(node, setup, ctx)
   const request = { type: 'requestPreVote', term: node.term + 1, ...lastLogEntryOf(node) } as const
   for (const voter of votersOf(node.configuration)) if (voter !== ctx.self) ctx.send(voter, request)
-  checkPreVoteResult(node, votes, variant, ctx)
+  checkPreVoteResult(node, votes, setup, ctx)
 }
 
 function checkPreVoteResult(
   node: RaftNode,
   votes: ReadonlyMap<PeerId, boolean>,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  if (variant.decisions.voteResult(node.configuration, voter => votes.get(voter)) === 'won')
-    startElection(node, false, variant, ctx)
+  if (setup.decisions.voteResult(node.configuration, voter => votes.get(voter)) === 'won')
+    startElection(node, false, setup, ctx)
 }
 
 function checkVoteResult(
   node: RaftNode,
   votes: ReadonlyMap<PeerId, boolean>,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  if (variant.decisions.voteResult(node.configuration, voter => votes.get(voter)) === 'won')
-    becomeLeader(node, variant, ctx)
+  if (setup.decisions.voteResult(node.configuration, voter => votes.get(voter)) === 'won')
+    becomeLeader(node, setup, ctx)
 }
 
 /** Becomes leader and replicates a no-op entry of the new term, which also announces the leader (§5.2, §8). */
-function becomeLeader(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>): void {
+function becomeLeader(node: RaftNode, setup: RaftSetup, ctx: Context<Raft>): void {
   const noOpIndex = lastIndex(node.log) + 1
   const followers = new Map<PeerId, FollowerProgress>()
   for (const peer of membersOf(node.configuration))
@@ -196,13 +188,13 @@ function becomeLeader(node: RaftNode, variant: RaftVariant, ctx: Context<Raft>):
   node.isRandomTimeoutRunning = false
   ctx.cancelTimer(minElectionTimeout)
   ctx.cancelTimer(electionTimeout)
-  ctx.setTimer(heartbeatTimer, variant.options.heartbeatIntervalMs)
-  if (variant.options.checkQuorum) ctx.setTimer(checkQuorumTimer, variant.options.electionTimeoutMs[1])
+  ctx.setTimer(heartbeatTimer, setup.options.heartbeatIntervalMs)
+  if (setup.options.checkQuorum) ctx.setTimer(checkQuorumTimer, setup.options.electionTimeoutMs[1])
   ctx.emit({ type: 'becameLeader', term: node.term })
-  appendEntry(node, role, { type: 'noOp' }, variant, ctx)
+  appendEntry(node, role, { type: 'noOp' }, setup, ctx)
 }
 
-export const mayCampaign = (node: RaftNode, { decisions }: RaftVariant, { self }: Context<Raft>): boolean =>
+export const mayCampaign = (node: RaftNode, { decisions }: RaftSetup, { self }: Context<Raft>): boolean =>
   decisions.mayCampaign(isVoter(node.configuration, self), node.configurationIndex <= node.commitIndex)
 
 function completeTransfer(role: Leader, ctx: Context<Raft>): void {
@@ -210,7 +202,7 @@ function completeTransfer(role: Leader, ctx: Context<Raft>): void {
   role.leadershipTransfer = null
 }
 
-function isCandidateUpToDate({ log }: RaftNode, request: VoteRequest, { decisions }: RaftVariant): boolean {
+function isCandidateUpToDate({ log }: RaftNode, request: VoteRequest, { decisions }: RaftSetup): boolean {
   const own: LogPosition = { index: lastIndex(log), term: lastTerm(log) }
   return decisions.isUpToDate({ index: request.lastLogIndex, term: request.lastLogTerm }, own)
 }

@@ -6,23 +6,23 @@ import type { EntryContent, Raft } from '../schemas.ts'
 import { sendMissingEntries } from './append-entries-sending.ts'
 import { commitTo } from './apply-committed-entries.ts'
 import { updateDurableState } from './durable-state.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { broadcastHeartbeat } from './heartbeat-rounds.ts'
 import { lastIndex, lastIndexOfTerm, termAt } from './log.ts'
 import { isJoint, isSingleVoter, isVoter, membersOf, simpleConfiguration } from './membership-configuration.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import { answerLeaderReads } from './pending-reads.ts'
 import { becomeFollower } from './role-transitions.ts'
+import type { RaftSetup } from './setup.ts'
 
 /** Appends an entry to the leader's log and sends it to the followers. */
 export function appendEntry(
   node: RaftNode,
   role: Leader,
   content: EntryContent,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  const log = variant.decisions.leaderLogWith(node.log, { term: node.term, content })
+  const log = setup.decisions.leaderLogWith(node.log, { term: node.term, content })
   updateDurableState(node, { log }, ctx)
   if (content.type === 'configuration') {
     node.configuration = content.configuration
@@ -30,10 +30,9 @@ export function appendEntry(
     updateFollowers(node, role, ctx)
     ctx.emit({ type: 'configurationChanged', configuration: content.configuration })
   }
-  for (const progress of role.followers.values()) sendMissingEntries(node, role, progress, variant, ctx)
+  for (const progress of role.followers.values()) sendMissingEntries(node, role, progress, setup, ctx)
   // Only a single voter, or a change of the voters, can commit more before any follower acknowledges the entry.
-  if (isSingleVoter(node.configuration) || content.type === 'configuration')
-    advanceCommitIndex(node, role, variant, ctx)
+  if (isSingleVoter(node.configuration) || content.type === 'configuration') advanceCommitIndex(node, role, setup, ctx)
 }
 
 /**
@@ -59,7 +58,7 @@ export function handleAcknowledgement(
   role: Leader,
   progress: FollowerProgress,
   matchIndex: number,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   if (matchIndex > lastIndex(node.log)) return // beyond the leader's log: no correct follower sends this
@@ -70,7 +69,7 @@ export function handleAcknowledgement(
   // The acknowledgement of a heartbeat or of an earlier append says nothing about the entry that is probed.
   const matchIndexMin = state.type === 'snapshot' ? state.outgoingSnapshot.index : progress.nextIndex - 1
   if (state.type !== 'replicate' && matchIndex >= matchIndexMin) progress.state = { type: 'replicate' }
-  if (matchIndex > node.commitIndex) advanceCommitIndex(node, role, variant, ctx)
+  if (matchIndex > node.commitIndex) advanceCommitIndex(node, role, setup, ctx)
 }
 
 /** Decreases `nextIndex` after a failed consistency check, skipping a whole term at a time (end of §5.3). */
@@ -117,26 +116,26 @@ function updateFollowers(node: RaftNode, role: Leader, ctx: Context<Raft>): void
   }
 }
 
-function advanceCommitIndex(node: RaftNode, role: Leader, variant: RaftVariant, ctx: Context<Raft>): void {
+function advanceCommitIndex(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
   const end = lastIndex(node.log)
   const index = Math.min(
     end,
-    variant.decisions.quorumMatchIndex(node.configuration, voter =>
+    setup.decisions.quorumMatchIndex(node.configuration, voter =>
       voter === ctx.self ? end : role.followers.get(voter)?.matchIndex,
     ),
   )
-  if (index <= node.commitIndex || !variant.decisions.canCommitByCounting(termAt(node.log, index), node.term)) return
-  commitTo(node, index, variant, ctx)
-  answerLeaderReads(node, role, variant, ctx)
-  if (node.configurationIndex <= index) finishConfigurationChange(node, role, variant, ctx)
+  if (index <= node.commitIndex || !setup.decisions.canCommitByCounting(termAt(node.log, index), node.term)) return
+  commitTo(node, index, setup, ctx)
+  answerLeaderReads(node, role, setup, ctx)
+  if (node.configurationIndex <= index) finishConfigurationChange(node, role, setup, ctx)
 }
 
 /** After C_old,new is committed, appends C_new. After C_new is committed, completes the change (§6). */
-function finishConfigurationChange(node: RaftNode, role: Leader, variant: RaftVariant, ctx: Context<Raft>): void {
+function finishConfigurationChange(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
   const { configuration } = node
   if (isJoint(configuration)) {
     const next = simpleConfiguration(configuration.incoming, configuration.learners)
-    return appendEntry(node, role, { type: 'configuration', configuration: next }, variant, ctx)
+    return appendEntry(node, role, { type: 'configuration', configuration: next }, setup, ctx)
   }
   if (role.membershipChange?.catchUp === null) {
     ctx.answer(role.membershipChange.ticket, undefined)
@@ -144,6 +143,6 @@ function finishConfigurationChange(node: RaftNode, role: Leader, variant: RaftVa
   }
   if (isVoter(configuration, ctx.self)) return
   // A leader outside the new configuration announces the commit index in a last heartbeat, and steps down (§6).
-  broadcastHeartbeat(node, role, variant, ctx)
-  becomeFollower(node, node.term, null, variant, ctx)
+  broadcastHeartbeat(node, role, setup, ctx)
+  becomeFollower(node, node.term, null, setup, ctx)
 }

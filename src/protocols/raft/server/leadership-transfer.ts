@@ -3,39 +3,33 @@
 import type { PeerId, Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { mayCampaign, startElection } from './leader-election.ts'
 import { lastIndex } from './log.ts'
-import { isMembershipChanging } from './membership-change.ts'
 import { isVoter } from './membership-configuration.ts'
 import { failureReasons, type Leader, type RaftNode } from './node-state.ts'
 import { recognizeLeader, transferTimeout } from './role-transitions.ts'
+import type { RaftSetup } from './setup.ts'
 
 export function startTransfer(
   node: RaftNode,
   role: Leader,
   transferee: PeerId,
   ticket: Ticket<'transferLeadership'>,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   if (role.leadershipTransfer !== null) return ctx.refuse(ticket, failureReasons.transferring)
   if (transferee === ctx.self || !isVoter(node.configuration, transferee) || !role.followers.has(transferee))
     return ctx.refuse(ticket, failureReasons.notVoter)
   // The transferee may be a server that is being removed, and a change that is not in the log yet would be lost.
-  if (isMembershipChanging(node, role)) return ctx.refuse(ticket, failureReasons.changeUnderWay)
+  if (setup.decisions.isMembershipChanging(node, role)) return ctx.refuse(ticket, failureReasons.changeUnderWay)
   role.leadershipTransfer = { ticket, transferee, isTimeoutNowSent: false }
-  ctx.setTimer(transferTimeout, variant.decisions.transferTimeoutMs(variant.options))
-  maybeSendTimeoutNow(node, role, variant, ctx)
+  ctx.setTimer(transferTimeout, setup.decisions.transferTimeoutMs(setup.options))
+  maybeSendTimeoutNow(node, role, setup, ctx)
 }
 
 /** Sends `timeoutNow` once the transferee has the leader's entire log. */
-export function maybeSendTimeoutNow(
-  node: RaftNode,
-  role: Leader,
-  { decisions }: RaftVariant,
-  ctx: Context<Raft>,
-): void {
+export function maybeSendTimeoutNow(node: RaftNode, role: Leader, { decisions }: RaftSetup, ctx: Context<Raft>): void {
   const { leadershipTransfer } = role
   if (leadershipTransfer === null || leadershipTransfer.isTimeoutNowSent) return
   const matchIndex = role.followers.get(leadershipTransfer.transferee)?.matchIndex ?? 0
@@ -58,9 +52,9 @@ export function handleTimeoutNow(
   node: RaftNode,
   term: number,
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  if (!recognizeLeader(node, term, from, variant, ctx)) return
-  if (mayCampaign(node, variant, ctx)) startElection(node, true, variant, ctx)
+  if (!recognizeLeader(node, term, from, setup, ctx)) return
+  if (mayCampaign(node, setup, ctx)) startElection(node, true, setup, ctx)
 }

@@ -5,48 +5,48 @@ import type { Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import { type MembershipConfiguration, membershipConfiguration, type Raft } from '../schemas.ts'
 import { sendMissingEntries } from './append-entries-sending.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { appendEntry, newProgress } from './leader-replication.ts'
 import { lastIndex } from './log.ts'
-import { isJoint, jointConfiguration, simpleConfiguration } from './membership-configuration.ts'
+import { jointConfiguration, simpleConfiguration } from './membership-configuration.ts'
 import { failureReasons, type Leader, type MembershipChange, type RaftNode } from './node-state.ts'
 import { catchUpTimeout } from './role-transitions.ts'
+import type { RaftSetup } from './setup.ts'
 
 export function startMembershipChange(
   node: RaftNode,
   role: Leader,
   targetConfiguration: MembershipConfiguration,
   ticket: Ticket<'reconfigure'>,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  const whyNot = membershipChangeError(targetConfiguration, node, role, variant)
+  const whyNot = membershipChangeError(targetConfiguration, node, role, setup)
   if (whyNot !== null) return ctx.refuse(ticket, whyNot)
   const newServers = targetConfiguration.incoming.filter(peer => !node.configuration.incoming.includes(peer))
   const change: MembershipChange = { ticket, targetConfiguration, catchUp: null }
   role.membershipChange = change
-  if (newServers.length === 0) return appendConfiguration(node, role, change, variant, ctx)
+  if (newServers.length === 0) return appendConfiguration(node, role, change, setup, ctx)
   change.catchUp = {
     newServers,
     roundEndIndex: lastIndex(node.log),
     isRoundLate: false,
     lateRounds: 0,
     silentTimeouts: 0,
-    answeredRound: role.round,
+    answeredHeartbeatRound: role.round,
   }
   for (const peer of newServers) {
     const progress = role.followers.get(peer) ?? newProgress(peer, lastIndex(node.log) + 1)
     role.followers.set(peer, progress)
-    sendMissingEntries(node, role, progress, variant, ctx)
+    sendMissingEntries(node, role, progress, setup, ctx)
   }
-  ctx.setTimer(catchUpTimeout, variant.options.electionTimeoutMs[0])
+  ctx.setTimer(catchUpTimeout, setup.options.electionTimeoutMs[0])
 }
 
 /**
  * Appends the new configuration once a catch-up round took less than an election timeout: the new servers then delay commits
  * no longer than an election would (thesis §4.2.1).
  */
-export function advanceCatchUp(node: RaftNode, role: Leader, variant: RaftVariant, ctx: Context<Raft>): void {
+export function advanceCatchUp(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
   const { membershipChange } = role
   if (membershipChange?.catchUp == null) return
   const { catchUp } = membershipChange
@@ -54,23 +54,23 @@ export function advanceCatchUp(node: RaftNode, role: Leader, variant: RaftVarian
   if (!catchUp.isRoundLate) {
     membershipChange.catchUp = null
     ctx.cancelTimer(catchUpTimeout)
-    return appendConfiguration(node, role, membershipChange, variant, ctx)
+    return appendConfiguration(node, role, membershipChange, setup, ctx)
   }
-  if (++catchUp.lateRounds >= variant.options.catchUpRoundsMax) return abortCatchUp(node, role, membershipChange, ctx)
+  if (++catchUp.lateRounds >= setup.options.catchUpRoundsMax) return abortCatchUp(node, role, membershipChange, ctx)
   catchUp.isRoundLate = false
   catchUp.roundEndIndex = lastIndex(node.log)
-  ctx.setTimer(catchUpTimeout, variant.options.electionTimeoutMs[0])
+  ctx.setTimer(catchUpTimeout, setup.options.electionTimeoutMs[0])
 }
 
 /** A catch-up round takes too long. It goes on as long as the new servers answer. */
-export function onCatchUpTimeout(node: RaftNode, { options }: RaftVariant, ctx: Context<Raft>): void {
+export function onCatchUpTimeout(node: RaftNode, { options }: RaftSetup, ctx: Context<Raft>): void {
   const { role } = node
   if (role.type !== 'leader' || role.membershipChange?.catchUp == null) return // already completed
   const { catchUp } = role.membershipChange
   const answeredRound = Math.min(...catchUp.newServers.map(peer => role.followers.get(peer)?.answeredRound ?? 0))
   catchUp.isRoundLate = true
-  catchUp.silentTimeouts = answeredRound > catchUp.answeredRound ? 0 : catchUp.silentTimeouts + 1
-  catchUp.answeredRound = answeredRound
+  catchUp.silentTimeouts = answeredRound > catchUp.answeredHeartbeatRound ? 0 : catchUp.silentTimeouts + 1
+  catchUp.answeredHeartbeatRound = answeredRound
   if (catchUp.silentTimeouts >= options.catchUpRoundsMax) abortCatchUp(node, role, role.membershipChange, ctx)
   else ctx.setTimer(catchUpTimeout, options.electionTimeoutMs[0])
 }
@@ -88,31 +88,27 @@ function appendConfiguration(
   node: RaftNode,
   role: Leader,
   { targetConfiguration }: MembershipChange,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  const configuration = variant.decisions.nextConfiguration(node.configuration, targetConfiguration)
-  appendEntry(node, role, { type: 'configuration', configuration }, variant, ctx)
+  const configuration = setup.decisions.nextConfiguration(node.configuration, targetConfiguration)
+  appendEntry(node, role, { type: 'configuration', configuration }, setup, ctx)
 }
 
 function membershipChangeError(
   target: MembershipConfiguration,
   node: RaftNode,
   role: Leader,
-  { options, decisions }: RaftVariant,
+  { options, decisions }: RaftSetup,
 ): string | null {
   if (role.leadershipTransfer !== null) return failureReasons.transferring
   if (target.incoming.length === 0) return failureReasons.noVoters
   const transition = jointConfiguration(node.configuration, target)
-  if (encodedLength(membershipConfiguration, transition) > options.commandBytesMax) return failureReasons.tooManyMembers
+  if (encodedLength(membershipConfiguration, transition) > options.entryBytesMax) return failureReasons.tooManyMembers
   // Otherwise two leaders could start different changes from the same configuration (thesis §4.1, corrected in 2015).
   if (node.commitIndex < role.noOpIndex) return failureReasons.newTerm
-  return decisions.canChangeMembership(isMembershipChanging(node, role)) ? null : failureReasons.changeUnderWay
+  return decisions.isMembershipChanging(node, role) ? failureReasons.changeUnderWay : null
 }
-
-/** Also a change that an earlier leader started. */
-export const isMembershipChanging = (node: RaftNode, role: Leader): boolean =>
-  role.membershipChange !== null || node.configurationIndex > node.commitIndex || isJoint(node.configuration)
 
 /** Removes duplicates, and learners that are also voters. */
 export function targetConfigurationOf({

@@ -143,15 +143,15 @@ export interface MembershipChange {
 
 export interface CatchUp {
   readonly newServers: readonly PeerId[]
-  /** The last index of the current round. */
+  /** The last index of the current catch-up round. */
   roundEndIndex: number
   isRoundLate: boolean
-  /** Completed rounds that took too long. */
+  /** Completed catch-up rounds that took too long. */
   lateRounds: number
   /** Successive timeouts in which not all new servers answered. */
   silentTimeouts: number
   /** The latest heartbeat round that all new servers had answered at the last timeout. */
-  answeredRound: number
+  answeredHeartbeatRound: number
 }
 
 export interface LeadershipTransfer {

@@ -24,7 +24,8 @@ export const options = protocolOptions({
   entriesPerAppendMax: limit(64),
   /** Half of the maximum message size. */
   appendBytesMax: limit(32_768),
-  commandBytesMax: [intBetween(64, 16_384), 16_384],
+  /** The encoded size of the command or configuration in an entry. */
+  entryBytesMax: [intBetween(64, 16_384), 16_384],
   /** Entries sent to one follower and not yet acknowledged. */
   entriesInFlightMax: limit(256),
   /** The leader refuses commands while it has more uncommitted entries. */

@@ -4,31 +4,30 @@
 import type { Context } from '../../../core/protocol.ts'
 import type { WireValue } from '../../../core/wire-value.ts'
 import type { Raft } from '../schemas.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import type { Leader, PendingLeaderRead, RaftNode } from './node-state.ts'
+import type { RaftSetup } from './setup.ts'
 
 /** Answers confirmed reads of clients, and sends the read index for those of followers. */
-export function answerLeaderReads(node: RaftNode, role: Leader, variant: RaftVariant, ctx: Context<Raft>): void {
+export function answerLeaderReads(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
   if (role.pendingReads.length === 0) return
   const isFresh = ({ index, round }: PendingLeaderRead): boolean =>
-    index <= node.commitIndex && variant.decisions.isReadConfirmed(round, role.confirmedRound)
+    index <= node.commitIndex && setup.decisions.isReadConfirmed(round, role.confirmedRound)
   const fresh = role.pendingReads.filter(isFresh)
   const waiting = role.pendingReads.filter(read => !isFresh(read))
   role.pendingReads.splice(0, role.pendingReads.length, ...waiting)
   for (const { requester, index } of fresh) {
-    if (requester.type === 'client') ctx.answer(requester.ticket, queryMachine(node, variant, requester.query))
+    if (requester.type === 'client') ctx.answer(requester.ticket, queryMachine(node, setup, requester.query))
     else ctx.send(requester.peer, { type: 'readIndex', requestId: requester.requestId, index })
   }
 }
 
 /** A lease starts when the leader sends a heartbeat that a quorum then answers, by the leader's own clock. */
-export function holdsLease(node: RaftNode, role: Leader, { options, decisions }: RaftVariant, now: number): boolean {
+export function holdsLease(node: RaftNode, role: Leader, { options, decisions }: RaftSetup, now: number): boolean {
   if (options.readMode !== 'lease' || role.leaseStartMs === null) return false
   if (!options.checkQuorum) return false // voters then do not ignore candidates: a new leader may be elected at any time
-  if (decisions.endsLease(role.isLeaseRevoked)) return false
-  if (node.commitIndex < role.noOpIndex) return false
+  if (!decisions.mayUseLease(role, node.commitIndex)) return false
   return now >= role.leaseStartMs && now - role.leaseStartMs < decisions.leaseDurationMs(options)
 }
 
-export const queryMachine = (node: RaftNode, { machine }: RaftVariant, query: WireValue): WireValue =>
+export const queryMachine = (node: RaftNode, { machine }: RaftSetup, query: WireValue): WireValue =>
   machine.apply(node.machine, query).answer

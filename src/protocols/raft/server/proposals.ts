@@ -6,34 +6,34 @@ import type { Context } from '../../../core/protocol.ts'
 import { wireValue } from '../../../core/wire-value.ts'
 import { commandError } from '../../../protocol-families/replicated-logs/command-error.ts'
 import type { EntryContent, Raft } from '../schemas.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { appendEntry } from './leader-replication.ts'
 import { lastIndex } from './log.ts'
 import { failureReasons, type Leader, type RaftNode } from './node-state.ts'
+import type { RaftSetup } from './setup.ts'
 
 /** Appends an entry for a client, who is answered once it is applied. */
 export function propose(
   node: RaftNode,
   content: EntryContent,
   ticket: Ticket,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { role } = node
   if (role.type !== 'leader') return ctx.refuse(ticket, failureReasons.notLeader)
-  const whyNot = leaderBusyReason(node, role, variant) ?? contentError(content, variant)
+  const whyNot = leaderBusyReason(node, role, setup) ?? contentError(content, setup)
   if (whyNot !== null) return ctx.refuse(ticket, whyNot)
   role.pendingProposals.push({ index: lastIndex(node.log) + 1, ticket })
-  appendEntry(node, role, content, variant, ctx)
+  appendEntry(node, role, content, setup, ctx)
 }
 
-function leaderBusyReason(node: RaftNode, role: Leader, { options }: RaftVariant): string | null {
+function leaderBusyReason(node: RaftNode, role: Leader, { options }: RaftSetup): string | null {
   if (role.leadershipTransfer !== null) return failureReasons.transferring
   return lastIndex(node.log) - node.commitIndex < options.entriesUncommittedMax ? null : failureReasons.tooManyEntries
 }
 
-function contentError(content: EntryContent, variant: RaftVariant): string | null {
+function contentError(content: EntryContent, setup: RaftSetup): string | null {
   if (content.type !== 'command') return null
-  if (encodedLength(wireValue, content.command) > variant.options.commandBytesMax) return failureReasons.tooLarge
-  return commandError(content.command, variant.machine)
+  if (encodedLength(wireValue, content.command) > setup.options.entryBytesMax) return failureReasons.tooLarge
+  return commandError(content.command, setup.machine)
 }

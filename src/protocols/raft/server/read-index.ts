@@ -5,23 +5,23 @@ import type { PeerId, Ticket } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import type { WireValue } from '../../../core/wire-value.ts'
 import type { Raft } from '../schemas.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { broadcastHeartbeat } from './heartbeat-rounds.ts'
 import { type Follower, failureReasons, type Leader, type PendingLeaderRead, type RaftNode } from './node-state.ts'
 import { answerLeaderReads, holdsLease, queryMachine } from './pending-reads.ts'
+import type { RaftSetup } from './setup.ts'
 
 export function handleRead(
   node: RaftNode,
   query: WireValue,
   ticket: Ticket<'read'>,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  if (!variant.machine.isQuery(query)) return ctx.refuse(ticket, failureReasons.notQuery)
+  if (!setup.machine.isQuery(query)) return ctx.refuse(ticket, failureReasons.notQuery)
   const { role } = node
-  if (role.type === 'leader') readAsLeader(node, role, query, ticket, variant, ctx)
+  if (role.type === 'leader') readAsLeader(node, role, query, ticket, setup, ctx)
   else if (role.type === 'follower' && role.leader !== null)
-    requestReadIndex(role, role.leader, query, ticket, variant, ctx)
+    requestReadIndex(role, role.leader, query, ticket, setup, ctx)
   else ctx.refuse(ticket, failureReasons.notLeader)
 }
 
@@ -30,23 +30,23 @@ export function handleRequestReadIndex(
   node: RaftNode,
   requestId: number,
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { role } = node
-  if (role.type !== 'leader' || role.pendingReads.length >= variant.options.pendingReadsMax) return // the client retries
-  if (holdsLease(node, role, variant, ctx.nowMs)) {
+  if (role.type !== 'leader' || role.pendingReads.length >= setup.options.pendingReadsMax) return // the client retries
+  if (holdsLease(node, role, setup, ctx.nowMs)) {
     ctx.send(from, { type: 'readIndex', requestId, index: node.commitIndex })
     return
   }
-  queueLeaderRead(node, role, { type: 'follower', peer: from, requestId }, variant, ctx)
+  queueLeaderRead(node, role, { type: 'follower', peer: from, requestId }, setup, ctx)
 }
 
 /** The leader sent the read index: the follower answers the read once the log is applied up to it. */
 export function handleReadIndex(
   node: RaftNode,
   { requestId, index }: { readonly requestId: number; readonly index: number },
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { role } = node
@@ -54,17 +54,17 @@ export function handleReadIndex(
   const waiting = role.pendingReads.find(({ ticket }) => ticket === requestId)
   if (waiting === undefined) return // it was refused, as the leader changed or did not confirm it in time
   waiting.readIndex = index
-  answerFollowerReads(node, role, variant, ctx)
+  answerFollowerReads(node, role, setup, ctx)
 }
 
 /** Answers pending reads after a follower has applied more entries. */
-export function answerFollowerReads(node: RaftNode, role: Follower, variant: RaftVariant, ctx: Context<Raft>): void {
+export function answerFollowerReads(node: RaftNode, role: Follower, setup: RaftSetup, ctx: Context<Raft>): void {
   for (let place = role.pendingReads.length - 1; place >= 0; place--) {
     const { readIndex, ticket, query } = role.pendingReads[place]!
     if (readIndex === null || readIndex > node.commitIndex) continue
     role.pendingReads.splice(place, 1)
     ctx.cancelTimer({ type: 'readTimeout', requestId: ticket })
-    ctx.answer(ticket, queryMachine(node, variant, query))
+    ctx.answer(ticket, queryMachine(node, setup, query))
   }
 }
 
@@ -81,13 +81,12 @@ function readAsLeader(
   role: Leader,
   query: WireValue,
   ticket: Ticket<'read'>,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  if (holdsLease(node, role, variant, ctx.nowMs)) return ctx.answer(ticket, queryMachine(node, variant, query))
-  if (role.pendingReads.length >= variant.options.pendingReadsMax)
-    return ctx.refuse(ticket, failureReasons.tooManyReads)
-  queueLeaderRead(node, role, { type: 'client', ticket, query }, variant, ctx)
+  if (holdsLease(node, role, setup, ctx.nowMs)) return ctx.answer(ticket, queryMachine(node, setup, query))
+  if (role.pendingReads.length >= setup.options.pendingReadsMax) return ctx.refuse(ticket, failureReasons.tooManyReads)
+  queueLeaderRead(node, role, { type: 'client', ticket, query }, setup, ctx)
 }
 
 /** Queues a read for the next heartbeat round, which confirms all reads queued before it starts. */
@@ -95,13 +94,13 @@ function queueLeaderRead(
   node: RaftNode,
   role: Leader,
   requester: PendingLeaderRead['requester'],
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  const index = variant.decisions.readIndex(node.commitIndex, role.noOpIndex)
+  const index = setup.decisions.readIndex(node.commitIndex, role.noOpIndex)
   role.pendingReads.push({ index, round: role.round + 1, requester })
-  answerLeaderReads(node, role, variant, ctx)
-  if (role.round === role.confirmedRound) broadcastHeartbeat(node, role, variant, ctx)
+  answerLeaderReads(node, role, setup, ctx)
+  if (role.round === role.confirmedRound) broadcastHeartbeat(node, role, setup, ctx)
 }
 
 function requestReadIndex(
@@ -109,7 +108,7 @@ function requestReadIndex(
   leader: PeerId,
   query: WireValue,
   ticket: Ticket<'read'>,
-  { options }: RaftVariant,
+  { options }: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   if (role.pendingReads.length >= options.pendingReadsMax) return ctx.refuse(ticket, failureReasons.tooManyReads)

@@ -4,8 +4,8 @@ import type { PeerId } from '../../../core/ids.ts'
 import type { Context } from '../../../core/protocol.ts'
 import type { MessageWithTerm, Raft } from '../schemas.ts'
 import { updateDurableState } from './durable-state.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import { type Follower, failureReasons, type Leader, type RaftNode, type RaftRole } from './node-state.ts'
+import type { RaftSetup } from './setup.ts'
 
 export const minElectionTimeout = { type: 'minElectionTimeout' } as const
 export const electionTimeout = { type: 'electionTimeout' } as const
@@ -34,7 +34,7 @@ export function newFollower(leader: PeerId | null, hasRecentLeaderContact: boole
  * Restarts the election timeout: after granting a vote, receiving a message from the current leader, or starting an election
  * (§5.2). The fixed minimum comes first, then the random remainder.
  */
-export function resetElectionTimer(node: RaftNode, { options }: RaftVariant, ctx: Context<Raft>): void {
+export function resetElectionTimer(node: RaftNode, { options }: RaftSetup, ctx: Context<Raft>): void {
   ctx.setTimer(minElectionTimeout, options.electionTimeoutMs[0])
   if (!node.isRandomTimeoutRunning) return
   node.isRandomTimeoutRunning = false
@@ -42,14 +42,9 @@ export function resetElectionTimer(node: RaftNode, { options }: RaftVariant, ctx
 }
 
 /** A message with a higher term makes any server a follower in that term, of a leader that it does not know yet (§5.1). */
-export function adoptHigherTerm(
-  node: RaftNode,
-  message: MessageWithTerm,
-  variant: RaftVariant,
-  ctx: Context<Raft>,
-): void {
-  if (message.term <= termMax && variant.decisions.mustStepDown(node.term, message))
-    becomeFollower(node, message.term, null, variant, ctx)
+export function adoptHigherTerm(node: RaftNode, message: MessageWithTerm, setup: RaftSetup, ctx: Context<Raft>): void {
+  if (message.term <= termMax && setup.decisions.mustStepDown(node.term, message))
+    becomeFollower(node, message.term, null, setup, ctx)
 }
 
 /** Follows the sender if it leads the current term or a later one. False for an earlier term or an invalid message. */
@@ -57,13 +52,13 @@ export function recognizeLeader(
   node: RaftNode,
   term: number,
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): boolean {
   if (term < node.term || term > termMax) return false
   if (term === node.term && node.role.type === 'leader') return false // one leader per term: the sender is faulty
-  becomeFollower(node, term, from, variant, ctx)
-  resetElectionTimer(node, variant, ctx)
+  becomeFollower(node, term, from, setup, ctx)
+  resetElectionTimer(node, setup, ctx)
   return true
 }
 
@@ -75,11 +70,11 @@ export function becomeFollower(
   node: RaftNode,
   term: number,
   leader: PeerId | null,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { role } = node
-  const votedFor = variant.decisions.clearsVote(node.term, term) ? null : node.votedFor
+  const votedFor = setup.decisions.clearsVote(node.term, term) ? null : node.votedFor
   if (term !== node.term || votedFor !== node.votedFor) updateDurableState(node, { term, votedFor }, ctx)
   const hasRecentLeaderContact = leader !== null || (role.type === 'follower' && role.hasRecentLeaderContact)
   if (role.type === 'follower' && role.leader === leader) {
@@ -87,7 +82,7 @@ export function becomeFollower(
     return
   }
   changeRole(node, newFollower(leader, hasRecentLeaderContact), ctx)
-  if (role.type === 'leader') resetElectionTimer(node, variant, ctx)
+  if (role.type === 'leader') resetElectionTimer(node, setup, ctx)
 }
 
 export function changeRole(node: RaftNode, role: RaftRole, ctx: Context<Raft>): void {

@@ -8,10 +8,10 @@ import type { Context, Message } from '../../../core/protocol.ts'
 import { type Raft, type RaftSnapshot, raftSnapshot } from '../schemas.ts'
 import { useLatestConfiguration } from './append-entries-handler.ts'
 import { updateDurableState } from './durable-state.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import type { IncomingSnapshot, RaftNode } from './node-state.ts'
 import { answerFollowerReads } from './read-index.ts'
 import { recognizeLeader } from './role-transitions.ts'
+import type { RaftSetup } from './setup.ts'
 
 type SnapshotChunk = Omit<Extract<Message<Raft>, { type: 'installSnapshot' }>, 'type'>
 
@@ -19,13 +19,13 @@ export function handleInstallSnapshot(
   node: RaftNode,
   chunk: SnapshotChunk,
   from: PeerId,
-  variant: RaftVariant,
+  setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const { term, round, lastIncludedIndex } = chunk
-  if (!recognizeLeader(node, term, from, variant, ctx)) {
+  if (!recognizeLeader(node, term, from, setup, ctx)) {
     if (term >= node.term) return
-    const answeredRound = variant.decisions.answeredRound(round, term, node.term)
+    const answeredRound = setup.decisions.answeredRound(round, term, node.term)
     ctx.send(from, {
       type: 'installSnapshotReply',
       term: node.term,
@@ -53,10 +53,10 @@ export function handleInstallSnapshot(
     })
   }
   node.role.incomingSnapshot = null
-  const snapshot = decodeSnapshot(arriving, variant)
+  const snapshot = decodeSnapshot(arriving, setup)
   if (snapshot === null) return // no correct leader sends an invalid snapshot
-  restoreSnapshot(node, snapshot, variant, ctx)
-  answerFollowerReads(node, node.role, variant, ctx)
+  restoreSnapshot(node, snapshot, setup, ctx)
+  answerFollowerReads(node, node.role, setup, ctx)
   ctx.send(from, { type: 'appendEntriesAccepted', term: node.term, round, matchIndex: lastIncludedIndex })
 }
 
@@ -74,7 +74,7 @@ function appendChunk(
   return arriving
 }
 
-function decodeSnapshot({ index, chunks }: IncomingSnapshot, { machine }: RaftVariant): RaftSnapshot | null {
+function decodeSnapshot({ index, chunks }: IncomingSnapshot, { machine }: RaftSetup): RaftSnapshot | null {
   try {
     const snapshot = decode(raftSnapshot, concatBytes(...chunks), 'snapshot', durableBytesMax)
     machine.state.check(snapshot.machine, 'snapshot.machine')
@@ -85,7 +85,7 @@ function decodeSnapshot({ index, chunks }: IncomingSnapshot, { machine }: RaftVa
   }
 }
 
-function restoreSnapshot(node: RaftNode, snapshot: RaftSnapshot, { decisions }: RaftVariant, ctx: Context<Raft>): void {
+function restoreSnapshot(node: RaftNode, snapshot: RaftSnapshot, { decisions }: RaftSetup, ctx: Context<Raft>): void {
   updateDurableState(node, { snapshot, log: decisions.logAfterSnapshot(node.log, snapshot) }, ctx)
   node.commitIndex = snapshot.index
   node.machine = snapshot.machine

@@ -2,14 +2,14 @@
 
 import type { Context } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
-import type { RaftVariant } from './handler-dependencies.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
+import type { RaftSetup } from './setup.ts'
 
 export function sendSnapshotChunk(
   node: RaftNode,
   role: Leader,
   progress: FollowerProgress,
-  { options, decisions }: RaftVariant,
+  { options, decisions }: RaftSetup,
   ctx: Context<Raft>,
 ): void {
   const started = progress.state.type === 'snapshot' ? progress.state.outgoingSnapshot : null

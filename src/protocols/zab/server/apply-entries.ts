@@ -6,21 +6,21 @@ import type { WireValue } from '../../../core/wire-value.ts'
 import { applyOnce, type CommandResult } from '../../../protocol-families/replicated-logs/exactly-once.ts'
 import { clientsMax, type EntryContent, type Zxid } from '../schemas.ts'
 import { indexUpTo, zxidAt } from './history.ts'
-import type { WaitingRequest, ZabContext, ZabNode, ZabVariant } from './node-state.ts'
+import type { WaitingRequest, ZabContext, ZabNode, ZabSetup } from './node-state.ts'
 
 const answersPerClientMax = 10
 
-export function commitUpTo(node: ZabNode, zxid: Zxid, variant: ZabVariant, ctx: ZabContext): void {
+export function commitUpTo(node: ZabNode, zxid: Zxid, setup: ZabSetup, ctx: ZabContext): void {
   const { snapshot, log } = node.durable
   const index = indexUpTo(node.durable, zxid)
   if (index <= node.commitIndex) return
-  while (node.commitIndex < index) apply(node, log[node.commitIndex++ - snapshot.index]!.content, variant, ctx)
+  while (node.commitIndex < index) apply(node, log[node.commitIndex++ - snapshot.index]!.content, setup, ctx)
   ctx.emit({ type: 'committed', index })
-  if (variant.decisions.mustTakeSnapshot(log.length, variant.options.snapshotThreshold)) takeSnapshot(node, ctx)
+  if (setup.decisions.mustTakeSnapshot(log.length, setup.options.snapshotThreshold)) takeSnapshot(node, ctx)
 }
 
-function apply(node: ZabNode, content: EntryContent, variant: ZabVariant, ctx: ZabContext): void {
-  const result = content.type === 'command' ? applyCommand(node, content, variant) : null
+function apply(node: ZabNode, content: EntryContent, setup: ZabSetup, ctx: ZabContext): void {
+  const result = content.type === 'command' ? applyCommand(node, content, setup) : null
   for (const request of node.waiting.splice(0)) {
     if (!isSameRequest(request.content, content)) node.waiting.push(request)
     else if (request.type === 'read') ctx.answer(request.ticket, answerToQuery(node, request.query))
@@ -34,7 +34,7 @@ export const answerToQuery = (node: ZabNode, query: WireValue): WireValue =>
 function applyCommand(
   node: ZabNode,
   { client, ...command }: Extract<EntryContent, { readonly type: 'command' }>,
-  { decisions }: ZabVariant,
+  { decisions }: ZabSetup,
 ): CommandResult {
   const known = node.clients.get(client)
   if (known === undefined && node.clients.size >= clientsMax)

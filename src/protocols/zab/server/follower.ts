@@ -6,16 +6,16 @@ import type { Zab, Zxid } from '../schemas.ts'
 import { commitUpTo, restoreSnapshot } from './apply-entries.ts'
 import { compareZxids, historyOf, lastZxidOf } from './history.ts'
 import { lookForLeader } from './leader-election.ts'
-import type { Following, MessageHandlers, ZabContext, ZabNode, ZabVariant } from './node-state.ts'
+import type { Following, MessageHandlers, ZabContext, ZabNode, ZabSetup } from './node-state.ts'
 
 type NumberedMessage = Extract<Message<Zab>, { readonly number: number }>
 
 const connectionMax = 2 ** 40
 
 export function followerHandlers(
-  variant: ZabVariant,
+  setup: ZabSetup,
 ): MessageHandlers<'leading' | 'newEpoch' | 'newLeader' | 'upToDate' | 'propose' | 'commit' | 'ping'> {
-  const { decisions, options } = variant
+  const { decisions, options } = setup
 
   return {
     leading(node, { round }, from, ctx) {
@@ -71,7 +71,7 @@ export function followerHandlers(
       if (role === null) return
       role.phase = 'broadcast'
       ctx.emit({ type: 'joined', leader: from })
-      commitUpTo(node, message.zxid, variant, ctx)
+      commitUpTo(node, message.zxid, setup, ctx)
       for (const { content } of node.waiting) ctx.send(from, { type: 'forward', content })
     },
 
@@ -84,7 +84,7 @@ export function followerHandlers(
     },
 
     commit(node, message, from, ctx) {
-      if (receive(node, message, from, ctx) !== null) commitUpTo(node, message.zxid, variant, ctx)
+      if (receive(node, message, from, ctx) !== null) commitUpTo(node, message.zxid, setup, ctx)
     },
 
     ping(node, message, from, ctx) {
@@ -107,7 +107,7 @@ export function followerHandlers(
     if (role.type !== 'follower' || from !== role.leader || connection !== role.connection) return null
     if (number <= role.receivedCount) return null // it comes twice
     if (number > role.receivedCount + 1) {
-      lookForLeader(node, variant, ctx)
+      lookForLeader(node, setup, ctx)
       return null
     }
     role.receivedCount = number

@@ -88,12 +88,12 @@ export const options = protocolOptions({
 export type ZabOptions = typeof options.defaultOptions
 
 /** All handlers receive it. */
-export interface ZabVariant {
+export interface ZabSetup {
   readonly options: ZabOptions
   readonly decisions: ZabDecisions
 }
 
-export const hasQuorum = (servers: readonly PeerId[], { members }: ZabNode, { decisions }: ZabVariant): boolean =>
+export const hasQuorum = (servers: readonly PeerId[], { members }: ZabNode, { decisions }: ZabSetup): boolean =>
   decisions.isQuorum(members.filter(member => servers.includes(member)).length, members.length)
 
 /** Several are lost before a follower gives its leader up. */

@@ -91,8 +91,8 @@ describe('§8, thesis §6.3 client sessions', () => {
   })
 
   it('[R20] the largest log and the largest sessions fit into the durable state', () => {
-    const { sessionsMax, snapshotThreshold, entriesUncommittedMax, commandBytesMax } = options.defaultOptions
-    const logBytes = (2 * snapshotThreshold + entriesUncommittedMax) * commandBytesMax
+    const { sessionsMax, snapshotThreshold, entriesUncommittedMax, entryBytesMax } = options.defaultOptions
+    const logBytes = (2 * snapshotThreshold + entriesUncommittedMax) * entryBytesMax
     expect(logBytes + sessionsMax * answerBytesPerClientMax).toBeLessThan(0.9 * durableBytesMax)
   })
 
@@ -148,8 +148,8 @@ describe('§8, thesis §6.3 client sessions', () => {
 
   it('[R20] a command is refused if its encoding is longer than the limit', () => {
     const { length } = encode(wireValue, add(2, 1).command)
-    const outcomeWithLimit = (commandBytesMax: number) => {
-      const server = leaderWithSession({ commandBytesMax })
+    const outcomeWithLimit = (entryBytesMax: number) => {
+      const server = leaderWithSession({ entryBytesMax })
       return committed(server, () => server.ask(add(2, 1)))
     }
     expect(outcomeWithLimit(length)).toBe('answer 1')

@@ -108,8 +108,8 @@ describe('§6 joint consensus', () => {
 
   it('[R20] a configuration is refused if the encoding of the joint one is longer than the limit for commands', () => {
     const { length } = encode(membershipConfiguration, { incoming: [n1, n2], outgoing: [n1, n2, n3], learners: [] })
-    const outcomeWithLimit = (commandBytesMax: number) => {
-      const server = new RaftServerHarness(n1, {}, { ...plainly, commandBytesMax }).leadWith(n2)
+    const outcomeWithLimit = (entryBytesMax: number) => {
+      const server = new RaftServerHarness(n1, {}, { ...plainly, entryBytesMax }).leadWith(n2)
       return server.outcome(server.ask(reconfigure(n1, n2)))
     }
     expect(outcomeWithLimit(length)).toBeNull()

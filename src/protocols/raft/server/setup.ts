@@ -5,7 +5,7 @@ import type { RaftDecisions } from './decision-functions.ts'
 import type { RaftOptions } from './options.ts'
 
 /** All handlers receive it. */
-export interface RaftVariant {
+export interface RaftSetup {
   readonly machine: ReplicatedStateMachine
   readonly options: RaftOptions
   readonly decisions: RaftDecisions
