@@ -12,10 +12,7 @@ export interface JointQuorum {
   readonly outgoing: Voters
 }
 
-export type VoteResult = 'won' | 'lost' | 'pending'
-
-/** Undefined if the voter has not voted yet. */
-export type VoteOf = (voter: PeerId) => boolean | undefined
+export type HasAgreed = (voter: PeerId) => boolean
 
 /** What a voter has acknowledged, such as a log index or a heartbeat round; undefined counts as 0. */
 export type AcknowledgedBy = (voter: PeerId) => number | undefined
@@ -44,23 +41,10 @@ export function jointQuorumValue({ incoming, outgoing }: JointQuorum, acknowledg
   return Math.min(quorumValue(incoming, acknowledgedBy), quorumValue(outgoing, acknowledgedBy))
 }
 
-/** Lost as soon as the missing votes cannot change the result. */
-export function voteResult(voters: Voters, voteOf: VoteOf): VoteResult {
-  if (voters.length === 0) return 'won'
-  let granted = 0
-  let open = 0
-  for (const voter of voters) {
-    const vote = voteOf(voter)
-    if (vote === undefined) open++
-    else if (vote) granted++
-  }
-  if (granted >= majority(voters.length)) return 'won'
-  return granted + open >= majority(voters.length) ? 'pending' : 'lost'
+export function hasQuorum(voters: Voters, hasAgreed: HasAgreed): boolean {
+  return voters.length === 0 || voters.filter(hasAgreed).length >= majority(voters.length)
 }
 
-/** Won if both halves are won, lost if one is lost. */
-export function jointVoteResult({ incoming, outgoing }: JointQuorum, voteOf: VoteOf): VoteResult {
-  const results = [voteResult(incoming, voteOf), voteResult(outgoing, voteOf)]
-  if (results.includes('lost')) return 'lost'
-  return results.includes('pending') ? 'pending' : 'won'
+export function hasJointQuorum({ incoming, outgoing }: JointQuorum, hasAgreed: HasAgreed): boolean {
+  return hasQuorum(incoming, hasAgreed) && hasQuorum(outgoing, hasAgreed)
 }

@@ -6,7 +6,7 @@ import { publicKeyOf, sign } from '../../src/core/crypto/ed25519.ts'
 import { hkdfSha256, hmacSha256, sha256, sha256Hex } from '../../src/core/crypto/hash.ts'
 import { leafHash, proveConsistency, proveInclusion, treeHash } from '../../src/core/crypto/merkle-tree.ts'
 import type { PeerId } from '../../src/core/ids.ts'
-import { quorumValue, voteResult } from '../../src/core/quorum.ts'
+import { hasQuorum, quorumValue } from '../../src/core/quorum.ts'
 import { deriveSeed, SeededRandom } from '../../src/core/seeded-random.ts'
 import { digest, RunningDigest } from '../../src/core/state-digest.ts'
 import { wireValue } from '../../src/core/wire-value.ts'
@@ -73,7 +73,7 @@ function everyVote(): string {
 function oneVote(count: number, digits: number): string {
   const voters = numbers(count).map(index => String(index) as PeerId)
   const digitOf = (voter: PeerId): number => Math.floor(digits / 3 ** Number(voter)) % 3
-  const result = voteResult(voters, voter => [false, true, undefined][digitOf(voter)])
+  const result = hasQuorum(voters, voter => digitOf(voter) === 1)
   return `${result}${quorumValue(voters, voter => [0, 7, undefined][digitOf(voter)])}`
 }
 

@@ -4,13 +4,13 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { PeerId } from '../../src/core/ids.ts'
 import {
+  hasJointQuorum,
+  hasQuorum,
   type JointQuorum,
   jointQuorumValue,
-  jointVoteResult,
   majority,
   quorumValue,
   type Voters,
-  voteResult,
 } from '../../src/core/quorum.ts'
 import { testGroundTruth } from '../ground-truth.ts'
 import { quorums } from '../truth/quorums.ts'
@@ -93,43 +93,32 @@ describe('the quorum value', () => {
 })
 
 describe('a vote', () => {
-  test('that is decided stays as it is, whoever votes later', () => {
+  test('that is won stays won, whoever votes later', () => {
     fc.assert(
-      fc.property(anyQuorum, anyVotes, anyVotes, (quorum, votes, lateVotes) => {
-        const now = jointVoteResult(quorum, voter => votes.get(voter))
-        fc.pre(now !== 'pending')
-        expect(jointVoteResult(quorum, voter => votes.get(voter) ?? lateVotes.get(voter))).toBe(now)
-      }),
-    )
-  })
-
-  test('that is pending can still be won and still be lost', () => {
-    fc.assert(
-      fc.property(anyQuorum, anyVotes, (quorum, votes) => {
-        fc.pre(jointVoteResult(quorum, voter => votes.get(voter)) === 'pending')
-        expect(jointVoteResult(quorum, voter => votes.get(voter) ?? true)).toBe('won')
-        expect(jointVoteResult(quorum, voter => votes.get(voter) ?? false)).toBe('lost')
+      fc.property(anyQuorum, anyVoters, anyVoters, (quorum, votes, lateVotes) => {
+        fc.pre(hasJointQuorum(quorum, voter => votes.includes(voter)))
+        expect(hasJointQuorum(quorum, voter => votes.includes(voter) || lateVotes.includes(voter))).toBe(true)
       }),
     )
   })
 
   test('is never won by two candidates, even if one counts the joint quorum and the other only one half of it', () => {
     fc.assert(
-      fc.property(anyQuorum, anyVotes, (quorum, votes) => {
+      fc.property(anyQuorum, anyVoters, (quorum, votes) => {
         fc.pre(quorum.incoming.length > 0)
-        const forOne = jointVoteResult(quorum, voter => votes.get(voter) === true)
-        const forOther = voteResult(quorum.incoming, voter => votes.get(voter) === false)
-        expect([forOne, forOther]).not.toEqual(['won', 'won'])
+        const forOne = hasJointQuorum(quorum, voter => votes.includes(voter))
+        const forOther = hasQuorum(quorum.incoming, voter => !votes.includes(voter))
+        expect([forOne, forOther]).not.toEqual([true, true])
       }),
     )
   })
 
   test('of a quorum joint with itself, or with no voters, is that of the quorum alone', () => {
     fc.assert(
-      fc.property(anyVoters, anyVotes, (voters, votes) => {
-        const alone = voteResult(voters, voter => votes.get(voter))
+      fc.property(anyVoters, anyVoters, (voters, votes) => {
+        const alone = hasQuorum(voters, voter => votes.includes(voter))
         for (const outgoing of [voters, []]) {
-          expect(jointVoteResult({ incoming: voters, outgoing }, voter => votes.get(voter))).toBe(alone)
+          expect(hasJointQuorum({ incoming: voters, outgoing }, voter => votes.includes(voter))).toBe(alone)
         }
       }),
     )
@@ -141,7 +130,6 @@ const anyVoter = fc.constantFrom(...peers)
 const anyVoters: fc.Arbitrary<Voters> = fc.subarray(peers)
 const anyQuorum: fc.Arbitrary<JointQuorum> = fc.record({ incoming: anyVoters, outgoing: anyVoters })
 const anyIndexes = fc.array(fc.tuple(anyVoter, fc.nat(20))).map(entries => new Map(entries))
-const anyVotes = fc.array(fc.tuple(anyVoter, fc.boolean())).map(entries => new Map(entries))
 
 const subsets = (count: number): number[] => Array.from({ length: 2 ** count }, (_, subset) => subset)
 const bitCount = (bits: number): number => (bits === 0 ? 0 : (bits & 1) + bitCount(bits >> 1))

@@ -4,7 +4,14 @@
 import { MalformedError } from '../../src/core/byte-reader-writer.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
 import type { PeerId } from '../../src/core/ids.ts'
-import { type JointQuorum, jointQuorumValue, jointVoteResult, quorumValue, voteResult } from '../../src/core/quorum.ts'
+import {
+  type HasAgreed,
+  hasJointQuorum,
+  hasQuorum,
+  type JointQuorum,
+  jointQuorumValue,
+  quorumValue,
+} from '../../src/core/quorum.ts'
 import { type CaseResult, compare, defineTopic } from './topic.ts'
 
 interface QuorumCase {
@@ -36,13 +43,19 @@ export const checkQuorums = (cases: readonly QuorumCase[]): CaseResult[] =>
 
 const jointAnswer = ({ votes, indexes }: QuorumCase, quorum: JointQuorum): string =>
   votes
-    ? jointVoteResult(quorum, voter => votes.get(voter))
+    ? voteResult(votes, hasAgreed => hasJointQuorum(quorum, hasAgreed))
     : String(jointQuorumValue(quorum, voter => indexes.get(voter)))
 
 const simpleAnswer = ({ votes, indexes, quorum }: QuorumCase): string =>
   votes
-    ? voteResult(quorum.incoming, voter => votes.get(voter))
+    ? voteResult(votes, hasAgreed => hasQuorum(quorum.incoming, hasAgreed))
     : String(quorumValue(quorum.incoming, voter => indexes.get(voter)))
+
+/** A vote is lost if it would have no quorum even with all missing votes. */
+function voteResult(votes: ReadonlyMap<PeerId, boolean>, isQuorum: (hasAgreed: HasAgreed) => boolean): string {
+  if (isQuorum(voter => votes.get(voter) === true)) return 'won'
+  return isQuorum(voter => votes.get(voter) !== false) ? 'pending' : 'lost'
+}
 
 export const quorums = defineTopic<QuorumCase>({
   files: /^etcd-raft\/quorum\/.*\.txt$/,

@@ -16,10 +16,9 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     breaks: 'R1',
     demonstration: { scenario: 'calm' },
     decisions: {
-      voteResult(configuration, voteOf) {
+      hasWonElection(configuration, votes) {
         const voters = [...votersOf(configuration)]
-        const granted = voters.filter(voter => voteOf(voter) === true).length
-        return granted >= Math.floor(voters.length / 2) ? 'won' : 'pending'
+        return voters.filter(voter => votes.has(voter)).length >= Math.floor(voters.length / 2)
       },
     },
   },

@@ -106,7 +106,7 @@ export const view: NodeView<RaftNode> = {
 
 function renderRole({ term, role, votedFor, configuration }: RaftNode, texts: Texts): TemplateResult {
   const voters = [...votersOf(configuration)]
-  const votes = 'votes' in role ? voters.filter(voter => role.votes.get(voter)) : null
+  const votes = 'votes' in role ? voters.filter(voter => role.votes.has(voter)) : null
   return html`<p class="who">
     <strong>${texts.term} <span class="number">${term}</span></strong>
     <span>${texts.role[role.type]}</span>

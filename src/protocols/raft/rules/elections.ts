@@ -4,7 +4,7 @@ import { type CompletedStep, emitted, expiredTimer } from '../../../checkers/rul
 import { evictOldest } from '../../../checkers/rules/evict-oldest.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Message } from '../../../core/protocol.ts'
-import { jointVoteResult } from '../../../core/quorum.ts'
+import { hasJointQuorum } from '../../../core/quorum.ts'
 import type { Raft } from '../schemas.ts'
 import { entryAt, lastIndex, lastTerm, termAt } from '../server/log.ts'
 import type { RaftNode } from '../server/node-state.ts'
@@ -27,7 +27,7 @@ export const electionRules = [
       leaders.set(term, other)
       evictOldest(leaders)
       if (other !== peer) return `${other} and ${peer} were both elected in term ${term}`
-      const isElected = jointVoteResult(configuration, voter => votes.get(term)?.get(voter) === peer) === 'won'
+      const isElected = hasJointQuorum(configuration, voter => votes.get(term)?.get(voter) === peer)
       return isElected || `${peer} was elected in term ${term} without the votes of a majority`
     },
   }),

@@ -3,13 +3,7 @@
 import { encode } from '../../../core/codec.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Durable, Milliseconds } from '../../../core/protocol.ts'
-import {
-  type AcknowledgedBy,
-  jointQuorumValue,
-  jointVoteResult,
-  type VoteOf,
-  type VoteResult,
-} from '../../../core/quorum.ts'
+import { type AcknowledgedBy, hasJointQuorum, jointQuorumValue } from '../../../core/quorum.ts'
 import { findCachedAnswer } from '../../../protocol-families/replicated-logs/exactly-once.ts'
 import {
   type LogEntry,
@@ -52,8 +46,9 @@ export const raftDecisions = {
    */
   mayCampaign: (isVoter: boolean, isConfigurationCommitted: boolean): boolean => isVoter || !isConfigurationCommitted,
 
-  voteResult: (configuration: MembershipConfiguration, voteOf: VoteOf): VoteResult =>
-    jointVoteResult(configuration, voteOf),
+  /** The votes of a majority; in a joint configuration, of a majority of each (§5.2, §6). */
+  hasWonElection: (configuration: MembershipConfiguration, votes: ReadonlySet<PeerId>): boolean =>
+    hasJointQuorum(configuration, voter => votes.has(voter)),
 
   /** A server steps down for any higher term, also that of a reply; otherwise its sender could never rejoin (§5.1). */
   mustStepDown: (ownTerm: number, { term }: MessageWithTerm): boolean => term > ownTerm,

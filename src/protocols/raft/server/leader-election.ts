@@ -71,11 +71,10 @@ export function handlePreVote(
   setup: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  const { term, voteGranted } = reply
-  if (!voteGranted) return adoptHigherTerm(node, reply, setup, ctx)
-  if (node.role.type !== 'preCandidate' || term !== node.term + 1) return // from an earlier pre-vote
-  node.role.votes.set(from, voteGranted)
-  checkPreVoteResult(node, node.role.votes, setup, ctx)
+  if (!reply.voteGranted) return adoptHigherTerm(node, reply, setup, ctx)
+  if (node.role.type !== 'preCandidate' || reply.term !== node.term + 1) return // from an earlier pre-vote
+  node.role.votes.add(from)
+  if (setup.decisions.hasWonElection(node.configuration, node.role.votes)) startElection(node, false, setup, ctx)
 }
 
 export function handleRequestVote(
@@ -112,10 +111,10 @@ export function handleRequestVote(
 
 export function handleVote(node: RaftNode, reply: VoteReply, from: PeerId, setup: RaftSetup, ctx: Context<Raft>): void {
   adoptHigherTerm(node, reply, setup, ctx)
-  const { term, voteGranted } = reply
-  if (node.role.type !== 'candidate' || term !== node.term) return // from an earlier election
-  node.role.votes.set(from, voteGranted)
-  checkVoteResult(node, node.role.votes, setup, ctx)
+  if (!reply.voteGranted) return // a candidate that cannot win waits for a leader or its timeout (§5.2)
+  if (node.role.type !== 'candidate' || reply.term !== node.term) return // from an earlier election
+  node.role.votes.add(from)
+  if (setup.decisions.hasWonElection(node.configuration, node.role.votes)) becomeLeader(node, setup, ctx)
 }
 
 /** `isLeadershipTransfer`: the leader requested this election, so voters do not ignore it (thesis §3.10). */
@@ -126,41 +125,21 @@ export function startElection(
   ctx: Context<Raft>,
 ): void {
   updateDurableState(node, { term: node.term + 1, votedFor: ctx.self }, ctx)
-  const votes = new Map([[ctx.self, true]])
+  const votes = new Set([ctx.self])
   changeRole(node, { type: 'candidate', votes }, ctx)
   resetElectionTimer(node, setup, ctx)
   const request = { type: 'requestVote', term: node.term, ...lastLogEntryOf(node), isLeadershipTransfer } as const
   for (const voter of votersOf(node.configuration)) if (voter !== ctx.self) ctx.send(voter, request)
-  checkVoteResult(node, votes, setup, ctx)
+  if (setup.decisions.hasWonElection(node.configuration, votes)) becomeLeader(node, setup, ctx)
 }
 
 function startPreVote(node: RaftNode, setup: RaftSetup, ctx: Context<Raft>): void {
-  const votes = new Map([[ctx.self, true]])
+  const votes = new Set([ctx.self])
   changeRole(node, { type: 'preCandidate', votes }, ctx)
   resetElectionTimer(node, setup, ctx)
   const request = { type: 'requestPreVote', term: node.term + 1, ...lastLogEntryOf(node) } as const
   for (const voter of votersOf(node.configuration)) if (voter !== ctx.self) ctx.send(voter, request)
-  checkPreVoteResult(node, votes, setup, ctx)
-}
-
-function checkPreVoteResult(
-  node: RaftNode,
-  votes: ReadonlyMap<PeerId, boolean>,
-  setup: RaftSetup,
-  ctx: Context<Raft>,
-): void {
-  if (setup.decisions.voteResult(node.configuration, voter => votes.get(voter)) === 'won')
-    startElection(node, false, setup, ctx)
-}
-
-function checkVoteResult(
-  node: RaftNode,
-  votes: ReadonlyMap<PeerId, boolean>,
-  setup: RaftSetup,
-  ctx: Context<Raft>,
-): void {
-  if (setup.decisions.voteResult(node.configuration, voter => votes.get(voter)) === 'won')
-    becomeLeader(node, setup, ctx)
+  if (setup.decisions.hasWonElection(node.configuration, votes)) startElection(node, false, setup, ctx)
 }
 
 /** Becomes leader and replicates a no-op entry of the new term, which also announces the leader (§5.2, §8). */

@@ -45,12 +45,14 @@ export interface Follower {
 
 export interface PreCandidate {
   readonly type: 'preCandidate'
-  readonly votes: Map<PeerId, boolean>
+  /** The servers that granted a pre-vote. */
+  readonly votes: Set<PeerId>
 }
 
 export interface Candidate {
   readonly type: 'candidate'
-  readonly votes: Map<PeerId, boolean>
+  /** The servers that granted their vote. */
+  readonly votes: Set<PeerId>
 }
 
 export interface Leader {
