@@ -39,11 +39,11 @@ const codeSplitting = {
     },
     {
       name: 'lab',
-      test: /src\/(elements\/lab\/swarm-lab|pictures\/(swarm-picture|model\/marks)|core\/(wire-value|quorum|int-range|member-order|protocol-options)|lab\/protocol-picture)\.ts$/,
+      test: /src\/(elements\/lab\/swarm-lab|pictures\/(swarm-picture|model\/marks)|core\/(wire-value|int-range|protocol-options)|algorithms\/(quorum|member-order)|lab\/protocol-picture)\.ts$/,
     },
     {
       name: 'logs', // small files, each shared with other chunks
-      test: /src\/(core\/replicated-state-machine|protocol-families\/replicated-logs\/(exactly-once|picture|theatre-seats)|protocols\/raft\/server\/membership-configuration)/,
+      test: /src\/(algorithms\/replicated-state-machine|protocol-families\/replicated-logs\/(exactly-once|picture|theatre-seats)|protocols\/raft\/server\/membership-configuration)/,
     },
     { name: 'raft', test: /src\/protocols\/raft\/lab-without-rules\.ts$/ }, // the largest first load; with the server, which lease-lock shares
     { name: 'page', test: /demo\/(page-language|lab-url-parameters)\.ts$/ },
@@ -84,7 +84,8 @@ const plainDynamicImports: Plugin = {
 /** They replace clocks, globals and modules, which other files must not see. */
 const networkTests = 'test/{documents,hostile,relay,swarm}/**/*.test.ts'
 
-const modulesWithoutBundler = /\/src\/(checkers|core|faults|host|lab|protocol-families|protocols|simulator|trace)\//
+const modulesWithoutBundler =
+  /\/src\/(algorithms|checkers|core|faults|host|lab|protocol-families|protocols|simulator|trace)\//
 
 const nodeTests = {
   include: ['test/**/*.test.ts'],

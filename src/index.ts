@@ -1,10 +1,10 @@
 // What an embedder imports: rooms, and documents in them, for a page of one's own. Elements come from `tabswarm/elements`,
 // protocols with their rules from `tabswarm/protocols/raft` and its like, and what runs them from `tabswarm/protocol`.
 
+export { JsonRpcError } from './algorithms/json-rpc.ts'
 export { AssertionError } from './core/assert.ts'
 export { MalformedError } from './core/byte-reader-writer.ts'
 export { type PeerId, peerId } from './core/ids.ts'
-export { JsonRpcError } from './core/json-rpc.ts'
 export {
   bool,
   bytes,

@@ -1,6 +1,7 @@
 // `tabswarm/protocol`: everything that a protocol outside of this repository is written, checked and shown with. It runs in
 // Node and in browsers.
 
+export { majority } from './algorithms/quorum.ts'
 // Its rules, and what they are checked against
 export { type CompletedStep, emitted, received, sent } from './checkers/rules/completed-step.ts'
 export {
@@ -31,7 +32,6 @@ export type {
   Vocabulary,
 } from './core/protocol.ts'
 export { protocolOptions } from './core/protocol-options.ts'
-export { majority } from './core/quorum.ts'
 export type { Outcome } from './core/request-outcome.ts'
 export { assignRoles, type HandlersOfRole, handlersByRole } from './core/roles.ts'
 export {

@@ -1,7 +1,6 @@
 // Write access for documents with an owner. The owner signs the public key of a writer, and that key signs the id of the peer
 // that writes. Peers accept updates only from a peer that has proved this, so the updates themselves need no signatures.
 
-import { concatBytes, fromHex, toHex, utf8Encode } from '../core/bytes.ts'
 import {
   publicKeyBytes,
   publicKeyOf,
@@ -9,8 +8,9 @@ import {
   sign,
   signatureBytes,
   verifySignature,
-} from '../core/crypto/ed25519.ts'
-import { sha256 } from '../core/crypto/hash.ts'
+} from '../algorithms/crypto/ed25519.ts'
+import { sha256 } from '../algorithms/crypto/hash.ts'
+import { concatBytes, fromHex, toHex, utf8Encode } from '../core/bytes.ts'
 import type { PeerId } from '../core/ids.ts'
 import { documentIdBytes, type WriterProof } from './network/messages.ts'
 

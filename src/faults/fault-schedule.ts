@@ -1,9 +1,9 @@
 // Random faults, drawn from a seed, in two phases. In the first, faults are injected one after another, and safety must
 // hold. In the second, a random majority is repaired and must make progress, while the other nodes stay as they are.
 
+import { majority } from '../algorithms/quorum.ts'
 import { unreachable } from '../core/assert.ts'
 import type { PeerId } from '../core/ids.ts'
-import { majority } from '../core/quorum.ts'
 import type { Random } from '../core/seeded-random.ts'
 import type { ByzantineAction } from './byzantine-action.ts'
 import type { Fault } from './fault.ts'

@@ -1,8 +1,8 @@
 // A lab: a protocol with its rules, scenarios and mutants, ready to be run on any cluster. Each protocol folder has one.
 
+import type { Wallet } from '../algorithms/blockchain/wallet.ts'
 import type { Rule } from '../checkers/rules/rule.ts'
 import type { monitorRules } from '../checkers/rules/rule-monitor.ts'
-import type { Wallet } from '../core/blockchain/wallet.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { AnyProtocol, Protocol, Vocabulary } from '../core/protocol.ts'
 import type { Schema } from '../core/schema.ts'

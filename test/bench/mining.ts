@@ -3,10 +3,10 @@
 
 import { sha256 } from '@noble/hashes/sha2.js'
 import { chromium } from 'playwright'
-import { noBlockHash } from '../../src/core/blockchain/block-hash.ts'
-import { encodeHeader } from '../../src/core/blockchain/block-header.ts'
-import { bitsForWork } from '../../src/core/blockchain/difficulty.ts'
-import { findNonce } from '../../src/core/blockchain/nonce-search.ts'
+import { noBlockHash } from '../../src/algorithms/blockchain/block-hash.ts'
+import { encodeHeader } from '../../src/algorithms/blockchain/block-header.ts'
+import { bitsForWork } from '../../src/algorithms/blockchain/difficulty.ts'
+import { findNonce } from '../../src/algorithms/blockchain/nonce-search.ts'
 import { loopbackLaunch } from '../browser/swarm/test-page-server.ts'
 import { serveBenchPage } from './bench-page-server.ts'
 // The page's own types, for what it is asked.

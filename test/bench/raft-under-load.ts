@@ -1,6 +1,6 @@
 // Raft with five nodes and busy clients: the load that the simulator is measured with.
 
-import type { ReplicatedStateMachine } from '../../src/core/replicated-state-machine.ts'
+import type { ReplicatedStateMachine } from '../../src/algorithms/replicated-state-machine.ts'
 import { uint } from '../../src/core/schema.ts'
 import { raft } from '../../src/protocols/raft/protocol.ts'
 import type { Raft } from '../../src/protocols/raft/schemas.ts'

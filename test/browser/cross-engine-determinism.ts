@@ -1,12 +1,12 @@
 // What must come out equal in Node and in Chromium: pure code, each piece run at length and boiled down to one hash.
 
+import { publicKeyOf, sign } from '../../src/algorithms/crypto/ed25519.ts'
+import { hkdfSha256, hmacSha256, sha256, sha256Hex } from '../../src/algorithms/crypto/hash.ts'
+import { leafHash, proveConsistency, proveInclusion, treeHash } from '../../src/algorithms/crypto/merkle-tree.ts'
+import { hasQuorum, quorumValue } from '../../src/algorithms/quorum.ts'
 import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import { encode } from '../../src/core/codec.ts'
-import { publicKeyOf, sign } from '../../src/core/crypto/ed25519.ts'
-import { hkdfSha256, hmacSha256, sha256, sha256Hex } from '../../src/core/crypto/hash.ts'
-import { leafHash, proveConsistency, proveInclusion, treeHash } from '../../src/core/crypto/merkle-tree.ts'
 import type { PeerId } from '../../src/core/ids.ts'
-import { hasQuorum, quorumValue } from '../../src/core/quorum.ts'
 import { deriveSeed, SeededRandom } from '../../src/core/seeded-random.ts'
 import { digest, RunningDigest } from '../../src/core/state-digest.ts'
 import { wireValue } from '../../src/core/wire-value.ts'

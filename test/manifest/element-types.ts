@@ -11,7 +11,7 @@ const propertyTypes = {
   PeerId: '../core/ids.ts',
   Room: '../swarm/room/room.ts',
   RoomCluster: '../swarm/cluster/cluster.ts',
-  Wallet: '../core/blockchain/wallet.ts',
+  Wallet: '../algorithms/blockchain/wallet.ts',
   WritePermit: '../documents/write-permission.ts',
 } as const
 

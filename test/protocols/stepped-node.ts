@@ -1,8 +1,8 @@
 // One node of a protocol, to which a test gives its inputs one by one.
 
+import { compareMembers } from '../../src/algorithms/member-order.ts'
 import { MemberList } from '../../src/core/cluster-members.ts'
 import type { PeerId, Ticket } from '../../src/core/ids.ts'
-import { compareMembers } from '../../src/core/member-order.ts'
 import type { Durable, Event, Input, Message, Protocol, Request, Timer, Vocabulary } from '../../src/core/protocol.ts'
 import { SeededRandom } from '../../src/core/seeded-random.ts'
 import { StepContext } from '../../src/core/step.ts'

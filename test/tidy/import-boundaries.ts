@@ -24,7 +24,7 @@ const packageKinds = {
 } as const
 
 /** Modules that most others build on. */
-const base = ['core', 'faults', 'trace', 'checkers'] as const
+const base = ['core', 'algorithms', 'faults', 'trace', 'checkers'] as const
 /** The files of a protocol's state machine, and what it shares with related protocols. */
 const machine: readonly string[] = ['schemas', 'protocol', 'part', 'protocol family']
 /** Protocols that are built on another one, of which they import only the state machine and the names that readers see. */
@@ -33,10 +33,11 @@ const foundations: { readonly [protocol: string]: string } = { 'lease-lock': 'ra
 const browser = [...base, 'simulator', 'swarm', 'lab', 'documents', 'locales', 'pictures', 'picture model'] as const
 
 export const codeModules: readonly CodeModule[] = [
-  { name: 'core', path: 'src/core', isPure: true, mayImport: [], packages: ['arithmetic'] },
-  { name: 'faults', path: 'src/faults', isPure: true, mayImport: ['core'] },
+  { name: 'core', path: 'src/core', isPure: true, mayImport: [] },
+  { name: 'algorithms', path: 'src/algorithms', isPure: true, mayImport: ['core'], packages: ['arithmetic'] },
+  { name: 'faults', path: 'src/faults', isPure: true, mayImport: ['core', 'algorithms'] },
   { name: 'trace', path: 'src/trace', isPure: true, mayImport: ['core', 'faults'] },
-  { name: 'checkers', path: 'src/checkers', isPure: true, mayImport: ['core', 'faults', 'trace'] },
+  { name: 'checkers', path: 'src/checkers', isPure: true, mayImport: ['core', 'algorithms', 'faults', 'trace'] },
   { name: 'host', path: 'src/host', isPure: true, mayImport: ['core', 'faults', 'trace'] },
   { name: 'simulator', path: 'src/simulator', isPure: true, mayImport: ['core', 'faults', 'trace', 'host'] },
   { name: 'picture model', path: 'src/pictures/model', isPure: true, mayImport: [] },
@@ -63,7 +64,7 @@ export const codeModules: readonly CodeModule[] = [
     name: 'request forms of a family',
     path: 'src/protocol-families/*/request-forms.ts',
     isPure: true,
-    mayImport: ['core', 'lab', 'protocol family'],
+    mayImport: ['core', 'algorithms', 'lab', 'protocol family'],
   },
   {
     name: 'display names of a family',
@@ -75,7 +76,7 @@ export const codeModules: readonly CodeModule[] = [
     name: 'picture of a family',
     path: 'src/protocol-families/*/picture.ts',
     isPure: true,
-    mayImport: ['core', 'lab', 'picture model', 'protocol family', 'trace'],
+    mayImport: ['core', 'algorithms', 'lab', 'picture model', 'protocol family', 'trace'],
   },
   {
     name: 'picture of refused sales',
@@ -83,16 +84,26 @@ export const codeModules: readonly CodeModule[] = [
     isPure: true,
     mayImport: ['lab', 'picture model', 'protocol family'],
   },
-  { name: 'protocol family', path: 'src/protocol-families', isPure: true, mayImport: ['core'] },
+  { name: 'protocol family', path: 'src/protocol-families', isPure: true, mayImport: ['core', 'algorithms'] },
 
   {
     name: 'schemas',
     path: 'src/protocols/*/schemas.ts',
     isPure: true,
-    mayImport: ['core', 'part', 'protocol family'],
+    mayImport: ['core', 'algorithms', 'part', 'protocol family'],
   },
-  { name: 'protocol', path: 'src/protocols/*/protocol.ts', isPure: true, mayImport: ['core', ...machine] },
-  { name: 'mutants', path: 'src/protocols/*/mutants.ts', isPure: true, mayImport: ['core', 'lab', ...machine] },
+  {
+    name: 'protocol',
+    path: 'src/protocols/*/protocol.ts',
+    isPure: true,
+    mayImport: ['core', 'algorithms', ...machine],
+  },
+  {
+    name: 'mutants',
+    path: 'src/protocols/*/mutants.ts',
+    isPure: true,
+    mayImport: ['core', 'algorithms', 'lab', ...machine],
+  },
   {
     name: 'rules',
     path: 'src/protocols/*/rules.ts',
@@ -143,13 +154,21 @@ export const codeModules: readonly CodeModule[] = [
     name: 'request forms',
     path: 'src/protocols/*/request-forms.ts',
     isPure: true,
-    mayImport: ['core', 'lab', ...machine, 'request forms of a family'],
+    mayImport: ['core', 'algorithms', 'lab', ...machine, 'request forms of a family'],
   },
   {
     name: 'picture',
     path: 'src/protocols/*/picture.ts',
     isPure: true,
-    mayImport: ['core', 'lab', 'picture model', 'picture of a family', 'picture of refused sales', ...machine],
+    mayImport: [
+      'core',
+      'algorithms',
+      'lab',
+      'picture model',
+      'picture of a family',
+      'picture of refused sales',
+      ...machine,
+    ],
   },
   { name: 'words', path: 'src/protocols/*/words-*.ts', isPure: true, mayImport: ['lab'] },
   {
@@ -158,12 +177,18 @@ export const codeModules: readonly CodeModule[] = [
     isPure: true,
     mayImport: ['lab', 'display names of a family'],
   },
-  { name: 'view', path: 'src/protocols/*/view.ts', mayImport: ['core', 'lab', ...machine], packages: ['elements'] },
+  {
+    name: 'view',
+    path: 'src/protocols/*/view.ts',
+    mayImport: ['core', 'algorithms', 'lab', ...machine],
+    packages: ['elements'],
+  },
   {
     name: 'lab without rules',
     path: 'src/protocols/*/lab-without-rules.ts',
     mayImport: [
       'core',
+      'algorithms',
       'faults',
       'lab',
       ...machine,
@@ -181,6 +206,7 @@ export const codeModules: readonly CodeModule[] = [
     path: 'src/protocols/*/lab.ts',
     mayImport: [
       'core',
+      'algorithms',
       'faults',
       'lab',
       ...machine,
@@ -195,19 +221,24 @@ export const codeModules: readonly CodeModule[] = [
       'picture of refused sales',
     ],
   },
-  { name: 'part', path: 'src/protocols', isPure: true, mayImport: ['core', 'schemas', 'protocol family'] },
+  {
+    name: 'part',
+    path: 'src/protocols',
+    isPure: true,
+    mayImport: ['core', 'algorithms', 'schemas', 'protocol family'],
+  },
 
   {
     name: 'swarm',
     path: 'src/swarm',
-    mayImport: ['core', 'faults', 'trace', 'host', ...machine],
+    mayImport: ['core', 'algorithms', 'faults', 'trace', 'host', ...machine],
     packages: ['platform', 'arithmetic'],
   },
   { name: 'lab', path: 'src/lab', mayImport: [...base, 'host', 'simulator', 'picture model'] },
   {
     name: 'documents',
     path: 'src/documents',
-    mayImport: ['core', 'faults', 'trace', 'swarm'],
+    mayImport: ['core', 'algorithms', 'faults', 'trace', 'swarm'],
     packages: ['platform', 'arithmetic'],
   },
   { name: 'relay', path: 'src/relay', mayImport: ['core', 'swarm'], packages: ['platform', 'arithmetic'] },

@@ -34,6 +34,7 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['src/core/a.ts', `export * from '../faults/fault.ts'`, 'core may not import faults'],
       ['src/core/a.ts', `export { fault } from '../faults/fault.ts'`, 'core may not import faults'],
       ['src/core/a.ts', `const lazy = () => import('../trace/trace.ts')`, 'core may not import trace'],
+      ['src/core/a.ts', `import '../algorithms/quorum.ts'`, 'core may not import algorithms'],
       ['src/core/a.ts', `import fs from 'node:fs'`, 'core may not import platform packages'],
       ['src/core/a.ts', `import { z } from 'zod'`, 'core is pure and imports no packages'],
       ['src/simulator/a.ts', `import { sha256 } from '@noble/hashes/sha2.js'`, 'simulator may not import arithmetic'],
@@ -73,13 +74,13 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['src/protocols/raft/view.ts', `import '../../swarm/room.ts'`, 'view may not import swarm'],
     ],
     keeps: [
-      ['src/core/a.ts', `import { sha256 } from '@noble/hashes/sha2.js'\nimport { b } from './b.ts'`],
+      ['src/algorithms/a.ts', `import { sha256 } from '@noble/hashes/sha2.js'\nimport { b } from './b.ts'`],
       ['src/core/a.ts', `// import '../simulator/run.ts'\nconst text = "import '../simulator/run.ts'"`],
       ['src/lab/a.ts', `import '../simulator/simulator.ts'\nimport '../checkers/rule.ts'`],
       ['src/swarm/a.ts', `import { createLibp2p } from 'libp2p'\nimport '../core/step.ts'`],
       [
         'src/protocols/raft/protocol.ts',
-        `import './schemas.ts'\nimport './server/membership.ts'\nimport '../../core/quorum.ts'`,
+        `import './schemas.ts'\nimport './server/membership.ts'\nimport '../../algorithms/quorum.ts'`,
       ],
       ['src/protocols/raft/paper-reproductions.ts', `import '../../simulator/simulator.ts'\nimport './protocol.ts'`],
       ['src/protocols/raft/view.ts', `import { html } from 'lit'\nimport './schemas.ts'`],

@@ -6,8 +6,8 @@ import {
   hashOfHeader,
   headerBytes,
   meetsTarget,
-} from '../../src/core/blockchain/block-header.ts'
-import { adjustedBits, bitcoinAdjustment, targetOf } from '../../src/core/blockchain/difficulty.ts'
+} from '../../src/algorithms/blockchain/block-header.ts'
+import { adjustedBits, bitcoinAdjustment, targetOf } from '../../src/algorithms/blockchain/difficulty.ts'
 import { toHex } from '../../src/core/bytes.ts'
 import { type Format, hex, integer, listOf, mapOf, matching, objectOf, optional, parseJson, text } from './format.ts'
 import { checkDoubleSpend, type DoubleSpendCase, doubleSpendTables } from './mining-attacks.ts'

@@ -1,6 +1,6 @@
 // The rolling checksum of rsync, and the parity of Reed and Solomon.
 
-import { checksumOf, rollChecksum } from '../../src/core/rolling-checksum.ts'
+import { checksumOf, rollChecksum } from '../../src/algorithms/rolling-checksum.ts'
 import { decode, encode } from '../../src/protocols/block-store/reed-solomon.ts'
 import { listOf, number, objectOf, parseJson, text } from './format.ts'
 import { compare, defineTopic } from './topic.ts'

@@ -1,8 +1,8 @@
 // SHA-256, HMAC and HKDF against the vectors of NIST and of the RFCs, which are lines of `Field = value`.
 
+import { hkdfSha256, hmacSha256, sha256 } from '../../src/algorithms/crypto/hash.ts'
 import { MalformedError } from '../../src/core/byte-reader-writer.ts'
 import { concatBytes, toHex } from '../../src/core/bytes.ts'
-import { hkdfSha256, hmacSha256, sha256 } from '../../src/core/crypto/hash.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
 import { type Format, hex, objectOf } from './format.ts'
 import { type CaseResult, compare, defineTopic } from './topic.ts'

@@ -1,6 +1,6 @@
 // The example calls and answers of the specification of JSON-RPC 2.0.
 
-import { answerRequests, type JsonRpcRequest } from '../../src/core/json-rpc.ts'
+import { answerRequests, type JsonRpcRequest } from '../../src/algorithms/json-rpc.ts'
 import { type Format, listOf, objectOf, parseJson, text } from './format.ts'
 import { compareValues, defineTopic } from './topic.ts'
 

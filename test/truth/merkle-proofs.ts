@@ -1,14 +1,14 @@
 // Merkle trees against the vectors of Certificate Transparency (RFC 6962): proofs, most of which must be rejected, and
 // hashes.
 
-import { toHex, utf8Encode } from '../../src/core/bytes.ts'
 import {
   leafHash,
   parentHash,
   treeHash,
   verifyConsistency,
   verifyInclusion,
-} from '../../src/core/crypto/merkle-tree.ts'
+} from '../../src/algorithms/crypto/merkle-tree.ts'
+import { toHex, utf8Encode } from '../../src/core/bytes.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
 import {
   base64,

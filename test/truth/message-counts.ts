@@ -1,7 +1,7 @@
 // Message complexity: how many messages protocols send, against published formulas.
 
+import { keyValue } from '../../src/algorithms/replicated-state-machines/key-value-store.ts'
 import { memberIds } from '../../src/core/ids.ts'
-import { keyValue } from '../../src/core/replicated-state-machines/key-value-store.ts'
 import { runExperiment } from '../../src/lab/experiment.ts'
 import byzantineGenerals from '../../src/protocols/byzantine-generals/lab.ts'
 import { type MutualExclusionOptions, mutualExclusion } from '../../src/protocols/mutual-exclusion/protocol.ts'

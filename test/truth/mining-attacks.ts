@@ -1,6 +1,6 @@
 // Attacks by miners against published figures: how often a double spend succeeds, and what selfish mining earns.
 
-import { doubleSpendProbability } from '../../src/core/blockchain/double-spend-probability.ts'
+import { doubleSpendProbability } from '../../src/algorithms/blockchain/double-spend-probability.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
 import { doubleSpends, selfishMining } from '../../src/protocols/proof-of-work/paper-reproductions.ts'
 import { type Format, mapOf, number, parseJson } from './format.ts'

@@ -1,6 +1,6 @@
 // Sharding against other programs: the ring of Ketama, the slots of Redis Cluster, jump consistent hash, and Maglev.
 
-import { membersAfter, pointsOf, positionOf, type RingPoint, ringSize } from '../../src/core/hash-ring.ts'
+import { membersAfter, pointsOf, positionOf, type RingPoint, ringSize } from '../../src/algorithms/hash-ring.ts'
 import { jumpHash, maglevTable, slotOf } from '../../src/protocols/sharding/partitioning.ts'
 import { count, type Format, listOf, mapOf, matching, number, objectOf, parseJson, text } from './format.ts'
 import { type CaseResult, compare, compareWithin, defineTopic, notCovered } from './topic.ts'

@@ -1,7 +1,11 @@
 // Queues against their formulas: waiting times with one queue for all, or with the shorter of several, and balls into bins.
 
-import { type ChooseServer, type QueueMeans, QueueSimulation } from '../../src/core/load-balancing/queue-simulation.ts'
-import { anyServer, freeServer, nextInTurn, shorterOfTwo } from '../../src/core/load-balancing/strategies.ts'
+import {
+  type ChooseServer,
+  type QueueMeans,
+  QueueSimulation,
+} from '../../src/algorithms/load-balancing/queue-simulation.ts'
+import { anyServer, freeServer, nextInTurn, shorterOfTwo } from '../../src/algorithms/load-balancing/strategies.ts'
 import { SeededRandom } from '../../src/core/seeded-random.ts'
 import { listOf, mapOf, number, objectOf, parseJson, text } from './format.ts'
 import { compare, compareWithin, defineTopic } from './topic.ts'

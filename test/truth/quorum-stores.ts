@@ -1,7 +1,7 @@
 // The quorum store against the staleness of partial quorums, as published and by formula, and its version vectors.
 
+import { emptyVersionVector, type VersionVector } from '../../src/algorithms/crdt/version-vector.ts'
 import { MemberList } from '../../src/core/cluster-members.ts'
-import { emptyVersionVector, type VersionVector } from '../../src/core/crdt/version-vector.ts'
 import { type PeerId, peerId, type Ticket } from '../../src/core/ids.ts'
 import type { Input, Message } from '../../src/core/protocol.ts'
 import { SeededRandom } from '../../src/core/seeded-random.ts'

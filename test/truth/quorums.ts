@@ -1,9 +1,6 @@
 // Quorum arithmetic against the scripts of etcd: a command such as `vote cfg=(1,2) cfgj=(2,3) votes=(y,n,_)`, four
 // dashes, and the output, which ends with the answer.
 
-import { MalformedError } from '../../src/core/byte-reader-writer.ts'
-import { failCheck } from '../../src/core/failed-check.ts'
-import type { PeerId } from '../../src/core/ids.ts'
 import {
   type HasAgreed,
   hasJointQuorum,
@@ -11,7 +8,10 @@ import {
   type JointQuorum,
   jointQuorumValue,
   quorumValue,
-} from '../../src/core/quorum.ts'
+} from '../../src/algorithms/quorum.ts'
+import { MalformedError } from '../../src/core/byte-reader-writer.ts'
+import { failCheck } from '../../src/core/failed-check.ts'
+import type { PeerId } from '../../src/core/ids.ts'
 import { type CaseResult, compare, defineTopic } from './topic.ts'
 
 interface QuorumCase {

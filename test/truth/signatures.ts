@@ -1,7 +1,7 @@
 // Ed25519 against known signatures: those of its authors, and those of stored items of the BitTorrent DHT (BEP 44).
 
+import { publicKeyOf, sign, verifySignature } from '../../src/algorithms/crypto/ed25519.ts'
 import { toHex, utf8Encode } from '../../src/core/bytes.ts'
-import { publicKeyOf, sign, verifySignature } from '../../src/core/crypto/ed25519.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
 import { hex, listOf, objectOf, optional, parseJson, text } from './format.ts'
 import { type CaseResult, compare, defineTopic, notCovered } from './topic.ts'

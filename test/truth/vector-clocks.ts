@@ -1,7 +1,7 @@
 // Vector clocks: the order and the merge of version vectors, and logs of other programs in the format of ShiViz.
 
-import type { VersionVector } from '../../src/core/crdt/version-vector.ts'
-import { dominates, mergeVersionVectors } from '../../src/core/crdt/version-vector.ts'
+import type { VersionVector } from '../../src/algorithms/crdt/version-vector.ts'
+import { dominates, mergeVersionVectors } from '../../src/algorithms/crdt/version-vector.ts'
 import {
   findCausalityViolation,
   parseShiVizLog,

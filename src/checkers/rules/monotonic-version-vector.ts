@@ -6,7 +6,7 @@ import {
   emptyVersionVector,
   mergeVersionVectors,
   type VersionVector,
-} from '../../core/crdt/version-vector.ts'
+} from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Message, Vocabulary } from '../../core/protocol.ts'
 import type { AlwaysRule } from './rule.ts'

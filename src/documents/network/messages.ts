@@ -1,7 +1,7 @@
 // The messages between peers that have the same document open. The first four are those of y-protocols, byte for byte: an
 // outer type, then what `y-protocols/sync`, `y-protocols/awareness` and `y-protocols/auth` write. The others are our own.
 
-import { publicKeyBytes, signatureBytes } from '../../core/crypto/ed25519.ts'
+import { publicKeyBytes, signatureBytes } from '../../algorithms/crypto/ed25519.ts'
 import {
   bool,
   bytesOf,

@@ -1,9 +1,9 @@
 // Keys of a class. The recovery code is the seed of the lecturer's key pair, and the class code is a hash of its public key: who
 // knows the code can verify whose commands to obey.
 
+import { publicKeyOf } from '../../algorithms/crypto/ed25519.ts'
+import { sha256 } from '../../algorithms/crypto/hash.ts'
 import { concatBytes, utf8Encode } from '../../core/bytes.ts'
-import { publicKeyOf } from '../../core/crypto/ed25519.ts'
-import { sha256 } from '../../core/crypto/hash.ts'
 
 /** Base 32 by Douglas Crockford, without the letters that look like digits. */
 const digits = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'

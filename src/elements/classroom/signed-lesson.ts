@@ -1,8 +1,8 @@
 // Lesson: what everybody in a class is shown, as one record that the lecturer signs. Any member can pass it on to newcomers, and of
 // two the later revision counts: so the lesson outlives the lecturer's laptop.
 
+import { publicKeyBytes, publicKeyOf, sign, signatureBytes, verifySignature } from '../../algorithms/crypto/ed25519.ts'
 import { compareBytes, concatBytes, utf8Encode } from '../../core/bytes.ts'
-import { publicKeyBytes, publicKeyOf, sign, signatureBytes, verifySignature } from '../../core/crypto/ed25519.ts'
 import type { PeerId } from '../../core/ids.ts'
 import {
   bool,

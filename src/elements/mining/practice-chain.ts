@@ -1,9 +1,9 @@
 // A short chain of real blocks, for practice: each holds one payment as text. Its blocks do not follow a change before them.
 
-import { type BlockHash, doubleSha256, noBlockHash, toBlockHash } from '../../core/blockchain/block-hash.ts'
-import { type BlockHeader, hashOfHeader, meetsTarget } from '../../core/blockchain/block-header.ts'
-import { bitsForWork, targetOf } from '../../core/blockchain/difficulty.ts'
-import { findNonce } from '../../core/blockchain/nonce-search.ts'
+import { type BlockHash, doubleSha256, noBlockHash, toBlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { type BlockHeader, hashOfHeader, meetsTarget } from '../../algorithms/blockchain/block-header.ts'
+import { bitsForWork, targetOf } from '../../algorithms/blockchain/difficulty.ts'
+import { findNonce } from '../../algorithms/blockchain/nonce-search.ts'
 import type { BlockProblem } from '../../locales/mining/texts.ts'
 
 export interface PracticeBlock {

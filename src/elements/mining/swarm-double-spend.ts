@@ -2,7 +2,7 @@
 // the payee waits.
 
 import { html, LitElement, type TemplateResult } from 'lit'
-import { doubleSpendProbability, isPaymentUndone } from '../../core/blockchain/double-spend-probability.ts'
+import { doubleSpendProbability, isPaymentUndone } from '../../algorithms/blockchain/double-spend-probability.ts'
 import { SeededRandom } from '../../core/seeded-random.ts'
 import { en } from '../../locales/mining/en.ts'
 import { loadMiningTexts } from '../../locales/mining/load-texts.ts'

@@ -2,7 +2,7 @@
 // old payment makes all later blocks invalid.
 
 import { html, LitElement, nothing, type TemplateResult } from 'lit'
-import { hashOfHeader } from '../../core/blockchain/block-header.ts'
+import { hashOfHeader } from '../../algorithms/blockchain/block-header.ts'
 import { en } from '../../locales/mining/en.ts'
 import { loadMiningTexts } from '../../locales/mining/load-texts.ts'
 import { MiningPool } from '../../swarm/mining/mining-pool.ts'

@@ -1,7 +1,7 @@
 // The element <swarm-queues>: how long guests spend at hundreds of tills, if they take any queue or the shorter of two.
 
 import { html, LitElement, type TemplateResult } from 'lit'
-import { anyServer, shorterOfTwo } from '../../core/load-balancing/strategies.ts'
+import { anyServer, shorterOfTwo } from '../../algorithms/load-balancing/strategies.ts'
 import { en } from '../../locales/queues/en.ts'
 import { loadQueuesTexts } from '../../locales/queues/load-texts.ts'
 import type { ChartPart } from '../../pictures/model/parts.ts'

@@ -1,6 +1,6 @@
 // How long requests take at busier and busier servers, by a simulation in short slices.
 
-import { type ChooseServer, QueueSimulation } from '../../core/load-balancing/queue-simulation.ts'
+import { type ChooseServer, QueueSimulation } from '../../algorithms/load-balancing/queue-simulation.ts'
 
 export const serverCount = 500
 const eventsPerSlice = 20_000

@@ -1,6 +1,6 @@
 // The orders of a small shop on four shards: where each shard key puts new orders, and which shards a query must ask.
 
-import { positionOf } from '../../core/hash-ring.ts'
+import { positionOf } from '../../algorithms/hash-ring.ts'
 
 export const shardKeys = ['customer', 'date', 'product'] as const
 export type ShardKey = (typeof shardKeys)[number]

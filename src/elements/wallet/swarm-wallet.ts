@@ -1,8 +1,8 @@
 // The element <swarm-wallet>: mining and paying in a live cluster. Shows how much of the work each participant does.
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
-import type { Account, Wallet } from '../../core/blockchain/wallet.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import type { Account, Wallet } from '../../algorithms/blockchain/wallet.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Outcome } from '../../core/request-outcome.ts'
 import { en } from '../../locales/wallet/en.ts'

@@ -1,8 +1,8 @@
 // What the pictures of PBFT and HotStuff have in common: who buys by a request, and what the request costs, which is how many
 // messages the replicas send for it, how many of them one after the other, and who talks to whom.
 
+import type { KeyValueAnswer, KeyValueCommand } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { KeyValueAnswer, KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, NodeMoment } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues } from '../../pictures/model/marks.ts'

@@ -1,8 +1,8 @@
 // The part of a node's state that clients, requests and patience need: a client and, unless it only makes requests, a replica.
 
+import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Context } from '../../core/protocol.ts'
-import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import type { CommandResult } from '../replicated-logs/exactly-once.ts'
 import type { ReplicaDecisions } from './decision-functions.ts'

@@ -1,7 +1,7 @@
 // The requests that a reader of the lab sends: they buy the seats of a theatre, as in its stories.
 
+import type { KeyValueCommand } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { Request } from '../../core/protocol.ts'
-import type { KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
 import type { RequestForms } from '../../lab/request-forms.ts'
 import { buyerLookupForm, saleForm } from '../replicated-logs/request-forms.ts'
 import type { ClientVocabulary } from './signed-requests.ts'

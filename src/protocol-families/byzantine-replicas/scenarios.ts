@@ -1,7 +1,7 @@
 // Lines of scripts, and what a Byzantine replica does to requests and answers instead of what the protocol says, as data. It signs
 // what it sends with its own key.
 
-import { signatureSchemes } from '../../core/crypto/signature-scheme.ts'
+import { signatureSchemes } from '../../algorithms/crypto/signature-scheme.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import type { Adversaries, AdversarySetting } from '../../faults/adversary.ts'

@@ -1,9 +1,9 @@
 // What clients and replicas tell each other where some of them lie: signed requests, and answers that several must give.
 
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
+import type { SignatureScheme } from '../../algorithms/crypto/signature-scheme.ts'
 import { concatBytes } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
-import type { SignatureScheme } from '../../core/crypto/signature-scheme.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import {

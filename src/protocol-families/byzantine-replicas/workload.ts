@@ -1,6 +1,6 @@
 // Simulated clients of a replicated key-value store. Each executes one operation at a time; retries are the protocol's.
 
-import type { KeyValueAnswer } from '../../core/replicated-state-machines/key-value-store.ts'
+import type { KeyValueAnswer } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import { unknownOutcome } from '../../core/request-outcome.ts'
 import type { Workload } from '../../trace/scenario.ts'
 import { commandOf, drawKey, drawKeyValueOperation, historyOutcome } from '../replicated-logs/workload.ts'

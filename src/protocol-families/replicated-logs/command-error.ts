@@ -1,7 +1,7 @@
 // Validates commands and queries with the schema of the state machine.
 
+import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
-import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 
 /** The error names the invalid field; null if there is none. */

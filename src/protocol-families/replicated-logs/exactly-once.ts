@@ -1,8 +1,8 @@
 // Applies each command of a client once, however often it is in the log, and answers a repeated one as before
 // (Ongaro's thesis §6.3; Castro & Liskov §4.1).
 
+import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import { encodedLength } from '../../core/codec.ts'
-import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import { type Infer, list, record, uint } from '../../core/schema.ts'
 import { type WireValue, wireValue, wireValueBytesMax } from '../../core/wire-value.ts'
 import { commandError } from './command-error.ts'

@@ -5,7 +5,7 @@ import {
   type KeyValueCommand,
   type KeyValueState,
   keyValue,
-} from '../../core/replicated-state-machines/key-value-store.ts'
+} from '../../algorithms/replicated-state-machines/key-value-store.ts'
 
 /** The commands that a server knows, and the state in which they begin. */
 export interface CommandLog {

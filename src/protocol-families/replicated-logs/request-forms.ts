@@ -1,12 +1,12 @@
 // The requests that a reader sends to a replicated key-value store: they sell seats, and ask who has one.
 
-import { accepts } from '../../core/codec.ts'
-import type { Request, Vocabulary } from '../../core/protocol.ts'
 import {
   type KeyValueAnswer,
   type KeyValueCommand,
   keyValue,
-} from '../../core/replicated-state-machines/key-value-store.ts'
+} from '../../algorithms/replicated-state-machines/key-value-store.ts'
+import { accepts } from '../../core/codec.ts'
+import type { Request, Vocabulary } from '../../core/protocol.ts'
 import { text } from '../../core/schema.ts'
 import { deriveSeed } from '../../core/seeded-random.ts'
 import type { RequestForm } from '../../lab/request-forms.ts'

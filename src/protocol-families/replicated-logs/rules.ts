@@ -1,5 +1,6 @@
 // Rules that replicated logs share: what clients are promised, and that all replicas apply the same log.
 
+import type { KeyValueState } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import { linearizable } from '../../checkers/consistency/linearizable.ts'
 import { keyValue as model } from '../../checkers/models/key-value.ts'
 import type { CompletedStep } from '../../checkers/rules/completed-step.ts'
@@ -8,7 +9,6 @@ import type { Finding, ObservedEvent } from '../../checkers/rules/rule.ts'
 import type { Sliced } from '../../checkers/time-slicing.ts'
 import { unknown, type Verdict } from '../../checkers/verdict.ts'
 import type { Digest, PeerId } from '../../core/ids.ts'
-import type { KeyValueState } from '../../core/replicated-state-machines/key-value-store.ts'
 import { digest } from '../../core/state-digest.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import type { TraceEvent } from '../../trace/event.ts'

@@ -1,9 +1,9 @@
 // The operations of simulated clients on a replicated key-value store: drawn at random, as commands, and as recorded in the
 // operation history.
 
+import type { KeyValueAnswer, KeyValueCommand } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Request, Vocabulary } from '../../core/protocol.ts'
-import type { KeyValueAnswer, KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
 import { answered, type Outcome, refused } from '../../core/request-outcome.ts'
 import type { Random } from '../../core/seeded-random.ts'
 import type { ClientOperation } from '../../trace/event.ts'

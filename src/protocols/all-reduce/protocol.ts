@@ -1,9 +1,9 @@
 // All-reduce: everybody has some numbers, and gets the sum of all. Patarasuk & Yuan, "Bandwidth Optimal All-reduce Algorithms for
 // Clusters of Workstations", 2009. Here the numbers are what each laptop has learned from its own drawings.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { type CallContext, type Caller, withCalls } from '../../core/calls.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'

@@ -1,8 +1,8 @@
 // The calls, timers, requests and events of all-reduce, and what each laptop saves.
 
-import { bitmapOf } from '../../core/bitmap-schema.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import { empty, type Infer, intBetween, list, nullable, peer, record, uint } from '../../core/schema.ts'
+import { bitmapOf } from './bitmap-schema.ts'
 import { digitCount, modelSize, pixelsPerSide, weightMax } from './perceptron.ts'
 
 const digit = intBetween(0, digitCount - 1)

@@ -1,5 +1,6 @@
 // Rules of a block store: files come back as they were saved, and have their copies again after a failure.
 
+import { checksumOf } from '../../algorithms/rolling-checksum.ts'
 import {
   nodeWithFailingRequests,
   noRequests,
@@ -12,7 +13,6 @@ import {
 import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { checksumOf } from '../../core/rolling-checksum.ts'
 import { type BlockStoreNode, type DataNode, keyOf, nameNode, type Piece, roles } from './node-state.ts'
 import type { BlockStoreOptions } from './options.ts'
 import { isIntact } from './pieces.ts'

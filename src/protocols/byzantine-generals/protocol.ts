@@ -1,7 +1,7 @@
 // Byzantine agreement: all loyal generals obey the same order, and if the commander is loyal, they obey his.
 // Lamport, Shostak & Pease, "The Byzantine Generals Problem", 1982: OM(m) of §3 and SM(m) of §4.
 
-import { signatureSchemes } from '../../core/crypto/signature-scheme.ts'
+import { signatureSchemes } from '../../algorithms/crypto/signature-scheme.ts'
 import { peerId } from '../../core/ids.ts'
 import type { Context, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'

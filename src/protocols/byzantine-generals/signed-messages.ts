@@ -1,7 +1,7 @@
 // Signed messages, SM(m): a traitor can send nothing or sign two orders, but it cannot forge another signature (§4).
 
+import type { SignatureScheme } from '../../algorithms/crypto/signature-scheme.ts'
 import { encode } from '../../core/codec.ts'
-import type { SignatureScheme } from '../../core/crypto/signature-scheme.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Context } from '../../core/protocol.ts'
 import { list, peer, record } from '../../core/schema.ts'

@@ -1,7 +1,7 @@
 // The picture of cap: the bike that was asked for last, who has it on each node, and what riders were told. A colour is a rider.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues } from '../../pictures/model/marks.ts'

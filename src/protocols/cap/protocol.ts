@@ -1,10 +1,10 @@
 // CAP: nodes that rent out bikes, and either ask a majority first or answer alone.
 
+import { majority } from '../../algorithms/quorum.ts'
 import { type CallContext, withCalls } from '../../core/calls.ts'
 import type { Ticket } from '../../core/ids.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
-import { majority } from '../../core/quorum.ts'
 import { intBetween } from '../../core/schema.ts'
 import { type Cap, preference, type Rental, vocabulary } from './schemas.ts'
 

@@ -1,8 +1,8 @@
 // The state of a node with its clocks, the options, and the decisions that make the protocol correct.
 
-import { mergeVersionVectors, type VersionVector } from '../../core/crdt/version-vector.ts'
+import { mergeVersionVectors, type VersionVector } from '../../algorithms/crdt/version-vector.ts'
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Durable } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'

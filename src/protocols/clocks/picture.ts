@@ -1,6 +1,6 @@
 // The picture of clocks: what happened on each node over time, and the order in which all read the notes. A colour is a node.
 
-import { dominates, type VersionVector } from '../../core/crdt/version-vector.ts'
+import { dominates, type VersionVector } from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Event } from '../../core/protocol.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'

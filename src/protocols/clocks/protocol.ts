@@ -1,7 +1,7 @@
 // Notes that everybody reads in the order of their times: by physical clocks, Lamport's clock (1978), hybrid logical clocks
 // (Kulkarni et al., 2014), or intervals in which the true time is (Corbett et al., "Spanner", 2012).
 
-import { dominates } from '../../core/crdt/version-vector.ts'
+import { dominates } from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Context, Protocol } from '../../core/protocol.ts'
 import { agreedOffset, averageOffsetMs, type ClockDifference } from './clock-synchronization.ts'

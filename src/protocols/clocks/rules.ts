@@ -1,9 +1,9 @@
 // Rules of clocks: times that respect cause and effect, vectors that show exactly these, and one order for all.
 
+import { dominates, type VersionVector } from '../../algorithms/crdt/version-vector.ts'
 import { completedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { type ObservedEvent, rulesFor } from '../../checkers/rules/rule.ts'
-import { dominates, type VersionVector } from '../../core/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'

@@ -1,6 +1,6 @@
 // The messages, timers, requests and events of clocks, and what a node saves.
 
-import { versionVector } from '../../core/crdt/version-vector.ts'
+import { versionVector } from '../../algorithms/crdt/version-vector.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import { empty, type Infer, int, intBetween, list, peer, record, textOf, uint } from '../../core/schema.ts'
 

@@ -1,7 +1,7 @@
 // What a replica decides. A mutant replaces one of these functions.
 
-import type { ActorId } from '../../core/crdt/dot.ts'
-import { dominates, includesDot, type VersionVector } from '../../core/crdt/version-vector.ts'
+import type { ActorId } from '../../algorithms/crdt/dot.ts'
+import { dominates, includesDot, type VersionVector } from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Durable } from '../../core/protocol.ts'
 import type { Random } from '../../core/seeded-random.ts'

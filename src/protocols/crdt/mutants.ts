@@ -1,6 +1,6 @@
 // Replicated data types with one wrong decision, each time another.
 
-import { type GCounter, mergeGCounters } from '../../core/crdt/counters.ts'
+import { type GCounter, mergeGCounters } from '../../algorithms/crdt/counters.ts'
 import type { Mutant } from '../../lab/define-lab.ts'
 import type { CrdtDecisions } from './decision-functions.ts'
 import type { CrdtOptions } from './protocol.ts'

@@ -1,13 +1,13 @@
 // The state of one node: its replica, what it knows about the other replicas, and what it buffers for them.
 
-import { type ActorId, advanceDot } from '../../core/crdt/dot.ts'
+import { type ActorId, advanceDot } from '../../algorithms/crdt/dot.ts'
 import {
   dominates,
   intersectVersionVectors,
   lamportClockOf,
   mergeVersionVectors,
   type VersionVector,
-} from '../../core/crdt/version-vector.ts'
+} from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Context } from '../../core/protocol.ts'
 import type { CrdtDecisions } from './decision-functions.ts'

@@ -7,7 +7,7 @@ import {
   includesDot,
   mergeVersionVectors,
   type VersionVector,
-} from '../../core/crdt/version-vector.ts'
+} from '../../algorithms/crdt/version-vector.ts'
 import type { CrdtDecisions } from './decision-functions.ts'
 import { type CrdtOperation, isWithinDotRange, lastDot } from './operation.ts'
 import { applyOperation, type ReplicaState } from './replica-state.ts'

@@ -1,7 +1,7 @@
 // An operation: one edit, with the context of its author, so that other replicas can apply it in causal order.
 
-import { advanceDot, type Dot, dot, dotCountMax } from '../../core/crdt/dot.ts'
-import { versionVector } from '../../core/crdt/version-vector.ts'
+import { advanceDot, type Dot, dot, dotCountMax } from '../../algorithms/crdt/dot.ts'
+import { versionVector } from '../../algorithms/crdt/version-vector.ts'
 import { type Infer, int, intBetween, list, nullable, record, textOf, variantOf } from '../../core/schema.ts'
 
 export const shortText = textOf(64)

@@ -2,9 +2,9 @@
 // order the letters arrived there; and the values of the other objects. A colour is the writer; a dashed letter is not on all
 // replicas yet.
 
-import { type ActorId, type Dot, isSameDot } from '../../core/crdt/dot.ts'
-import type { RgaCharacter } from '../../core/crdt/rga.ts'
-import { dominates, includesDot } from '../../core/crdt/version-vector.ts'
+import { type ActorId, type Dot, isSameDot } from '../../algorithms/crdt/dot.ts'
+import type { RgaCharacter } from '../../algorithms/crdt/rga.ts'
+import { dominates, includesDot } from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'

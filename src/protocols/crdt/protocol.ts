@@ -1,9 +1,9 @@
 // Conflict-free replicated data types: every replica accepts edits at any time, also offline, and replicas that applied the
 // same edits show the same values. Shapiro, Preguiça, Baquero & Zawirski, "Conflict-free Replicated Data Types", 2011.
 
-import { isSameDot } from '../../core/crdt/dot.ts'
-import { visibleCharacters } from '../../core/crdt/rga.ts'
-import { dominates } from '../../core/crdt/version-vector.ts'
+import { isSameDot } from '../../algorithms/crdt/dot.ts'
+import { visibleCharacters } from '../../algorithms/crdt/rga.ts'
+import { dominates } from '../../algorithms/crdt/version-vector.ts'
 import type { Ticket } from '../../core/ids.ts'
 import type { Context, Milliseconds, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'

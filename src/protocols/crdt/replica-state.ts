@@ -4,7 +4,6 @@
 // `applyOperation` applies an operation once, after all that its author knew. `mergeDelta` merges another state or a part
 // of one, in any order and any number of times.
 
-import { encodedLength, messageBytesMax } from '../../core/codec.ts'
 import {
   adjustPnCounter,
   emptyGCounter,
@@ -15,13 +14,13 @@ import {
   mergeGCounters,
   mergePnCounters,
   pnCounter,
-} from '../../core/crdt/counters.ts'
-import { type Dot, dot, dotKey } from '../../core/crdt/dot.ts'
-import { collectLwwMapTombstones, lwwMap, mergeLwwMaps } from '../../core/crdt/lww-map.ts'
-import { lwwRegisterOf, mergeLwwRegisters } from '../../core/crdt/lww-register.ts'
-import { mergeMvRegisters, mvRegisterOf } from '../../core/crdt/mv-register.ts'
-import { addToOrSet, mergeOrSets, orSet, removeFromOrSet } from '../../core/crdt/or-set.ts'
-import { collectRgaTombstones, deleteCharacters, insertText, mergeRgas, rga } from '../../core/crdt/rga.ts'
+} from '../../algorithms/crdt/counters.ts'
+import { type Dot, dot, dotKey } from '../../algorithms/crdt/dot.ts'
+import { collectLwwMapTombstones, lwwMap, mergeLwwMaps } from '../../algorithms/crdt/lww-map.ts'
+import { lwwRegisterOf, mergeLwwRegisters } from '../../algorithms/crdt/lww-register.ts'
+import { mergeMvRegisters, mvRegisterOf } from '../../algorithms/crdt/mv-register.ts'
+import { addToOrSet, mergeOrSets, orSet, removeFromOrSet } from '../../algorithms/crdt/or-set.ts'
+import { collectRgaTombstones, deleteCharacters, insertText, mergeRgas, rga } from '../../algorithms/crdt/rga.ts'
 import {
   addDot,
   dominates,
@@ -30,7 +29,8 @@ import {
   mergeVersionVectors,
   type VersionVector,
   versionVector,
-} from '../../core/crdt/version-vector.ts'
+} from '../../algorithms/crdt/version-vector.ts'
+import { encodedLength, messageBytesMax } from '../../core/codec.ts'
 import { type Infer, list, record } from '../../core/schema.ts'
 import { type CrdtOperation, lastDot, shortText } from './operation.ts'
 

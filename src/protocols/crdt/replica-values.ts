@@ -1,9 +1,9 @@
 // The values of the objects of a replica, as clients read them.
 
-import { gCounterValue, pnCounterValue } from '../../core/crdt/counters.ts'
-import { lwwMapValues } from '../../core/crdt/lww-map.ts'
-import { orSetElements } from '../../core/crdt/or-set.ts'
-import { rgaText } from '../../core/crdt/rga.ts'
+import { gCounterValue, pnCounterValue } from '../../algorithms/crdt/counters.ts'
+import { lwwMapValues } from '../../algorithms/crdt/lww-map.ts'
+import { orSetElements } from '../../algorithms/crdt/or-set.ts'
+import { rgaText } from '../../algorithms/crdt/rga.ts'
 import { type Infer, int, list, mapOf, nullable, record, textOf, uint } from '../../core/schema.ts'
 import { shortText } from './operation.ts'
 import type { ReplicaObjects } from './replica-state.ts'

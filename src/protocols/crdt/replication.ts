@@ -1,8 +1,8 @@
 // The exchange of edits between replicas, as states, deltas or operations. Edits are broadcast when they are made, and
 // anti-entropy repairs what was lost: one replica sends a summary of what it has, and the other answers with the rest.
 
-import type { ActorId } from '../../core/crdt/dot.ts'
-import { dominates, type VersionVector } from '../../core/crdt/version-vector.ts'
+import type { ActorId } from '../../algorithms/crdt/dot.ts'
+import { dominates, type VersionVector } from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Context, Message } from '../../core/protocol.ts'
 import type { CrdtDecisions } from './decision-functions.ts'

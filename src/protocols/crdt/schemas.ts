@@ -1,7 +1,7 @@
 // The messages, timers, requests and events of the replicas, and what each of them saves.
 
-import { actorId, dot } from '../../core/crdt/dot.ts'
-import { versionVector } from '../../core/crdt/version-vector.ts'
+import { actorId, dot } from '../../algorithms/crdt/dot.ts'
+import { versionVector } from '../../algorithms/crdt/version-vector.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import { bool, empty, enumOf, intBetween, list, nullable, peer, record, textOf, uint } from '../../core/schema.ts'
 import { changeNames, charactersPerEditMax, crdtOperation, incrementMax, shortText } from './operation.ts'

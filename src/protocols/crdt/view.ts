@@ -2,9 +2,9 @@
 // list of all replicas: dragging one onto another synchronizes the two.
 
 import { css, html, nothing, type TemplateResult } from 'lit'
-import { gCounterValue, pnCounterValue } from '../../core/crdt/counters.ts'
-import type { ActorId, Dot } from '../../core/crdt/dot.ts'
-import { includesDot, type VersionVector } from '../../core/crdt/version-vector.ts'
+import { gCounterValue, pnCounterValue } from '../../algorithms/crdt/counters.ts'
+import type { ActorId, Dot } from '../../algorithms/crdt/dot.ts'
+import { includesDot, type VersionVector } from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { NodeView, NodeViewContext } from '../../lab/node-view.ts'
 import type { CrdtNode } from './node-state.ts'

@@ -1,8 +1,8 @@
 // The decisions that make a leader election correct. A mutant replaces one of them.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
+import { majority } from '../../algorithms/quorum.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
-import { majority } from '../../core/quorum.ts'
 
 export const electionDecisions = {
   isHigher: (one: PeerId, other: PeerId): boolean => compareMembers(one, other) > 0,

@@ -1,8 +1,8 @@
 // The picture of a leader election: who asks whom, how many messages it takes, and what each leader does. A colour is a leader.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
+import { majority } from '../../algorithms/quorum.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
-import { majority } from '../../core/quorum.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MessageMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureMessage } from '../../pictures/model/marks.ts'

@@ -1,9 +1,9 @@
 // Leader election: the highest node that is there should lead. Bully algorithm (Garcia-Molina, "Elections in a Distributed
 // Computing System", 1982) and ring algorithm (Chang & Roberts, 1979), with epochs and, if wanted, a majority.
 
+import { nextInRing } from '../../algorithms/next-in-ring.ts'
 import { type CallContext, withCalls } from '../../core/calls.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import { nextInRing } from '../../core/next-in-ring.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { bool, enumOf, intBetween, uintMax } from '../../core/schema.ts'

@@ -1,12 +1,12 @@
 // Rules of a leader election: one leader in each epoch, and in the end the highest node that is there.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
+import { majority } from '../../algorithms/quorum.ts'
 import { emitted, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Durable } from '../../core/protocol.ts'
-import { majority } from '../../core/quorum.ts'
 import { type ElectionNode, type ElectionOptions, isSearching } from './protocol.ts'
 import type { Election } from './schemas.ts'
 

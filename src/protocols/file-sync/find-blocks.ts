@@ -1,8 +1,8 @@
 // Which parts of a file does somebody else have? Tridgell & Mackerras, "The rsync algorithm", 1996.
 
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
+import { checksumOf, rollChecksum } from '../../algorithms/rolling-checksum.ts'
 import { concatBytes } from '../../core/bytes.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
-import { checksumOf, rollChecksum } from '../../core/rolling-checksum.ts'
 import type { BlockChecksums, Part } from './schemas.ts'
 
 /** Without a last block that is shorter. */

@@ -1,9 +1,9 @@
 // The chain of blocks: each certificate locks one block and commits another (§5), and proves a state to those who are behind.
 
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
+import { checkSnapshotLimits } from '../../algorithms/replicated-state-machine.ts'
 import { encode, encodedLength } from '../../core/codec.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { checkSnapshotLimits } from '../../core/replicated-state-machine.ts'
 import { executeNext } from '../../protocol-families/byzantine-replicas/client-requests.ts'
 import {
   isEndorsed,

@@ -1,7 +1,7 @@
 // State of a HotStuff node, its options, and what it signs.
 
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { encode } from '../../core/codec.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Context, Durable, Message } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'

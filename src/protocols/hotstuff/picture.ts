@@ -1,9 +1,9 @@
 // The picture of HotStuff: what the leader tells the others, and the chain of blocks that follows from their votes. A colour is a
 // buyer. If nobody lies, what a request costs.
 
+import type { KeyValueCommand } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
-import type { KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MessageMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { PictureMessage } from '../../pictures/model/marks.ts'

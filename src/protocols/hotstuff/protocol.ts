@@ -1,11 +1,11 @@
 // Chained HotStuff: replicas execute the same requests in the same order, although some of them lie, and talk only to their leader.
 // Yin et al., "HotStuff: BFT Consensus with Linearity and Responsiveness", PODC 2019.
 
-import { signatureSchemes } from '../../core/crypto/signature-scheme.ts'
+import { signatureSchemes } from '../../algorithms/crypto/signature-scheme.ts'
+import { compareMembers } from '../../algorithms/member-order.ts'
+import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
-import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import {
   handleReply,
   handleRequest,

@@ -1,9 +1,9 @@
 // Signatures against nodes that lie, and against nodes that are not what they seem. Baumgart & Mies, "S/Kademlia: A Practicable
 // Approach Towards Secure Key-Based Routing", 2007.
 
+import { signatureSchemes } from '../../algorithms/crypto/signature-scheme.ts'
 import { utf8Encode } from '../../core/bytes.ts'
 import { changeNamedHandlers } from '../../core/calls.ts'
-import { signatureSchemes } from '../../core/crypto/signature-scheme.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { AnyProtocol, Context, Protocol, Vocabulary } from '../../core/protocol.ts'
 import type { ValueVersion } from '../../protocol-families/distributed-hash-tables/versioned-values.ts'

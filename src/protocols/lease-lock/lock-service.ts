@@ -3,8 +3,8 @@
 // It has no clock. That the time of a lease is over is a command like any other, so all servers free the lock at the same
 // place of their log.
 
+import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import { type Infer, nullable, peer, record, uint, variantOf } from '../../core/schema.ts'
 
 /** `token`: that of the latest lease. */

@@ -1,9 +1,15 @@
 // Load balancing: a balancer sends each guest to one of several servers, which have a queue each. It asks for their queues at
 // regular intervals: whoever waits at a silent server, or is no longer known there, is sent to another one.
 
-import { membersAfter, pointsOf, positionOf } from '../../core/hash-ring.ts'
+import { membersAfter, pointsOf, positionOf } from '../../algorithms/hash-ring.ts'
+import {
+  anyServer,
+  freeServer,
+  nextInTurn,
+  shorterOfTwo,
+  shortestQueue,
+} from '../../algorithms/load-balancing/strategies.ts'
 import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
-import { anyServer, freeServer, nextInTurn, shorterOfTwo, shortestQueue } from '../../core/load-balancing/strategies.ts'
 import type { Context, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'

@@ -1,6 +1,6 @@
 // The picture of lost writes: the cart on each node, with a column for each item. A colour is the node where the item was added.
 
-import { includesDot } from '../../core/crdt/version-vector.ts'
+import { includesDot } from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'

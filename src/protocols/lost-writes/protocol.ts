@@ -1,8 +1,8 @@
 // Lost writes: one replicated shopping cart with three ways to resolve conflicts. DeCandia et al., "Dynamo: Amazon's Highly
 // Available Key-value Store", 2007, §4.4 and §6.3; Shapiro et al. 2011 for the conflict-free set.
 
-import { type Dot, dotCountMax } from '../../core/crdt/dot.ts'
-import { lamportClockOf } from '../../core/crdt/version-vector.ts'
+import { type Dot, dotCountMax } from '../../algorithms/crdt/dot.ts'
+import { lamportClockOf } from '../../algorithms/crdt/version-vector.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Context, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'

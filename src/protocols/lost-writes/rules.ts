@@ -1,10 +1,10 @@
 // Rules of the cart: it contains added items and no removed ones. Only the observed-remove set guarantees both.
 
+import type { Dot } from '../../algorithms/crdt/dot.ts'
+import { emptyVersionVector, includesDot } from '../../algorithms/crdt/version-vector.ts'
 import { emitted } from '../../checkers/rules/completed-step.ts'
 import { monotonicVersionVector } from '../../checkers/rules/monotonic-version-vector.ts'
 import { type Finding, type Rule, rulesFor } from '../../checkers/rules/rule.ts'
-import type { Dot } from '../../core/crdt/dot.ts'
-import { emptyVersionVector, includesDot } from '../../core/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { digest } from '../../core/state-digest.ts'
 import { type AcknowledgedEdit, expectedItems } from './expected-items.ts'

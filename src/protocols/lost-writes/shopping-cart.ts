@@ -1,10 +1,10 @@
 // Replicated shopping cart with three representations: a last-writer-wins register, a multi-value register with siblings,
 // and an observed-remove set. Each defines how an edit is applied and how two states are merged.
 
-import { type Dot, isSameDot } from '../../core/crdt/dot.ts'
-import { lwwRegisterOf, mergeLwwRegisters } from '../../core/crdt/lww-register.ts'
-import { mergeMvRegisters, mvRegisterOf } from '../../core/crdt/mv-register.ts'
-import { addToOrSet, mergeOrSets, orSet, orSetElements, removeFromOrSet } from '../../core/crdt/or-set.ts'
+import { type Dot, isSameDot } from '../../algorithms/crdt/dot.ts'
+import { lwwRegisterOf, mergeLwwRegisters } from '../../algorithms/crdt/lww-register.ts'
+import { mergeMvRegisters, mvRegisterOf } from '../../algorithms/crdt/mv-register.ts'
+import { addToOrSet, mergeOrSets, orSet, orSetElements, removeFromOrSet } from '../../algorithms/crdt/or-set.ts'
 import {
   addDot,
   emptyVersionVector,
@@ -12,7 +12,7 @@ import {
   mergeVersionVectors,
   type VersionVector,
   versionVector,
-} from '../../core/crdt/version-vector.ts'
+} from '../../algorithms/crdt/version-vector.ts'
 import { type Infer, list, record, textOf, variantOf } from '../../core/schema.ts'
 
 export const item = textOf(64)

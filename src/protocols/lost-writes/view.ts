@@ -1,7 +1,7 @@
 // Node view of lost-writes: the cart of a replica, its metadata, and the number of lost edits.
 
 import { css, html, nothing, type TemplateResult } from 'lit'
-import type { Dot } from '../../core/crdt/dot.ts'
+import type { Dot } from '../../algorithms/crdt/dot.ts'
 import type { NodeView } from '../../lab/node-view.ts'
 import type { LostWritesNode } from './protocol.ts'
 import type { Cart } from './shopping-cart.ts'

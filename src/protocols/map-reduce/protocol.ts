@@ -1,9 +1,9 @@
 // MapReduce (Dean and Ghemawat, 2004): a coordinator divides a text among workers. Each counts words in some lines and keeps
 // the result; when all lines are counted, each adds up some words. The coordinator repeats what was lost with a worker.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { type CallContext, withCalls } from '../../core/calls.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'

@@ -1,8 +1,8 @@
 // A master gives out the tiles of a picture, and workers compute them.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { type CallContext, type Caller, withCalls } from '../../core/calls.ts'
 import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'

@@ -1,6 +1,6 @@
 // Mutants of mutual exclusion: each replaces one decision function by a wrong one.
 
-import { majority } from '../../core/quorum.ts'
+import { majority } from '../../algorithms/quorum.ts'
 import type { Mutant } from '../../lab/define-lab.ts'
 import type { MutualExclusionDecisions, MutualExclusionOptions } from './protocol.ts'
 

@@ -1,7 +1,7 @@
 // The picture of mutual exclusion: flatmates, one of them in the bathroom, and who has said yes. A colour is whose turn it is about.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import { pointOnUnitCircle } from '../../lab/layout/unit-circle.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'

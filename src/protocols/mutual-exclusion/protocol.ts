@@ -1,9 +1,9 @@
 // Mutual exclusion with a central coordinator, with permission of all others (Ricart & Agrawala, "An Optimal Algorithm for
 // Mutual Exclusion in Computer Networks", 1981), or with a token that goes around a ring (Le Lann, 1977).
 
+import { compareMembers } from '../../algorithms/member-order.ts'
+import { nextInRing } from '../../algorithms/next-in-ring.ts'
 import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
-import { nextInRing } from '../../core/next-in-ring.ts'
 import type { Context, Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'

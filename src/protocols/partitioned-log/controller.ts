@@ -1,8 +1,8 @@
 // The controller of a replicated partition: it has no notes, and alone decides who leads and which replicas are in sync.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import type { CallContext } from '../../core/calls.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import { assignRoles, type HandlersOfRole } from '../../core/roles.ts'
 import type { PartitionedLogDecisions } from './decision-functions.ts'
 import type { PartitionedLogOptions } from './options.ts'

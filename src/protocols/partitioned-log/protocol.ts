@@ -1,9 +1,9 @@
 // A partitioned log (Kreps, Narkhede and Rao, "Kafka", 2011): a broker keeps notes in several partitions, and the readers of a
 // group divide these among themselves. How often a note is done depends on when its reader commits the offset.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { type CallContext, withCalls } from '../../core/calls.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { deepEqual } from '../../core/state-value.ts'

@@ -1,9 +1,9 @@
 // The roles of Paxos with their state, the options, and the decisions that make the protocol correct.
 
+import { majority } from '../../algorithms/quorum.ts'
 import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
 import type { Durable, Message } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
-import { majority } from '../../core/quorum.ts'
 import { assignRoles } from '../../core/roles.ts'
 import { bool, enumOf, intBetween } from '../../core/schema.ts'
 import type { WireValue } from '../../core/wire-value.ts'

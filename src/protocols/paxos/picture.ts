@@ -1,8 +1,8 @@
 // The picture of Paxos: what each acceptor has promised and accepted, attempt by attempt. A colour is a value.
 
+import { majority } from '../../algorithms/quorum.ts'
+import { type KeyValueCommand, keyValue } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { majority } from '../../core/quorum.ts'
-import { type KeyValueCommand, keyValue } from '../../core/replicated-state-machines/key-value-store.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'

@@ -1,13 +1,13 @@
 // A replica of Multi-Paxos: one of them leads. It asks for promises once, for all later slots of the log, and then needs only
 // phase 2 for each command (P §3). Reads are commands too.
 
-import { accepts } from '../../core/codec.ts'
-import type { Context } from '../../core/protocol.ts'
 import {
   type KeyValueCommand,
   type KeyValueState,
   keyValue as machine,
-} from '../../core/replicated-state-machines/key-value-store.ts'
+} from '../../algorithms/replicated-state-machines/key-value-store.ts'
+import { accepts } from '../../core/codec.ts'
+import type { Context } from '../../core/protocol.ts'
 import type { HandlersOfRole } from '../../core/roles.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import { commandError } from '../../protocol-families/replicated-logs/command-error.ts'

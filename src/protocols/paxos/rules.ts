@@ -1,9 +1,9 @@
 // Rules of Paxos: one value is chosen, whoever learns it learns the same one, and in the end everybody does.
 
+import { majority } from '../../algorithms/quorum.ts'
 import { emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { Digest, PeerId, Ticket } from '../../core/ids.ts'
-import { majority } from '../../core/quorum.ts'
 import { digest } from '../../core/state-digest.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import type { WireValue } from '../../core/wire-value.ts'

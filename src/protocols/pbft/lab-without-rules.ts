@@ -1,6 +1,6 @@
 // The PBFT lab without its rules and mutants: what a page loads to show a run.
 
-import { keyValue } from '../../core/replicated-state-machines/key-value-store.ts'
+import { keyValue } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
 import { names, picture } from './picture.ts'
 import { pbft } from './protocol.ts'

@@ -1,8 +1,8 @@
 // The picture of PBFT: what the replicas tell each other about one request, and how many voices it has. A colour is a buyer.
 
+import type { KeyValueCommand } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
-import type { KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type {
   ClusterMoment,

@@ -1,11 +1,11 @@
 // Practical Byzantine fault tolerance: replicas execute the same requests in the same order, although some of them lie.
 // Castro & Liskov, "Practical Byzantine Fault Tolerance", OSDI 1999. The handlers are in server/.
 
-import { type SignatureScheme, signatureSchemes } from '../../core/crypto/signature-scheme.ts'
+import { type SignatureScheme, signatureSchemes } from '../../algorithms/crypto/signature-scheme.ts'
+import { compareMembers } from '../../algorithms/member-order.ts'
+import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
-import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import {
   handleReply,
   handleRequest,

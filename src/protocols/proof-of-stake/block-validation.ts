@@ -1,9 +1,9 @@
 // What makes a block valid, and what it changes. Without network, clock or chance.
 
-import { type BlockHash, blockHashBytes, doubleSha256, toBlockHash } from '../../core/blockchain/block-hash.ts'
+import { type BlockHash, blockHashBytes, doubleSha256, toBlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { sha256 } from '../../algorithms/crypto/hash.ts'
 import { concatBytes, utf8Encode } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
-import { sha256 } from '../../core/crypto/hash.ts'
 import { record } from '../../core/schema.ts'
 import { activeStakes, type ConsensusParameters, enterSlot, epochOf, proposerOf, sumOfStakes } from './chain-state.ts'
 import { justify } from './finality.ts'

@@ -1,10 +1,10 @@
 // The state of a chain: who has what at stake, who may propose and vote, and what an epoch changes.
 
-import { blockHashBytes, noBlockHash, toBlockHash } from '../../core/blockchain/block-hash.ts'
+import { blockHashBytes, noBlockHash, toBlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { sha256 } from '../../algorithms/crypto/hash.ts'
+import { type SignatureScheme, signatureSchemes } from '../../algorithms/crypto/signature-scheme.ts'
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { concatBytes, utf8Encode } from '../../core/bytes.ts'
-import { sha256 } from '../../core/crypto/hash.ts'
-import { type SignatureScheme, signatureSchemes } from '../../core/crypto/signature-scheme.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import { type ProofOfStakeDecisions, proofOfStakeDecisions } from './decision-functions.ts'
 import type { ProofOfStakeOptions } from './options.ts'
 import type { ChainState, Validator } from './schemas.ts'

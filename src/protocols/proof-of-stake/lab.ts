@@ -1,6 +1,6 @@
 // The proof-of-stake lab.
 
-import { noBlockHash } from '../../core/blockchain/block-hash.ts'
+import { noBlockHash } from '../../algorithms/blockchain/block-hash.ts'
 import { defaultFaultSchedule } from '../../faults/fault-schedule.ts'
 import { defineLab } from '../../lab/full-lab.ts'
 import { challenges } from './challenges.ts'

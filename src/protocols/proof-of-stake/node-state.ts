@@ -1,6 +1,6 @@
 // The state of a node of proof of stake.
 
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import { type BlockTree, treeFrom } from './block-tree.ts'
 import type { ChainState, Checkpoint, Transaction } from './schemas.ts'

@@ -1,6 +1,6 @@
 // The options of proof of stake.
 
-import { amount } from '../../core/blockchain/transaction.ts'
+import { amount } from '../../algorithms/blockchain/transaction.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween, list } from '../../core/schema.ts'
 

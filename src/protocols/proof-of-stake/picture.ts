@@ -1,6 +1,6 @@
 // The picture of proof of stake: the blocks, and below them whose money has voted for which history.
 
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'

@@ -1,7 +1,7 @@
 // Proof of stake: validators put money at stake, take turns to propose blocks, and vote. Two thirds of the stake make a block
 // final. Buterin et al., "Combining GHOST and Casper", 2020.
 
-import { blocksAfter, locatorOf } from '../../core/blockchain/locator.ts'
+import { blocksAfter, locatorOf } from '../../algorithms/blockchain/locator.ts'
 import { type CallContext, withCalls } from '../../core/calls.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Protocol } from '../../core/protocol.ts'

@@ -1,8 +1,8 @@
 // The messages, timers, requests and events of proof of stake, and what a node saves.
 
-import { blockHash } from '../../core/blockchain/block-hash.ts'
-import { amount, owner } from '../../core/blockchain/transaction.ts'
-import { signatureBytes } from '../../core/crypto/ed25519.ts'
+import { blockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { amount, owner } from '../../algorithms/blockchain/transaction.ts'
+import { signatureBytes } from '../../algorithms/crypto/ed25519.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import {
   bool,

@@ -1,6 +1,6 @@
 // Transactions that wait for a block, and clients that wait until theirs is final.
 
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
 import type { Context } from '../../core/protocol.ts'
 import { digest } from '../../core/state-digest.ts'
 import { branchTo } from './block-tree.ts'

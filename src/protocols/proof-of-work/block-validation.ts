@@ -1,6 +1,6 @@
 // What makes the content of a block valid: who spends what. `header-branch.ts` has the rules for its header.
 
-import { merkleRoot } from '../../core/blockchain/merkle-root.ts'
+import { merkleRoot } from '../../algorithms/blockchain/merkle-root.ts'
 import {
   coinbaseId,
   coinbaseOutput,
@@ -11,7 +11,7 @@ import {
   paymentId,
   sumOfAmounts,
   type UnspentOutput,
-} from '../../core/blockchain/transaction.ts'
+} from '../../algorithms/blockchain/transaction.ts'
 import type { ConsensusParameters } from './header-branch.ts'
 import type { Block, RejectionReason, StoredBlock } from './schemas.ts'
 

@@ -1,8 +1,8 @@
 // The blockchain of a node: a tree of blocks. The branch with the most work is the chain, and says who owns what.
 
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
-import { type BlockHeader, hashOfHeader } from '../../core/blockchain/block-header.ts'
-import type { Payment } from '../../core/blockchain/transaction.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { type BlockHeader, hashOfHeader } from '../../algorithms/blockchain/block-header.ts'
+import type { Payment } from '../../algorithms/blockchain/transaction.ts'
 import { applyBlock, merkleRootOf, undoBlock } from './block-validation.ts'
 import {
   type ConsensusParameters,

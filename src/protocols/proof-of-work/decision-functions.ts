@@ -1,9 +1,9 @@
 // The decisions that make proof of work correct. A mutant replaces one of them.
 
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
-import { meetsTarget } from '../../core/blockchain/block-header.ts'
-import { limitedTimespan } from '../../core/blockchain/difficulty.ts'
-import type { Payment, UnspentOutput } from '../../core/blockchain/transaction.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { meetsTarget } from '../../algorithms/blockchain/block-header.ts'
+import { limitedTimespan } from '../../algorithms/blockchain/difficulty.ts'
+import type { Payment, UnspentOutput } from '../../algorithms/blockchain/transaction.ts'
 
 export const proofOfWorkDecisions = {
   meetsTarget,

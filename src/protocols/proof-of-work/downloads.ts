@@ -1,7 +1,7 @@
 // What a full node asks others for: headers, and then the blocks of a branch that will count, a few at a time.
 
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
-import { locatorOf } from '../../core/blockchain/locator.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { locatorOf } from '../../algorithms/blockchain/locator.ts'
 import type { CallContext } from '../../core/calls.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { headersTo } from './blockchain.ts'

@@ -1,9 +1,9 @@
 // A full node: stores blocks with their content, checks everything itself, and mines.
 
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
-import { type BlockHeader, hashOfHeader } from '../../core/blockchain/block-header.ts'
-import { blocksAfter } from '../../core/blockchain/locator.ts'
-import { type Payment, paymentId, signedPayment } from '../../core/blockchain/transaction.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { type BlockHeader, hashOfHeader } from '../../algorithms/blockchain/block-header.ts'
+import { blocksAfter } from '../../algorithms/blockchain/locator.ts'
+import { type Payment, paymentId, signedPayment } from '../../algorithms/blockchain/transaction.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
 import type { HandlersOfRole, Roles } from '../../core/roles.ts'

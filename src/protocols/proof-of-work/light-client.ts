@@ -1,7 +1,7 @@
 // A light client, such as a phone: stores only headers, and has payments proven to it (§8).
 
-import type { BlockHeader } from '../../core/blockchain/block-header.ts'
-import { locatorOf } from '../../core/blockchain/locator.ts'
+import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
+import { locatorOf } from '../../algorithms/blockchain/locator.ts'
 import type { CallContext } from '../../core/calls.ts'
 import type { HandlersOfRole, Roles } from '../../core/roles.ts'
 import type { Downloads } from './downloads.ts'

@@ -1,9 +1,9 @@
 // Mining: what a node writes into the next block, and the search for its nonce.
 
-import { type BlockHeader, hashOfHeader } from '../../core/blockchain/block-header.ts'
-import { targetOf, workFor } from '../../core/blockchain/difficulty.ts'
-import { findNonce } from '../../core/blockchain/nonce-search.ts'
-import type { Payment } from '../../core/blockchain/transaction.ts'
+import { type BlockHeader, hashOfHeader } from '../../algorithms/blockchain/block-header.ts'
+import { targetOf, workFor } from '../../algorithms/blockchain/difficulty.ts'
+import { findNonce } from '../../algorithms/blockchain/nonce-search.ts'
+import type { Payment } from '../../algorithms/blockchain/transaction.ts'
 import type { JobDefinition } from '../../core/protocol.ts'
 import { exponentialTime } from '../../core/seeded-random.ts'
 import { merkleRootOf, subsidyAt, validPayments } from './block-validation.ts'

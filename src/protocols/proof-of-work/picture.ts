@@ -1,10 +1,10 @@
 // The picture of proof of work: the tree of blocks. Whoever looks for the next block stands in its empty place, and a hue
 // is who got a coin that was spent twice.
 
-import type { BlockHash } from '../../core/blockchain/block-hash.ts'
-import { doubleSpendProbability } from '../../core/blockchain/double-spend-probability.ts'
-import { rootOfBranch } from '../../core/blockchain/merkle-root.ts'
-import { outpointName, type Payment, paymentId } from '../../core/blockchain/transaction.ts'
+import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { doubleSpendProbability } from '../../algorithms/blockchain/double-spend-probability.ts'
+import { rootOfBranch } from '../../algorithms/blockchain/merkle-root.ts'
+import { outpointName, type Payment, paymentId } from '../../algorithms/blockchain/transaction.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'

@@ -1,9 +1,9 @@
 // Proof of work: whoever finds the next block by chance writes it, and the branch with the most work counts.
 // Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System", 2008.
 
-import { bitsForWork, targetOf } from '../../core/blockchain/difficulty.ts'
+import { bitsForWork, targetOf } from '../../algorithms/blockchain/difficulty.ts'
+import { signatureSchemes } from '../../algorithms/crypto/signature-scheme.ts'
 import { withCalls } from '../../core/calls.ts'
-import { signatureSchemes } from '../../core/crypto/signature-scheme.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'
 import { type ProofOfWorkDecisions, proofOfWorkDecisions } from './decision-functions.ts'

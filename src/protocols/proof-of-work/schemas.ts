@@ -1,8 +1,8 @@
 // The messages, timers, requests and events of proof of work, and what a node saves.
 
-import { blockHash } from '../../core/blockchain/block-hash.ts'
-import { blockHeader } from '../../core/blockchain/block-header.ts'
-import { amount, coinbase, owner, payment, unspentOutput } from '../../core/blockchain/transaction.ts'
+import { blockHash } from '../../algorithms/blockchain/block-hash.ts'
+import { blockHeader } from '../../algorithms/blockchain/block-header.ts'
+import { amount, coinbase, owner, payment, unspentOutput } from '../../algorithms/blockchain/transaction.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import { bool, empty, enumOf, type Infer, list, mapOf, record, textOf, uint, variantOf } from '../../core/schema.ts'
 

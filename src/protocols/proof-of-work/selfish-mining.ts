@@ -1,7 +1,7 @@
 // Selfish mining: whoever is ahead says nothing, so that the others work for nothing.
 // Eyal & Sirer, "Majority is not enough: Bitcoin mining is vulnerable", 2014, algorithm 1.
 
-import { hashOfHeader } from '../../core/blockchain/block-header.ts'
+import { hashOfHeader } from '../../algorithms/blockchain/block-header.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Block, Blockchain } from './schemas.ts'
 

@@ -1,8 +1,8 @@
 // What a Byzantine node can do to make others believe its messages: sign its own payments, and work for its own blocks.
 
-import { merkleRoot } from '../../core/blockchain/merkle-root.ts'
-import { findNonce } from '../../core/blockchain/nonce-search.ts'
-import { coinbaseId, signPayment } from '../../core/blockchain/transaction.ts'
+import { merkleRoot } from '../../algorithms/blockchain/merkle-root.ts'
+import { findNonce } from '../../algorithms/blockchain/nonce-search.ts'
+import { coinbaseId, signPayment } from '../../algorithms/blockchain/transaction.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
 import type { ConsensusParameters } from './header-branch.ts'

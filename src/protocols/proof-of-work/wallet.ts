@@ -1,7 +1,7 @@
 // The wallet of a miner: who has which coins and finds which part of the blocks, and payments.
 
-import { paymentId } from '../../core/blockchain/transaction.ts'
-import type { Account, Wallet } from '../../core/blockchain/wallet.ts'
+import { paymentId } from '../../algorithms/blockchain/transaction.ts'
+import type { Account, Wallet } from '../../algorithms/blockchain/wallet.ts'
 import type { Request } from '../../core/protocol.ts'
 import { branchFrom } from './blockchain.ts'
 import type { FullNode } from './full-node.ts'

@@ -1,8 +1,8 @@
 // The decisions that make the quorum store correct. A mutant replaces one of them.
 
-import type { VersionVector } from '../../core/crdt/version-vector.ts'
+import type { VersionVector } from '../../algorithms/crdt/version-vector.ts'
+import { majority } from '../../algorithms/quorum.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { majority } from '../../core/quorum.ts'
 import type { Indexable } from '../../core/seeded-random.ts'
 import { type Content, mergeContents } from './dotted-version-vectors.ts'
 import type { QuorumStoreOptions } from './options.ts'

@@ -1,9 +1,9 @@
 // What a replica has for one key: a dotted version vector set, which holds the values that no later write has replaced.
 // Almeida et al., "Scalable and Accurate Causality Tracking for Eventually Consistent Stores", 2014.
 
-import { type ActorId, dot, sortByDot } from '../../core/crdt/dot.ts'
-import { isLater, type TimestampedValue } from '../../core/crdt/lww-register.ts'
-import { mergeOrSets } from '../../core/crdt/or-set.ts'
+import { type ActorId, dot, sortByDot } from '../../algorithms/crdt/dot.ts'
+import { isLater, type TimestampedValue } from '../../algorithms/crdt/lww-register.ts'
+import { mergeOrSets } from '../../algorithms/crdt/or-set.ts'
 import {
   addDot,
   emptyVersionVector,
@@ -11,7 +11,7 @@ import {
   mergeVersionVectors,
   type VersionVector,
   versionVector,
-} from '../../core/crdt/version-vector.ts'
+} from '../../algorithms/crdt/version-vector.ts'
 import { type Infer, int, list, nullable, record, textOf } from '../../core/schema.ts'
 
 /** Null is a tombstone: the value was deleted. */

@@ -1,9 +1,9 @@
 // Quorum store: every write goes to N servers, W of which must confirm it, and a read asks R of them.
 // DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store", 2007.
 
+import { dotCountMax } from '../../algorithms/crdt/dot.ts'
+import type { VersionVector } from '../../algorithms/crdt/version-vector.ts'
 import { type CallContext, withCalls } from '../../core/calls.ts'
-import { dotCountMax } from '../../core/crdt/dot.ts'
-import type { VersionVector } from '../../core/crdt/version-vector.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import { deepEqual } from '../../core/state-value.ts'

@@ -1,14 +1,14 @@
 // Rules of the quorum store: what a client who was told “done” may rely on, and what the servers promise each other.
 
+import { dotKey } from '../../algorithms/crdt/dot.ts'
+import { isLater } from '../../algorithms/crdt/lww-register.ts'
+import { includesDot } from '../../algorithms/crdt/version-vector.ts'
+import { majority } from '../../algorithms/quorum.ts'
 import { completedStep, emitted } from '../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
-import { dotKey } from '../../core/crdt/dot.ts'
-import { isLater } from '../../core/crdt/lww-register.ts'
-import { includesDot } from '../../core/crdt/version-vector.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Request } from '../../core/protocol.ts'
-import { majority } from '../../core/quorum.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import { type Content, emptyContent, mergeContents, type Version, valuesOf } from './dotted-version-vectors.ts'
 import type { QuorumStoreOptions } from './options.ts'

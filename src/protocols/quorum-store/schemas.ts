@@ -1,7 +1,7 @@
 // The calls, timers, requests and events of the quorum store, and what a server saves.
 
-import { versionVector } from '../../core/crdt/version-vector.ts'
-import { hashBytes } from '../../core/crypto/hash.ts'
+import { versionVector } from '../../algorithms/crdt/version-vector.ts'
+import { hashBytes } from '../../algorithms/crypto/hash.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import {
   bytesOf,

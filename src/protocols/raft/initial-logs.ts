@@ -1,9 +1,9 @@
 // Initial log contents for each server, as in figures 7 and 8 of the paper.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
+import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Context, Durable, Protocol } from '../../core/protocol.ts'
-import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import { type Infer, list, nullable, record, uint } from '../../core/schema.ts'
 import type { Raft } from './schemas.ts'
 import { firstDurableState } from './server/durable-state.ts'

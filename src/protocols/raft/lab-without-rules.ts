@@ -1,6 +1,6 @@
 // The Raft lab with its opening scenario alone, and without its rules, mutants and challenges: what a page loads first.
 
-import { keyValue } from '../../core/replicated-state-machines/key-value-store.ts'
+import { keyValue } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import { defineLabWithoutRules } from '../../lab/define-lab.ts'
 import { initialLogs, type RaftLabOptions, withInitialLogs } from './initial-logs.ts'
 import { names, picture } from './picture.ts'

@@ -1,7 +1,7 @@
 // Reproduces the election times and split-vote rates of chapter 9 of Ongaro's thesis with this implementation.
 
+import { keyValue } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import { type IntRange, intRangeBetween } from '../../core/int-range.ts'
-import { keyValue } from '../../core/replicated-state-machines/key-value-store.ts'
 import { bool, intBetween, uint } from '../../core/schema.ts'
 import type { Fault } from '../../faults/fault.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'

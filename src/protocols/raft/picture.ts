@@ -1,9 +1,9 @@
 // The picture of Raft: the logs below each other, or the voters while the logs have nothing to show. A colour is a leader:
 // its followers have it, and so has each entry that it wrote.
 
+import { majority } from '../../algorithms/quorum.ts'
+import type { KeyValueCommand } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { majority } from '../../core/quorum.ts'
-import type { KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues, type PictureCell } from '../../pictures/model/marks.ts'

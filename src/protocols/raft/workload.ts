@@ -1,9 +1,9 @@
 // Simulated clients of a replicated key-value store. Each client opens a session, executes one operation at a time, and
 // retries a command with the same sequence number on other servers until it knows the outcome (§8; thesis §6.3).
 
+import type { KeyValueAnswer } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Request } from '../../core/protocol.ts'
-import type { KeyValueAnswer } from '../../core/replicated-state-machines/key-value-store.ts'
 import type { Outcome } from '../../core/request-outcome.ts'
 import type { Random } from '../../core/seeded-random.ts'
 import {

@@ -1,7 +1,7 @@
 // What became of each call to pay, for the picture: neither its client nor the server knows all of it.
 
+import { isResponse, readRequests, readResponse } from '../../algorithms/json-rpc.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { isResponse, readRequests, readResponse } from '../../core/json-rpc.ts'
 import type { Effect, Input, Message } from '../../core/protocol.ts'
 import { isRecord } from '../../core/schema.ts'
 import type { RemoteCall } from './schemas.ts'

@@ -1,8 +1,8 @@
 // The picture of remote calls: what each buyer sees, and what is taken from it. With a single client, which has many buyers, the
 // numbers of its calls and of the tickets that it gets each second. What is taken once too often has another colour.
 
+import { readResponse } from '../../algorithms/json-rpc.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { readResponse } from '../../core/json-rpc.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import type { DiagramNode, Hue, PictureCell, PictureMessage } from '../../pictures/model/marks.ts'

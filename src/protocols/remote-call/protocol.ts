@@ -1,8 +1,6 @@
 // Remote procedure calls over a network that loses messages: Birrell & Nelson, "Implementing Remote Procedure Calls", 1984.
 // The messages are JSON-RPC 2.0.
 
-import { accepts } from '../../core/codec.ts'
-import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
 import {
   answerRequests,
   JsonRpcError,
@@ -10,7 +8,9 @@ import {
   type JsonRpcResponse,
   readResponse,
   writeRequest,
-} from '../../core/json-rpc.ts'
+} from '../../algorithms/json-rpc.ts'
+import { accepts } from '../../core/codec.ts'
+import { type PeerId, peerId, type Ticket } from '../../core/ids.ts'
 import type { Context, Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { assignRoles, handlersByRole } from '../../core/roles.ts'

@@ -1,7 +1,7 @@
 // Who keeps which photo: by the remainder, on a ring, by slots, by a lookup table, or by the alphabet.
 
+import { membersAfter, pointsOf, positionOf } from '../../algorithms/hash-ring.ts'
 import { utf8Encode } from '../../core/bytes.ts'
-import { membersAfter, pointsOf, positionOf } from '../../core/hash-ring.ts'
 import type { PeerId } from '../../core/ids.ts'
 
 export const partitionings = ['remainder', 'ring', 'slots', 'maglev', 'alphabet'] as const

@@ -1,8 +1,8 @@
 // The picture of sharding: photos on the ring with the colour of their laptop, what has to move, and how much work each laptop does.
 
-import { pointsOf, positionOf, ringSize } from '../../core/hash-ring.ts'
+import { pointsOf, positionOf, ringSize } from '../../algorithms/hash-ring.ts'
+import { compareMembers } from '../../algorithms/member-order.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { NodeMoment, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type DiagramNode, type Hue, hues } from '../../pictures/model/marks.ts'

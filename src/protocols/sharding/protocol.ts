@@ -1,9 +1,9 @@
 // Sharding: each photo is kept by one laptop, or by several, which anybody can compute from its name. If a laptop joins,
 // photos move.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { type CallContext, withCalls } from '../../core/calls.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
 import { shardingDecisions } from './decision-functions.ts'
 import { options, type ShardingOptions } from './options.ts'

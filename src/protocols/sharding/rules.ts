@@ -1,11 +1,11 @@
 // Rules of sharding: nothing gets lost on the way to another laptop, and no more moves than has to.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { noteRequest, takeSettled } from '../../checkers/rules/client-requests.ts'
 import { type CompletedStep, completedStep, emitted } from '../../checkers/rules/completed-step.ts'
 import { type ObservedEvent, rulesFor } from '../../checkers/rules/rule.ts'
 import { isFullyConnected, withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import { compareMembers } from '../../core/member-order.ts'
 import type { Request } from '../../core/protocol.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import type { ShardingOptions } from './options.ts'

@@ -1,7 +1,7 @@
 // Termination detection on a ring: Dijkstra, "Shmuel Safra's Version of Termination Detection", EWD 998, 1987.
 
+import { nextInRing } from '../../algorithms/next-in-ring.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
-import { nextInRing } from '../../core/next-in-ring.ts'
 import type { Context, Durable, Message, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'

@@ -1,6 +1,6 @@
 // Mutants of ZAB: each replaces one decision function by a wrong one. Several are bugs that ZooKeeper has had.
 
-import { compareMembers } from '../../core/member-order.ts'
+import { compareMembers } from '../../algorithms/member-order.ts'
 import type { Mutant } from '../../lab/define-lab.ts'
 import type { ZabDecisions } from './server/decision-functions.ts'
 import { compareZxids } from './server/history.ts'

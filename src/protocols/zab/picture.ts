@@ -1,8 +1,8 @@
 // The picture of ZAB: the logs below each other, and what the leader does before it takes commands. A colour is a leader: its
 // followers have it, and so has each entry that it wrote.
 
+import type { KeyValueCommand } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { KeyValueCommand } from '../../core/replicated-state-machines/key-value-store.ts'
 import type { DisplayNames } from '../../lab/localized-formatter.ts'
 import type { ClusterMoment, MessageMoment, MomentPicture, ProtocolPicture } from '../../lab/protocol-picture.ts'
 import { type Hue, hues, type PictureCell, type PictureMessage } from '../../pictures/model/marks.ts'

@@ -1,8 +1,11 @@
 // ZAB, the atomic broadcast of ZooKeeper: connects messages, timers and client requests to their handlers, which are in server/.
 // Junqueira, Reed & Serafini, "Zab: High-performance broadcast for primary-backup systems", DSN 2011.
 
+import {
+  type KeyValueCommand,
+  keyValue as machine,
+} from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { Protocol } from '../../core/protocol.ts'
-import { type KeyValueCommand, keyValue as machine } from '../../core/replicated-state-machines/key-value-store.ts'
 import { commandError } from '../../protocol-families/replicated-logs/command-error.ts'
 import { vocabulary, type Zab } from './schemas.ts'
 import { answerToQuery } from './server/apply-entries.ts'

@@ -1,11 +1,11 @@
 // Rules of ZAB: one leader in each epoch, the same entries in the same order everywhere, and what clients are promised.
 
+import { majority } from '../../algorithms/quorum.ts'
 import { type CompletedStep, emitted, received, sent } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Durable } from '../../core/protocol.ts'
-import { majority } from '../../core/quorum.ts'
 import {
   checkSameState,
   clientsSeeOneCopy,

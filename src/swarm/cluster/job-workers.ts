@@ -1,6 +1,6 @@
 // Jobs that workers do, so that the page of a node stays responsive: the search for nonces. The page does all others itself.
 
-import type { BlockHeader } from '../../core/blockchain/block-header.ts'
+import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
 import { loadOnce } from '../async/load-once.ts'
 
 const loadMiner = loadOnce(async () => (await import('../mining/page-miner.ts')).pageMiner)

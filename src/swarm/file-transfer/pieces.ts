@@ -1,8 +1,8 @@
 // Pieces of a shared file. The protocol `files` gets the digest of each piece as its content, so that its nodes never hold the
 // bytes themselves.
 
+import { sha256 } from '../../algorithms/crypto/hash.ts'
 import { toHex } from '../../core/bytes.ts'
-import { sha256 } from '../../core/crypto/hash.ts'
 
 /** Occupies a data channel of 30 MB/s for eight milliseconds. */
 const pieceBytesMin = 262_144

@@ -1,7 +1,6 @@
 // JSON-RPC 2.0 between the members of a room. Each text is a question on a channel, which limits its size, how many a peer may ask
 // at once, and how long an answer may take.
 
-import type { PeerId } from '../../core/ids.ts'
 import {
   errorObjectOf,
   failure,
@@ -16,7 +15,8 @@ import {
   success,
   writeRequest,
   writeResponses,
-} from '../../core/json-rpc.ts'
+} from '../../algorithms/json-rpc.ts'
+import type { PeerId } from '../../core/ids.ts'
 import { textOf } from '../../core/schema.ts'
 import type { Room } from '../room/room.ts'
 import { AskError, type AskOptions } from './request-response.ts'

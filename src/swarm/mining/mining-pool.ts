@@ -1,7 +1,7 @@
 // A pool of workers that search nonces, with all processor cores but one: the page keeps that. Several searches take turns.
 
-import type { BlockHeader } from '../../core/blockchain/block-header.ts'
-import { allNonces } from '../../core/blockchain/nonce-search.ts'
+import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
+import { allNonces } from '../../algorithms/blockchain/nonce-search.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import type { MiningWorkerAnswer, MiningWorkerRequest } from './mining-worker.ts'
 

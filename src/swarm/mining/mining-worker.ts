@@ -1,7 +1,7 @@
 // Worker that mines: searches one range of nonces at a time.
 
-import type { BlockHeader } from '../../core/blockchain/block-header.ts'
-import { findNonce, type NonceRange } from '../../core/blockchain/nonce-search.ts'
+import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
+import { findNonce, type NonceRange } from '../../algorithms/blockchain/nonce-search.ts'
 
 export interface MiningWorkerRequest {
   readonly header: BlockHeader

@@ -1,7 +1,7 @@
 // The miner of a page: searches nonces for all nodes that the page hosts. It takes less of the processor while the page is
 // hidden or the computer runs on its battery, and nothing while it is stopped.
 
-import type { BlockHeader } from '../../core/blockchain/block-header.ts'
+import type { BlockHeader } from '../../algorithms/blockchain/block-header.ts'
 import { MiningPool } from './mining-pool.ts'
 
 /** In the background, a worker rests for three quarters of the time. */

@@ -2,8 +2,8 @@
 // the name of the room, so that relays see neither peer ids nor how many people are in it, unless they guess the name.
 
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
+import { hkdfSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { concatBytes, fromHex, utf8Encode } from '../../core/bytes.ts'
-import { hkdfSha256, sha256Hex } from '../../core/crypto/hash.ts'
 import { bool, bytesOf, type Infer, list, peer, textOf, uint, variantOf } from '../../core/schema.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'

@@ -2,8 +2,8 @@
 // and one tag with the topic.
 
 import { schnorr } from '@noble/curves/secp256k1.js'
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { fromHex, toHex, utf8Encode } from '../../core/bytes.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
 
 /** From the range of ephemeral events. */
 export const signalingKind = 25_050

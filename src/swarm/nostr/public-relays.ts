@@ -1,7 +1,7 @@
 // Public Nostr relays, and the choice of those on which the members of a room meet.
 
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../core/bytes.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
 
 /** They accept ephemeral events from anybody. Some disappear every year; four suffice. */
 export const publicNostrRelays: readonly string[] = [

@@ -1,8 +1,8 @@
 // One side of the key exchange between two peers of a room with a password: CPace, bound to both peer ids.
 
 import { equalBytes } from '@noble/ciphers/utils.js'
+import { hkdfSha256 } from '../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../core/bytes.ts'
-import { hkdfSha256 } from '../../core/crypto/hash.ts'
 import type { PeerId } from '../../core/ids.ts'
 import {
   type CpaceInputs,

@@ -1,7 +1,7 @@
 // Names and keys of a room, derived from its site, its name and its password.
 
+import { hkdfSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { toHex, utf8Encode } from '../../core/bytes.ts'
-import { hkdfSha256, sha256Hex } from '../../core/crypto/hash.ts'
 
 export interface RoomKeys {
   /**

@@ -1,12 +1,12 @@
 // The ballot box that the replicas of an election have in common: a state machine whose commands are signed by voters, so that
 // not even a majority of traitors can forge a ballot.
 
+import { signatureBytes } from '../../algorithms/crypto/ed25519.ts'
+import { hashBytes, hmacSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
+import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
 import { concatBytes, utf8Encode } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
-import { signatureBytes } from '../../core/crypto/ed25519.ts'
-import { hashBytes, hmacSha256, sha256Hex } from '../../core/crypto/hash.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { ReplicatedStateMachine } from '../../core/replicated-state-machine.ts'
 import { bytesOf, enumOf, type Infer, intBetween, list, nullable, peer, record, variantOf } from '../../core/schema.ts'
 import {
   cachedSignatureCheck,

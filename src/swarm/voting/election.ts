@@ -1,7 +1,5 @@
 // An election: the question, the electoral roll, which every voter has signed, and the committee that counts, drawn by lot.
 
-import { concatBytes, toHex, utf8Encode } from '../../core/bytes.ts'
-import { encode } from '../../core/codec.ts'
 import {
   publicKeyBytes,
   publicKeyOf,
@@ -9,8 +7,10 @@ import {
   sign,
   signatureBytes,
   verifySignature,
-} from '../../core/crypto/ed25519.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
+} from '../../algorithms/crypto/ed25519.ts'
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
+import { concatBytes, toHex, utf8Encode } from '../../core/bytes.ts'
+import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bool, bytesOf, type Infer, intBetween, list, peer, record, textOf } from '../../core/schema.ts'
 import { truncateText } from '../messaging/messages.ts'

@@ -1,8 +1,8 @@
 // What the pages of a vote ask and tell each other, on one channel of their room.
 
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../core/bytes.ts'
 import { schemasOf } from '../../core/codec.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
 import { type Infer, intBetween, nullable, variantOf } from '../../core/schema.ts'
 import { vocabulary } from '../../protocols/pbft/schemas.ts'
 import type { Channel } from '../messaging/typed-channel.ts'

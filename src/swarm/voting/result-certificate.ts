@@ -1,8 +1,8 @@
 // What a committee has agreed on, with its signatures: anybody can verify it, from a peer or from a file.
 
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
+import type { SignatureScheme } from '../../algorithms/crypto/signature-scheme.ts'
 import { accepts, encode } from '../../core/codec.ts'
-import { sha256Hex } from '../../core/crypto/hash.ts'
-import type { SignatureScheme } from '../../core/crypto/signature-scheme.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { type Infer, record } from '../../core/schema.ts'
 import { isEndorsed, replicatedState } from '../../protocol-families/byzantine-replicas/signed-requests.ts'

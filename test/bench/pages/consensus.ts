@@ -1,8 +1,8 @@
 // One tab of a cluster that agrees on commands: the tab of the leader tells how long each takes.
 
+import { type KeyValueCommand, keyValue } from '../../../src/algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId, Ticket } from '../../../src/core/ids.ts'
 import type { Protocol, Request } from '../../../src/core/protocol.ts'
-import { type KeyValueCommand, keyValue } from '../../../src/core/replicated-state-machines/key-value-store.ts'
 import { empty, peer } from '../../../src/core/schema.ts'
 import { hotStuff } from '../../../src/protocols/hotstuff/protocol.ts'
 import { pbft } from '../../../src/protocols/pbft/protocol.ts'

@@ -1,10 +1,10 @@
 // Makes a chain of headers, and measures how long it takes to check all of them.
 
+import { hashOfHeader } from '../../../src/algorithms/blockchain/block-header.ts'
+import { bitsForWork, targetOf } from '../../../src/algorithms/blockchain/difficulty.ts'
+import { findNonce } from '../../../src/algorithms/blockchain/nonce-search.ts'
+import { signatureSchemes } from '../../../src/algorithms/crypto/signature-scheme.ts'
 import { assert } from '../../../src/core/assert.ts'
-import { hashOfHeader } from '../../../src/core/blockchain/block-header.ts'
-import { bitsForWork, targetOf } from '../../../src/core/blockchain/difficulty.ts'
-import { findNonce } from '../../../src/core/blockchain/nonce-search.ts'
-import { signatureSchemes } from '../../../src/core/crypto/signature-scheme.ts'
 import { proofOfWorkDecisions } from '../../../src/protocols/proof-of-work/decision-functions.ts'
 import { chainHeaders, firstHeader, nextBits } from '../../../src/protocols/proof-of-work/header-branch.ts'
 

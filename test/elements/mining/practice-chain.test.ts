@@ -1,7 +1,7 @@
 // Goal: a change to an old payment makes its block and all later ones invalid, until each is mined again.
 
 import { expect, test } from 'vitest'
-import { findNonce } from '../../../src/core/blockchain/nonce-search.ts'
+import { findNonce } from '../../../src/algorithms/blockchain/nonce-search.ts'
 import {
   headerToMine,
   initialChain,

@@ -1,7 +1,7 @@
 // Times at busy servers agree with the formula of a single queue, of which each server has one if requests take any.
 
 import { expect, test } from 'vitest'
-import { anyServer } from '../../../src/core/load-balancing/strategies.ts'
+import { anyServer } from '../../../src/algorithms/load-balancing/strategies.ts'
 import { measureTimesByLoad } from '../../../src/elements/queues/times-by-load.ts'
 
 test('a request at any server takes 1 / (1 - load) times as long as its service', () => {

@@ -1,7 +1,7 @@
 // Goal: a sale is found to be refused exactly if its seat was taken, and by whom, also across retries and snapshots.
 
 import { expect, test } from 'vitest'
-import { type KeyValueCommand, keyValue } from '../../../src/core/replicated-state-machines/key-value-store.ts'
+import { type KeyValueCommand, keyValue } from '../../../src/algorithms/replicated-state-machines/key-value-store.ts'
 import { valueAtRefusal } from '../../../src/protocol-families/replicated-logs/refused-sales.ts'
 import { buySeat } from '../../../src/protocol-families/replicated-logs/theatre-seats.ts'
 

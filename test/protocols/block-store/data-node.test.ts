@@ -2,8 +2,8 @@
 // messages one by one.
 
 import { expect, test } from 'vitest'
+import { checksumOf } from '../../../src/algorithms/rolling-checksum.ts'
 import { peerId } from '../../../src/core/ids.ts'
-import { checksumOf } from '../../../src/core/rolling-checksum.ts'
 import { nameNode } from '../../../src/protocols/block-store/node-state.ts'
 import { splitText } from '../../../src/protocols/block-store/pieces.ts'
 import { blockStore } from '../../../src/protocols/block-store/protocol.ts'

@@ -1,8 +1,8 @@
 // Goal: one lieutenant follows OM(m) and SM(m) step by step. Method: steps a single node and checks its effects and state.
 
 import { describe, expect, test } from 'vitest'
+import { signatureSchemes } from '../../../src/algorithms/crypto/signature-scheme.ts'
 import { MemberList } from '../../../src/core/cluster-members.ts'
-import { signatureSchemes } from '../../../src/core/crypto/signature-scheme.ts'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import type { Message } from '../../../src/core/protocol.ts'
 import { StepContext } from '../../../src/core/step.ts'

@@ -1,8 +1,8 @@
 // One replica whose inputs are given one by one, and whose effects can be read.
 
+import type { ActorId } from '../../../src/algorithms/crdt/dot.ts'
+import type { VersionVector } from '../../../src/algorithms/crdt/version-vector.ts'
 import { MemberList } from '../../../src/core/cluster-members.ts'
-import type { ActorId } from '../../../src/core/crdt/dot.ts'
-import type { VersionVector } from '../../../src/core/crdt/version-vector.ts'
 import { type PeerId, peerId, type Ticket } from '../../../src/core/ids.ts'
 import type { Durable, Effect, Event, Message, Request } from '../../../src/core/protocol.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'

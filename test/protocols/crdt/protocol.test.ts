@@ -2,7 +2,7 @@
 // them. Method: give one node inputs, and compare its effects.
 
 import { describe, expect, test } from 'vitest'
-import { dotCountMax } from '../../../src/core/crdt/dot.ts'
+import { dotCountMax } from '../../../src/algorithms/crdt/dot.ts'
 import { replicaBytesMax } from '../../../src/protocols/crdt/replica-state.ts'
 import { ann, bob, CrdtNodeHarness, contextSummary, emptyContext, self } from './node-harness.ts'
 

@@ -2,8 +2,8 @@
 // the collection of tombstones.
 
 import fc from 'fast-check'
-import { visibleCharacters } from '../../../src/core/crdt/rga.ts'
-import { dominates, includesDot, intersectVersionVectors } from '../../../src/core/crdt/version-vector.ts'
+import { visibleCharacters } from '../../../src/algorithms/crdt/rga.ts'
+import { dominates, includesDot, intersectVersionVectors } from '../../../src/algorithms/crdt/version-vector.ts'
 import {
   appendInterval,
   type DeltaIntervals,

@@ -3,8 +3,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { addDot, dominates, mergeVersionVectors } from '../../../src/algorithms/crdt/version-vector.ts'
 import { encode } from '../../../src/core/codec.ts'
-import { addDot, dominates, mergeVersionVectors } from '../../../src/core/crdt/version-vector.ts'
 import { digest } from '../../../src/core/state-digest.ts'
 import { lastDot } from '../../../src/protocols/crdt/operation.ts'
 import {

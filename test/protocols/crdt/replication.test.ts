@@ -2,7 +2,7 @@
 // nodes inputs, and compare their effects.
 
 import { describe, expect, test } from 'vitest'
-import { dotCountMax } from '../../../src/core/crdt/dot.ts'
+import { dotCountMax } from '../../../src/algorithms/crdt/dot.ts'
 import type { Message } from '../../../src/core/protocol.ts'
 import { deltaIntervalsMax } from '../../../src/protocols/crdt/delta-based-replication.ts'
 import type { CrdtOperation } from '../../../src/protocols/crdt/operation.ts'

@@ -3,7 +3,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { lamportClockOf } from '../../../src/core/crdt/version-vector.ts'
+import { lamportClockOf } from '../../../src/algorithms/crdt/version-vector.ts'
 import { conflictResolutions } from '../../../src/protocols/lost-writes/protocol.ts'
 import {
   applyCartEdit,

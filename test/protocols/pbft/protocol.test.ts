@@ -1,9 +1,9 @@
 // Goal: one replica follows the paper. Method: steps it, with messages that the others have signed.
 
 import { beforeEach, describe, expect, test } from 'vitest'
-import { signatureSchemes } from '../../../src/core/crypto/signature-scheme.ts'
+import { signatureSchemes } from '../../../src/algorithms/crypto/signature-scheme.ts'
+import { keyValue } from '../../../src/algorithms/replicated-state-machines/key-value-store.ts'
 import { memberIds, type PeerId, peerId } from '../../../src/core/ids.ts'
-import { keyValue } from '../../../src/core/replicated-state-machines/key-value-store.ts'
 
 import {
   commandBytesMax,

@@ -2,7 +2,7 @@
 // by block, without nodes.
 
 import { describe, expect, test } from 'vitest'
-import { blockHashBytes } from '../../../src/core/blockchain/block-hash.ts'
+import { blockHashBytes } from '../../../src/algorithms/blockchain/block-hash.ts'
 import { applyBlock, hashOfBlock } from '../../../src/protocols/proof-of-stake/block-validation.ts'
 import { enterSlot, proposerOf } from '../../../src/protocols/proof-of-stake/chain-state.ts'
 import type { Block, ChainState } from '../../../src/protocols/proof-of-stake/schemas.ts'

@@ -2,12 +2,12 @@
 // blocks have all the work that they need.
 
 import { describe, expect, test } from 'vitest'
-import { hashOfHeader, meetsTarget } from '../../../src/core/blockchain/block-header.ts'
-import { targetOf } from '../../../src/core/blockchain/difficulty.ts'
-import { findNonce } from '../../../src/core/blockchain/nonce-search.ts'
-import { amountMax, signPayment } from '../../../src/core/blockchain/transaction.ts'
+import { hashOfHeader, meetsTarget } from '../../../src/algorithms/blockchain/block-header.ts'
+import { targetOf } from '../../../src/algorithms/blockchain/difficulty.ts'
+import { findNonce } from '../../../src/algorithms/blockchain/nonce-search.ts'
+import { amountMax, signPayment } from '../../../src/algorithms/blockchain/transaction.ts'
+import { signatureSchemes } from '../../../src/algorithms/crypto/signature-scheme.ts'
 import { schemasOf } from '../../../src/core/codec.ts'
-import { signatureSchemes } from '../../../src/core/crypto/signature-scheme.ts'
 import { runExperiment } from '../../../src/lab/experiment.ts'
 import { merkleRootOf } from '../../../src/protocols/proof-of-work/block-validation.ts'
 import lab from '../../../src/protocols/proof-of-work/lab.ts'

@@ -1,7 +1,7 @@
 // Goal: a node accepts the blocks and payments of Bitcoin's rules. Method: gives one node its inputs one by one.
 
 import { describe, expect, test } from 'vitest'
-import { hashOfHeader } from '../../../src/core/blockchain/block-header.ts'
+import { hashOfHeader } from '../../../src/algorithms/blockchain/block-header.ts'
 import { runExperiment } from '../../../src/lab/experiment.ts'
 import { compactBlock } from '../../../src/protocols/proof-of-work/compact-block.ts'
 import lab from '../../../src/protocols/proof-of-work/lab.ts'

@@ -1,7 +1,7 @@
 // Goal: a server does what the Dynamo paper says. Method: one server, which coordinates requests for its own key.
 
 import { describe, expect, test } from 'vitest'
-import { emptyVersionVector } from '../../../src/core/crdt/version-vector.ts'
+import { emptyVersionVector } from '../../../src/algorithms/crdt/version-vector.ts'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import { type Content, emptyContent } from '../../../src/protocols/quorum-store/dotted-version-vectors.ts'
 import type { QuorumStoreOptions } from '../../../src/protocols/quorum-store/options.ts'

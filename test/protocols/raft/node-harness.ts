@@ -1,9 +1,9 @@
 // Test harness for one Raft server: passes it one input at a time, and gives access to its state and effects.
 
+import type { ReplicatedStateMachine } from '../../../src/algorithms/replicated-state-machine.ts'
 import { MemberList } from '../../../src/core/cluster-members.ts'
 import { type PeerId, peerId, type Ticket } from '../../../src/core/ids.ts'
 import type { Durable, Effect, Event, Input, Message, Protocol, Request, Timer } from '../../../src/core/protocol.ts'
-import type { ReplicatedStateMachine } from '../../../src/core/replicated-state-machine.ts'
 import { int, variantOf } from '../../../src/core/schema.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { StepContext } from '../../../src/core/step.ts'

@@ -2,10 +2,10 @@
 // Method: protocols with few enough states to count by hand, and a mutant of Raft.
 
 import { describe, expect, test } from 'vitest'
+import { keyValue } from '../../../src/algorithms/replicated-state-machines/key-value-store.ts'
 import { withCalls } from '../../../src/core/calls.ts'
 import { peerId } from '../../../src/core/ids.ts'
 import type { AnyProtocol, Context, Protocol, Vocabulary } from '../../../src/core/protocol.ts'
-import { keyValue } from '../../../src/core/replicated-state-machines/key-value-store.ts'
 import { empty, uint } from '../../../src/core/schema.ts'
 import type { StepContext } from '../../../src/core/step.ts'
 import { mutants } from '../../../src/protocols/raft/mutants.ts'

@@ -3,7 +3,7 @@
 import 'fake-indexeddb/auto'
 import { IDBDatabase } from 'fake-indexeddb'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import type { BlockHash } from '../../../src/core/blockchain/block-hash.ts'
+import type { BlockHash } from '../../../src/algorithms/blockchain/block-hash.ts'
 import { peerId } from '../../../src/core/ids.ts'
 import type { Outcome } from '../../../src/core/request-outcome.ts'
 import { proofOfWork } from '../../../src/protocols/proof-of-work/protocol.ts'

@@ -1,9 +1,9 @@
 // Goal: several workers find what one loop finds. Method: real workers in Chromium.
 
 import { afterAll, describe, expect, test } from 'vitest'
-import { noBlockHash } from '../../../src/core/blockchain/block-hash.ts'
-import { bitsForWork } from '../../../src/core/blockchain/difficulty.ts'
-import { findNonce } from '../../../src/core/blockchain/nonce-search.ts'
+import { noBlockHash } from '../../../src/algorithms/blockchain/block-hash.ts'
+import { bitsForWork } from '../../../src/algorithms/blockchain/difficulty.ts'
+import { findNonce } from '../../../src/algorithms/blockchain/nonce-search.ts'
 import { MiningPool } from '../../../src/swarm/mining/mining-pool.ts'
 
 const pool = new MiningPool(3)

@@ -1,9 +1,9 @@
 // Goal: a page mines for its nodes as long as it should. Method: real workers in Chromium.
 
 import { expect, test, vi } from 'vitest'
-import { noBlockHash } from '../../../src/core/blockchain/block-hash.ts'
-import { type BlockHeader, hashOfHeader, meetsTarget } from '../../../src/core/blockchain/block-header.ts'
-import { bitsForWork, targetOf } from '../../../src/core/blockchain/difficulty.ts'
+import { noBlockHash } from '../../../src/algorithms/blockchain/block-hash.ts'
+import { type BlockHeader, hashOfHeader, meetsTarget } from '../../../src/algorithms/blockchain/block-header.ts'
+import { bitsForWork, targetOf } from '../../../src/algorithms/blockchain/difficulty.ts'
 import { PageMiner } from '../../../src/swarm/mining/page-miner.ts'
 
 const headerOf = (time: number, work: number): BlockHeader => ({

@@ -1,8 +1,8 @@
 // Result files: a genuine one is accepted, and a changed one is rejected with the reason, even if the whole committee has lied.
 
 import { expect, it } from 'vitest'
+import { sha256Hex } from '../../../src/algorithms/crypto/hash.ts'
 import { encode } from '../../../src/core/codec.ts'
-import { sha256Hex } from '../../../src/core/crypto/hash.ts'
 import { peerId } from '../../../src/core/ids.ts'
 import { replicatedState } from '../../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'

@@ -1,6 +1,6 @@
 // What traitors do instead of what the protocol says.
 
-import { signatureSchemes } from '../../../core/crypto/signature-scheme.ts'
+import { signatureSchemes } from '../../../algorithms/crypto/signature-scheme.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import type { ScriptLine } from '../../../trace/scenario.ts'

@@ -1,8 +1,8 @@
 // Convergence: replicas that applied the same operations are equal, whatever they merged, in any order and any number of times.
 
+import { includesDot } from '../../../algorithms/crdt/version-vector.ts'
 import { emitted } from '../../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../../checkers/rules/rule.ts'
-import { includesDot } from '../../../core/crdt/version-vector.ts'
 import type { Digest, PeerId } from '../../../core/ids.ts'
 import type { Message } from '../../../core/protocol.ts'
 import { digest } from '../../../core/state-digest.ts'

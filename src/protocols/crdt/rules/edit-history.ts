@@ -1,7 +1,7 @@
 // The edits of a run: what each client requested, and the causal context of its replica at that time.
 
-import type { Dot } from '../../../core/crdt/dot.ts'
-import { emptyVersionVector, includesDot, type VersionVector } from '../../../core/crdt/version-vector.ts'
+import type { Dot } from '../../../algorithms/crdt/dot.ts'
+import { emptyVersionVector, includesDot, type VersionVector } from '../../../algorithms/crdt/version-vector.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Request } from '../../../core/protocol.ts'
 import type { ClusterView } from '../../../trace/cluster-interface.ts'

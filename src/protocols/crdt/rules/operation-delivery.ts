@@ -1,10 +1,6 @@
 // The delivery of operations: unique dots, causal order, and no lost edits, except where the last writer wins.
 
-import { emitted } from '../../../checkers/rules/completed-step.ts'
-import { monotonicVersionVector } from '../../../checkers/rules/monotonic-version-vector.ts'
-import { rulesFor } from '../../../checkers/rules/rule.ts'
-import { isFullyConnected } from '../../../checkers/rules/waiting-clients.ts'
-import { compareDots, dotKey } from '../../../core/crdt/dot.ts'
+import { compareDots, dotKey } from '../../../algorithms/crdt/dot.ts'
 import {
   addDot,
   dominates,
@@ -12,7 +8,11 @@ import {
   includesDot,
   mergeVersionVectors,
   type VersionVector,
-} from '../../../core/crdt/version-vector.ts'
+} from '../../../algorithms/crdt/version-vector.ts'
+import { emitted } from '../../../checkers/rules/completed-step.ts'
+import { monotonicVersionVector } from '../../../checkers/rules/monotonic-version-vector.ts'
+import { rulesFor } from '../../../checkers/rules/rule.ts'
+import { isFullyConnected } from '../../../checkers/rules/waiting-clients.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Effect, Message } from '../../../core/protocol.ts'
 import type { ClusterView } from '../../../trace/cluster-interface.ts'

@@ -1,8 +1,8 @@
 // Rules for each vote, certificate and commit. A mistake in one of them seldom makes replicas disagree: that takes several more faults.
 
+import { signatureSchemes } from '../../../algorithms/crypto/signature-scheme.ts'
 import { emitted, sent } from '../../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../../checkers/rules/rule.ts'
-import { signatureSchemes } from '../../../core/crypto/signature-scheme.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import { isSignedByQuorum } from '../../../protocol-families/byzantine-replicas/rules.ts'
 import { signerFor } from '../../../protocol-families/byzantine-replicas/signed-requests.ts'

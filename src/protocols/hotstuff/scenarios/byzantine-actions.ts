@@ -1,7 +1,7 @@
 // What a Byzantine replica does instead of what the protocol says, as data. It signs its votes with its own key.
 
+import { keyValue } from '../../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { PeerId } from '../../../core/ids.ts'
-import { keyValue } from '../../../core/replicated-state-machines/key-value-store.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import {
   accomplicesRequest,

@@ -1,7 +1,7 @@
 // What random faults let a traitor do: a lie about each field that a replica must check.
 
-import { signatureSchemes } from '../../../core/crypto/signature-scheme.ts'
-import { keyValue } from '../../../core/replicated-state-machines/key-value-store.ts'
+import { signatureSchemes } from '../../../algorithms/crypto/signature-scheme.ts'
+import { keyValue } from '../../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import {
   accomplicesAppend,

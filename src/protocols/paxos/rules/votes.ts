@@ -1,8 +1,8 @@
 // For rules: which acceptors have accepted which proposals in a run, and so what is chosen, whether anybody knows it or not.
 
+import { majority } from '../../../algorithms/quorum.ts'
 import { type CompletedStep, received, sent } from '../../../checkers/rules/completed-step.ts'
 import type { Digest, PeerId } from '../../../core/ids.ts'
-import { majority } from '../../../core/quorum.ts'
 import { digest } from '../../../core/state-digest.ts'
 import type { WireValue } from '../../../core/wire-value.ts'
 import { acceptorCount, type PaxosNode } from '../node-state.ts'

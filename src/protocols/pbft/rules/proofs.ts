@@ -1,6 +1,6 @@
 // Verifies certificates and view changes for the rules, independently of the code with which replicas do it.
 
-import { signatureSchemes } from '../../../core/crypto/signature-scheme.ts'
+import { signatureSchemes } from '../../../algorithms/crypto/signature-scheme.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import { isSignedByQuorum } from '../../../protocol-families/byzantine-replicas/rules.ts'
 import type { PreparedCertificate, SignedViewChange, StableCheckpoint } from '../schemas.ts'

@@ -1,8 +1,8 @@
 // What a Byzantine replica does instead of what the protocol says, as data. It signs what it sends with its own key.
 
+import { keyValue } from '../../../algorithms/replicated-state-machines/key-value-store.ts'
 import { encode } from '../../../core/codec.ts'
 import type { PeerId } from '../../../core/ids.ts'
-import { keyValue } from '../../../core/replicated-state-machines/key-value-store.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import {
   accomplicesRequest,

@@ -1,7 +1,7 @@
 // What random faults let a traitor do: a lie about each field that a replica must check.
 
-import { sha256Hex } from '../../../core/crypto/hash.ts'
-import { signatureSchemes } from '../../../core/crypto/signature-scheme.ts'
+import { sha256Hex } from '../../../algorithms/crypto/hash.ts'
+import { signatureSchemes } from '../../../algorithms/crypto/signature-scheme.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import {
   accomplicesAppend,

@@ -1,10 +1,10 @@
 // Checkpoints: once a quorum has the same state, the log before it is deleted; who is behind gets that state (§4.3, §4.6).
 
+import { sha256Hex } from '../../../algorithms/crypto/hash.ts'
+import { checkSnapshotLimits } from '../../../algorithms/replicated-state-machine.ts'
 import { concatBytes } from '../../../core/bytes.ts'
 import { decode, encode } from '../../../core/codec.ts'
-import { sha256Hex } from '../../../core/crypto/hash.ts'
 import type { PeerId } from '../../../core/ids.ts'
-import { checkSnapshotLimits } from '../../../core/replicated-state-machine.ts'
 import { wireValueBytesMax } from '../../../core/wire-value.ts'
 import {
   clientsMax,

@@ -1,6 +1,6 @@
 // What PBFT nodes sign, and how others verify it: requests, proposals, checkpoints and view changes.
 
-import type { SignatureScheme } from '../../../core/crypto/signature-scheme.ts'
+import type { SignatureScheme } from '../../../algorithms/crypto/signature-scheme.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Message } from '../../../core/protocol.ts'
 import {

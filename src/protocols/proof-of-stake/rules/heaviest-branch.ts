@@ -1,6 +1,6 @@
 // The fork choice once more, slowly and from its definition, to judge that of the nodes.
 
-import type { BlockHash } from '../../../core/blockchain/block-hash.ts'
+import type { BlockHash } from '../../../algorithms/blockchain/block-hash.ts'
 import { branchTo } from '../block-tree.ts'
 import { activeStakes, type ConsensusParameters } from '../chain-state.ts'
 import type { ProofOfStakeNode } from '../node-state.ts'

@@ -1,10 +1,10 @@
 // Rules for blocks: what each needs, and which branch counts.
 
+import { hashOfHeader, meetsTarget } from '../../../algorithms/blockchain/block-header.ts'
+import { targetOf, workFor } from '../../../algorithms/blockchain/difficulty.ts'
+import { medianTimePast } from '../../../algorithms/blockchain/median-time-past.ts'
 import { emitted, received, sent } from '../../../checkers/rules/completed-step.ts'
 import { rulesFor } from '../../../checkers/rules/rule.ts'
-import { hashOfHeader, meetsTarget } from '../../../core/blockchain/block-header.ts'
-import { targetOf, workFor } from '../../../core/blockchain/difficulty.ts'
-import { medianTimePast } from '../../../core/blockchain/median-time-past.ts'
 import type { ProofOfWorkOptions } from '../options.ts'
 import type { ProofOfWorkNode } from '../protocol.ts'
 import { secondsPerBlock } from '../scaled-time.ts'

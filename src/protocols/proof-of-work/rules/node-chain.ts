@@ -1,7 +1,7 @@
 // The chain of a node as rules see it: headers, which full nodes and light clients have.
 
-import type { BlockHash } from '../../../core/blockchain/block-hash.ts'
-import type { Payment } from '../../../core/blockchain/transaction.ts'
+import type { BlockHash } from '../../../algorithms/blockchain/block-hash.ts'
+import type { Payment } from '../../../algorithms/blockchain/transaction.ts'
 import type { ClusterView } from '../../../trace/cluster-interface.ts'
 import { branchFrom } from '../blockchain.ts'
 import type { ProofOfWorkNode } from '../protocol.ts'

@@ -1,7 +1,5 @@
 // Rules for payments: nobody spends what another one has, or what is not there, and a payee can rely on what it is told.
 
-import { completedStep, emitted, received } from '../../../checkers/rules/completed-step.ts'
-import { rulesFor } from '../../../checkers/rules/rule.ts'
 import {
   createdOutputs,
   inputsMax,
@@ -10,8 +8,10 @@ import {
   type Payment,
   paymentId,
   sumOfAmounts,
-} from '../../../core/blockchain/transaction.ts'
-import { signatureSchemes } from '../../../core/crypto/signature-scheme.ts'
+} from '../../../algorithms/blockchain/transaction.ts'
+import { signatureSchemes } from '../../../algorithms/crypto/signature-scheme.ts'
+import { completedStep, emitted, received } from '../../../checkers/rules/completed-step.ts'
+import { rulesFor } from '../../../checkers/rules/rule.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import { branchFrom } from '../blockchain.ts'
 import { unspentPayments } from '../mempool.ts'

@@ -1,8 +1,8 @@
 // Checks the answer to a read against what clients had been told before it began.
 
+import { emptyVersionVector, mergeVersionVectors, type VersionVector } from '../../../algorithms/crdt/version-vector.ts'
 import type { CompletedStep } from '../../../checkers/rules/completed-step.ts'
 import type { Finding, ObservedEvent } from '../../../checkers/rules/rule.ts'
-import { emptyVersionVector, mergeVersionVectors, type VersionVector } from '../../../core/crdt/version-vector.ts'
 import type { Ticket } from '../../../core/ids.ts'
 import type { Request } from '../../../core/protocol.ts'
 import { deepEqual } from '../../../core/state-value.ts'

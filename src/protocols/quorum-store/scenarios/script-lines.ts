@@ -1,6 +1,6 @@
 // Lines of the scripts, and the station in which they happen.
 
-import { emptyVersionVector, type VersionVector } from '../../../core/crdt/version-vector.ts'
+import { emptyVersionVector, type VersionVector } from '../../../algorithms/crdt/version-vector.ts'
 import { type PeerId, peerId } from '../../../core/ids.ts'
 import { linkKey, networkLatency } from '../../../faults/network-conditions.ts'
 import type { ScriptLine } from '../../../trace/scenario.ts'

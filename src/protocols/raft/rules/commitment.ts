@@ -1,9 +1,9 @@
 // Rules on committing and applying entries, and on snapshots (§5.3, §5.4, §6, §7).
 
+import { jointQuorumValue } from '../../../algorithms/quorum.ts'
 import { emitted } from '../../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../../checkers/rules/evict-oldest.ts'
 import type { Digest, PeerId } from '../../../core/ids.ts'
-import { jointQuorumValue } from '../../../core/quorum.ts'
 import { digest } from '../../../core/state-digest.ts'
 import { deepEqual } from '../../../core/state-value.ts'
 import { checkSameState, type OutcomesByIndex } from '../../../protocol-families/replicated-logs/rules.ts'

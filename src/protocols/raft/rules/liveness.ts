@@ -1,8 +1,8 @@
 // Liveness rules: what must eventually happen once faults stop (thesis §6.2, §9.6).
 
+import { jointQuorumValue, majority } from '../../../algorithms/quorum.ts'
 import { completedStep, emitted } from '../../../checkers/rules/completed-step.ts'
 import type { PeerId } from '../../../core/ids.ts'
-import { jointQuorumValue, majority } from '../../../core/quorum.ts'
 import type { ClusterView } from '../../../trace/cluster-interface.ts'
 import { membersOf } from '../server/membership-configuration.ts'
 import type { RaftNode } from '../server/node-state.ts'

@@ -1,6 +1,6 @@
 // What makes a cluster differ from others that run Raft.
 
-import type { ReplicatedStateMachine } from '../../../core/replicated-state-machine.ts'
+import type { ReplicatedStateMachine } from '../../../algorithms/replicated-state-machine.ts'
 import type { RaftDecisions } from './decision-functions.ts'
 import type { RaftOptions } from './options.ts'
 

@@ -1,7 +1,7 @@
 // Applies committed entries to the state machine, answers their clients, and takes snapshots.
 
-import { checkSnapshotLimits } from '../../../core/replicated-state-machine.ts'
-import { keyValue as machine } from '../../../core/replicated-state-machines/key-value-store.ts'
+import { checkSnapshotLimits } from '../../../algorithms/replicated-state-machine.ts'
+import { keyValue as machine } from '../../../algorithms/replicated-state-machines/key-value-store.ts'
 import type { WireValue } from '../../../core/wire-value.ts'
 import { applyOnce, type CommandResult } from '../../../protocol-families/replicated-logs/exactly-once.ts'
 import { clientsMax, type EntryContent, type Zxid } from '../schemas.ts'

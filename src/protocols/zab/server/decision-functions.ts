@@ -1,8 +1,8 @@
 // The protocol's conditions and choices as pure functions. A mutant replaces one of them.
 
-import { compareMembers } from '../../../core/member-order.ts'
+import { compareMembers } from '../../../algorithms/member-order.ts'
+import { majority } from '../../../algorithms/quorum.ts'
 import type { Durable } from '../../../core/protocol.ts'
-import { majority } from '../../../core/quorum.ts'
 import { findCachedAnswer } from '../../../protocol-families/replicated-logs/exactly-once.ts'
 import type { History, Vote, Zab, Zxid } from '../schemas.ts'
 import { compareHistories } from './history.ts'
