@@ -5,6 +5,7 @@ export { JsonRpcError } from './algorithms/json-rpc.ts'
 export { AssertionError } from './core/assert.ts'
 export { MalformedError } from './core/byte-reader-writer.ts'
 export { type PeerId, peerId } from './core/ids.ts'
+export { mapOf, setOf } from './core/map-and-set-schemas.ts'
 export {
   bool,
   bytes,
@@ -15,11 +16,9 @@ export {
   int,
   intBetween,
   list,
-  mapOf,
   nullable,
   record,
   type Schema,
-  setOf,
   text,
   textOf,
   uint,

@@ -18,6 +18,7 @@ export { withNoClientWaiting } from './checkers/rules/waiting-clients.ts'
 export { type CallContext, type Caller, type CallHandlers, type ProtocolWithCalls, withCalls } from './core/calls.ts'
 export { type PeerId, peerId, type Ticket } from './core/ids.ts'
 export { type IntRange, intRangeBetween } from './core/int-range.ts'
+export { mapOf, setOf } from './core/map-and-set-schemas.ts'
 export type {
   Context,
   Effect,
@@ -44,12 +45,10 @@ export {
   int,
   intBetween,
   list,
-  mapOf,
   nullable,
   peer,
   record,
   type Schema,
-  setOf,
   text,
   textOf,
   uint,

@@ -3,7 +3,6 @@
 
 import { type ByteReader, type ByteWriter, MalformedError } from './byte-reader-writer.ts'
 import { utf8Length } from './bytes.ts'
-import { isSortedByEncoding, sortByEncoding } from './encoding-order.ts'
 import { failCheck } from './failed-check.ts'
 import { type PeerId, peerIdBytesMax } from './ids.ts'
 import type { Random } from './seeded-random.ts'
@@ -211,43 +210,6 @@ export const variantOf = <const W extends Variants>(variants: W): Schema<Variant
   }
 }
 
-/** Encoded in the order of the encoded keys, so that equal maps have equal bytes. */
-export const mapOf = <K, V>(key: Schema<K>, value: Schema<V>, sizeMax = listLengthMax): Schema<ReadonlyMap<K, V>> => {
-  const entry = record({ key, value })
-  return {
-    name: `map from ${key.name} to ${value.name}`,
-    check(given, path) {
-      if (!(given instanceof Map)) return failCheck(path, 'map', given)
-      if (given.size > sizeMax) return failCheck(path, `at most ${sizeMax} entries`, given)
-      return new Map([...given].map(([k, v]) => [key.check(k, `${path}.key`), value.check(v, `${path}.${String(k)}`)]))
-    },
-    write(given, to) {
-      to.varUint(given.size)
-      for (const [k, v] of sortByEncoding(key.write, [...given], ([k]) => k)) entry.write({ key: k, value: v }, to)
-    },
-    read(from) {
-      const entries = requireAscending(key, item => item.key, readItems(entry, sizeMax, from), from)
-      return new Map(entries.map(item => [item.key, item.value]))
-    },
-    sample: random => new Map([[key.sample(random), value.sample(random)]]),
-  }
-}
-
-export const setOf = <T>(of: Schema<T>, sizeMax = listLengthMax): Schema<ReadonlySet<T>> => ({
-  name: `set of ${of.name}`,
-  check(value, path) {
-    if (!(value instanceof Set)) return failCheck(path, 'set', value)
-    if (value.size > sizeMax) return failCheck(path, `at most ${sizeMax} items`, value)
-    return new Set([...value].map(item => of.check(item, `${path}.item`)))
-  },
-  write(value, to) {
-    to.varUint(value.size)
-    for (const item of sortByEncoding(of.write, [...value], item => item)) of.write(item, to)
-  },
-  read: from => new Set(requireAscending(of, item => item, readItems(of, sizeMax, from), from)),
-  sample: random => new Set([of.sample(random)]),
-})
-
 /** No content: the answer of a request that is only acknowledged. */
 export const empty: Schema<undefined> = {
   name: 'empty',
@@ -259,6 +221,18 @@ export const empty: Schema<undefined> = {
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
+
+export function readItems<T>(of: Schema<T>, lengthMax: number, from: ByteReader): T[] {
+  const length = from.varUint()
+  if (length > lengthMax) return from.fail(`expected at most ${lengthMax} items, got ${length}`)
+  const items: T[] = []
+  for (let index = 0; index < length; index++) {
+    from.enterField(`${index}`)
+    items.push(of.read(from))
+    from.leaveField()
+  }
+  return items
+}
 
 function integerBetween(name: string, low: number, high: number, checkedHigh = high): Schema<number> {
   const near = Math.min(Math.max(0, low), high)
@@ -278,22 +252,6 @@ function integerBetween(name: string, low: number, high: number, checkedHigh = h
     sample: random =>
       random.chance(0.9) ? random.between(Math.max(low, near - 3), Math.min(high, near + 9)) : random.pick([low, high]),
   }
-}
-
-function readItems<T>(of: Schema<T>, lengthMax: number, from: ByteReader): T[] {
-  const length = from.varUint()
-  if (length > lengthMax) return from.fail(`expected at most ${lengthMax} items, got ${length}`)
-  const items: T[] = []
-  for (let index = 0; index < length; index++) {
-    from.enterField(`${index}`)
-    items.push(of.read(from))
-    from.leaveField()
-  }
-  return items
-}
-
-function requireAscending<K, T>(key: Schema<K>, keyOf: (item: T) => K, items: T[], from: ByteReader): T[] {
-  return isSortedByEncoding(key.write, items, keyOf) ? items : from.fail('keys must rise')
 }
 
 const loneSurrogate = /[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/

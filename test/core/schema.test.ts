@@ -4,6 +4,7 @@
 import { describe, expect, test } from 'vitest'
 import { MalformedError } from '../../src/core/byte-reader-writer.ts'
 import { decode, encode } from '../../src/core/codec.ts'
+import { mapOf, setOf } from '../../src/core/map-and-set-schemas.ts'
 import {
   bool,
   bytes,
@@ -15,12 +16,10 @@ import {
   intBetween,
   list,
   listLengthMax,
-  mapOf,
   nullable,
   peer,
   record,
   type Schema,
-  setOf,
   text,
   textBytesMax,
   textOf,

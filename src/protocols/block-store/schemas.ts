@@ -1,5 +1,6 @@
 // The messages, calls, requests and events of a block store, and what its nodes save.
 
+import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import {
   bool,
@@ -8,7 +9,6 @@ import {
   type Infer,
   intBetween,
   list,
-  mapOf,
   nullable,
   peer,
   record,

@@ -1,7 +1,8 @@
 // The calls, requests and events of the siren, and what a node saves.
 
+import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
-import { empty, enumOf, type Infer, intBetween, mapOf, nullable, peer, record, textOf } from '../../core/schema.ts'
+import { empty, enumOf, type Infer, intBetween, nullable, peer, record, textOf } from '../../core/schema.ts'
 
 const reason = textOf(40)
 const number = intBetween(0, 1_000_000)

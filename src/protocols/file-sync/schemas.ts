@@ -1,5 +1,6 @@
 // The calls, requests and events of file synchronization, and what the server saves.
 
+import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import {
   bytesOf,
@@ -8,7 +9,6 @@ import {
   type Infer,
   intBetween,
   list,
-  mapOf,
   peer,
   record,
   textOf,

@@ -1,12 +1,12 @@
 // The calls, timers, requests and events of the partitioned log, and what its nodes save.
 
+import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Durable, Vocabulary } from '../../core/protocol.ts'
 import {
   bool,
   type Infer,
   intBetween,
   list,
-  mapOf,
   nullable,
   peer,
   record,

@@ -1,7 +1,8 @@
 // The messages, requests and events of Paxos, and what an acceptor and a proposer save.
 
+import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
-import { bool, type Infer, intBetween, list, mapOf, peer, record, textOf, uint, variantOf } from '../../core/schema.ts'
+import { bool, type Infer, intBetween, list, peer, record, textOf, uint, variantOf } from '../../core/schema.ts'
 import { wireValue } from '../../core/wire-value.ts'
 import { clientCommand } from '../../protocol-families/replicated-logs/exactly-once.ts'
 

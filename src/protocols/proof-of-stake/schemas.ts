@@ -3,6 +3,7 @@
 import { blockHash } from '../../algorithms/blockchain/block-hash.ts'
 import { amount, owner } from '../../algorithms/blockchain/transaction.ts'
 import { signatureBytes } from '../../algorithms/crypto/ed25519.ts'
+import { mapOf, setOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import {
   bool,
@@ -11,11 +12,9 @@ import {
   enumOf,
   type Infer,
   list,
-  mapOf,
   nullable,
   peer,
   record,
-  setOf,
   uint,
   variantOf,
 } from '../../core/schema.ts'

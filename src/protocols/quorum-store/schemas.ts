@@ -2,20 +2,9 @@
 
 import { versionVector } from '../../algorithms/crdt/version-vector.ts'
 import { hashBytes } from '../../algorithms/crypto/hash.ts'
+import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
-import {
-  bytesOf,
-  empty,
-  enumOf,
-  type Infer,
-  int,
-  intBetween,
-  list,
-  mapOf,
-  peer,
-  record,
-  textOf,
-} from '../../core/schema.ts'
+import { bytesOf, empty, enumOf, type Infer, int, intBetween, list, peer, record, textOf } from '../../core/schema.ts'
 import { content, value } from './dotted-version-vectors.ts'
 
 /** All entries of a server fit into one message. */

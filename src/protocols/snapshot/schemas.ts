@@ -1,5 +1,6 @@
 // The messages, timers, requests and events of global snapshots, and what a node saves.
 
+import { mapOf, setOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import {
   bool,
@@ -7,11 +8,9 @@ import {
   type Infer,
   intBetween,
   list,
-  mapOf,
   nullable,
   peer,
   record,
-  setOf,
   uint,
   variantOf,
 } from '../../core/schema.ts'

@@ -1,8 +1,9 @@
 // Vocabulary of ZAB: messages, timers, client requests, events and durable state.
 // Junqueira, Reed & Serafini, "Zab: High-performance broadcast for primary-backup systems", DSN 2011, with the names of ZooKeeper.
 
+import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
-import { bool, type Infer, list, mapOf, nullable, peer, record, textOf, uint, variantOf } from '../../core/schema.ts'
+import { bool, type Infer, list, nullable, peer, record, textOf, uint, variantOf } from '../../core/schema.ts'
 import { wireValue } from '../../core/wire-value.ts'
 import { clientCommand, clientRecord } from '../../protocol-families/replicated-logs/exactly-once.ts'
 
