@@ -1,6 +1,7 @@
 // `tabswarm/protocol`: everything that a protocol outside of this repository is written, checked and shown with. It runs in
 // Node and in browsers.
 
+export { majority } from './algorithms/quorum.ts'
 // Its rules, and what they are checked against
 export { type CompletedStep, emitted, received, sent } from './checkers/rules/completed-step.ts'
 export {
@@ -17,6 +18,7 @@ export { withNoClientWaiting } from './checkers/rules/waiting-clients.ts'
 export { type CallContext, type Caller, type CallHandlers, type ProtocolWithCalls, withCalls } from './core/calls.ts'
 export { type PeerId, peerId, type Ticket } from './core/ids.ts'
 export { type IntRange, intRangeBetween } from './core/int-range.ts'
+export { mapOf, setOf } from './core/map-and-set-schemas.ts'
 export type {
   Context,
   Effect,
@@ -31,7 +33,6 @@ export type {
   Vocabulary,
 } from './core/protocol.ts'
 export { protocolOptions } from './core/protocol-options.ts'
-export { majority } from './core/quorum.ts'
 export type { Outcome } from './core/request-outcome.ts'
 export { assignRoles, type HandlersOfRole, handlersByRole } from './core/roles.ts'
 export {
@@ -44,12 +45,10 @@ export {
   int,
   intBetween,
   list,
-  mapOf,
   nullable,
   peer,
   record,
   type Schema,
-  setOf,
   text,
   textOf,
   uint,

@@ -1,21 +1,10 @@
 // The calls, timers, requests and events of the quorum store, and what a server saves.
 
-import { versionVector } from '../../core/crdt/version-vector.ts'
-import { hashBytes } from '../../core/crypto/hash.ts'
+import { versionVector } from '../../algorithms/crdt/version-vector.ts'
+import { hashBytes } from '../../algorithms/crypto/hash.ts'
+import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
-import {
-  bytesOf,
-  empty,
-  enumOf,
-  type Infer,
-  int,
-  intBetween,
-  list,
-  mapOf,
-  peer,
-  record,
-  textOf,
-} from '../../core/schema.ts'
+import { bytesOf, empty, enumOf, type Infer, int, intBetween, list, peer, record, textOf } from '../../core/schema.ts'
 import { content, value } from './dotted-version-vectors.ts'
 
 /** All entries of a server fit into one message. */

@@ -1,7 +1,7 @@
 // Mutants of Raft: each replaces one decision with a faulty one.
 
+import { quorumValue } from '../../algorithms/quorum.ts'
 import { encode } from '../../core/codec.ts'
-import { committedIndex } from '../../core/quorum.ts'
 import type { Mutant } from '../../lab/define-lab.ts'
 import type { RaftLabOptions } from './initial-logs.ts'
 import { raftSnapshot } from './schemas.ts'
@@ -16,10 +16,9 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     breaks: 'R1',
     demonstration: { scenario: 'calm' },
     decisions: {
-      voteResult(configuration, voteOf) {
+      hasWonElection(configuration, votes) {
         const voters = [...votersOf(configuration)]
-        const granted = voters.filter(voter => voteOf(voter) === true).length
-        return granted >= Math.floor(voters.length / 2) ? 'won' : 'pending'
+        return voters.filter(voter => votes.has(voter)).length >= Math.floor(voters.length / 2)
       },
     },
   },
@@ -86,7 +85,7 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     description: 'In a joint configuration, a leader counts only the majority of the new configuration.',
     breaks: 'R8',
     demonstration: { scenario: 'abandoned-change', seed: 2 },
-    decisions: { quorumMatchIndex: ({ incoming }, acknowledgedBy) => committedIndex(incoming, acknowledgedBy) },
+    decisions: { quorumMatchIndex: ({ incoming }, acknowledgedBy) => quorumValue(incoming, acknowledgedBy) },
   },
   {
     name: 'truncatesOnEveryAppend',
@@ -163,7 +162,7 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     breaks: 'R31',
     demonstration: { scenario: 'leases' },
     options: { readMode: 'lease', checkQuorum: true },
-    decisions: { endsLease: () => false },
+    decisions: { mayUseLease: ({ noOpIndex }, commitIndex) => commitIndex >= noOpIndex },
   },
   {
     name: 'repeatsRetriedCommands',
@@ -184,7 +183,7 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     description: 'A leader starts a membership change while another one is in progress.',
     breaks: 'R15',
     demonstration: { scenario: 'busy', seed: 5 },
-    decisions: { canChangeMembership: () => true },
+    decisions: { isMembershipChanging: () => false },
   },
   {
     name: 'skipsJointConfiguration',
@@ -251,7 +250,8 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     breaks: 'R21',
     demonstration: { scenario: 'stale-leader' },
     options: { preVote: false },
-    decisions: { mustStepDown: () => false },
+    // Of the messages that are checked here, only the replies of followers have a heartbeat round.
+    decisions: { mustStepDown: (ownTerm, message) => message.term > ownTerm && !('round' in message) },
   },
   {
     name: 'nonVotersNeverCampaign',

@@ -1,10 +1,10 @@
 // Rules on terms, votes, elections and leadership transfer (§5.1, §5.2, §5.4; thesis §3.10, §4.2.3, §9.6).
 
+import { hasJointQuorum } from '../../../algorithms/quorum.ts'
 import { type CompletedStep, emitted, expiredTimer } from '../../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../../checkers/rules/evict-oldest.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Message } from '../../../core/protocol.ts'
-import { jointVoteResult } from '../../../core/quorum.ts'
 import type { Raft } from '../schemas.ts'
 import { entryAt, lastIndex, lastTerm, termAt } from '../server/log.ts'
 import type { RaftNode } from '../server/node-state.ts'
@@ -27,7 +27,7 @@ export const electionRules = [
       leaders.set(term, other)
       evictOldest(leaders)
       if (other !== peer) return `${other} and ${peer} were both elected in term ${term}`
-      const isElected = jointVoteResult(configuration, voter => votes.get(term)?.get(voter) === peer) === 'won'
+      const isElected = hasJointQuorum(configuration, voter => votes.get(term)?.get(voter) === peer)
       return isElected || `${peer} was elected in term ${term} without the votes of a majority`
     },
   }),

@@ -45,12 +45,14 @@ export interface Follower {
 
 export interface PreCandidate {
   readonly type: 'preCandidate'
-  readonly votes: Map<PeerId, boolean>
+  /** The servers that granted a pre-vote. */
+  readonly votes: Set<PeerId>
 }
 
 export interface Candidate {
   readonly type: 'candidate'
-  readonly votes: Map<PeerId, boolean>
+  /** The servers that granted their vote. */
+  readonly votes: Set<PeerId>
 }
 
 export interface Leader {
@@ -143,15 +145,15 @@ export interface MembershipChange {
 
 export interface CatchUp {
   readonly newServers: readonly PeerId[]
-  /** The last index of the current round. */
+  /** The last index of the current catch-up round. */
   roundEndIndex: number
   isRoundLate: boolean
-  /** Completed rounds that took too long. */
+  /** Completed catch-up rounds that took too long. */
   lateRounds: number
   /** Successive timeouts in which not all new servers answered. */
   silentTimeouts: number
   /** The latest heartbeat round that all new servers had answered at the last timeout. */
-  answeredRound: number
+  answeredHeartbeatRound: number
 }
 
 export interface LeadershipTransfer {
