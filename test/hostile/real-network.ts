@@ -2,7 +2,7 @@
 
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { afterAll, afterEach } from 'vitest'
+import { afterAll, afterEach, beforeAll } from 'vitest'
 import { WebSocket } from 'ws'
 import type { RelayLimits } from '../../src/relay/limits.ts'
 import { newSeed } from '../../src/swarm/identity/ed25519-key-pair.ts'
@@ -22,11 +22,18 @@ afterEach(async () => {
 })
 
 /** One process for all relays of a test file, because it takes longer to start than they do. */
-let relayProcess: ChildProcess | null = null
-afterAll(() => void relayProcess?.kill())
+let relayProcess: ChildProcess
+
+/** Before the tests, so that loading its modules does not count towards the time limit of the first one. */
+export function useRelayProcess(): void {
+  beforeAll(async () => {
+    relayProcess = fork(`${import.meta.dirname}/relay-process.ts`, { execArgv: ['--import', 'tsx'] })
+    await once(relayProcess, 'message')
+  }, 60_000)
+  afterAll(() => void relayProcess.kill())
+}
 
 export async function startRelayInAnotherProcess(limits: Partial<RelayLimits> = {}): Promise<string> {
-  relayProcess ??= fork(`${import.meta.dirname}/relay-process.ts`, { execArgv: ['--import', 'tsx'] })
   relayProcess.send(limits)
   const [port] = await once(relayProcess, 'message')
   return `ws://127.0.0.1:${port}/relay`

@@ -8,3 +8,4 @@ process.on('message', async (limits: Partial<RelayLimits>) => {
   const { port } = await startRelay({ port: 0, host: '127.0.0.1', isBehindProxy: true, limits })
   process.send!(port)
 })
+process.send!('ready')

@@ -6,7 +6,15 @@ import { get } from 'node:http'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { WebSocket } from 'ws'
 import { eventually } from '../swarm/eventually.ts'
-import { hostileNetwork, joinAsRealPeer, openSocket, startRelayInAnotherProcess } from './real-network.ts'
+import {
+  hostileNetwork,
+  joinAsRealPeer,
+  openSocket,
+  startRelayInAnotherProcess,
+  useRelayProcess,
+} from './real-network.ts'
+
+useRelayProcess()
 
 const sockets: WebSocket[] = []
 afterEach(() => {
@@ -61,7 +69,7 @@ describe('others still meet at the relay while strangers', () => {
     for (let number = 0; number < 8; number++)
       await joinAsRealPeer({ relay, room: `${number}`, address: hostileNetwork })
     const health = async () => await (await fetch(new URL('/health', relay.replace('ws', 'http')))).json()
-    await expect.poll(health).toMatchObject({ connections: 8, members: 6 })
+    await eventually(health).toMatchObject({ connections: 8, members: 6 })
     const room = crypto.randomUUID()
     const [ann, bob] = [await joinAsRealPeer({ relay, room }), await joinAsRealPeer({ relay, room })]
     await eventually(() => [ann.peers.size, bob.peers.size]).toEqual([1, 1])

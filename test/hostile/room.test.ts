@@ -12,8 +12,9 @@ import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { pingIntervalMs, type Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
-import { hostileNetwork, joinAsRealPeer, startRelayInAnotherProcess } from './real-network.ts'
+import { hostileNetwork, joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from './real-network.ts'
 
+useRelayProcess()
 afterEach(leaveRooms)
 
 async function joinThree() {
@@ -190,7 +191,7 @@ it('a member that reads nothing holds up nobody who waits until all can take mor
 it('a member that leaves and returns has no more messages than before, and is banned', async () => {
   const relay = await startRelayInAnotherProcess()
   const room = crypto.randomUUID()
-  const limits = { messagesPerSecondMax: 5, messageBurstMax: 350 }
+  const limits = { messagesPerSecondMax: 0, messageBurstMax: 350 }
   const ann = await joinAsRealPeer({ relay, room, limits })
   const banned: string[] = []
   ann.on('cutOff', ({ peer }) => banned.push(peer))
