@@ -4,12 +4,15 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
+import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { type Envelope, EnvelopeCodec } from '../../src/swarm/nostr/envelope.ts'
 import * as events from '../../src/swarm/nostr/events.ts'
 import { EventAuthor, eventIdOf, type NostrEvent } from '../../src/swarm/nostr/events.ts'
 import { answerDelayMs, nostrAdapter, verificationRate } from '../../src/swarm/nostr/network-adapter.ts'
 import { signPage } from '../../src/swarm/nostr/page-signature.ts'
 import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
+
+const rendezvousId = 'ab'.repeat(32)
 
 let close = () => {}
 afterEach(() => {
@@ -21,9 +24,10 @@ afterEach(() => {
 /** A peer that has announced itself over a relay, which the test controls. */
 async function joinOverRelay() {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
-  const rendezvousId = 'ab'.repeat(32)
   const codec = new EnvelopeCodec(rendezvousId)
   const published: Envelope['type'][] = []
+  const received: string[] = []
+  let ownPage = ''
   const listeners = new Map<string, (event: { data: unknown }) => void>()
   const socket: WebSocketLike = {
     binaryType: '',
@@ -31,7 +35,9 @@ async function joinOverRelay() {
     bufferedAmount: 0,
     send(text) {
       const [type, event] = JSON.parse(text as string)
-      if (type === 'EVENT') published.push(codec.decode(event.content)!.type)
+      if (type !== 'EVENT') return
+      published.push(codec.decode(event.content)!.type)
+      ownPage = event.pubkey
     },
     close: () => {},
     addEventListener: (type: string, listener: (event: { data: unknown }) => void) =>
@@ -47,7 +53,7 @@ async function joinOverRelay() {
     clockOffsetMs: Promise.resolve(0),
     onStatus: () => {},
   })
-  close = adapter.open({ receive: () => {}, peersChanged: () => {} })
+  close = adapter.open({ receive: (from, bytes) => received.push(`${from} ${bytes}`), peersChanged: () => {} })
   await vi.waitFor(() => expect(listeners.has('open')).toBe(true))
   listeners.get('open')!({ data: null })
   const receiveText = (data: string) => listeners.get('message')!({ data })
@@ -62,7 +68,19 @@ async function joinOverRelay() {
     const repeated = { ...announcement, created_at: number }
     receive({ ...repeated, id: eventIdOf(repeated) })
   }
-  return { adapter, published, codec, author, from, receive, receiveText, announcement, announce }
+  return {
+    adapter,
+    published,
+    received,
+    ownPage: () => ownPage,
+    codec,
+    author,
+    from,
+    receive,
+    receiveText,
+    announcement,
+    announce,
+  }
 }
 
 it('a peer can still write to a newcomer after somebody has asked for answers for two minutes', async () => {
@@ -76,6 +94,30 @@ it('a peer can still write to a newcomer after somebody has asked for answers fo
     await vi.advanceTimersByTimeAsync(200)
   }
   expect(published.filter(type => type === 'messages')).toHaveLength(40)
+})
+
+it('a peer that writes is remembered although more invented ones announce themselves than a page can remember', async () => {
+  const { adapter, codec, author, from, receive, announcement, announce, received, ownPage } = await joinOverRelay()
+  announce()
+  await vi.advanceTimersByTimeAsync(0) // the page announces itself, too
+  await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
+  adapter.setMembers([from]) // as a host, it lists everybody
+  vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true) // hundreds of Schnorr signatures take seconds
+  for (let number = 0; number < 2 * adapterPeersMax; number++) {
+    const [pubkey, key] = [`${number}`.padStart(64, '0'), await generateKeyPair()]
+    const signature = await signPage({ rendezvousId, publicKey: pubkey }, key)
+    const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true })
+    const invented = { ...announcement, pubkey, content }
+    receive({ ...invented, id: eventIdOf(invented) })
+    if (number === adapterPeersMax) {
+      const batch = { page: ownPage(), number: 0, messages: [Uint8Array.of(1)] }
+      const content = codec.encode({ type: 'messages', from, signature: new Uint8Array(0), ...batch })
+      receive(author.create({ topic: codec.topic, content, createdAtMs: 0 }))
+      await vi.waitFor(() => expect(received).toEqual([`${from} 1`]))
+    }
+  }
+  await vi.waitFor(() => expect(adapter.peers()).toHaveLength(2 * adapterPeersMax))
+  expect(adapter.peers()).toContain(from)
 })
 
 it('a relay cannot say in the name of another page that it leaves', async () => {
@@ -104,7 +146,7 @@ it('a relay that delivers changed copies of events first does not hide those tha
 it('a relay cannot claim the Nostr key of a page for an id of its own', async () => {
   const { adapter, codec, from, receive, announcement } = await joinOverRelay()
   const key = await generateKeyPair()
-  const signature = await signPage({ rendezvousId: 'ab'.repeat(32), publicKey: announcement.pubkey }, key)
+  const signature = await signPage({ rendezvousId, publicKey: announcement.pubkey }, key)
   const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true })
   const forged = { ...announcement, content }
   receive({ ...forged, id: eventIdOf(forged) })

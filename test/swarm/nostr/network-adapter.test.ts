@@ -7,7 +7,6 @@ import { WebSocket } from 'ws'
 import type { PeerId } from '../../../src/core/ids.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import type { WebSocketLike } from '../../../src/swarm/message-ports/web-socket.ts'
-import { adapterPeersMax } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { EnvelopeCodec } from '../../../src/swarm/nostr/envelope.ts'
 import { EventAuthor, type NostrEvent } from '../../../src/swarm/nostr/events.ts'
 import {
@@ -16,7 +15,6 @@ import {
   type NostrAdapterOptions,
   nostrAdapter,
 } from '../../../src/swarm/nostr/network-adapter.ts'
-import { signPage } from '../../../src/swarm/nostr/page-signature.ts'
 import { publicNostrRelays, rankRelays } from '../../../src/swarm/nostr/public-relays.ts'
 import { connectedRelaysMax } from '../../../src/swarm/nostr/relay-pool.ts'
 import { hostsMax } from '../../../src/swarm/nostr/rendezvous-hosts.ts'
@@ -205,30 +203,6 @@ describe('the Nostr adapter', () => {
     await eventually(() => peersOf(newcomer!)).toEqual(['0', '1', '2'])
     vi.advanceTimersByTime(hostTimeoutMs)
     expect(peersOf(newcomer!)).toEqual(['0', '1', '2', 'ann'])
-  })
-
-  it('remembers a peer that writes although more invented ones announce themselves than it can remember', async () => {
-    const relays = await start({})
-    const room = newRoom()
-    const [ann, bob] = [join('ann', relays, room), join('bob', relays, room)]
-    await eventually(() => [peersOf(ann), peersOf(bob)]).toEqual([['bob'], ['ann']])
-    ann.adapter.setMembers([idOf('bob')]) // as a host, it lists everybody
-    const socket = new WebSocket(relays[0]!.url)
-    undo.push(() => socket.terminate())
-    await once(socket, 'open')
-    const codec = new EnvelopeCodec(room)
-    for (let number = 0; number < 2 * adapterPeersMax; number++) {
-      const [author, key] = [new EventAuthor(), await generateKeyPair()]
-      const signature = await signPage({ rendezvousId: room, publicKey: author.publicKey }, key)
-      const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true })
-      socket.send(JSON.stringify(['EVENT', author.create({ topic: codec.topic, content, createdAtMs: Date.now() })]))
-      if (number === adapterPeersMax) {
-        bob.adapter.send(idOf('ann'), Uint8Array.of(1))
-        await eventually(() => ann.received).toEqual(['bob 1'])
-      }
-    }
-    await eventually(() => ann.adapter.peers().length).toBe(2 * adapterPeersMax)
-    expect(ann.adapter.peers()).toContain(idOf('bob'))
   })
 
   it('ignores content of a peer that somebody else publishes again', async () => {
