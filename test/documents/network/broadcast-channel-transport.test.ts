@@ -9,6 +9,7 @@ import {
   openDocumentChannel,
 } from '../../../src/documents/network/document-mux.ts'
 import type { DocumentMessage, MuxedMessage } from '../../../src/documents/network/messages.ts'
+import { eventually } from '../../swarm/eventually.ts'
 
 const document = Uint8Array.of(1)
 const heartbeat: DocumentMessage = {
@@ -99,18 +100,20 @@ function open(self: string, others: readonly string[]): Tab {
   return tab
 }
 
-const hasFound = (tab: Tab, ...names: string[]) => vi.waitFor(() => expect(tab.rerouted.toSorted()).toEqual(names))
+const hasFound = (tab: Tab, ...names: string[]) => eventually(() => tab.rerouted.toSorted()).toEqual(names)
 
 describe('tabs of one browser', () => {
   it('find each other, and send nothing through the room', async () => {
     const all = ['ann', 'bob', 'eve']
     const [ann, bob, eve] = all.map(name => open(name, all.toSpliced(all.indexOf(name), 1))) as [Tab, Tab, Tab]
     await Promise.all([hasFound(ann, 'bob', 'eve'), hasFound(bob, 'ann', 'eve'), hasFound(eve, 'ann', 'bob')])
+    // Each pair has a channel of its own, so an edit by Ann could overtake the heartbeat of a third tab.
+    await eventually(() => [bob, eve].map(({ received }) => received.length)).toEqual([2, 2])
     await ann.channel.multicast([peerId('bob'), peerId('eve')], [edit(1)])
     await ann.channel.send(peerId('bob'), [edit(2)])
     await ann.channel.broadcast(edit(3))
-    await vi.waitFor(() => expect(eve.received).toEqual([heartbeat, heartbeat, edit(1), edit(3)]))
-    await vi.waitFor(() => expect(bob.received).toEqual([heartbeat, heartbeat, edit(1), edit(2), edit(3)]))
+    await eventually(() => eve.received).toEqual([heartbeat, heartbeat, edit(1), edit(3)])
+    await eventually(() => bob.received).toEqual([heartbeat, heartbeat, edit(1), edit(2), edit(3)])
     expect(all.map((_, index) => tabs[index]!.sentThroughRoom)).toEqual([[], [], []])
   })
 
@@ -119,14 +122,14 @@ describe('tabs of one browser', () => {
     const bob = open('bob', ['ann'])
     const eve = open('eve', ['ann', 'bob'])
     bob.addPeer('eve')
-    await hasFound(bob, 'eve')
+    await Promise.all([hasFound(bob, 'eve'), hasFound(eve, 'bob')])
     await eve.channel.multicast([peerId('bob'), peerId('ann')], [edit(1)])
-    await vi.waitFor(() => expect(bob.received).toEqual([heartbeat, edit(1)]))
+    await eventually(() => bob.received).toEqual([heartbeat, edit(1)])
     expect([ann.received, eve.sentThroughRoom]).toEqual([[], [{ documentNumber: 0, message: edit(1) }]])
     ann.addPeer('eve')
     await Promise.all([hasFound(ann, 'eve'), hasFound(eve, 'ann', 'bob')])
     await eve.channel.send(peerId('ann'), [edit(2)])
-    await vi.waitFor(() => expect(ann.received).toEqual([heartbeat, edit(2)]))
+    await eventually(() => ann.received).toEqual([heartbeat, edit(2)])
   })
 
   it('send all messages of one call on the same route, also if a shorter one is found meanwhile', async () => {
@@ -141,18 +144,18 @@ describe('tabs of one browser', () => {
     accept()
     await messages
     await ann.channel.send(peerId('bob'), [edit(3)])
-    await vi.waitFor(() => expect(bob.received).toEqual([heartbeat, edit(3)]))
+    await eventually(() => bob.received).toEqual([heartbeat, edit(3)])
     expect(ann.sentThroughRoom.map(({ message }) => message)).toEqual([edit(1), edit(2)])
   })
 
   it('ignore what other scripts post on the channel', async () => {
     const [ann, bob] = [open('ann', ['bob']), open('bob', ['ann'])]
-    await hasFound(ann, 'bob')
+    await eventually(() => ann.received).toEqual([heartbeat])
     const script = new BroadcastChannel(`tabswarm documents ${roomId} ann bob`)
     for (const posted of ['hello', Uint8Array.of(), Uint8Array.of(1, 2), Uint8Array.of(2)]) script.postMessage(posted)
     script.close()
     await ann.channel.send(peerId('bob'), [edit(1)])
-    await vi.waitFor(() => expect(bob.received).toEqual([heartbeat, edit(1)]))
+    await eventually(() => bob.received).toEqual([heartbeat, edit(1)])
     expect(ann.received).toEqual([heartbeat])
   })
 })
