@@ -27,6 +27,9 @@ afterEach(async () => {
 })
 afterAll(() => rm(pagesFolder, { recursive: true }))
 
+/** So that only the limit under test closes a connection. */
+const noTimeouts = { joinTimeoutMs: 1_000_000, pingIntervalMs: 1_000_000 }
+
 async function start(limits: Partial<RelayLimits> = {}, options: RelayOptions = {}): Promise<void> {
   relay = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder, limits, ...options })
 }
@@ -92,37 +95,37 @@ it('closes connections without a complete TLS handshake', async () => {
 })
 
 it('closes the connection of a client that sends pongs without end', async () => {
-  await start()
+  await start(noTimeouts)
   const client = await request(upgrade)
   const emptyPong = Buffer.of(0x8a, 0x80, 0, 0, 0, 0)
   client.resume().write(Buffer.concat(Array(1_000).fill(emptyPong)))
-  await eventually(() => client.destroyed, { timeout: 2_000 }).toBe(true)
+  await eventually(() => client.destroyed).toBe(true)
 })
 
 it('closes the connection of a client that sends empty messages without end', async () => {
-  await start({ webSocketMessagesPerSecondMax: 1, webSocketMessageBurstMax: 100 })
+  await start({ ...noTimeouts, webSocketMessagesPerSecondMax: 1, webSocketMessageBurstMax: 100 })
   const client = await request(upgrade)
   const emptyMessage = Buffer.of(0x82, 0x80, 0, 0, 0, 0)
   client.resume().write(Buffer.concat(Array(200).fill(emptyMessage)))
-  await eventually(() => client.destroyed, { timeout: 2_000 }).toBe(true)
+  await eventually(() => client.destroyed).toBe(true)
 })
 
 // Other systems have only one loopback address.
 it.runIf(process.platform === 'linux')(
   'keeps few connections without a request, and serves other networks while one has all of them',
   async () => {
-    await start({ socketsMax: 4 })
+    await start({ ...noTimeouts, socketsMax: 4 })
     for (let number = 0; number < 10; number++) {
       clients.push(connect(relay.port, '127.0.0.1').resume())
       await once(clients.at(-1)!, 'connect')
     }
     const openCount = () => clients.filter(client => !client.destroyed).length
-    await eventually(openCount, { timeout: 2_000 }).toBe(4)
+    await eventually(openCount).toBe(4)
     const [response] = await once(
       get(`http://127.0.0.1:${relay.port}/health`, { localAddress: '127.0.0.2' }),
       'response',
     )
     expect(response.resume().statusCode).toBe(200)
-    await eventually(openCount, { timeout: 2_000 }).toBe(3)
+    await eventually(openCount).toBe(3)
   },
 )

@@ -139,7 +139,7 @@ describe('a relay', () => {
     expect(relay.metrics.get('connections_refused_total')).toBe(0)
   }, 30_000)
   it('sends away who floods the door, who speaks out of turn, and who stays without a purpose', async () => {
-    const relay = await start({ limits: { connectionsPerSecondMax: 1, connectionBurstMax: 3, joinTimeoutMs: 300 } })
+    const relay = await start({ limits: { connectionsPerSecondMax: 0, connectionBurstMax: 3, joinTimeoutMs: 300 } })
     const sockets = Array.from({ length: 6 }, () => new WebSocket(`ws://127.0.0.1:${relay.port}/relay`))
     const ends = await Promise.all(
       sockets.map(
