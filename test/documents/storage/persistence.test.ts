@@ -87,6 +87,7 @@ describe('an edit', () => {
     for (const part of ['tab 0. ', 'tab 1. ', 'tab 2. ']) expect(stored).toContain(part)
   })
   it('of a peer is saved too, together with others', async () => {
+    vi.useFakeTimers()
     const database = new MemoryDatabase()
     let appended = 0
     const rooms = new InMemoryRooms()
@@ -101,13 +102,14 @@ describe('an edit', () => {
         return { ...store, append }
       },
     })
-    await eventually(() => bob.document.status.sync).toBe('synced')
+    await vi.advanceTimersByTimeAsync(100)
+    expect(bob.document.status.sync).toBe('synced')
     for (let count = 0; count < 20; count++) {
       insertText(ann, 'x')
-      await new Promise(resolve => setTimeout(resolve, 5))
+      await vi.advanceTimersByTimeAsync(5)
     }
-    await eventually(() => textOf(bob).length).toBe(20)
-    await eventually(() => bob.document.status.storage, { timeout: 4 * incomingUpdatesSaveDelayMs }).toBe('saved')
+    await vi.advanceTimersByTimeAsync(4 * incomingUpdatesSaveDelayMs)
+    expect([textOf(bob).length, bob.document.status.storage]).toEqual([20, 'saved'])
     expect(appended).toBeLessThan(4)
     expect(await storedText(database)).toBe('x'.repeat(20))
   })

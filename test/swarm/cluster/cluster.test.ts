@@ -1,6 +1,6 @@
 // Live clusters across several pages: node placement, the merged log, and recovery when pages leave and return.
 
-import { afterEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import type { RecordedRun } from '../../../src/lab/recorded-run.ts'
 import raftLab from '../../../src/protocols/raft/lab.ts'
@@ -17,12 +17,16 @@ import {
   clusterMessage,
 } from '../../../src/swarm/cluster/messages.ts'
 import { eventually } from '../eventually.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled } from '../simulated-time.ts'
 import { type ClusterPage, InMemoryPages, lateLog, nodePlacementOf } from './in-memory-pages.ts'
 import { recordedRunOf } from './recorded-run.ts'
 import { soundRunOf } from './sound-run.ts'
 
 const pages = new InMemoryPages()
-afterEach(() => pages.close())
+afterEach(async () => {
+  await pages.close()
+  vi.useRealTimers()
+})
 
 const raft = { nodes: 5, protocol: () => raftLab.protocol({}), name: 'raft' }
 
@@ -36,9 +40,7 @@ const n = (number: number) => peerId(`n${number}`)
 const soundRun = (cluster: RoomCluster): Promise<RecordedRun> => soundRunOf(cluster, raftLab)
 
 const logsLongerThan = (all: readonly ClusterPage<any, any>[], length: number) =>
-  eventually(() => Math.min(...all.map(({ cluster }) => cluster.events.length)), {
-    timeout: 20_000,
-  }).toBeGreaterThan(length)
+  advanceTimeUntil(() => all.every(({ cluster }) => cluster.events.length > length))
 const pausedIn = (cluster: RoomCluster): PeerId[] =>
   cluster.events.flatMap(event => (event.type === 'fault' && event.fault.type === 'pause' ? [event.fault.node] : []))
 
@@ -60,10 +62,11 @@ describe('node placement', () => {
 })
 
 describe('the merged log', () => {
+  beforeEach(() => void vi.useFakeTimers())
   it('is a replayable trace on every page, also on one that joined late', async () => {
-    const all = await openAll('ann', 'bob', 'cyd')
-    await eventually(() => leaders(all[0]!.cluster).length).toBe(1)
-    all.push(await pages.open('dan', raft))
+    const all = await advanceTimeUntilSettled(openAll('ann', 'bob', 'cyd'))
+    await advanceTimeUntil(() => leaders(all[0]!.cluster).length === 1)
+    all.push(await advanceTimeUntilSettled(pages.open('dan', raft)))
     await logsLongerThan(all, 300)
     for (const { cluster, troubles } of all) {
       expect(troubles).toEqual([])
@@ -77,8 +80,8 @@ describe('the merged log', () => {
     expect(last).toEqual(first)
   })
   it('contains the operations of clients on all pages under faults, and is linearizable', async () => {
-    const all = await openAll('ann', 'bob', 'cyd')
-    await eventually(() => leaders(all[0]!.cluster).length).toBe(1)
+    const all = await advanceTimeUntilSettled(openAll('ann', 'bob', 'cyd'))
+    await advanceTimeUntil(() => leaders(all[0]!.cluster).length === 1)
     for (const { cluster } of all) cluster.startLoad(keyValueWorkload(2))
     const [ann, bob] = all.map(({ cluster }) => cluster) as [RoomCluster, RoomCluster]
     await logsLongerThan(all, ann.events.length + 400)
@@ -105,12 +108,12 @@ describe('the merged log', () => {
       ).toBeGreaterThan(20)
       expect(run.history.events.some(({ type }) => type === 'lost')).toBe(true)
     }
-  }, 30_000)
+  })
   it('is ordered by time on every page, although one page sends its entries a second late', async () => {
-    const [ann, bob] = await openAll('ann', 'bob')
-    const cyd = await pages.open('cyd', raft, lateLog(1000))
+    const [ann, bob] = await advanceTimeUntilSettled(openAll('ann', 'bob'))
+    const cyd = await advanceTimeUntilSettled(pages.open('cyd', raft, lateLog(1000)))
     const all = [ann!, bob!, cyd]
-    await eventually(() => leaders(ann!.cluster).length).toBe(1)
+    await advanceTimeUntil(() => leaders(ann!.cluster).length === 1)
     for (const { cluster } of all) cluster.startLoad(keyValueWorkload(2))
     await logsLongerThan(all, ann!.cluster.events.length + 1200)
     for (const { cluster } of all) {
@@ -126,9 +129,10 @@ describe('the merged log', () => {
 
 describe('the time of the run', () => {
   it('is the same on a page that joined while answers were slow', async () => {
-    const ann = await pages.open('ann', raft)
+    vi.useFakeTimers()
+    const ann = await advanceTimeUntilSettled(pages.open('ann', raft))
     let slow = 4
-    const bob = await pages.open('bob', raft, room => ({
+    const joining = pages.open('bob', raft, room => ({
       channel: (name, schemas) => {
         const channel = room.channel(name, schemas)
         const { ask } = channel
@@ -141,6 +145,7 @@ describe('the time of the run', () => {
         return channel
       },
     }))
+    const bob = await advanceTimeUntilSettled(joining)
     expect(slow).toBe(-1)
     expect(Math.abs(bob.cluster.nowMs - ann.cluster.nowMs)).toBeLessThan(30)
   })

@@ -1,17 +1,21 @@
 // Rooms too large for a full mesh: who is connected, who receives what, and who is missed.
 
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { PeerId } from '../../../src/core/ids.ts'
 import { fullMeshNeighboursMax, largeRoomNeighboursMax } from '../../../src/swarm/connections/topology.ts'
 import type { RoomEvents, RoomOptions } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled } from '../simulated-time.ts'
 import { enter, type Guest, leaveLargeRooms, PartialMeshNetwork } from './large-in-memory-rooms.ts'
 
-afterEach(leaveLargeRooms)
+// All members share one thread. In real time, a busy machine has more heartbeats to verify, and its delays extend all deadlines.
+beforeEach(() => void vi.useFakeTimers())
+afterEach(async () => {
+  vi.useRealTimers()
+  await leaveLargeRooms()
+})
 
 const large = 30
-/** Ten seconds on an idle machine. */
-const busyMs = 20_000
 
 const seen = (all: readonly Guest[]) => all.map(({ room }) => room.peers.size)
 const linksOf = ({ room }: Guest) =>
@@ -20,8 +24,15 @@ const farFrom = ({ room }: Guest) => [...room.peers.values()].find(({ route }) =
 
 async function enterLarge(place = new PartialMeshNetwork(), options: Partial<RoomOptions> = {}): Promise<Guest[]> {
   const all = await enter(place, large, options)
-  await eventually(() => seen(all)).toEqual(all.map(() => large - 1))
+  await advanceTimeUntil(() => seen(all).every(count => count === large - 1))
   return all
+}
+
+/** Until each of them sees one member fewer. */
+async function msUntilMissed(rest: readonly Guest[]): Promise<number> {
+  const begunMs = performance.now()
+  await advanceTimeUntil(() => seen(rest).every(count => count === large - 2))
+  return performance.now() - begunMs
 }
 
 describe('a room of thirty', () => {
@@ -80,8 +91,8 @@ describe('a room of thirty', () => {
     const [first, ...rest] = (await enterLarge()) as [Guest, ...Guest[]]
     const left: string[] = []
     for (const { room } of rest) room.on('left', ({ id }) => left.push(id))
-    await first.room.leave()
-    await eventually(() => seen(rest), { timeout: 6000 }).toEqual(rest.map(() => large - 2))
+    await advanceTimeUntilSettled(first.room.leave())
+    expect(await msUntilMissed(rest)).toBeLessThan(6000)
     expect(new Set(left)).toEqual(new Set([first.room.self]))
   })
   it('a silent member is missed by everyone; one that is silent towards a single peer is missed by no other', async () => {
@@ -94,7 +105,7 @@ describe('a room of thirty', () => {
       if (room.self !== one && room.self !== other) room.on('left', ({ id }) => left.push(id))
     place.broken = [one, other]
     first.fallSilent()
-    await eventually(() => seen(rest), { timeout: busyMs }).toEqual(rest.map(() => large - 2))
+    expect(await msUntilMissed(rest)).toBeLessThan(20_000)
     expect(new Set(left)).toEqual(new Set([first.room.self]))
   })
 })
@@ -116,11 +127,11 @@ it('a flooding member is banned by its neighbours, which forward no more than th
   const all = await enter(new PartialMeshNetwork(), size, {
     limits: { messagesPerSecondMax: 10, messageBurstMax: 200 },
   })
-  await eventually(() => seen(all)).toEqual(all.map(() => size - 1))
+  await advanceTimeUntil(() => seen(all).every(count => count === size - 1))
   const [first, ...rest] = all as [Guest, ...Guest[]]
   const cutBy = new Set<PeerId>()
   for (const { room } of rest) room.on('cutOff', ({ peer }) => peer === first.room.self && cutBy.add(room.self))
   for (let number = 0; number < 1000; number++) void first.room.broadcast(new Uint8Array(1))
-  await eventually(() => linksOf(first).every(id => cutBy.has(id))).toBe(true)
+  await advanceTimeUntil(() => linksOf(first).every(id => cutBy.has(id)))
   for (const { broadcasts } of rest) expect(broadcasts.length).toBeLessThan(400)
 })

@@ -1,12 +1,13 @@
 // Votes among the pages of in-memory rooms: all agree, also when some leave, come late, vote twice or start at the same time.
 
 import { setTimeout } from 'node:timers/promises'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
 import { committeeMax } from '../../../src/swarm/voting/election.ts'
 import { checkResultFile, resultFileText } from '../../../src/swarm/voting/vote-result.ts'
 import { eventually } from '../eventually.ts'
+import { advanceTimeUntilSettled } from '../simulated-time.ts'
 import { countsOn, openPage, openPages, phaseOn, type VotingPage, zooOrSea } from './in-memory-votes.ts'
 
 /** Begins a vote on the first page, and waits until all pages show it. */
@@ -121,12 +122,13 @@ describe('a vote among four pages', () => {
 })
 
 it('a committee drawn by lot agrees on the ballots of twelve', async () => {
+  vi.useFakeTimers() // twelve pages share one thread, and in real time would replace a primary that is only waiting for it
   const { pages } = await openPages(...'abcdefghijkl')
   await begin(pages)
   const committees = pages.map(({ session }) => session.vote!.committee)
   expect(new Set(committees.map(committee => committee.join())).size).toBe(1)
   expect(committees[0]).toHaveLength(committeeMax)
-  await Promise.all(pages.map((page, index) => vote(page, index % 2)))
+  await advanceTimeUntilSettled(Promise.all(pages.map((page, index) => vote(page, index % 2))))
   await expectResult(pages, [6, 6])
 })
 

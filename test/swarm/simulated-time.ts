@@ -1,0 +1,17 @@
+// Waiting with fake timers: timeouts and measured durations then do not depend on how busy the machine is.
+
+import { vi } from 'vitest'
+
+const stepMs = 10
+
+export async function advanceTimeUntil(condition: () => boolean): Promise<void> {
+  while (!condition()) await vi.advanceTimersByTimeAsync(stepMs)
+}
+
+export async function advanceTimeUntilSettled<T>(promise: Promise<T>): Promise<T> {
+  let isSettled = false
+  const settle = () => void (isSettled = true)
+  promise.then(settle, settle)
+  await advanceTimeUntil(() => isSettled)
+  return await promise
+}
