@@ -103,12 +103,14 @@ it('a peer that writes is remembered although more invented ones announce themse
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
   adapter.setMembers([from]) // as a host, it lists everybody
   vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true) // hundreds of Schnorr signatures take seconds
+  let latest = from
   for (let number = 0; number < 2 * adapterPeersMax; number++) {
     const [pubkey, key] = [`${number}`.padStart(64, '0'), await generateKeyPair()]
     const signature = await signPage({ rendezvousId, publicKey: pubkey }, key)
     const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true })
     const invented = { ...announcement, pubkey, content }
     receive({ ...invented, id: eventIdOf(invented) })
+    latest = peerIdOfKey(key)
     if (number === adapterPeersMax) {
       const batch = { page: ownPage(), number: 0, messages: [Uint8Array.of(1)] }
       const content = codec.encode({ type: 'messages', from, signature: new Uint8Array(0), ...batch })
@@ -116,7 +118,8 @@ it('a peer that writes is remembered although more invented ones announce themse
       await vi.waitFor(() => expect(received).toEqual([`${from} 1`]))
     }
   }
-  await vi.waitFor(() => expect(adapter.peers()).toHaveLength(2 * adapterPeersMax))
+  await vi.waitFor(() => expect(adapter.peers()).toContain(latest))
+  expect(adapter.peers()).toHaveLength(2 * adapterPeersMax)
   expect(adapter.peers()).toContain(from)
 })
 
