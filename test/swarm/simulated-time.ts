@@ -2,6 +2,9 @@
 
 import { vi } from 'vitest'
 
+/** For tests that compute for up to seven seconds. Five workers share two cores, and real time decides nothing in these tests. */
+export const longSimulation = { timeout: 120_000 }
+
 const stepMs = 10
 
 export async function advanceTimeUntil(condition: () => boolean): Promise<void> {

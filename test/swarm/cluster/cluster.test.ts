@@ -17,7 +17,7 @@ import {
   clusterMessage,
 } from '../../../src/swarm/cluster/messages.ts'
 import { eventually } from '../eventually.ts'
-import { advanceTimeUntil, advanceTimeUntilSettled } from '../simulated-time.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
 import { type ClusterPage, InMemoryPages, lateLog, nodePlacementOf } from './in-memory-pages.ts'
 import { recordedRunOf } from './recorded-run.ts'
 import { soundRunOf } from './sound-run.ts'
@@ -61,7 +61,7 @@ describe('node placement', () => {
   })
 })
 
-describe('the merged log', () => {
+describe('the merged log', longSimulation, () => {
   beforeEach(() => void vi.useFakeTimers())
   it('is a replayable trace on every page, also on one that joined late', async () => {
     const all = await advanceTimeUntilSettled(openAll('ann', 'bob', 'cyd'))

@@ -5,7 +5,7 @@ import type { PeerId } from '../../../src/core/ids.ts'
 import { fullMeshNeighboursMax, largeRoomNeighboursMax } from '../../../src/swarm/connections/topology.ts'
 import type { RoomEvents, RoomOptions } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
-import { advanceTimeUntil, advanceTimeUntilSettled } from '../simulated-time.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
 import { enter, type Guest, leaveLargeRooms, PartialMeshNetwork } from './large-in-memory-rooms.ts'
 
 // All members share one thread. In real time, a busy machine has more heartbeats to verify, and its delays extend all deadlines.
@@ -35,7 +35,7 @@ async function msUntilMissed(rest: readonly Guest[]): Promise<number> {
   return performance.now() - begunMs
 }
 
-describe('a room of thirty', () => {
+describe('a room of thirty', longSimulation, () => {
   it('everyone sees everyone by name with at most eight connections, and receives a broadcast once', async () => {
     const all = await enterLarge()
     for (const guest of all) {
@@ -121,7 +121,7 @@ it('a room of thirteen never loads gossipsub', async () => {
   expect(all.map(({ room }) => room.meshNeighbours())).toEqual(Array(fullMeshNeighboursMax + 1).fill(null))
 })
 
-it('a flooding member is banned by its neighbours, which forward no more than the limit', async () => {
+it('a flooding member is banned by its neighbours, which forward no more than the limit', longSimulation, async () => {
   // Everybody verifies each broadcast within the limit.
   const size = fullMeshNeighboursMax + 2
   const all = await enter(new PartialMeshNetwork(), size, {

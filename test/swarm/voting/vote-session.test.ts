@@ -7,7 +7,7 @@ import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
 import { committeeMax } from '../../../src/swarm/voting/election.ts'
 import { checkResultFile, resultFileText } from '../../../src/swarm/voting/vote-result.ts'
 import { eventually } from '../eventually.ts'
-import { advanceTimeUntilSettled } from '../simulated-time.ts'
+import { advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
 import { countsOn, openPage, openPages, phaseOn, type VotingPage, zooOrSea } from './in-memory-votes.ts'
 
 /** Begins a vote on the first page, and waits until all pages show it. */
@@ -121,7 +121,7 @@ describe('a vote among four pages', () => {
   })
 })
 
-it('a committee drawn by lot agrees on the ballots of twelve', async () => {
+it('a committee drawn by lot agrees on the ballots of twelve', longSimulation, async () => {
   vi.useFakeTimers() // twelve pages share one thread, and in real time would replace a primary that is only waiting for it
   const { pages } = await openPages(...'abcdefghijkl')
   await begin(pages)
