@@ -48,7 +48,7 @@ describe('a protocol made by `new`', limit, () => {
 
   beforeAll(async () => {
     mkdirSync(join(copy, 'src/protocols'), { recursive: true })
-    for (const module of ['core', 'faults', 'trace', 'checkers', 'host', 'simulator', 'lab', 'cli']) {
+    for (const module of ['core', 'algorithms', 'faults', 'trace', 'checkers', 'host', 'simulator', 'lab', 'cli']) {
       cpSync(join(root, 'src', module), join(copy, 'src', module), { recursive: true })
     }
     cpSync(join(root, 'package.json'), join(copy, 'package.json'))
