@@ -1,7 +1,7 @@
 // Calls one handler of a protocol and collects the effects it asks for. Simulator, replayer, explorer and real peers
 // all step their nodes here, so that a protocol cannot tell them apart.
 
-import { AssertionError, unreachable } from './assert.ts'
+import { AssertionError, assert, unreachable } from './assert.ts'
 import type { MemberList, Peers } from './cluster-members.ts'
 import type { PeerId, Ticket } from './ids.ts'
 import type {
@@ -48,6 +48,7 @@ export class StepContext<V extends Vocabulary> implements Context<V> {
   }
 
   setTimer(timer: Timer<V>, delayMs: Milliseconds): void {
+    assert(delayMs >= 0, 'a timer must have a delay of zero or more') // or a simulated clock would go back
     this.effects.push({ type: 'set', timer, delayMs })
   }
 

@@ -117,7 +117,6 @@ function checkEffect<V extends Vocabulary>(
     case 'set':
       schemas.timer.check(effect.timer, `${name}.timer`)
       assert(Number.isSafeInteger(effect.delayMs), `${name}: ${effect.timer.type} must wait whole milliseconds`)
-      assert(effect.delayMs >= 0, `${name}: ${effect.timer.type} must not have a negative delay`)
       break
     case 'cancel':
       schemas.timer.check(effect.timer, `${name}.timer`)

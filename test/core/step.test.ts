@@ -231,7 +231,6 @@ describe('a strict step notices', () => {
     ],
     ['saved state of another shape', ctx => ctx.save({ sum: 1 }), 'counting.durable.sum: no such field'],
     ['a timer nobody declared', ctx => ctx.setTimer({ type: 'tock' }, 1), 'counting.timer.type: expected tick'],
-    ['a timer in the past', ctx => ctx.setTimer({ type: 'tick', round: 1 }, -1), 'tick must not have a negative delay'],
     [
       'a timer of half a millisecond',
       ctx => ctx.setTimer({ type: 'tick', round: 1 }, 0.5),
@@ -308,3 +307,8 @@ describe('a strict step notices', () => {
 
 /** A shape with no opinion, for cheats about what is saved. */
 const anything = { ...countingProtocol.vocabulary.durable, check: (value: unknown) => value } as never
+
+test.each([-1, Number.NaN, undefined])('a timer with the delay %s is refused, also without strictness', delayMs => {
+  const context = new StepContext<CountingVocabulary>(n1, new MemberList([n1]))
+  expect(() => context.setTimer({ type: 'tick', round: 1 }, delayMs!)).toThrow('a delay of zero or more')
+})
