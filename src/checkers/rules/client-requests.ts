@@ -71,7 +71,8 @@ export function observeRequests<V extends Vocabulary>(
     const { fault, atMs } = event
     progress.latestFaultMs = atMs
     failures.clear()
-    if (fault.type === 'crash') for (const [ticket, { peer }] of open) if (peer === fault.node) open.delete(ticket)
+    if (fault.type === 'crash' || fault.type === 'leave')
+      for (const [ticket, { peer }] of open) if (peer === fault.node) open.delete(ticket)
   }
   if (event.type !== 'step') return
   const { node: peer, input, effects, atMs } = event

@@ -28,11 +28,12 @@ function after(...events: object[]) {
   return progress
 }
 
-test('a request is open until it has an outcome or its node crashes, and patience counts from the latest fault', () => {
+test('a request is open until it has an outcome or its node crashes or leaves, and patience counts from the latest fault', () => {
   expect(overdueRequest(after(ask(1)), cluster, 4_500)?.peer).toBe(n1)
   expect(overdueRequest(after(ask(1), fault(600, 'heal')), cluster, 4_500)).toBeUndefined()
   expect(overdueRequest(after(ask(1, 'refuse')), cluster)).toBeUndefined()
   expect(overdueRequest(after(ask(1), fault(2, 'crash')), cluster)).toBeUndefined()
+  expect(overdueRequest(after(ask(1), fault(2, 'leave'), fault(3, 'join')), cluster)).toBeUndefined()
   expect(overdueRequest(after(ask(1)), { ...cluster, livenessCore: [] })).toBeUndefined()
 })
 
