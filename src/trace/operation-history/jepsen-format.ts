@@ -26,8 +26,9 @@ interface HistoryEventOnLine {
 /** EDN does not name the model, so the caller must. */
 export function parseJepsenHistory(text: string): OperationHistory {
   const eventsOnLines = parseEdn(text).flatMap(parseEvent)
-  const isKeyed = eventsOnLines.length > 0 && eventsOnLines.every(({ event }) => hasKeyInValue(event))
-  const events = eventsOnLines.map(({ event, line }) => (isKeyed ? withKeyFromValue(event, line) : event))
+  const invocations = eventsOnLines.map(({ event }) => event).filter(({ type }) => type === 'invoke')
+  const isKeyed = invocations.length > 0 && invocations.every(hasKeyInValue)
+  const events = isKeyed ? withKeysFromValues(eventsOnLines) : eventsOnLines.map(({ event }) => event)
   return pairHistoryEvents(events, { model: null }, position => eventsOnLines[position]!.line)
 }
 
@@ -66,8 +67,8 @@ function ednToPlainValue(form: EdnForm | undefined): unknown {
 }
 
 /**
- * A cas has two values itself, so `[0 2]` of a cas is not a key and a value. A history is keyed only if every event has
- * the form `[key value]`.
+ * A cas has two values itself, so `[0 2]` of a cas is not a key and a value. A history is keyed only if every invocation
+ * has the form `[key value]`.
  */
 function hasKeyInValue({ f, value }: HistoryEvent): boolean {
   if (!isPair(value) || (typeof value[0] !== 'number' && typeof value[0] !== 'string')) return false
@@ -78,9 +79,16 @@ function isPair(value: OptionalHistoryValue): value is readonly [HistoryValue, H
   return Array.isArray(value) && value.length === 2
 }
 
-function withKeyFromValue({ value, ...event }: HistoryEvent, line: number): HistoryEvent {
-  const [key, own] = value as readonly [HistoryValue, HistoryValue]
-  return { ...event, key: validateKey(key, line), value: own }
+/** An operation that has failed or timed out may lack its value: it has that of its invocation. */
+function withKeysFromValues(eventsOnLines: readonly HistoryEventOnLine[]): HistoryEvent[] {
+  const invokedValues = new Map<HistoryEvent['process'], OptionalHistoryValue>()
+  return eventsOnLines.map(({ event, line }) => {
+    if (event.type === 'invoke') invokedValues.set(event.process, event.value)
+    const value = event.type === 'ok' ? event.value : (event.value ?? invokedValues.get(event.process))
+    if (!isPair(value))
+      throw new MalformedHistoryError(line, 'value', 'a key and a value, as in all invocations', value)
+    return { ...event, key: validateKey(value[0], line), value: value[1] }
+  })
 }
 
 function serializeEdn(value: OptionalHistoryValue): string {

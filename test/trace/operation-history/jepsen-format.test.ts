@@ -128,3 +128,12 @@ test('a cas that did not match is written as :fail, as Jepsen does', () => {
     '{:process 0, :type :invoke, :f :cas, :value [1 2]}\n{:process 0, :type :fail, :f :cas, :value [1 2]}\n',
   )
 })
+
+test('where all invocations have keys, a timeout without a value has that of its invocation, and a result must have one', () => {
+  const invocation = '{:process 0 :type :invoke :f :write :value [:a 1]}\n'
+  const timeout = '{:process 0 :type :info :f :write :error :timeout}'
+  expect(historyEventsOf(parseHistory(invocation + timeout))).toMatchObject(Array(2).fill({ key: 'a', value: 1 }))
+  expect(() => parseHistory(`${invocation}{:process 0 :type :ok :f :write :value 1}`)).toThrow(
+    'line 2: value: expected a key and a value',
+  )
+})
