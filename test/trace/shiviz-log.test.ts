@@ -2,15 +2,11 @@
 // Method: an independent causality check over invalid clocks, our own export and real logs.
 
 import { describe, expect, test } from 'vitest'
-import {
-  findCausalityViolation,
-  parseShiVizLog,
-  serializeShiVizLog,
-  shiVizDefaultPattern,
-} from '../../src/trace/shiviz-log.ts'
+import { serializeShiVizLog } from '../../src/trace/shiviz-log.ts'
 import { testGroundTruth } from '../ground-truth.ts'
 import { vectorClockLogs } from '../truth/vector-clocks.ts'
 import { pingExperiments, recordExperiment } from './record-trace.ts'
+import { findCausalityViolation, parseShiVizLog, shiVizDefaultPattern } from './shiviz-parser.ts'
 
 test.each(pingExperiments.map((experiment, index) => [index, experiment] as const))(
   'the export of run %i is read by the default parser and is causally valid',

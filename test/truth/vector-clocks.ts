@@ -4,10 +4,10 @@ import type { VersionVector } from '../../src/algorithms/crdt/version-vector.ts'
 import { dominates, mergeVersionVectors } from '../../src/algorithms/crdt/version-vector.ts'
 import {
   findCausalityViolation,
+  type ParsedShiVizEvent,
   parseShiVizLog,
-  type ShiVizEvent,
   shiVizDefaultPattern,
-} from '../../src/trace/shiviz-log.ts'
+} from '../trace/shiviz-parser.ts'
 import { count, type Format, listOf, mapOf, objectOf, oneOf, optional, parseJson } from './format.ts'
 import { type CaseResult, compare, defineTopic } from './topic.ts'
 
@@ -56,7 +56,7 @@ export const versionVectors = defineTopic<VectorCase>({
 
 interface LogCase {
   readonly name: string
-  readonly events: readonly ShiVizEvent[]
+  readonly events: readonly ParsedShiVizEvent[]
 }
 
 export const checkVectorClockLogs = (cases: readonly LogCase[]): CaseResult[] =>

@@ -4,7 +4,7 @@ import { resultOf } from '../../checkers/time-slicing.ts'
 import { toJson } from '../../trace/extended-json.ts'
 import { historyFromTrace, withNumberedProcesses } from '../../trace/operation-history/from-trace.ts'
 import { serializeHistory } from '../../trace/operation-history/serialization.ts'
-import { parseShiVizLog, serializeShiVizLog } from '../../trace/shiviz-log.ts'
+import { serializeShiVizLog, shiVizEventsOf } from '../../trace/shiviz-log.ts'
 import { BadArgument } from '../arguments.ts'
 import type { Command } from '../command-definition.ts'
 import { loadTraceFile } from '../trace-file.ts'
@@ -26,8 +26,8 @@ export const exportTrace: Command = {
       throw new BadArgument('--shiviz', 'expected either --shiviz or --jepsen')
     const { events } = (await loadTraceFile(path)).trace
     if (args.has('shiviz')) {
-      const log = serializeShiVizLog(events)
-      io.writeOutput(args.has('json') ? JSON.stringify(toJson(parseShiVizLog(log))) : log.trimEnd())
+      const text = args.has('json') ? JSON.stringify(toJson(shiVizEventsOf(events))) : serializeShiVizLog(events)
+      io.writeOutput(text.trimEnd())
     } else {
       const history = withNumberedProcesses(resultOf(historyFromTrace(events)))
       io.writeOutput(serializeHistory(history, args.has('json') ? 'json-lines' : 'jepsen').trimEnd())

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parseHistory } from '../../../src/trace/operation-history/serialization.ts'
-import { findCausalityViolation, parseShiVizLog } from '../../../src/trace/shiviz-log.ts'
+import { findCausalityViolation, parseShiVizLog } from '../../trace/shiviz-parser.ts'
 import { runCommand, temporaryFolder } from '../run-command.ts'
 
 const files = temporaryFolder()
