@@ -98,7 +98,12 @@ class Explorer<V extends Vocabulary, Node> {
 
   #symmetryOf(members: readonly PeerId[]): NodeSymmetry | null {
     let { state } = this.#initialTransitions[0]!
-    while (state.startedCount < members.length) state = itemAt(this.#transitionGenerator.from(state), 0).state
+    try {
+      while (state.startedCount < members.length) state = itemAt(this.#transitionGenerator.from(state), 0).state
+    } catch (error) {
+      if (error instanceof StepError) return null // the search finds it again, and reports it
+      throw error
+    }
     const symmetry = new NodeSymmetry(members, this.#bounds.unorderedFields)
     return symmetry.appliesTo(state, this.#bounds.requests) ? symmetry : null
   }

@@ -333,6 +333,11 @@ describe('a node that keeps tokens in a set, in the order of arrival', () => {
     })
   })
 
+  test('has a verdict if its start throws, also with symmetry', () => {
+    const protocol = { ...firstIsOne, start: (): Set<number> => JSON.parse('') }
+    expect(exploreProtocol({ protocol, nodes: 2, rules: [], bounds: { isSymmetric: true } }).verdict.type).toBe('threw')
+  })
+
   test('is explored in one order if it is declared not to matter', () => {
     expect(search({ ignoresInsertionOrder: true }).verdict).toEqual({ type: 'holds' })
   })
