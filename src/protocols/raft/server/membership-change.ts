@@ -48,7 +48,7 @@ export function startMembershipChange(
  */
 export function advanceCatchUp(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
   const { membershipChange } = role
-  if (membershipChange?.catchUp == null) return
+  if (!membershipChange?.catchUp) return
   const { catchUp } = membershipChange
   if (catchUp.newServers.some(peer => (role.followers.get(peer)?.matchIndex ?? 0) < catchUp.roundEndIndex)) return
   if (!catchUp.isRoundLate) {
@@ -65,7 +65,7 @@ export function advanceCatchUp(node: RaftNode, role: Leader, setup: RaftSetup, c
 /** A catch-up round takes too long. It goes on as long as the new servers answer. */
 export function onCatchUpTimeout(node: RaftNode, { options }: RaftSetup, ctx: Context<Raft>): void {
   const { role } = node
-  if (role.type !== 'leader' || role.membershipChange?.catchUp == null) return // already completed
+  if (role.type !== 'leader' || !role.membershipChange?.catchUp) return // already completed
   const { catchUp } = role.membershipChange
   const answeredRound = Math.min(...catchUp.newServers.map(peer => role.followers.get(peer)?.answeredRound ?? 0))
   catchUp.isRoundLate = true
