@@ -43,16 +43,18 @@ export class MediaConnections {
     const connect = async (peer: PeerId) => {
       if (connections.has(peer)) return
       connections.set(peer, null)
+      let connection: MediaConnection | null = null
       try {
         await this.#channel.ask(peer, { type: 'invite', share })
         if (!isSharing) return
-        const connection = new MediaConnection(this.#options.ice, () => connections.delete(peer))
+        connection = new MediaConnection(this.#options.ice, () => connections.delete(peer))
         connections.set(peer, connection)
         const description = await connection.offer(stream)
         await connection.acceptAnswer(await this.#channel.ask(peer, { type: 'offer', share, description }))
       } catch {
-        connections.get(peer)?.close()
-        connections.delete(peer) // it is invited again
+        // It is invited again. If this connection was closed before, the entry belongs to a later attempt.
+        if (connection === null) connections.delete(peer)
+        else connection.close()
       }
     }
     const connectAll = () => {

@@ -1,0 +1,46 @@
+// Goal: nobody receives a camera after its owner has stopped sharing it. Method: peer connections that only record whether they are
+// open, and a member whose answers the test gives.
+
+import { afterEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { inviteIntervalMs, MediaConnections } from '../../src/swarm/media/media-connections.ts'
+
+const openConnections = vi.hoisted(() => new Set<object>())
+vi.mock('../../src/swarm/invitations/manual-signaling.ts', () => ({ iceGatheringCompleted: async () => {} }))
+vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
+  PreparedPeerConnection: class {
+    channel = {}
+    connection = { localDescription: { sdp: '' }, close: () => openConnections.delete(this) }
+    offer = async () => void openConnections.add(this)
+    setLocalDescription = async () => {}
+  },
+}))
+afterEach(() => void vi.useRealTimers())
+
+it('a member that leaves, returns and refuses its earlier offer keeps no connection', async () => {
+  vi.useFakeTimers()
+  const eve = { id: peerId('eve') }
+  const listeners = new Map<string, (peer: typeof eve) => void>()
+  const on = (name: string, listener: (peer: typeof eve) => void) => {
+    listeners.set(name, listener)
+    return () => {}
+  }
+  const questions: { type: string; resolve: (answer: string) => void; reject: (error: Error) => void }[] = []
+  const ask = (_: unknown, { type }: { type: string }) =>
+    new Promise((resolve, reject) => questions.push({ type, resolve, reject }))
+  const room = { peers: new Map([[eve.id, eve]]), on, onLeave: () => {} }
+  const acceptInvitations = async () => {
+    for (const { type, resolve } of questions) if (type === 'invite') resolve('')
+    await vi.advanceTimersByTimeAsync(0)
+  }
+  const stop = new MediaConnections({ room } as never, { ask } as never).share({ getTracks: () => [] } as never)
+  await acceptInvitations()
+  listeners.get('left')!(eve)
+  listeners.get('peer')!(eve)
+  questions.find(({ type }) => type === 'offer')!.reject(new Error('refused'))
+  await vi.advanceTimersByTimeAsync(inviteIntervalMs)
+  await acceptInvitations()
+  expect(openConnections.size).toBe(1)
+  stop()
+  expect(openConnections.size).toBe(0)
+})
