@@ -64,3 +64,31 @@ it('a reader cannot take the place of the writer among those whom a newcomer see
   const seen = { state: bob.document.awareness.getStates().get(client), mayWrite: bob.document.mayWrite(client) }
   expect(seen).toEqual({ state: { name: 'Ann' }, mayWrite: true })
 })
+
+async function joinReader() {
+  vi.useFakeTimers()
+  const rooms = new InMemoryRooms()
+  const writer = rooms.join('ann', { owner, permit: { secretKey } })
+  const channel = rooms.room('eve').channel(documentsChannelName, { message: muxedMessage })
+  const send = async (message: DocumentMessage) => {
+    await channel.send(ann, { documentNumber: 0, message })
+    await vi.advanceTimersByTimeAsync(100)
+  }
+  await vi.advanceTimersByTimeAsync(100)
+  await send(opened)
+  return { writer, send }
+}
+
+it('a presence that is too deeply nested to be compared is refused', async () => {
+  const { writer, send } = await joinReader()
+  await send({ type: 'awareness', bytes: bytesOf(1, 7, 1, `${'['.repeat(30_000)}${']'.repeat(30_000)}`) })
+  expect(writer.troubles).toMatchObject([{ is: 'hostile', message: expect.stringContaining('nesting deeper') }])
+})
+
+it('the chunks of a reader are not shown as progress', async () => {
+  const { writer, send } = await joinReader()
+  const shown: unknown[] = []
+  writer.document.on('progress', progress => shown.push(progress))
+  await send({ type: 'chunk', transfer: 0, step: 'missing', at: 0, size: 100, bytes: new Uint8Array(13) })
+  expect([shown, writer.troubles]).toEqual([[], [{ is: 'reader', peer: 'eve' }]])
+})

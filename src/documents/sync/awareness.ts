@@ -13,9 +13,10 @@ import { ByteReader } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
-import { presenceIntervalMs } from '../limits.ts'
+import { nestingDepthMax, presenceIntervalMs } from '../limits.ts'
 import { awarenessBytesMax, type DocumentMessage } from '../network/messages.ts'
 import { throwLater } from './update-origins.ts'
+import { isDeeperThan } from './update-scanner.ts'
 
 export interface AwarenessSyncOptions {
   readonly doc: Doc
@@ -123,7 +124,8 @@ function readClientId(bytes: Uint8Array): number {
   if (count !== 1) from.fail(`expected one client, got ${count}`)
   const client = from.varUint()
   from.varUint() // clock
-  JSON.parse(from.text(awarenessBytesMax))
+  const state: unknown = JSON.parse(from.text(awarenessBytesMax))
+  if (isDeeperThan(nestingDepthMax, state)) from.fail(`nesting deeper than ${nestingDepthMax}`) // states are compared recursively
   from.expectEnd()
   return client
 }

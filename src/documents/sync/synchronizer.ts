@@ -213,9 +213,10 @@ export class DocumentSynchronizer {
   }
 
   #handleChunk(peerState: PeerSyncState, chunk: ChunkMessage): void {
+    if (chunk.step !== 'stateVector' && !peerState.mayWrite) return this.#denyWrite(peerState)
     // Neither is hostile: the size of the sender's document depends on others.
     if (chunk.step === 'stateVector' && chunk.size > stateVectorBytesMax) return
-    if (chunk.step === 'missing' && chunk.size > transferBytesMax && peerState.mayWrite)
+    if (chunk.step === 'missing' && chunk.size > transferBytesMax)
       return this.#ignoreUnmergeable(peerState.id, 'tooLarge')
     const result = peerState.chunkReassembler.add(chunk)
     if (result.type === 'malformed') return this.#options.onHostilePeer(peerState.id, result.reason)

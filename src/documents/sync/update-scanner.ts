@@ -177,7 +177,7 @@ function objectsOfJson(text: string): number {
 const tooDeep = (field: string) => new UnsupportedUpdate(`update.${field}: nesting deeper than ${nestingDepthMax}`)
 
 /** `JSON.parse` reads any depth, but `JSON.stringify` does not write it: the document could never be encoded again. */
-const isDeeperThan = (depth: number, value: unknown): boolean =>
+export const isDeeperThan = (depth: number, value: unknown): boolean =>
   typeof value === 'object' &&
   value !== null &&
   (depth === 0 || Object.values(value).some(part => isDeeperThan(depth - 1, part)))
