@@ -3,6 +3,7 @@
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
+import { partBytesMax } from '../messaging/multipart-payload.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import type { ClusterStore } from './durable-store.ts'
@@ -139,7 +140,8 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     this.#options.sendLog(replica) // the log must contain its end here before its start there
     const { epoch } = replica.options
     try {
-      const answer = await this.#options.channel.ask(to, { type: 'acceptNode', epoch, node, ...stopped })
+      const question = { type: 'acceptNode', epoch, node, ...stopped } as const
+      const answer = await this.#options.channel.ask(to, question, { answerBytesMax: partBytesMax })
       const isAccepted = answer.type === 'nodeAccepted' && answer.isTaken
       this.#settle(replica, move, isAccepted)
       return isAccepted

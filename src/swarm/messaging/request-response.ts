@@ -35,6 +35,8 @@ export interface AskProgress {
 export interface AskOptions {
   /** Time without progress after which the question fails. */
   readonly timeoutMs?: number
+  /** A longer answer fails at once. Otherwise a member can keep the question open for long, by sending a large answer slowly. */
+  readonly answerBytesMax?: number
   readonly signal?: AbortSignal
   readonly progress?: (progress: AskProgress) => void
 }
@@ -52,8 +54,11 @@ export interface RequestResponseOptions {
 type MessageOfType<Type extends RoomMessage['type']> = Extract<RoomMessage, { type: Type }>
 
 interface PendingAsk {
+  readonly answerBytesMax: number
   readonly resolve: (bytes: Uint8Array) => void
   readonly reject: (error: Error) => void
+  /** Rejects the question, and tells the other member. */
+  readonly giveUp: (reason: string) => void
   /** Restarts the timeout and reports the progress. */
   readonly progressed: (progress: AskProgress) => void
   answer: MultipartPayload | null
@@ -78,7 +83,7 @@ export class RequestResponse {
   }
 
   ask(channel: string, bytes: Uint8Array, options: AskOptions): Promise<Uint8Array> {
-    const { timeoutMs = answerTimeoutMs, signal, progress = () => {} } = options
+    const { timeoutMs = answerTimeoutMs, answerBytesMax = Infinity, signal, progress = () => {} } = options
     if (signal?.aborted) return Promise.reject(new AskError('refused', 'aborted before the question was sent'))
     const { send, concurrentAsksMax } = this.#options
     if (this.#pendingAsks.size >= concurrentAsksMax) {
@@ -103,6 +108,8 @@ export class RequestResponse {
       }
       this.#pendingAsks.set(call, {
         answer: null,
+        answerBytesMax,
+        giveUp,
         progressed: update => {
           stopWaiting()
           stopWaiting = wait()
@@ -147,8 +154,9 @@ export class RequestResponse {
     return [...this.#incomingAsks.values()].reduce((sum, { answerBytes }) => sum + answerBytes, 0)
   }
 
-  /** Aborts the handlers of the other member's questions, and tells it. */
+  /** Aborts the handlers of the other member's questions, drops its incomplete answers, and tells it. */
   rejectIncoming(reason: string): void {
+    for (const { answer, giveUp } of [...this.#pendingAsks.values()]) if (answer !== null) giveUp(reason)
     for (const [call, { controller }] of [...this.#incomingAsks]) {
       if (controller.signal.aborted) continue
       controller.abort()
@@ -207,6 +215,7 @@ export class RequestResponse {
   #handleAnswer({ call, size, bytes }: MessageOfType<'answer'>): void {
     const pending = this.#pendingAsks.get(call)
     if (pending === undefined || pending.answer !== null) return // late or duplicate
+    if (size > pending.answerBytesMax) return pending.giveUp(`the answer exceeds ${pending.answerBytesMax} bytes`)
     pending.answer = new MultipartPayload(size)
     this.#addAnswerPart(pending, pending.answer, bytes)
   }

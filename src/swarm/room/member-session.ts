@@ -149,7 +149,7 @@ export class Member {
     return this.requests.bufferedBytes + this.streams.bufferedBytes
   }
 
-  /** Ends the questions and streams of the member, and tells it. */
+  /** Ends the questions, incomplete answers and streams of the member, and tells it. */
   rejectIncoming(reason: string): void {
     this.requests.rejectIncoming(reason)
     this.streams.rejectIncoming(reason)

@@ -4,6 +4,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
+import { partBytesMax } from '../messaging/multipart-payload.ts'
 import { AskError } from '../messaging/request-response.ts'
 import {
   type Acceptance,
@@ -182,9 +183,10 @@ export class RollCall {
 
   async #askAll(members: readonly PeerId[], question: VoteQuestion): Promise<ReadonlyMap<PeerId, VoteAnswerMessage>> {
     const answers = new Map<PeerId, VoteAnswerMessage>()
+    const options = { timeoutMs: answerTimeoutMs, answerBytesMax: partBytesMax }
     const ask = async (member: PeerId) => {
       try {
-        answers.set(member, await this.#options.channel.ask(member, question, { timeoutMs: answerTimeoutMs }))
+        answers.set(member, await this.#options.channel.ask(member, question, options))
       } catch (error) {
         // Any other member has left, or does not show the vote.
         if (Object.values(busyReasons).includes((error as Error).message)) this.#busyMembers.push(member)

@@ -1,0 +1,85 @@
+// Goal: a member that sends huge answers slowly neither fills the memory of others nor keeps them waiting. Method: rooms in memory, and simulated time.
+
+import { afterEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { RoomCluster } from '../../src/swarm/cluster/cluster.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
+import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
+import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { defaultLimits } from '../../src/swarm/room/limits.ts'
+import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
+import { join } from '../swarm/room/in-memory-rooms.ts'
+import { openPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+import { answerSlowly, type SlowAnswers } from './slow-answerer.ts'
+
+afterEach(() => {
+  vi.restoreAllMocks()
+  vi.useRealTimers()
+})
+
+const joinEve = (network: InMemoryNetwork, answers: SlowAnswers) =>
+  join(network, peerId('eve'), { adapter: answerSlowly(network.adapter(peerId('eve')), answers) })
+
+it('a page that only shows a vote does not collect the unfinished answers of a member', async () => {
+  vi.useFakeTimers()
+  const asks = vi.spyOn(RequestResponse.prototype, 'ask')
+  const network = new InMemoryNetwork()
+  openPage(network, 'ann')
+  joinEve(network, { isSlow: name => name.startsWith('vote'), intervalMs: 9000, firstParts: 200 })
+  await vi.advanceTimersByTimeAsync(40_000)
+  expect((asks.mock.contexts[0] as RequestResponse).bufferedBytes).toBeLessThanOrEqual(defaultLimits.bufferedBytesMax)
+})
+
+it('who does not answer an invitation within five seconds is left out of the vote', async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const [ann] = ['ann', 'bob', 'cy'].map(name => openPage(network, name))
+  let isSlow = false
+  joinEve(network, { isSlow: () => isSlow, intervalMs: 4000 })
+  await vi.advanceTimersByTimeAsync(500)
+  let outcome: unknown = 'pending'
+  isSlow = true
+  void ann!.session.start(zooOrSea, [...ann!.room.peers.keys()]).then(hasBegun => (outcome = hasBegun))
+  await vi.advanceTimersByTimeAsync(10)
+  isSlow = false
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect([outcome, ann!.session.busyMembers]).toEqual([true, []])
+})
+
+it('a student cannot keep the pages of others from ending the run of the class', async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const lecturer = peerId('lecturer')
+  const epoch = { generation: 0, startedMs: 5, id: 'run' }
+  const open = async (name: string) => {
+    const isFounder = name === lecturer
+    const cluster = new RoomCluster({
+      ...{ room: join(network, peerId(name)), name: 'test', config: '', discoveryMs: 60, store: memoryClusterStore() },
+      ...{ nodes: 3, protocol: () => effectsProtocol, isObserver: isFounder },
+      permissions: {
+        epoch,
+        isFounder,
+        trustedParticipant: () => (isFounder ? null : lecturer),
+        injectorsOf: () => [lecturer],
+      },
+    })
+    const opened = cluster.open()
+    await vi.advanceTimersByTimeAsync(2000)
+    await opened
+    return cluster
+  }
+  const clusters = [await open(lecturer), await open('ann'), await open('bob'), await open('cy')]
+  const eve = joinEve(network, { isSlow: name => name === 'cluster test', intervalMs: 9000 })
+  await vi.advanceTimersByTimeAsync(500)
+  const status = { epoch, writer: newWriter(eve.self), entryCount: 0, hostedNodes: [], isObserver: false }
+  await eve
+    .channel('cluster test', { ask: clusterAsk, answer: clusterAnswer, message: clusterMessage })
+    .broadcast({ type: 'status', expectsReply: false, ...status })
+  await vi.advanceTimersByTimeAsync(2000)
+  const closed: string[] = []
+  // `LabSynchronizer` awaits this before it shows anything else.
+  for (const cluster of clusters) void cluster.close().then(() => closed.push(cluster.self))
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect(closed.sort()).toEqual(['ann', 'bob', 'cy', 'lecturer'])
+})
