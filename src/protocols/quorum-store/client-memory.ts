@@ -14,7 +14,8 @@ export interface Person {
   readonly node: PeerId
   readonly ticket: Ticket
   readonly type: 'put' | 'get'
-  outcome: readonly string[] | 'none' | null
+  /** The values of the answer; null while the client waits. */
+  outcome: readonly string[] | 'refused' | 'unknown' | null
 }
 
 export interface ClientMemory {
@@ -48,7 +49,7 @@ export function observeClients(memory: ClientMemory, { node, input, effects }: S
   const waiting = memory.people.filter(person => person.node === node && person.outcome === null)
   for (const effect of effects) {
     const person = 'ticket' in effect && waiting.find(({ ticket }) => ticket === effect.ticket)
-    if (person) person.outcome = effect.type === 'answer' ? valuesOf(effect.answer as Content) : 'none'
+    if (person) person.outcome = outcomeOf(effect)
     if (effect.type !== 'emit') continue
     const { event } = effect
     if (event.type === 'confirmed') memory.written.set(event.key, event.replicas)
@@ -66,6 +67,11 @@ export function observeClients(memory: ClientMemory, { node, input, effects }: S
       if (reader) memory.read = { client: reader.name, replicas: event.replicas }
     }
   }
+}
+
+function outcomeOf(effect: Effect<QuorumStore>): Person['outcome'] {
+  if (effect.type === 'answer') return valuesOf(effect.answer as Content)
+  return effect.type === 'refuse' ? 'refused' : 'unknown'
 }
 
 function observeRequest(memory: ClientMemory, request: Request<QuorumStore>, node: PeerId, ticket: Ticket): void {

@@ -30,6 +30,7 @@ export const displayNames: DisplayNames = {
   confirmed: ['done', 'hecho', 'feito'],
   found: ['asked enough replicas', 'preguntó a bastantes réplicas', 'perguntou a réplicas suficientes'],
   missedQuorum: ['too few answers', 'muy pocas respuestas', 'poucas respostas'],
+  refusedRead: ['refused a read', 'rechazó una lectura', 'recusou uma leitura'],
   repaired: ['repaired', 'reparó', 'reparou'],
   handedOver: ['handed over', 'entregó', 'entregou'],
   hintExpired: ['gave up a copy', 'renunció a una copia', 'desistiu de uma cópia'],

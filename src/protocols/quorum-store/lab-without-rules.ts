@@ -20,6 +20,7 @@ export const labWithoutRules = defineLabWithoutRules({
     confirmed: '{node} says “done”: enough servers know the platform of the {key}.',
     found: '{node} has asked enough servers for the platform of the {key}.',
     missedQuorum: '{node} gives up a request for the {key}: too few servers answer.',
+    refusedRead: '{node} refuses to say the platform of the {key}: too few servers answer.',
     repaired: '{node} sends {replica} the news of the {key} that it lacks.',
     handedOver: '{node} hands the news of the {key} over to {owner}.',
     hintExpired: '{node} gives up on {owner}, and drops the news of the {key} that it kept for it.',

@@ -23,6 +23,7 @@ export const names: DisplayNames = {
   isTold: ['is told “done”', 'oye «hecho»', 'ouve “feito”'],
   reads: ['reads {value}', 'lee {value}', 'lê {value}'],
   readsNothing: ['reads nothing', 'no lee nada', 'não lê nada'],
+  isRefused: ['is refused', 'recibe un rechazo', 'recebe uma recusa'],
   getsNoAnswer: ['gets no answer', 'no recibe respuesta', 'não recebe resposta'],
   trees: ['What {one} and {other} compare', 'Lo que comparan {one} y {other}', 'O que {one} e {other} comparam'],
 }
@@ -104,7 +105,8 @@ export const picture: ProtocolPicture<QuorumStore, QuorumStoreNode, Memory> = {
     function signOf({ name, type, outcome }: Person): DiagramNode {
       const person = { id: name, role: 'client' } as const
       if (outcome === null) return { ...person, fill: 'empty', caption: text('waits') }
-      if (outcome === 'none') return { ...person, fill: 'empty', caption: text('getsNoAnswer') }
+      if (outcome === 'refused') return { ...person, fill: 'empty', caption: text('isRefused') }
+      if (outcome === 'unknown') return { ...person, fill: 'empty', caption: text('getsNoAnswer') }
       const hue = hueOf(outcome)
       if (type === 'put') return { ...person, hue, caption: text('isTold') }
       const value = outcome.join(', ')

@@ -266,7 +266,7 @@ export function quorumStore(
     if (read.openCalls > 0) return
     node.reads.delete(ticket)
     if (!read.isAnswered) {
-      ctx.emit({ type: 'missedQuorum', key })
+      ctx.emit({ type: 'refusedRead', key })
       ctx.refuse(ticket, 'too few servers answer')
     }
     for (const replica of settings.readRepair === 'none' ? [] : outdated) {

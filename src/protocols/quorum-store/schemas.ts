@@ -53,8 +53,10 @@ export const vocabulary = {
   events: {
     confirmed: { key, replicas: list(peer) },
     found: { key, replicas: list(peer) },
-    /** Too few replicas have answered a read, or confirmed a write. */
+    /** Too few replicas have confirmed a write, which may still take effect. */
     missedQuorum: { key },
+    /** Too few replicas have answered a read. */
+    refusedRead: { key },
     /** A read has found a replica that is out of date. */
     repaired: { key, replica: peer },
     handedOver: { key, owner: peer },

@@ -65,6 +65,7 @@ export const words: LabTexts = {
     confirmed: '{node} dice «hecho»: bastantes servidores saben el andén del tren de las {key}.',
     found: '{node} ha preguntado a bastantes servidores por el andén del tren de las {key}.',
     missedQuorum: '{node} abandona una petición sobre el tren de las {key}: responden muy pocos servidores.',
+    refusedRead: '{node} se niega a decir el andén del tren de las {key}: responden muy pocos servidores.',
     repaired: '{node} envía a {replica} la noticia del tren de las {key} que le falta.',
     handedOver: '{node} entrega a {owner} la noticia del tren de las {key}.',
     hintExpired: '{node} deja de esperar a {owner}, y tira la noticia del tren de las {key} que le guardaba.',

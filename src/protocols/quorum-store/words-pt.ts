@@ -65,6 +65,7 @@ export const words: LabTexts = {
     confirmed: '{node} diz “feito”: servidores suficientes sabem a plataforma do trem das {key}.',
     found: '{node} perguntou a servidores suficientes pela plataforma do trem das {key}.',
     missedQuorum: '{node} desiste de uma requisição sobre o trem das {key}: poucos servidores respondem.',
+    refusedRead: '{node} se recusa a dizer a plataforma do trem das {key}: poucos servidores respondem.',
     repaired: '{node} envia a {replica} a notícia do trem das {key} que lhe falta.',
     handedOver: '{node} entrega a {owner} a notícia do trem das {key}.',
     hintExpired: '{node} desiste de {owner}, e joga fora a notícia do trem das {key} que guardava para ele.',

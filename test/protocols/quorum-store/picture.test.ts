@@ -58,15 +58,15 @@ test('each train has its own frame of the servers that were told', () => {
   expect(shown(session)).toMatchObject({ title: 'Platform of the 8:44', told: [n1, n2] })
 })
 
-test('a lookup that fails does not keep the frame of an earlier one, and is announced', () => {
+test('a lookup that is refused does not keep the frame of an earlier one, and is announced as a refusal', () => {
   const session = afterScript()
   session.perform({ type: 'fault', fault: { type: 'partition', groups: [[n1, n2], [n3]] } })
   ask(session, n2, 'get')
   expect(shown(session).read).toEqual({ text: 'Pia looks', ids: [n2, n1] })
   ask(session, n3, 'get', {}, 2_100)
-  expect(shown(session)).toMatchObject({ read: undefined, captions: expect.arrayContaining(['gets no answer']) })
+  expect(shown(session)).toMatchObject({ read: undefined, captions: expect.arrayContaining(['is refused']) })
   const effects = session.history.events.flatMap(event => (event.type === 'step' ? event.effects : []))
-  expect(effects).toContainEqual({ type: 'emit', event: { type: 'missedQuorum', key: '8:44' } })
+  expect(effects).toContainEqual({ type: 'emit', event: { type: 'refusedRead', key: '8:44' } })
 })
 
 test('of two lookups at once, the frame has the name of the one that is answered', () => {
