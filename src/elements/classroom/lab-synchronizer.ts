@@ -150,7 +150,7 @@ export class LabSynchronizer {
   async #show(lab: SwarmLab, shown: ShownRun): Promise<void> {
     if (shown.type === 'simulated') {
       await this.#closeRun()
-      return await followSimulatedRun(lab, shown)
+      return await followSimulatedRun(lab, shown, this.#options.session.isLecturer)
     }
     if (this.#run?.epoch.id !== shown.epoch.id) await this.#openRun(lab, shown, false)
     else if (lab.session !== this.#run.session) await showRun(lab, this.#run)

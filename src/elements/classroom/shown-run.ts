@@ -6,6 +6,8 @@ import { serializeShareLink } from '../../lab/interactive/share-link.ts'
 import { keyMomentsOf } from '../../lab/key-moments.ts'
 import { momentsOf } from '../../lab/player-moments.ts'
 import { SimulatedRun } from '../../lab/simulated-run.ts'
+import { lecturerActions } from '../lab/panels/lecturer-actions.ts'
+import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
 import { openFromShareLink } from '../lab/session/open-from-share-link-or-trace.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import type { ClassCluster } from './class-cluster.ts'
@@ -48,14 +50,24 @@ export function goToFirstKeyMoment(session: LabSession): void {
 export async function followSimulatedRun(
   lab: SwarmLab,
   { link, beside, isPlaying, isAtEnd }: Extract<ShownRun, { type: 'simulated' }>,
+  isLecturer: boolean,
 ): Promise<void> {
   const { session } = lab
   const isOpen = session?.run instanceof SimulatedRun && runIn(serializeShareLink(session.run, 0)) === runIn(link)
   if (isOpen) advanceTo(session, positionIn(link))
-  else await lab.openSession(openFromShareLink(link))
+  else await lab.openSession(isLecturer ? openFromShareLink(link) : openRunOfLecturer(link))
   if (isAtEnd && lab.session !== null) lab.session.play((lab.session.run.endMs ?? 0) - lab.session.atMs) // no event marks it
   lab.beside = beside
   play(lab, isPlaying)
+}
+
+/** For a student, whose captions must not say “you” of what the lecturer did. */
+export async function openRunOfLecturer(link: string): Promise<OpenedSession> {
+  const opened = await openFromShareLink(link)
+  const { run } = opened.session
+  if (run instanceof SimulatedRun)
+    for (const { action } of run.experiment.manualActions ?? []) lecturerActions.add(action)
+  return opened
 }
 
 /** Shows the run of the class at a time of its recording, or as it goes on. */

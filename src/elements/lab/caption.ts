@@ -7,6 +7,7 @@ import type { LabSession } from '../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../lab/key-moments.ts'
 import { momentsOf, type RunMoment, type TrackMoment, violationsOf } from '../../lab/player-moments.ts'
 import type { RunHistory } from '../../lab/recording/run-history.ts'
+import type { Run } from '../../lab/run-interface.ts'
 import { declaredName, fillTemplate, type LabTexts, translatedEvidence } from '../../lab/texts.ts'
 import type { LabShellTexts } from '../../locales/lab/texts.ts'
 import type { DiagramNode } from '../../pictures/model/marks.ts'
@@ -44,7 +45,7 @@ export interface RunCaptions {
   ofScenarioFault(fault: Fault): string
   ofActions(actions: readonly ManualAction<any>[]): string
   /** A fault of the scenario that would have undone what the reader did. */
-  ofOverruledFault(fault: Fault): { readonly title: string; readonly text: string }
+  ofOverruledFault(fault: Fault, run: Run): { readonly title: string; readonly text: string }
   /** What can happen with this protocol, and has just happened. */
   ofReachedRule(sentence: string): { readonly title: string; readonly text: string }
   /** How a scenario ended that did not go as planned; null before its end. One that did ends with its last key moment. */
@@ -97,7 +98,7 @@ export function textsOfMoment(
       return { title: text.replace(/[{}]|\.$/g, ''), text }
     }
     case 'overruled':
-      return runCaptions?.ofOverruledFault(moment.fault) ?? { title: '', text: '' }
+      return runCaptions?.ofOverruledFault(moment.fault, run) ?? { title: '', text: '' }
     case 'reached':
       return runCaptions?.ofReachedRule(labTexts.rules[moment.rule]!) ?? { title: '', text: '' }
     case 'violation': {

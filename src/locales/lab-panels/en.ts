@@ -63,7 +63,7 @@ export const en: LabPanelsTexts = {
       acted: 'The lecturer has intervened.',
       overruled: {
         title: 'The change stays',
-        text: 'The scenario would have undone what the lecturer did, but that stays.',
+        text: 'The scenario would have undone a change to this run, but the change stays.',
       },
     },
     message: {

@@ -63,7 +63,7 @@ export const es: LabPanelsTexts = {
       acted: 'El docente ha intervenido.',
       overruled: {
         title: 'El cambio se mantiene',
-        text: 'El escenario habría deshecho lo que hizo el docente, pero se mantiene.',
+        text: 'El escenario habría deshecho un cambio en esta ejecución, pero el cambio se mantiene.',
       },
     },
     message: {

@@ -63,7 +63,7 @@ export const pt: LabPanelsTexts = {
       acted: 'O professor interveio.',
       overruled: {
         title: 'A mudança permanece',
-        text: 'O cenário teria desfeito o que o professor fez, mas isso permanece.',
+        text: 'O cenário teria desfeito uma mudança nesta execução, mas a mudança permanece.',
       },
     },
     message: {

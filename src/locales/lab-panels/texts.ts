@@ -28,6 +28,7 @@ export interface ReaderActionTexts {
   /** After a fault that the reader did not cause. */
   readonly byScenario: string
   /** Instead of all sentences that address the reader, in the lab of a student who follows a class. */
+  /** `overruled` names nobody: lecturer and student may both have changed the run. */
   readonly lecturer: { readonly acted: string; readonly overruled: Readonly<Record<'title' | 'text', string>> }
   readonly message: Readonly<Record<keyof EventLogTexts['manualAction'], string>>
   /** Before a sentence about what can happen with a protocol, and has just happened. */

@@ -1,6 +1,7 @@
 // Goal: the caption says what is seen, with the names of those who took part, and is never false.
 
 import { expect, test } from 'vitest'
+import { openRunOfLecturer } from '../../../src/elements/classroom/shown-run.ts'
 import {
   type CaptionTexts,
   captionOf,
@@ -15,6 +16,7 @@ import type { ByzantineAction } from '../../../src/faults/byzantine-action.ts'
 import { isLinkCut } from '../../../src/faults/network-conditions.ts'
 import { baseScenarioOf, type Lab } from '../../../src/lab/define-lab.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
+import { serializeShareLink } from '../../../src/lab/interactive/share-link.ts'
 import { keyMomentsOf } from '../../../src/lab/key-moments.ts'
 import { momentsOf, trackMomentsOf } from '../../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
@@ -128,6 +130,18 @@ test('a student who follows a class is told that the lecturer has acted', () => 
   expect(captionOf(session, textsOf(raft, true)).text).toBe(
     'The lecturer has intervened. n4 crashes. Its saved state remains.',
   )
+})
+
+test('a student who may use the lab is told which actions were those of the lecturer', async () => {
+  const shown = atTwoLeaders()
+  shown.perform({ type: 'fault', fault: { type: 'crash', node: shown.members[3]!, disk: 'synced' } })
+  const { session } = await openRunOfLecturer(serializeShareLink(shown.run as SimulatedRun, shown.position))
+  session.perform({ type: 'fault', fault: { type: 'crash', node: session.members[0]!, disk: 'synced' } })
+  const actions = momentsOf(session.run).filter(({ type }) => type === 'action')
+  expect(actions.map(moment => textsOfMoment(moment, session, textsOf(raft)).text)).toEqual([
+    'The lecturer has intervened. n4 crashes. Its saved state remains.',
+    'You crashed {n1}.',
+  ])
 })
 
 test.each([

@@ -14,6 +14,7 @@ import type { ManualAction } from '../../../trace/manual-actions.ts'
 import { faultSentence } from '../../event-log/trace-event-sentences.ts'
 import type { Caption, RunCaptions } from '../caption.ts'
 import { renderCaptionActions } from './caption-actions.ts'
+import { lecturerActions } from './lecturer-actions.ts'
 
 /** Read for each caption, as the language can change. */
 export interface CaptionSources {
@@ -38,7 +39,7 @@ export const createRunCaptions = ({ eventLog, panels, lab }: CaptionSources): Ru
   ofFault: fault => faultSentence(fault, eventLog.texts),
   ofScenarioFault: fault => `${faultSentence(fault, eventLog.texts)} ${panels.texts.readerActions.byScenario}`,
   ofActions: actions =>
-    lab.isFollowing
+    lab.isFollowing || lecturerActions.has(actions[0]!)
       ? lecturerActionSentence(actions, panels.texts.readerActions, eventLog.texts)
       : readerActionSentence(actions, panels.texts.readerActions),
   ofReachedRule: sentence => ({
@@ -47,8 +48,8 @@ export const createRunCaptions = ({ eventLog, panels, lab }: CaptionSources): Ru
   }),
   ofOutcome: (session, labTexts) => outcomeCaption(session, labTexts, panels.texts.readerActions),
   notAsPlanned: () => panels.texts.readerActions.notAsPlanned,
-  ofOverruledFault: fault =>
-    lab.isFollowing
+  ofOverruledFault: (fault, { actions }) =>
+    lab.isFollowing || actions.some(({ action }) => lecturerActions.has(action))
       ? panels.texts.readerActions.lecturer.overruled
       : overruledFaultSentence(fault, panels.texts.readerActions),
 })
