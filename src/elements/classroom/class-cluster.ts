@@ -9,6 +9,7 @@ import type { ClusterPermissions } from '../../swarm/cluster/permissions.ts'
 import { pageMiner } from '../../swarm/mining/page-miner.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { traitorFaults } from '../faults/node-fault-actions.ts'
+import { leadersOf } from '../faults/send-request.ts'
 import { requireLab } from '../lab/session/load-changed-experiment.ts'
 import { LiveLabSession } from '../live-cluster/live-lab-session.ts'
 import { rolesIn } from './available-roles.ts'
@@ -36,11 +37,13 @@ export class ClassCluster {
   /** Nodes that were told to lie. */
   readonly #traitors = new Set<PeerId>()
   #mayMine = true
+  #leaders: readonly PeerId[] = []
 
-  private constructor({ epoch, attributes }: ClassClusterOptions, live: LiveLabSession) {
+  private constructor({ epoch, attributes, isLecturer, changed }: ClassClusterOptions, live: LiveLabSession) {
     this.epoch = epoch
     this.attributes = attributes
     this.#live = live
+    if (isLecturer) live.session.watch(() => this.#updateLeaders(changed))
   }
 
   static async open(options: ClassClusterOptions): Promise<ClassCluster> {
@@ -74,6 +77,18 @@ export class ClassCluster {
 
   nodesOf(participant: PeerId): readonly PeerId[] {
     return [...this.cluster.participantsByNode].flatMap(([node, host]) => (host === participant ? [node] : []))
+  }
+
+  /** At the moment that the lecturer's lab shows. */
+  isLeader(node: PeerId): boolean {
+    return this.#leaders.includes(node)
+  }
+
+  #updateLeaders(changed: () => void): void {
+    const leaders = leadersOf(this.session)
+    if (leaders.join() === this.#leaders.join()) return
+    this.#leaders = leaders
+    changed()
   }
 
   /** Whether the lid of this device is closed for the run: all of its nodes sleep. */

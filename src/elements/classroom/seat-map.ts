@@ -53,9 +53,10 @@ export class SeatMap {
   #renderSeat(seat: Seat, options: SeatMapOptions): TemplateResult {
     const { student, name } = seat
     const side = sideOf(options.lesson, student)
-    const nodes = options.run?.nodesOf(student) ?? []
+    const { run, texts } = options
+    const nodes = run?.nodesOf(student).map(node => (run.isLeader(node) ? texts.leader(node) : node)) ?? []
     const isSelected = student === this.#selected
-    const state = seat.leftMs !== null ? 'left' : options.run?.isAsleep(student) === true ? 'asleep' : 'here'
+    const state = seat.leftMs !== null ? 'left' : run?.isAsleep(student) === true ? 'asleep' : 'here'
     return html`<button type="button" class="seat ${state}" data-student=${student} data-side=${side ?? nothing} aria-pressed=${isSelected}
       @click=${() => this.#select(isSelected ? null : student)}>
       <span class="name">${name}</span>

@@ -41,6 +41,12 @@ function leaderToAsk(session: LabSession, form: RequestForm): PeerId | undefined
   return leaders.find(leader => own !== null && known.get(own) === leader) ?? leaders[0]
 }
 
+/** The nodes that take themselves for the leader, in a lab with requests that need one. */
+export function leadersOf(session: LabSession): readonly PeerId[] {
+  const form = Object.values(session.lab.requestForms ?? {}).find(({ leaderKnownTo }) => leaderKnownTo !== undefined)
+  return form === undefined ? [] : session.members.filter(peer => leaderKnownTo(session, form, peer) === peer)
+}
+
 function leaderKnownTo(session: LabSession, form: RequestForm, peer: PeerId): PeerId | null {
   if (form.leaderKnownTo === undefined) return null
   const { status, node } = session.replayedNode(peer)

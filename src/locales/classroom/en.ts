@@ -88,6 +88,7 @@ export const en: ClassroomTexts = {
   isAsleep: 'lid closed',
   hasPredicted: 'has predicted',
   hosts: nodes => `runs ${nodes}`,
+  leader: node => `${node} (leader)`,
   closeLid: 'Close the lid',
   openLid: 'Open the lid',
   role: 'Role',

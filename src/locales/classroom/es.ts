@@ -92,6 +92,7 @@ export const es: ClassroomTexts = {
   isAsleep: 'tapa cerrada',
   hasPredicted: 'ha respondido',
   hosts: nodes => `ejecuta ${nodes}`,
+  leader: node => `${node} (líder)`,
   closeLid: 'Cerrar la tapa',
   openLid: 'Abrir la tapa',
   role: 'Papel',

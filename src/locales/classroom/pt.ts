@@ -91,6 +91,7 @@ export const pt: ClassroomTexts = {
   isAsleep: 'tampa fechada',
   hasPredicted: 'já respondeu',
   hosts: nodes => `executa ${nodes}`,
+  leader: node => `${node} (líder)`,
   closeLid: 'Fechar a tampa',
   openLid: 'Abrir a tampa',
   role: 'Papel',

@@ -61,6 +61,7 @@ export interface ClassroomTexts {
   readonly isAsleep: string
   readonly hasPredicted: string
   readonly hosts: (nodes: string) => string
+  readonly leader: (node: string) => string
   readonly closeLid: string
   readonly openLid: string
   readonly role: string

@@ -76,6 +76,7 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   await lecturer.getByRole('button', { name: 'Run on the devices of the class' }).press('Enter')
   await expect.poll(async () => (await shownBy(ben)).backend).toBe('tabs')
   for (const page of [ann, ben]) await expect(page.getByText('This device runs')).toBeVisible()
+  await expect(lecturer.locator('.seat', { hasText: '(leader)' })).toHaveCount(1)
   await lecturer.getByRole('button', { name: 'Cut left from right' }).press('Enter')
   await expect(lecturer.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
   await expect(lecturer.locator('.seat', { hasText: 'side B' })).toHaveCount(1)
