@@ -10,6 +10,8 @@ export interface RequestForm<V extends Vocabulary = any, Node = any, F extends F
   readonly defaults?: Partial<RecordOf<F>>
   /** Text fields that must not be blank. */
   readonly requiredFields?: readonly string[]
+  /** The text field that contains the reader's name at first, if the page knows it. */
+  readonly nameField?: string
   /** `node`: the one that receives it. */
   requestFor(values: RecordOf<F>, node: Node | undefined): Request<V>
   /** Null, as by default, to show the answer as it is. A peer may answer whatever the schema of the request allows. */

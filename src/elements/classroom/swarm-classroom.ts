@@ -11,7 +11,7 @@ import type { RoomTexts } from '../../locales/room/texts.ts'
 import { randomInteger } from '../../swarm/identity/random-id.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { baseStyles } from '../base-styles.ts'
-import { saveDisplayName, savedDisplayName } from '../document/saved-display-name.ts'
+import { saveDisplayName, savedDisplayName, setDisplayNameOfPage } from '../document/saved-display-name.ts'
 import { loadElement } from '../element-loaders.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
@@ -137,6 +137,7 @@ export class SwarmClassroom extends LitElement {
     try {
       await this.#language.loaded
       const name = recoveryCode === null ? this.name || savedDisplayName() || this.#generatedName() : ''
+      if (name !== '') setDisplayNameOfPage(name)
       const relays = parseRelaysAttribute(this.relays, this.#roomLanguage.texts)
       const attributes = { room: `class ${classCode}`, name, password: '', relays, meet: this.meet }
       const [room] = await Promise.all([joinRoomOfElement(attributes), loadElement('swarm-lab')])

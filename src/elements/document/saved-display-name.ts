@@ -13,14 +13,18 @@ export function savedDisplayName(): string {
   }
 }
 
-/** Notifies all open documents of the page. */
 export function saveDisplayName(name: string): void {
-  nameOfThisPage = name
   try {
     localStorage.setItem(storageKey, name)
   } catch {
     // storage may be disabled
   }
+  setDisplayNameOfPage(name)
+}
+
+/** Without saving it, as for a generated name. Notifies all open documents and forms of the page. */
+export function setDisplayNameOfPage(name: string): void {
+  nameOfThisPage = name
   for (const listener of [...listeners]) listener()
 }
 

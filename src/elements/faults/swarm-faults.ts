@@ -9,6 +9,7 @@ import type { RequestForm } from '../../lab/request-forms.ts'
 import { en } from '../../locales/inspector/en.ts'
 import { loadInspectorTexts } from '../../locales/inspector/load-texts.ts'
 import { baseStyles } from '../base-styles.ts'
+import { onDisplayNameChange, savedDisplayName } from '../document/saved-display-name.ts'
 import { LabViewElement } from '../lab-view/base-element.ts'
 import { selectionOf } from '../lab-view/selection.ts'
 import { LocalizeController } from '../localize-controller.ts'
@@ -47,6 +48,7 @@ export class SwarmFaults extends LabViewElement {
   declare private sentRequests: readonly SentRequest[]
   /** Chosen again unless another node is selected. */
   #lastAsked: PeerId | null = null
+  #stopWatchingName: () => void = () => {}
   readonly #language = new LocalizeController(this, en, loadInspectorTexts)
   readonly #pendingEvents = new PendingEventList(this)
 
@@ -56,6 +58,16 @@ export class SwarmFaults extends LabViewElement {
     this.trouble = null
     this.request = ''
     this.sentRequests = []
+  }
+
+  override connectedCallback(): void {
+    super.connectedCallback()
+    this.#stopWatchingName = onDisplayNameChange(() => this.requestUpdate())
+  }
+
+  override disconnectedCallback(): void {
+    super.disconnectedCallback()
+    this.#stopWatchingName()
   }
 
   protected override render(): TemplateResult | typeof nothing {
@@ -192,7 +204,7 @@ export class SwarmFaults extends LabViewElement {
         </select></label
       >
       ${Object.entries((forms[name]?.fields ?? {}) as Fields).map(([field, schema]) =>
-        renderSchemaControl(field, schema, forms[name]?.defaults?.[field], this.#controlContext(session)),
+        renderSchemaControl(field, schema, initialValueOf(forms[name]!, field), this.#controlContext(session)),
       )}
       <button>${texts.sendTo(node ?? '')}</button>
     </form>`
@@ -245,6 +257,9 @@ export class SwarmFaults extends LabViewElement {
     if (isDone && where !== 'next') this.dispatchEvent(new Event('swarm-cluster-action'))
   }
 }
+
+const initialValueOf = ({ nameField, defaults }: RequestForm, field: string): unknown =>
+  field === nameField ? savedDisplayName() : defaults?.[field]
 
 const selectedValue = (event: Event): string => (event.target as HTMLSelectElement).value
 

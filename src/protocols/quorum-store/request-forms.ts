@@ -13,6 +13,7 @@ const { context: _, ...fields } = vocabulary.requests.put.ask
 const put: RequestForm<QuorumStore, QuorumStoreNode, typeof fields> = {
   fields,
   defaults: { key: train, value: '9' },
+  nameField: 'client',
   requiredFields: ['client', 'key', 'value'],
   requestFor: (values, node) => ({
     type: 'put',
@@ -31,6 +32,7 @@ const put: RequestForm<QuorumStore, QuorumStoreNode, typeof fields> = {
 const get: RequestForm<QuorumStore, QuorumStoreNode, typeof vocabulary.requests.get.ask> = {
   fields: vocabulary.requests.get.ask,
   defaults: { key: train },
+  nameField: 'client',
   requiredFields: ['client', 'key'],
   requestFor: values => ({ type: 'get', ...values }),
   describeAnswer: (answer, { key }) =>
