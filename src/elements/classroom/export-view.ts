@@ -18,20 +18,20 @@ export interface SavingOptions {
 }
 
 export function renderSaving({ classCode, session, seats, recording, texts }: SavingOptions): TemplateResult {
-  const saveReport = (extension: string, serialize: (report: ClassReport) => string) => (event: Event) => {
+  const saveReport = (ending: string, serialize: (report: ClassReport) => string) => (event: Event) => {
     const hasNames = (event.target as HTMLElement).closest('details')!.querySelector('input')!.checked
     const questions = session.lesson.questions.map(question => ({
       question,
       predictions: session.predictionsFor(question.id),
     }))
-    save({ classCode, texts }, extension, serialize({ classCode, questions, seats: hasNames ? seats : null }))
+    save({ classCode, texts }, ending, serialize({ classCode, questions, seats: hasNames ? seats : null }))
   }
   return html`<details><summary>${texts.save}</summary>
     <label class="check"><input type="checkbox" /> ${texts.withNames}</label>
     <p class="quiet small">${texts.saveHint}</p>
     <p class="row">
-      <button type="button" @click=${saveReport('csv', serializePredictions)}>${texts.saveResults}</button>
-      <button type="button" @click=${saveReport('json', serializeReport)}>${texts.saveReport}</button>
+      <button type="button" @click=${saveReport('.csv', serializePredictions)}>${texts.saveResults}</button>
+      <button type="button" @click=${saveReport('.json', serializeReport)}>${texts.saveReport}</button>
       <button type="button" @click=${() => saveRecording({ classCode, texts }, recording())}>${texts.saveRecording}</button>
     </p>
   </details>`
@@ -41,8 +41,9 @@ type FileNameParts = Pick<SavingOptions, 'classCode' | 'texts'>
 
 export function saveRecording(name: FileNameParts, recording: LabSession | null): void {
   if (recording === null) return
-  save(name, 'jsonl', serializeTrace({ header: recording.run.header, events: recording.history.events }))
+  const { lab, run, history } = recording
+  save(name, `-${lab.name}.jsonl`, serializeTrace({ header: run.header, events: history.events }))
 }
 
-const save = ({ classCode, texts }: FileNameParts, extension: string, text: string): void =>
-  downloadFile(`${texts.fileName}-${classCode}.${extension}`, new Blob([text]))
+const save = ({ classCode, texts }: FileNameParts, ending: string, text: string): void =>
+  downloadFile(`${texts.fileName}-${classCode}${ending}`, new Blob([text]))

@@ -72,6 +72,9 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   const download = lecturer.waitForEvent('download')
   await lecturer.getByRole('button', { name: 'Predictions (CSV)' }).press('Enter')
   expect(await readFile(await (await download).path(), 'utf8')).toContain('"Yes, or no?",No,2,yes')
+  const recording = lecturer.waitForEvent('download')
+  await lecturer.getByRole('button', { name: 'Recording' }).press('Enter')
+  expect((await recording).suggestedFilename()).toMatch(/^class-\w+-raft\.jsonl$/)
 
   await lecturer.getByRole('button', { name: 'Run on the devices of the class' }).press('Enter')
   await expect.poll(async () => (await shownBy(ben)).backend).toBe('tabs')
