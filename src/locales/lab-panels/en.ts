@@ -78,9 +78,9 @@ export const en: LabPanelsTexts = {
       broken === 0
         ? 'The scenario is over, and all rules have held.'
         : `The scenario is over, and ${broken === 1 ? 'a rule is broken:' : `${broken} rules are broken.`}`,
-    stillStopped: nodes => `Still not running: ${nodes}. Whatever needs that has to wait.`,
+    stillStopped: nodes => `Still not running: ${nodes}. If anything depends on that, it has to wait.`,
     demonstration: (scenario, nodes) => `Now showing “${scenario}” with ${nodes} nodes, because the bug shows there.`,
-    notAsPlanned: 'not as planned',
+    notAsPlanned: 'not as in the scenario',
     overruled: {
       title: 'Your change stays',
       heal: 'The scenario repairs the network here, but what you changed stays.',

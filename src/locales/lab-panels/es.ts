@@ -78,9 +78,9 @@ export const es: LabPanelsTexts = {
       broken === 0
         ? 'El escenario ha terminado, y se han cumplido todas las reglas.'
         : `El escenario ha terminado, y se ${broken === 1 ? 'incumple una regla:' : `incumplen ${broken} reglas.`}`,
-    stillStopped: nodes => `Aún sin funcionar: ${nodes}. Lo que dependa de eso tiene que esperar.`,
+    stillStopped: nodes => `Aún sin funcionar: ${nodes}. Si algo depende de eso, tiene que esperar.`,
     demonstration: (scenario, nodes) => `Ahora se muestra «${scenario}» con ${nodes} nodos, porque ahí se ve el error.`,
-    notAsPlanned: 'no como estaba previsto',
+    notAsPlanned: 'no como en el escenario',
     overruled: {
       title: 'Tu cambio se queda',
       heal: 'El escenario repara aquí la red, pero lo que tú has cambiado se queda.',

@@ -78,10 +78,10 @@ export const pt: LabPanelsTexts = {
       broken === 0
         ? 'O cenário terminou, e todas as regras valeram.'
         : `O cenário terminou, e ${broken === 1 ? 'uma regra foi violada:' : `${broken} regras foram violadas.`}`,
-    stillStopped: nodes => `Ainda sem funcionar: ${nodes}. O que depende disso tem de esperar.`,
+    stillStopped: nodes => `Ainda sem funcionar: ${nodes}. Se algo depende disso, tem de esperar.`,
     demonstration: (scenario, nodes) =>
       `Agora aparece “${scenario}” com ${nodes} nós, porque é ali que o erro se mostra.`,
-    notAsPlanned: 'não como planejado',
+    notAsPlanned: 'não como no cenário',
     overruled: {
       title: 'Sua mudança fica',
       heal: 'O cenário repara a rede aqui, mas o que você mudou fica.',

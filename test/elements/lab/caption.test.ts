@@ -219,7 +219,7 @@ test('after an action of the reader the story goes on where it can, and its end 
   session.playToEnd(() => false)
   expect(missing()).toEqual(['there-again'])
   expect(captionOf(session, textsOf(ping)).text).toBe(
-    'The scenario is over, and all rules have held. Still not running: {n3}. Whatever needs that has to wait.',
+    'The scenario is over, and all rules have held. Still not running: {n3}. If anything depends on that, it has to wait.',
   )
 })
 
