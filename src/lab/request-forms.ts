@@ -12,6 +12,8 @@ export interface RequestForm<V extends Vocabulary = any, Node = any, F extends F
   readonly requiredFields?: readonly string[]
   /** The text field that contains the reader's name at first, if the page knows it. */
   readonly nameField?: string
+  /** Otherwise texts are trimmed, as the keyboard of a phone adds a space to a word. */
+  readonly keepsSpaces?: true
   /** `node`: the one that receives it. */
   requestFor(values: RecordOf<F>, node: Node | undefined): Request<V>
   /** Null, as by default, to show the answer as it is. A peer may answer whatever the schema of the request allows. */
@@ -28,7 +30,7 @@ export interface AnswerDescription {
 
 export type RequestForms = { readonly [name: string]: RequestForm }
 
-/** Forms with the fields of these requests of a protocol; by default of all. */
+/** Forms with the fields of these requests of a protocol; by default of all. A space may be what such a request inserts. */
 export const formsOfRequests = (
   { requests }: Vocabulary,
   names: readonly string[] = Object.keys(requests),
@@ -36,6 +38,10 @@ export const formsOfRequests = (
   Object.fromEntries(
     names.map(type => [
       type,
-      { fields: requests[type]!.ask as Fields, requestFor: values => ({ type, ...values }) as Request<any> },
+      {
+        fields: requests[type]!.ask as Fields,
+        keepsSpaces: true,
+        requestFor: values => ({ type, ...values }) as Request<any>,
+      },
     ]),
   )

@@ -66,13 +66,19 @@ export function sendRequest(
   session: LabSession,
   node: PeerId,
   formName: string,
-  values: SentRequest['values'],
+  typed: SentRequest['values'],
 ): SentRequest | null {
   const form = requestFormsOf(session)[formName]!
+  const values = form.keepsSpaces ? typed : withTrimmedTexts(typed)
   const leader = leaderKnownTo(session, form, node)
   const action = { type: 'request', node, request: form.requestFor(values, session.replayedNode(node).node) } as const
   return session.perform(action) ? { action, formName, values, otherLeader: leader === node ? null : leader } : null
 }
+
+const withTrimmedTexts = (values: SentRequest['values']): SentRequest['values'] =>
+  Object.fromEntries(
+    Object.entries(values).map(([field, value]) => [field, typeof value === 'string' ? value.trim() : value]),
+  )
 
 export type RequestStatus = Outcome | { readonly type: 'waiting' }
 

@@ -24,9 +24,9 @@ export const saleForm = <V extends Vocabulary, Node>(
   fields: { seat: text, buyer: text },
   defaults: { seat: defaultSeat },
   requiredFields: ['seat', 'buyer'],
-  requestFor: ({ seat, buyer }, node) => requestOf(buySeat(letterOf(seat), buyer.trim()), node),
+  requestFor: ({ seat, buyer }, node) => requestOf(buySeat(letterOf(seat), buyer), node),
   describeAnswer(answer, values) {
-    const [seat, buyer] = [letterOf(values.seat), values.buyer.trim()]
+    const [seat, buyer] = [letterOf(values.seat), values.buyer]
     switch (keyValueAnswerIn(answer)?.type) {
       case 'done':
         return {
@@ -101,8 +101,4 @@ export const readerCommand = (command: KeyValueCommand, nextIndex: number) => ({
 const firstSequenceNumberAt = (index: number): number => index * 2 ** 32
 
 /** `seat c` is seat C. */
-const letterOf = (seat: string): string =>
-  seat
-    .trim()
-    .replace(/^seat\s+/i, '')
-    .toUpperCase()
+const letterOf = (seat: string): string => seat.replace(/^seat\s+/i, '').toUpperCase()

@@ -6,7 +6,7 @@ import { type Gossip, vocabulary } from './schemas.ts'
 const write: RequestForm<Gossip, unknown, Gossip['requests']['write']['ask']> = {
   fields: vocabulary.requests.write.ask,
   requiredFields: ['key'],
-  requestFor: ({ key, value }) => ({ type: 'write', key: key.trim(), value: value.trim() }),
+  requestFor: ({ key, value }) => ({ type: 'write', key, value }),
   describeAnswer: () => ({
     sentence: [
       'This node knows the news now, and spreads it.',
@@ -19,9 +19,8 @@ const write: RequestForm<Gossip, unknown, Gossip['requests']['write']['ask']> = 
 const read: RequestForm<Gossip, unknown, Gossip['requests']['read']['ask']> = {
   fields: vocabulary.requests.read.ask,
   requiredFields: ['key'],
-  requestFor: ({ key }) => ({ type: 'read', key: key.trim() }),
-  describeAnswer(answer, values) {
-    const key = values.key.trim()
+  requestFor: ({ key }) => ({ type: 'read', key }),
+  describeAnswer(answer, { key }) {
     if (typeof answer !== 'string')
       return {
         sentence: [

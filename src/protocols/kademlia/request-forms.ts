@@ -1,4 +1,4 @@
-// The requests that a reader sends to a node of Kademlia. Keys are trimmed, as the keyboard of a phone adds a space to a word.
+// The requests that a reader sends to a node of Kademlia.
 
 import type { RequestForm, RequestForms } from '../../lab/request-forms.ts'
 import { type Kademlia, vocabulary } from './schemas.ts'
@@ -6,9 +6,8 @@ import { type Kademlia, vocabulary } from './schemas.ts'
 const put: RequestForm<Kademlia, unknown, Kademlia['requests']['put']['ask']> = {
   fields: vocabulary.requests.put.ask,
   requiredFields: ['key', 'value'],
-  requestFor: ({ key, value }) => ({ type: 'put', key: key.trim(), value: value.trim() }),
-  describeAnswer(_answer, values) {
-    const key = values.key.trim()
+  requestFor: ({ key, value }) => ({ type: 'put', key, value }),
+  describeAnswer(_answer, { key }) {
     return { sentence: [`“${key}” is stored.`, `Se ha guardado «${key}».`, `“${key}” foi guardado.`] }
   },
 }
@@ -16,9 +15,8 @@ const put: RequestForm<Kademlia, unknown, Kademlia['requests']['put']['ask']> = 
 const get: RequestForm<Kademlia, unknown, Kademlia['requests']['get']['ask']> = {
   fields: vocabulary.requests.get.ask,
   requiredFields: ['key'],
-  requestFor: ({ key }) => ({ type: 'get', key: key.trim() }),
-  describeAnswer(answer, values) {
-    const key = values.key.trim()
+  requestFor: ({ key }) => ({ type: 'get', key }),
+  describeAnswer(answer, { key }) {
     if (typeof answer === 'string')
       return {
         sentence: [

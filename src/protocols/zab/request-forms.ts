@@ -17,7 +17,7 @@ const order: RequestForm<Zab, ZabNode, { dish: typeof text; guest: typeof text }
   requiredFields: ['dish', 'guest'],
   requestFor({ dish, guest }, node) {
     const index = node === undefined ? 1 : lastIndexOf(node.durable) + 1
-    return { type: 'execute', ...readerCommand({ type: 'put', key: dish.trim(), value: guest }, index) }
+    return { type: 'execute', ...readerCommand({ type: 'put', key: dish, value: guest }, index) }
   },
   describeAnswer(answer, { dish, guest }) {
     const type = keyValueAnswerIn(answer)?.type
@@ -35,7 +35,7 @@ const order: RequestForm<Zab, ZabNode, { dish: typeof text; guest: typeof text }
 const findGuest: RequestForm<Zab, ZabNode, { dish: typeof text; isSynced: typeof bool }> = {
   fields: { dish: text, isSynced: bool },
   requiredFields: ['dish'],
-  requestFor: ({ dish, isSynced }) => ({ type: 'read', query: { type: 'get', key: dish.trim() }, isSynced }),
+  requestFor: ({ dish, isSynced }) => ({ type: 'read', query: { type: 'get', key: dish }, isSynced }),
   describeAnswer(answer, { dish }) {
     const guest = valueIn(answer)
     if (guest === null) return null
