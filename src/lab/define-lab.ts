@@ -77,6 +77,8 @@ export interface LabWithoutRules<V extends Vocabulary = any, Node = any, Options
   readonly eventTexts?: TextsByName
   /** How the cluster is drawn; by default the nodes with their roles, and the messages between them. */
   readonly picture?: ProtocolPicture<V, Node>
+  /** Nodes search for blocks: the lab has the views of mining, and a class the role of a miner. */
+  readonly hasMiners?: true
   /** Phrases of the picture, and display names that all views share with it. */
   readonly names?: DisplayNames
   /** Translations of the texts of the lab; loaded on demand. */

@@ -10,7 +10,7 @@ export function rolesIn(session: LabSession | null): readonly StudentRole[] {
     client: true,
     adversary: true,
     traitor: session !== null && node !== undefined && traitorFaults(session, node).length > 0,
-    miner: session?.lab.name === 'proof-of-work',
+    miner: session?.lab.hasMiners === true,
   }
   return studentRoles.filter(role => hasEffect[role])
 }

@@ -27,6 +27,7 @@ export const labWithoutRules = defineLabWithoutRules({
     rejectedBlock: '{node} rejects a block: {reason}.',
     rejectedProof: '{node} is told of a payment to {payee} that is not in its block.',
   },
+  hasMiners: true,
   picture,
   names,
   translations: { es: () => import('./words-es.ts'), pt: () => import('./words-pt.ts') },

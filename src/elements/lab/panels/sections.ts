@@ -30,12 +30,12 @@ const views: Readonly<Record<SectionName, readonly LabView[]>> = {
     {
       element: 'swarm-mining',
       render: () => html`<swarm-mining></swarm-mining>`,
-      isAvailable: ({ lab }) => lab.name === 'proof-of-work',
+      isAvailable: ({ lab }) => lab.hasMiners === true,
     },
     {
       element: 'swarm-double-spend',
       render: () => html`<swarm-double-spend></swarm-double-spend>`,
-      isAvailable: ({ lab }) => lab.name === 'proof-of-work',
+      isAvailable: ({ lab }) => lab.hasMiners === true,
     },
   ],
   inside: [
