@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { loadElement } from '../element-loaders.ts'
+import { shareLinkPrefix } from '../lab/url-hash-controller.ts'
 
 /** The attributes with which the element begins; empty ones are left out. */
 export type FirstLab = { readonly protocol: string } & Partial<
@@ -26,7 +27,7 @@ export function renderClassLab({ firstLab, isFree, isHidden, changed }: ClassLab
 
 /** A share link that was made in a class leads to its page, also for somebody who is in no class. */
 export function renderSharedRun(): TemplateResult | typeof nothing {
-  if (!location.hash.startsWith('#swarm-lab=')) return nothing
+  if (!location.hash.startsWith(shareLinkPrefix)) return nothing
   void loadElement('swarm-lab')
   return html`<swarm-lab></swarm-lab>`
 }

@@ -3,7 +3,7 @@
 
 import type { LitElement, ReactiveController } from 'lit'
 
-const shareLinkPrefix = '#swarm-lab='
+export const shareLinkPrefix = '#swarm-lab='
 
 /** `text`: a link in the text of the page, such as `#lab?moment=two-leaders` for the lab with `id="lab"`. */
 export interface LabLink {
