@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import { describeOutcome } from '../../../src/elements/faults/request-outcomes.ts'
 import {
+  leadersOf,
   nodeToAsk,
   requestFormsOf,
   type SentRequest,
@@ -146,6 +147,19 @@ test.each([
     ask(n1, write, { key: 'Zoe ', value: '7' }),
     ask(n2, read, { key: ' Zoe' }),
   ]).toEqual(sentences)
+})
+
+test('a form that is derived from a request of the protocol keeps spaces', () => {
+  const sent = sendRequest(sessionAt(100, crdt, 'manual-sync'), n1, 'insertText', { at: 0, text: ' and ' })!
+  expect(sent.action.request).toMatchObject({ text: ' and ' })
+})
+
+test('both leaders of a partitioned cluster count as leaders, and one that has crashed does not', () => {
+  const session = sessionAt(0, raft, 'two-leaders')
+  session.goToKeyMoment('two-leaders')
+  expect(leadersOf(session)).toEqual([n1, n4])
+  session.perform({ type: 'fault', fault: { type: 'crash', node: n4, disk: 'synced' } })
+  expect(leadersOf(session)).toEqual([n1])
 })
 
 test('ZAB takes an order, and tells who has ordered a dish', () => {
