@@ -41,6 +41,12 @@ function leaderToAsk(session: LabSession, form: RequestForm): PeerId | undefined
   return leaders.find(leader => own !== null && known.get(own) === leader) ?? leaders[0]
 }
 
+/** The nodes that take themselves for the leader, in a lab with requests that need one. */
+export function leadersOf(session: LabSession): readonly PeerId[] {
+  const form = Object.values(session.lab.requestForms ?? {}).find(({ leaderKnownTo }) => leaderKnownTo !== undefined)
+  return form === undefined ? [] : session.members.filter(peer => leaderKnownTo(session, form, peer) === peer)
+}
+
 function leaderKnownTo(session: LabSession, form: RequestForm, peer: PeerId): PeerId | null {
   if (form.leaderKnownTo === undefined) return null
   const { status, node } = session.replayedNode(peer)
@@ -60,13 +66,19 @@ export function sendRequest(
   session: LabSession,
   node: PeerId,
   formName: string,
-  values: SentRequest['values'],
+  typed: SentRequest['values'],
 ): SentRequest | null {
   const form = requestFormsOf(session)[formName]!
+  const values = form.keepsSpaces ? typed : withTrimmedTexts(typed)
   const leader = leaderKnownTo(session, form, node)
   const action = { type: 'request', node, request: form.requestFor(values, session.replayedNode(node).node) } as const
   return session.perform(action) ? { action, formName, values, otherLeader: leader === node ? null : leader } : null
 }
+
+const withTrimmedTexts = (values: SentRequest['values']): SentRequest['values'] =>
+  Object.fromEntries(
+    Object.entries(values).map(([field, value]) => [field, typeof value === 'string' ? value.trim() : value]),
+  )
 
 export type RequestStatus = Outcome | { readonly type: 'waiting' }
 
