@@ -74,6 +74,7 @@ export {
   rowsByPartition,
 } from './lab/protocol-picture.ts'
 export type { RequestForms } from './lab/request-forms.ts'
+export type { KeyMoment, Scenario, TriggeredFault } from './lab/scenario.ts'
 export type { LabTexts } from './lab/texts.ts'
 export type { CellStatus, DiagramNode, Hue, IconName, PictureCell } from './pictures/model/marks.ts'
 export type {
@@ -88,4 +89,5 @@ export type {
 } from './pictures/model/parts.ts'
 export type { ClusterView } from './trace/cluster-interface.ts'
 export type { ClientOperation, TraceEvent } from './trace/event.ts'
-export type { KeyMoment, Scenario, ScriptLine, TriggeredFault, Workload, WorkloadRun } from './trace/scenario.ts'
+export type { ScriptLine } from './trace/script-line.ts'
+export type { Workload, WorkloadRun } from './trace/workload.ts'

@@ -10,7 +10,7 @@ import type {
   OperationInvokedTraceEvent,
   UntimedTraceEvent,
 } from '../trace/event.ts'
-import type { Workload } from '../trace/scenario.ts'
+import type { Workload } from '../trace/workload.ts'
 import type { OnOutcome } from './pending-requests.ts'
 
 /** Pause before a retry. */

@@ -2,7 +2,7 @@
 
 import { deepEqual } from '../core/state-value.ts'
 import type { StepTraceEvent, TraceEvent } from '../trace/event.ts'
-import type { EventPattern, StepPattern } from '../trace/scenario.ts'
+import type { EventPattern, StepPattern } from './scenario.ts'
 
 export function matchesEvent(event: TraceEvent, pattern: EventPattern): boolean {
   if ('fault' in pattern) return event.type === 'fault' && event.fault.type === pattern.fault

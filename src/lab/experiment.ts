@@ -10,8 +10,8 @@ import type { FaultSchedule } from '../faults/fault-schedule.ts'
 import { Simulator } from '../simulator/simulator.ts'
 import type { TraceEvent } from '../trace/event.ts'
 import type { TimedManualAction } from '../trace/manual-actions.ts'
-import type { Scenario } from '../trace/scenario.ts'
 import { findByName, type Lab, plannedDurationMs, protocolOf } from './define-lab.ts'
+import type { Scenario } from './scenario.ts'
 import { armTriggeredFaults } from './triggered-faults.ts'
 
 /** All inputs of a run. The same experiment gives the same digest on every engine. */

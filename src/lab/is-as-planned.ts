@@ -2,10 +2,10 @@
 
 import { deepEqual } from '../core/state-value.ts'
 import type { TraceEvent } from '../trace/event.ts'
-import type { KeyMoment } from '../trace/scenario.ts'
 import { matchesEvent } from './event-patterns.ts'
 import { contentOf, matchCountAt, planOf } from './planned-moments.ts'
 import type { Run } from './run-interface.ts'
+import type { KeyMoment } from './scenario.ts'
 
 /** The same happens for the same time in the run, to whichever node. */
 export function isAsPlanned(moment: KeyMoment, event: TraceEvent, run: Run): boolean {

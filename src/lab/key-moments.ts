@@ -2,11 +2,11 @@
 // a moment counts only if it happens as it was planned.
 
 import type { TraceEvent } from '../trace/event.ts'
-import type { KeyMoment, Scenario } from '../trace/scenario.ts'
 import { defaultSeed, type Mutant } from './define-lab.ts'
 import { matchesEvent } from './event-patterns.ts'
 import { planOf, rememberPlan } from './planned-moments.ts'
 import type { Run } from './run-interface.ts'
+import type { KeyMoment, Scenario } from './scenario.ts'
 
 export interface FoundMoment {
   readonly moment: KeyMoment

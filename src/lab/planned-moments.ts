@@ -2,9 +2,9 @@
 // reader.
 
 import type { TraceEvent } from '../trace/event.ts'
-import type { KeyMoment } from '../trace/scenario.ts'
 import { matchesEvent } from './event-patterns.ts'
 import type { Run } from './run-interface.ts'
+import type { KeyMoment } from './scenario.ts'
 
 interface Plan {
   readonly atMs: number

@@ -4,10 +4,10 @@
 import type { Fault } from '../faults/fault.ts'
 import type { StepTraceEvent } from '../trace/event.ts'
 import type { ManualAction } from '../trace/manual-actions.ts'
-import type { KeyMoment } from '../trace/scenario.ts'
 import { keyMomentsOf } from './key-moments.ts'
 import { planOf } from './planned-moments.ts'
 import type { Run } from './run-interface.ts'
+import type { KeyMoment } from './scenario.ts'
 
 export type RunMoment = {
   /** Number of events up to and including that of the moment. */

@@ -2,8 +2,8 @@
 
 import type { TimedFault } from '../faults/fault.ts'
 import type { Simulator } from '../simulator/simulator.ts'
-import type { Scenario } from '../trace/scenario.ts'
 import { matchesEvent } from './event-patterns.ts'
+import type { Scenario } from './scenario.ts'
 
 /** Returns the list to which each fault is added when it is injected. */
 export function armTriggeredFaults(

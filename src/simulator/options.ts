@@ -5,7 +5,8 @@ import type { Protocol, Vocabulary } from '../core/protocol.ts'
 import type { StepFunction } from '../core/step.ts'
 import type { NetworkConditions } from '../faults/network-conditions.ts'
 import type { TimedManualAction } from '../trace/manual-actions.ts'
-import type { ScriptLine, Workload } from '../trace/scenario.ts'
+import type { ScriptLine } from '../trace/script-line.ts'
+import type { Workload } from '../trace/workload.ts'
 import type { Nemesis, NemesisEnvironment } from './nemesis.ts'
 
 export interface SimulatorOptions<V extends Vocabulary, Node> {

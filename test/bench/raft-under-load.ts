@@ -5,7 +5,7 @@ import { uint } from '../../src/core/schema.ts'
 import { raft } from '../../src/protocols/raft/protocol.ts'
 import type { Raft } from '../../src/protocols/raft/schemas.ts'
 import { Simulator } from '../../src/simulator/simulator.ts'
-import type { Workload } from '../../src/trace/scenario.ts'
+import type { Workload } from '../../src/trace/workload.ts'
 
 const tally: ReplicatedStateMachine<number, number, number> = {
   name: 'tally',

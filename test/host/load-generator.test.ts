@@ -1,7 +1,7 @@
 // Goal: the causal past of a client's operation includes the steps that executed it. Method: one client and one node.
 
 import { expect, test } from 'vitest'
-import type { Workload } from '../../src/trace/scenario.ts'
+import type { Workload } from '../../src/trace/workload.ts'
 import type { CountingVocabulary } from '../core/counting-protocol.ts'
 import { countingCluster } from '../simulator/counting-cluster.ts'
 

@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest'
 import { matchesEvent } from '../../src/lab/event-patterns.ts'
 import { runExperiment } from '../../src/lab/experiment.ts'
+import type { StepPattern } from '../../src/lab/scenario.ts'
 import kademlia from '../../src/protocols/kademlia/lab.ts'
 import type { Kademlia } from '../../src/protocols/kademlia/schemas.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
-import type { StepPattern } from '../../src/trace/scenario.ts'
 
 const events: TraceEvent[] = []
 runExperiment({ lab: kademlia, scenario: 'phone-book', seed: 1, onTraceEvent: event => events.push(event) })

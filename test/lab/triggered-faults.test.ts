@@ -4,10 +4,10 @@ import { describe, expect, test } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { baseScenarioOf } from '../../src/lab/define-lab.ts'
 import { type Experiment, runExperiment } from '../../src/lab/experiment.ts'
+import type { TriggeredFault } from '../../src/lab/scenario.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
 import ping from '../../src/protocols/ping/lab.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
-import type { TriggeredFault } from '../../src/trace/scenario.ts'
 
 const n1 = peerId('n1')
 

@@ -9,7 +9,7 @@ import { churnFaultSchedule, defaultFaultSchedule, type FaultSchedule } from '..
 import { ping } from '../../src/protocols/ping/protocol.ts'
 import { randomFaults } from '../../src/simulator/nemesis.ts'
 import { Simulator } from '../../src/simulator/simulator.ts'
-import type { Workload } from '../../src/trace/scenario.ts'
+import type { Workload } from '../../src/trace/workload.ts'
 import { type CountingVocabulary, countingProtocol } from '../core/counting-protocol.ts'
 import {
   type CountingTraceEvent,

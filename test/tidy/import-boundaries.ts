@@ -52,7 +52,7 @@ export const codeModules: readonly CodeModule[] = [
     name: 'scenarios of a family',
     path: 'src/protocol-families/*/scenarios.ts',
     isPure: true,
-    mayImport: [...base, 'protocol family'],
+    mayImport: [...base, 'lab', 'protocol family'],
   },
   {
     name: 'workload of a family',
@@ -129,6 +129,7 @@ export const codeModules: readonly CodeModule[] = [
     mayImport: [
       ...base,
       ...machine,
+      'lab',
       'workload',
       'mutants',
       'rules',
@@ -141,7 +142,7 @@ export const codeModules: readonly CodeModule[] = [
     name: 'scenarios part',
     path: 'src/protocols/*/scenarios/*.ts',
     isPure: true,
-    mayImport: [...base, ...machine, 'workload', 'workload of a family', 'scenarios of a family'],
+    mayImport: [...base, ...machine, 'lab', 'workload', 'workload of a family', 'scenarios of a family'],
   },
   {
     name: 'paper reproductions',

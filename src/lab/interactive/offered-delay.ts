@@ -1,8 +1,8 @@
 // The delay of one message that a scenario offers to the reader, where the order of two messages decides how it ends.
 
-import type { OfferedDelay } from '../../trace/scenario.ts'
 import { keyMomentsOf } from '../key-moments.ts'
 import type { Run } from '../run-interface.ts'
+import type { OfferedDelay } from '../scenario.ts'
 import type { LabSession } from './session.ts'
 
 /** Only while the run is the scenario as it was written, for which the caption of the outcome is true. */

@@ -8,7 +8,8 @@ import type { Adversaries, AdversarySetting } from '../../faults/adversary.ts'
 import { type ByzantineAction, byzantineDelayMsMax } from '../../faults/byzantine-action.ts'
 import type { Fault } from '../../faults/fault.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
-import type { KeyMoment, ScriptLine } from '../../trace/scenario.ts'
+import type { KeyMoment } from '../../lab/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
 import { buySeat } from '../replicated-logs/theatre-seats.ts'
 import {
   type ClientVocabulary,

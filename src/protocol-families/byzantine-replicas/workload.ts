@@ -2,7 +2,7 @@
 
 import type { KeyValueAnswer } from '../../algorithms/replicated-state-machines/key-value-store.ts'
 import { unknownOutcome } from '../../core/request-outcome.ts'
-import type { Workload } from '../../trace/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import { commandOf, drawKey, drawKeyValueOperation, historyOutcome } from '../replicated-logs/workload.ts'
 import type { ClientVocabulary } from './signed-requests.ts'
 

@@ -2,7 +2,8 @@
 
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 
 export const phoneBook = {
   name: 'phone-book',

@@ -4,7 +4,7 @@ import { type PeerId, peerId } from '../../core/ids.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import type { Fault } from '../../faults/fault.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
-import type { ScriptLine } from '../../trace/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
 
 export interface Order {
   /** One that has the same name in all languages. */

@@ -7,7 +7,7 @@ import type { Request, Vocabulary } from '../../core/protocol.ts'
 import { answered, type Outcome, refused } from '../../core/request-outcome.ts'
 import type { Random } from '../../core/seeded-random.ts'
 import type { ClientOperation } from '../../trace/event.ts'
-import type { Workload } from '../../trace/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 
 /** Few keys, so that clients access the same ones concurrently. */
 const keys = ['a', 'b', 'c'] as const

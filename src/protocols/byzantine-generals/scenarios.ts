@@ -2,7 +2,8 @@
 
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
 import type { ByzantineGeneralsOptions } from './protocol.ts'
 import { claimOrder, claimSignedOrder, everyMessage, makeByzantine } from './scenarios/byzantine-actions.ts'
 import type { ByzantineGenerals } from './schemas.ts'

@@ -2,8 +2,8 @@
 
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
+import type { Scenario } from '../../lab/scenario.ts'
 import { busyPhoneBook, phoneBook } from '../../protocol-families/distributed-hash-tables/scenarios.ts'
-import type { Scenario } from '../../trace/scenario.ts'
 import type { ChordOptions } from './protocol.ts'
 import type { Chord } from './schemas.ts'
 

@@ -1,7 +1,8 @@
 // Scenarios of clocks: two who want one ticket, a note whose author has a wrong clock, and many who write.
 
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import type { ClocksOptions } from './node-state.ts'
 import { synchronizations } from './scenarios/clock-synchronization.ts'
 import { link, n1, n2, n3, writeAt } from './scenarios/script-lines.ts'

@@ -2,7 +2,9 @@
 
 import { peerId } from '../../core/ids.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
+import type { Workload } from '../../trace/workload.ts'
 import type { ConcurrentUpdatesOptions } from './protocol.ts'
 import type { ConcurrentUpdates } from './schemas.ts'
 

@@ -2,7 +2,7 @@
 
 import type { Request } from '../../core/protocol.ts'
 import type { ClientOperation } from '../../trace/event.ts'
-import type { Workload } from '../../trace/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import type { Crdt } from './schemas.ts'
 
 interface Editor {

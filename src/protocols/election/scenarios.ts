@@ -3,7 +3,9 @@
 
 import { peerId } from '../../core/ids.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
+import type { Workload } from '../../trace/workload.ts'
 import type { ElectionOptions } from './protocol.ts'
 import type { Election } from './schemas.ts'
 

@@ -2,7 +2,9 @@
 
 import { type PeerId, peerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
+import type { Workload } from '../../trace/workload.ts'
 import type { FilesOptions } from './protocol.ts'
 import { metainfoOf, scenesOf } from './sample-films.ts'
 import type { Files } from './schemas.ts'

@@ -1,6 +1,7 @@
 // Scenarios of the HotStuff lab.
 
 import { networkLatency } from '../../faults/network-conditions.ts'
+import type { Scenario, TriggeredFault } from '../../lab/scenario.ts'
 import {
   accomplicesRequest,
   buy,
@@ -18,7 +19,6 @@ import {
   silence,
 } from '../../protocol-families/byzantine-replicas/scenarios.ts'
 import { keyValueWorkload } from '../../protocol-families/byzantine-replicas/workload.ts'
-import type { Scenario, TriggeredFault } from '../../trace/scenario.ts'
 import type { HotStuffOptions } from './node-state.ts'
 import {
   beginAgainWith,

@@ -2,7 +2,8 @@
 
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
-import type { KeyMoment, Scenario, Workload } from '../../trace/scenario.ts'
+import type { KeyMoment, Scenario } from '../../lab/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import type { LeaseLockOptions } from './node-state.ts'
 import type { LeaseLock } from './schemas.ts'
 

@@ -1,7 +1,9 @@
 // Scenarios of load balancing: a lunch break with each way to choose a queue, a till that closes, and a busy lunch.
 
 import { peerId } from '../../core/ids.ts'
-import type { Scenario, ScriptLine, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
+import type { Workload } from '../../trace/workload.ts'
 import { balancer, type LoadBalancingOptions, slowServer } from './protocol.ts'
 import type { LoadBalancing } from './schemas.ts'
 

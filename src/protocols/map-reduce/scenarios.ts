@@ -3,7 +3,8 @@
 import { peerId } from '../../core/ids.ts'
 import type { Request } from '../../core/protocol.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import { coordinator, type MapReduceOptions } from './protocol.ts'
 import type { MapReduce } from './schemas.ts'
 

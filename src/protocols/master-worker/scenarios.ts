@@ -2,7 +2,8 @@
 
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import { tileCount, type ViewName, viewNames } from './fractal.ts'
 import { type MasterWorkerOptions, master } from './protocol.ts'
 import type { MasterWorker } from './schemas.ts'

@@ -1,7 +1,7 @@
 // Simulated clients: classmates who decide where to go, and people who buy seats.
 
 import { retryingClients } from '../../protocol-families/replicated-logs/workload.ts'
-import type { Workload } from '../../trace/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import { isProposer } from './node-state.ts'
 import type { Paxos } from './schemas.ts'
 

@@ -1,5 +1,6 @@
 // Scenarios of the PBFT lab.
 
+import type { Scenario } from '../../lab/scenario.ts'
 import {
   accomplicesRequest,
   clientVotes,
@@ -11,7 +12,6 @@ import {
   n5,
 } from '../../protocol-families/byzantine-replicas/scenarios.ts'
 import { keyValueWorkload } from '../../protocol-families/byzantine-replicas/workload.ts'
-import type { Scenario } from '../../trace/scenario.ts'
 import { proposeInstead, voteAsClient } from './scenarios/byzantine-actions.ts'
 import { falseClaimScenarios } from './scenarios/forged-view-changes.ts'
 import { networkScenarios } from './scenarios/network-faults.ts'

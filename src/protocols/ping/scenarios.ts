@@ -1,7 +1,7 @@
 // Scenarios of ping: no faults, a paused node, a one-way link failure and a slow network.
 
 import { peerId } from '../../core/ids.ts'
-import type { Scenario } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
 import type { PingOptions } from './protocol.ts'
 import type { Ping } from './schemas.ts'
 

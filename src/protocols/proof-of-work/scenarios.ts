@@ -2,7 +2,8 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { healthyNetwork, linkKey, type NetworkConditions } from '../../faults/network-conditions.ts'
-import type { Scenario, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import type { ProofOfWorkOptions } from './options.ts'
 import { howLongToWait, oneDigit, selfishMiner } from './scenarios/attacks.ts'
 import { halfLeaves } from './scenarios/difficulty-adjustment.ts'

@@ -14,7 +14,7 @@ import {
   unknownOutcomesMax,
 } from '../../protocol-families/replicated-logs/workload.ts'
 import type { ClientOperation } from '../../trace/event.ts'
-import type { Workload, WorkloadRun } from '../../trace/scenario.ts'
+import type { Workload, WorkloadRun } from '../../trace/workload.ts'
 import type { Raft } from './schemas.ts'
 import { failureReasons } from './server/node-state.ts'
 

@@ -3,7 +3,8 @@
 
 import { peerId } from '../../core/ids.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, Workload } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { Workload } from '../../trace/workload.ts'
 import type { SagaOptions } from './protocol.ts'
 import type { Saga } from './schemas.ts'
 

@@ -2,7 +2,8 @@
 
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
 import type { ShardingOptions } from './options.ts'
 import { hotKeyScenarios } from './scenarios/hot-key.ts'
 import type { Sharding } from './schemas.ts'

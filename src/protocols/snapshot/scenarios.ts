@@ -2,7 +2,8 @@
 
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { healthyNetwork, linkKey, networkLatency } from '../../faults/network-conditions.ts'
-import type { Scenario, ScriptLine } from '../../trace/scenario.ts'
+import type { Scenario } from '../../lab/scenario.ts'
+import type { ScriptLine } from '../../trace/script-line.ts'
 import type { SnapshotOptions } from './node-state.ts'
 import type { Snapshot } from './schemas.ts'
 import { customers } from './workload.ts'

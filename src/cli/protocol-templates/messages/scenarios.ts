@@ -1,7 +1,7 @@
 // Scenarios of template.
 
 import { peerId } from '../../../core/ids.ts'
-import type { Scenario } from '../../../trace/scenario.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import type { TemplateOptions } from './protocol.ts'
 import type { Template } from './schemas.ts'
 

@@ -3,7 +3,7 @@
 import { signatureSchemes } from '../../../algorithms/crypto/signature-scheme.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
-import type { ScriptLine } from '../../../trace/scenario.ts'
+import type { ScriptLine } from '../../../trace/script-line.ts'
 import { options } from '../protocol.ts'
 import type { ByzantineGenerals, CommanderOrder } from '../schemas.ts'
 import { addSignature } from '../signed-messages.ts'

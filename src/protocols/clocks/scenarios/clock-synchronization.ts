@@ -1,7 +1,7 @@
 // Nodes that set their physical clocks: by a server, by the average of all, or by the most of several servers.
 
 import { networkLatency } from '../../../faults/network-conditions.ts'
-import type { Scenario } from '../../../trace/scenario.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import type { ClocksOptions } from '../node-state.ts'
 import type { Clocks } from '../schemas.ts'
 import { link, n1, n2, n3, n4 } from './script-lines.ts'

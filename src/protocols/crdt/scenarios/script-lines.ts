@@ -3,7 +3,7 @@
 import { type PeerId, peerId } from '../../../core/ids.ts'
 import type { Request } from '../../../core/protocol.ts'
 import type { Fault } from '../../../faults/fault.ts'
-import type { ScriptLine } from '../../../trace/scenario.ts'
+import type { ScriptLine } from '../../../trace/script-line.ts'
 import type { Crdt } from '../schemas.ts'
 
 export const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]

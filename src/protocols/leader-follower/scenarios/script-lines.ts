@@ -2,7 +2,7 @@
 
 import { peerId } from '../../../core/ids.ts'
 import { networkLatency } from '../../../faults/network-conditions.ts'
-import type { ScriptLine } from '../../../trace/scenario.ts'
+import type { ScriptLine } from '../../../trace/script-line.ts'
 import type { LeaderFollower } from '../schemas.ts'
 
 export const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]

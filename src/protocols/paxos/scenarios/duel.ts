@@ -1,7 +1,7 @@
 // Two proposers that stop each other, and how chance ends that.
 
 import { linkKey } from '../../../faults/network-conditions.ts'
-import type { Scenario } from '../../../trace/scenario.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import type { PaxosOptions } from '../node-state.ts'
 import type { Paxos } from '../schemas.ts'
 import { n1, n3, n4, n5, notebooks, proposeAt } from './script-lines.ts'

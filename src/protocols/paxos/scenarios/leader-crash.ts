@@ -2,13 +2,14 @@
 // compared.
 
 import type { PeerId } from '../../../core/ids.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import {
   commandOfOrder,
   leaderFaints as crash,
   type Order,
   scriptOfLeaderFaints,
 } from '../../../protocol-families/replicated-logs/scenarios.ts'
-import type { Scenario, ScriptLine } from '../../../trace/scenario.ts'
+import type { ScriptLine } from '../../../trace/script-line.ts'
 import type { PaxosOptions } from '../node-state.ts'
 import type { Paxos } from '../schemas.ts'
 import { n1, n2, n3, n4, n5 } from './script-lines.ts'

@@ -1,6 +1,7 @@
 // Traitors that lie about the past when a new leader begins.
 
 import { networkLatency } from '../../../faults/network-conditions.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import {
   buy,
   firstRequest,
@@ -11,7 +12,6 @@ import {
   n4,
   silence,
 } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
-import type { Scenario } from '../../../trace/scenario.ts'
 import type { Pbft } from '../schemas.ts'
 import type { PbftOptions } from '../server/options.ts'
 import { beginWith, denyCertificates, forgeCertificate } from './byzantine-actions.ts'

@@ -2,6 +2,7 @@
 
 import type { ByzantineAction } from '../../../faults/byzantine-action.ts'
 import { networkLatency } from '../../../faults/network-conditions.ts'
+import type { Scenario, TriggeredFault } from '../../../lab/scenario.ts'
 import {
   buy,
   delay,
@@ -17,7 +18,6 @@ import {
   silence,
 } from '../../../protocol-families/byzantine-replicas/scenarios.ts'
 import { keyValueWorkload } from '../../../protocol-families/byzantine-replicas/workload.ts'
-import type { Scenario, TriggeredFault } from '../../../trace/scenario.ts'
 import type { Pbft } from '../schemas.ts'
 import type { PbftOptions } from '../server/options.ts'
 import { proposeInstead, skipNumbers } from './byzantine-actions.ts'

@@ -2,7 +2,7 @@
 
 import { memberIds, type PeerId } from '../../../core/ids.ts'
 import type { Fault } from '../../../faults/fault.ts'
-import type { Scenario } from '../../../trace/scenario.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import type { ProofOfStakeOptions } from '../options.ts'
 import type { ProofOfStake } from '../schemas.ts'
 

@@ -1,7 +1,7 @@
 // Half of the miners leave: blocks are slow until they have become easier.
 
 import { memberIds } from '../../../core/ids.ts'
-import type { Scenario } from '../../../trace/scenario.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import type { ProofOfWorkOptions } from '../options.ts'
 import type { ProofOfWork } from '../schemas.ts'
 

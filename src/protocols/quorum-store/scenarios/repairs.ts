@@ -1,7 +1,7 @@
 // Servers that were off or cut off, and how they catch up.
 
 import { networkLatency } from '../../../faults/network-conditions.ts'
-import type { Scenario } from '../../../trace/scenario.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import type { QuorumStoreOptions } from '../options.ts'
 import type { QuorumStore } from '../schemas.ts'
 import { train } from '../train.ts'

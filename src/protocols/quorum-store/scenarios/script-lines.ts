@@ -3,7 +3,7 @@
 import { emptyVersionVector, type VersionVector } from '../../../algorithms/crdt/version-vector.ts'
 import { type PeerId, peerId } from '../../../core/ids.ts'
 import { linkKey, networkLatency } from '../../../faults/network-conditions.ts'
-import type { ScriptLine } from '../../../trace/scenario.ts'
+import type { ScriptLine } from '../../../trace/script-line.ts'
 import type { QuorumStore } from '../schemas.ts'
 import { train } from '../train.ts'
 

@@ -1,6 +1,6 @@
 // Reads that the leader answers from its lease, and a clock that breaks them.
 
-import type { Scenario } from '../../../trace/scenario.ts'
+import type { Scenario } from '../../../lab/scenario.ts'
 import type { RaftLabOptions } from '../initial-logs.ts'
 import type { Raft } from '../schemas.ts'
 import { keyValueWorkload } from '../workload.ts'

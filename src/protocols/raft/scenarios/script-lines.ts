@@ -2,7 +2,7 @@
 
 import { type PeerId, peerId } from '../../../core/ids.ts'
 import type { Fault } from '../../../faults/fault.ts'
-import type { ScriptLine } from '../../../trace/scenario.ts'
+import type { ScriptLine } from '../../../trace/script-line.ts'
 import type { Raft } from '../schemas.ts'
 
 export { networkLatency } from '../../../faults/network-conditions.ts'

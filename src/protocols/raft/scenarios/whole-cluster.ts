@@ -2,7 +2,7 @@
 
 import { type PeerId, peerId } from '../../../core/ids.ts'
 import type { Request } from '../../../core/protocol.ts'
-import type { ScriptLine } from '../../../trace/scenario.ts'
+import type { ScriptLine } from '../../../trace/script-line.ts'
 import type { Raft } from '../schemas.ts'
 import { n1, n2, n3, n4, n5 } from './script-lines.ts'
 

@@ -3,7 +3,7 @@
 import { type PeerId, peerId } from '../../../core/ids.ts'
 import { networkLatency } from '../../../faults/network-conditions.ts'
 import { commandOfOrder, type Order } from '../../../protocol-families/replicated-logs/scenarios.ts'
-import type { ScriptLine } from '../../../trace/scenario.ts'
+import type { ScriptLine } from '../../../trace/script-line.ts'
 import type { Zab } from '../schemas.ts'
 
 export const [n1, n2, n3] = [peerId('n1'), peerId('n2'), peerId('n3')]
