@@ -2,9 +2,9 @@
 // step twice and compares: a protocol must be deterministic, leave its input alone, and keep its state plain data.
 
 import { assert, unreachable } from './assert.ts'
-import { decode, encode, schemasOf } from './codec.ts'
+import { decode, durableBytesMax, encode, schemasOf } from './codec.ts'
 import type { Ticket } from './ids.ts'
-import type { Effect, Protocol, Vocabulary } from './protocol.ts'
+import type { Effect, Input, Protocol, Vocabulary } from './protocol.ts'
 import { deepClone, deepEqual, deepFreeze, findDifference, validateStateValue } from './state-value.ts'
 import { type StepContext, type StepFunction, step } from './step.ts'
 
@@ -30,7 +30,7 @@ export const strictStep: StepFunction = (protocol, node, original, context) => {
   const { name } = protocol
   // Nodes receive and send copies, as over a network: a protocol that shares a map or a set between nodes by mistake has
   // another digest with `step`.
-  const input = deepClone(original)
+  const input = original.type === 'start' ? fromDisk(protocol, original) : deepClone(original)
   const state = contractStateOf(context)
   if (input.type === 'start') {
     state.openRequests.clear()
@@ -89,6 +89,18 @@ function assertUnchanged(snapshot: Snapshot | null, whatMustHold: string): void 
 function assertEqual(expected: unknown, actual: unknown, path: string, whatMustHold: string): void {
   const difference = findDifference(expected, actual)
   assert(difference === null, `${whatMustHold}, but ${path}${difference} differs`)
+}
+
+/** Real peers restart from bytes, in which maps and sets are sorted, and sizes and numbers are limited. */
+function fromDisk<V extends Vocabulary>(
+  protocol: Protocol<V, any>,
+  start: Extract<Input<V>, { type: 'start' }>,
+): Input<V> {
+  if (start.durable === undefined) return deepClone(start)
+  const schema = schemasOf(protocol.vocabulary).durable
+  const durable = decode(schema, encode(schema, start.durable), `${protocol.name}.durable`, durableBytesMax)
+  assert(deepEqual(durable, start.durable), `${protocol.name}: saved state must survive encoding`)
+  return { ...deepClone(start), durable }
 }
 
 /** The encoding sorts maps and sets: a protocol that relies on their order in a message has another digest with `step`. */

@@ -6,7 +6,7 @@ import { MemberList } from '../../src/core/cluster-members.ts'
 import { peerId, type Ticket } from '../../src/core/ids.ts'
 import { setOf } from '../../src/core/map-and-set-schemas.ts'
 import type { AnyProtocol, Input } from '../../src/core/protocol.ts'
-import { uint } from '../../src/core/schema.ts'
+import { record, uint, uintMax } from '../../src/core/schema.ts'
 import { SeededRandom } from '../../src/core/seeded-random.ts'
 import { StepContext, type StepFunction, step } from '../../src/core/step.ts'
 import { strictStep } from '../../src/core/strict-step.ts'
@@ -149,7 +149,7 @@ describe('a strict step notices', () => {
 
   test('saved state that a later life changes', () => {
     const sharing = {
-      vocabulary: { ...countingProtocol.vocabulary, durable: anything },
+      vocabulary: { ...countingProtocol.vocabulary, durable: record({ seen: setOf(uint) }) },
       start: (_ctx: unknown, durable: any) => ({ seen: durable?.seen ?? new Set() }),
       ...onAdd(node => node.seen.add(1)),
     }
@@ -296,6 +296,19 @@ describe('a strict step notices', () => {
     const [save] = context.effects as any[]
     node.names.add('Ben')
     expect([names.size, save.durable.names.size]).toEqual([1, 1])
+  })
+
+  test('a disk that a real peer would read in another order, or not at all', () => {
+    const restart = (durable: Set<number>) => {
+      const protocol = {
+        ...countingProtocol,
+        vocabulary: { ...countingProtocol.vocabulary, durable: setOf(uint) },
+        start: (_ctx: unknown, saved: Set<number>) => ({ order: [...saved] }),
+      } as unknown as AnyProtocol
+      return strictStep(protocol, undefined, { ...start, durable } as never, new StepContext(n1, new MemberList([n1])))
+    }
+    expect(restart(new Set([2, 1]))).toEqual({ order: [1, 2] })
+    expect(() => restart(new Set([uintMax + 1]))).toThrow('counting.durable.0: expected uint')
   })
 
   test('an answer to a ticket of an earlier life', () => {

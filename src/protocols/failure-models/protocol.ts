@@ -58,7 +58,9 @@ export function failureModels(
 
     start(ctx, saved = { alarms: new Map() }) {
       const node: SirenNode = { saved, laterNumbers: new Map() }
-      for (const [source, alarm] of saved.alarms) {
+      // Sorted: a disk does not keep the order of a map.
+      for (const source of [...saved.alarms.keys()].sort()) {
+        const alarm = saved.alarms.get(source)!
         const { number, siren } = alarm
         // Written down before a crash, and perhaps not said yet.
         if (source === ctx.self && siren !== null) ctx.emit({ type: 'sounds', number, reason: siren })
