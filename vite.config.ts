@@ -115,6 +115,7 @@ export default defineConfig({
   },
   test: {
     maxWorkers: '100%', // the default leaves one core to the main process, which is idle once it has transformed the code
+    resolveSnapshotPath: (testPath, extension) => testPath + extension,
     sequence: { sequencer: LongestFirstSequencer },
     projects: [
       {
