@@ -1,5 +1,6 @@
 // Liveness for clients: once all members run and reach each other, every request gets an outcome.
 
+import { assert } from '../../core/assert.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import type { EventuallyRule, ObservedEvent, Rule } from './rule.ts'
@@ -9,6 +10,7 @@ export const isFullyConnected = (cluster: ClusterView<unknown>): boolean =>
 
 /** The same `eventually` rule, which also demands that no client still waits. */
 export function withNoClientWaiting<R extends Rule>(rule: R): R {
+  assert(rule.type === 'eventually', `${rule.id} must be an eventually rule to wait for clients`)
   const { memory, observe, check } = rule as EventuallyRule<any, any>
   const wrapped: Partial<EventuallyRule<any, any, { own: unknown; waiting: Map<Ticket, PeerId> }>> = {
     memory: options => ({ own: memory(options), waiting: new Map() }),
