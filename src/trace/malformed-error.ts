@@ -1,5 +1,7 @@
 // Error of a trace that cannot be read, with its line, its field and the problem.
 
+import { onOneLine } from './error-text.ts'
+
 export class MalformedTraceError extends Error {
   override readonly name = 'MalformedTraceError'
   /** Counts from 1; the first line is the header. */
@@ -8,7 +10,7 @@ export class MalformedTraceError extends Error {
 
   /** `line 17: input.message.vote.term: expected uint, got "3"` */
   constructor(line: number, field: string, problem: string) {
-    super(`line ${line}: ${field}: ${problem}`)
+    super(`line ${line}: ${onOneLine(field)}: ${onOneLine(problem)}`)
     this.line = line
     this.field = field
   }

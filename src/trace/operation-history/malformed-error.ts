@@ -1,7 +1,8 @@
 // Error of a history that cannot be read, with its line, its field and the value found.
 
+import { onOneLine } from '../error-text.ts'
+
 const shownLengthMax = 60
-const expectedTextLengthMax = 200
 
 export class MalformedHistoryError extends Error {
   override readonly name = 'MalformedHistoryError'
@@ -17,12 +18,6 @@ export class MalformedHistoryError extends Error {
     this.line = line
     this.field = field
   }
-}
-
-/** Names and values from a file may be very long or contain line breaks. */
-function onOneLine(text: string): string {
-  const line = text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' ')
-  return line.length <= expectedTextLengthMax ? line : `${line.slice(0, expectedTextLengthMax)}…`
 }
 
 function formatFoundValue(value: unknown): string {
