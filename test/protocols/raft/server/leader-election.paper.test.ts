@@ -1,7 +1,11 @@
 // Terms and elections (§5.1, §5.2, §5.4.1): one server handles one event, and the test checks its state and effects.
 
 import { describe, expect, it } from 'vitest'
+import { record } from '../../../../src/core/schema.ts'
+import { SeededRandom } from '../../../../src/core/seeded-random.ts'
+import { vocabulary } from '../../../../src/protocols/raft/schemas.ts'
 import { lastIndex } from '../../../../src/protocols/raft/server/log.ts'
+import { termMax } from '../../../../src/protocols/raft/server/role-transitions.ts'
 import { append, entries, n1, n2, n3, n4, n5, RaftServerHarness } from '../node-harness.ts'
 
 const plainly = { preVote: false, checkQuorum: false }
@@ -54,6 +58,14 @@ describe('§5.1 terms', () => {
     const server = new RaftServerHarness(n1, { term: 5 }, plainly)
     server.receive(n2, ballot(Number.MAX_SAFE_INTEGER)).receive(n2, append({ term: Number.MAX_SAFE_INTEGER }))
     expect(server.node.term).toBe(5)
+  })
+  const messagesWithTerm = Object.entries(vocabulary.messages).filter(([, fields]) => 'term' in fields)
+  it.each(messagesWithTerm)('[R11] also that of %s, which gets no vote', (type, fields) => {
+    const server = new RaftServerHarness(n1, { term: 5 }, plainly)
+    const refusal = 'voteGranted' in fields ? { voteGranted: false } : {}
+    server.receive(n2, { ...record(fields).sample(new SeededRandom(1)), ...refusal, type, term: termMax + 1 } as never)
+    expect(server.node.term).toBe(5)
+    expect([...server.sent('preVote'), ...server.sent('vote')].filter(({ voteGranted }) => voteGranted)).toEqual([])
   })
 })
 
