@@ -64,7 +64,7 @@ export class ByteWriter {
     this.#length = 0
   }
 
-  /** Not copied if the buffer is full: the next write would allocate a new one. */
+  /** Not copied if the buffer is full: the next write would allocate a new one. So do not `clear` afterwards. */
   finish(): Uint8Array {
     return this.#length === this.#bytes.length ? this.#bytes : this.#bytes.slice(0, this.#length)
   }

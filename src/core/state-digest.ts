@@ -7,6 +7,11 @@ import type { Digest } from './ids.ts'
 let high = 0
 let low = 0
 
+/** Each type of value is digested with a number of its own. */
+const listTag = 5
+const mapTag = 7
+const setTag = 8
+
 interface HashState {
   readonly high: number
   readonly low: number
@@ -94,30 +99,30 @@ function absorb(value: unknown): void {
     mix(value.length)
     for (let index = 0; index < value.length; index++) mix(value[index]!)
   } else if (value instanceof Map) {
-    absorbUnordered(7, value.size, value)
+    absorbUnordered(mapTag, value.size, value)
   } else if (value instanceof Set) {
-    absorbUnordered(8, value.size, value)
+    absorbUnordered(setTag, value.size, value)
   } else {
     absorbRecord(value as Record<string, unknown>)
   }
 }
 
 function absorbList(items: readonly unknown[]): void {
-  mix(5)
+  mix(listTag)
   mix(items.length)
   for (let index = 0; index < items.length; index++) absorb(items[index])
 }
 
 /** Sums the digests of the items, which does not depend on their order, unless each includes its position. */
-function absorbUnordered(kind: number, size: number, items: Iterable<unknown>): void {
+function absorbUnordered(tag: number, size: number, items: Iterable<unknown>): void {
   const [highBefore, lowBefore] = [high, low]
   let highSum = 0
   let lowSum = 0
   let position = 0
   for (const item of items) {
     high = 0x85ebca6b
-    low = isOrdered && kind !== 5 ? position++ : 0xc2b2ae35
-    if (kind === 7) absorbList(item as [key: unknown, value: unknown])
+    low = isOrdered && tag !== listTag ? position++ : 0xc2b2ae35
+    if (tag === mapTag) absorbList(item as [key: unknown, value: unknown])
     else absorb(item)
     finalize()
     highSum = (highSum + high) | 0
@@ -125,7 +130,7 @@ function absorbUnordered(kind: number, size: number, items: Iterable<unknown>): 
   }
   high = highBefore
   low = lowBefore
-  mix(kind)
+  mix(tag)
   mix(size)
   mix(highSum)
   mix(lowSum)
@@ -157,7 +162,7 @@ function absorbRecord(record: Record<string, unknown>): void {
 
 function absorbField(name: string, value: unknown): void {
   absorbName(renaming === null ? name : renameNodes(name, renaming))
-  if (Array.isArray(value) && renaming?.unorderedFields.has(name)) absorbUnordered(5, value.length, value)
+  if (Array.isArray(value) && renaming?.unorderedFields.has(name)) absorbUnordered(listTag, value.length, value)
   else absorb(value)
 }
 

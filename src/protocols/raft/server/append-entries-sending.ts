@@ -45,7 +45,7 @@ export function sendAppendOrSnapshot(
   else state.isPaused = true
 }
 
-/** An empty AppendEntries at the follower's `matchIndex`, so that its consistency check succeeds. */
+/** An empty AppendEntries at the follower's `matchIndex`. If that is compacted, the follower rejects it and gets a snapshot. */
 export function sendHeartbeat(node: RaftNode, role: Leader, progress: FollowerProgress, ctx: Context<Raft>): void {
   const prevLogIndex = Math.max(progress.matchIndex, node.log.compactedIndex)
   ctx.send(progress.peer, appendEntriesAfter(prevLogIndex, noEntries, node, role))
