@@ -201,6 +201,14 @@ export const mutants: readonly Mutant<RaftLabOptions, RaftDecisions>[] = [
     decisions: { sessionsInSnapshot: () => [] },
   },
   {
+    name: 'snapshotsLatestConfiguration',
+    description: 'A snapshot contains the latest list of members, even if that is not committed yet.',
+    breaks: 'R17',
+    demonstration: { scenario: 'busy' },
+    options: { snapshotThreshold: 4, trailingEntries: 0 },
+    decisions: { configurationInSnapshot: ({ configuration }) => configuration },
+  },
+  {
     name: 'keepsConflictingLog',
     description: 'A follower that installs a snapshot keeps its log even if it conflicts with the snapshot.',
     breaks: 'R17',

@@ -121,6 +121,8 @@ export const words: LabTexts = {
     allowsConcurrentMembershipChanges: 'Un líder inicia un cambio de miembros mientras otro está en curso.',
     skipsJointConfiguration: 'Un líder pasa directamente a la configuración nueva, sin consenso conjunto.',
     omitsSessionsFromSnapshot: 'Una instantánea contiene la máquina de estados, pero no las sesiones de los clientes.',
+    snapshotsLatestConfiguration:
+      'Una instantánea contiene la última lista de miembros, aunque aún no esté confirmada.',
     keepsConflictingLog: 'Un seguidor que instala una instantánea conserva su registro aunque la contradiga.',
     mixesSnapshotChunks:
       'Un líder que toma una instantánea nueva mientras envía otra anterior continúa con fragmentos de la nueva.',

@@ -121,6 +121,8 @@ export const words: LabTexts = {
     allowsConcurrentMembershipChanges: 'Um líder inicia uma mudança de membros enquanto outra está em andamento.',
     skipsJointConfiguration: 'Um líder passa diretamente para a nova configuração, sem consenso conjunto.',
     omitsSessionsFromSnapshot: 'Um snapshot contém a máquina de estados, mas não as sessões dos clientes.',
+    snapshotsLatestConfiguration:
+      'Um snapshot contém a última lista de membros, mesmo que ainda não esteja confirmada.',
     keepsConflictingLog: 'Um seguidor que instala um snapshot mantém seu registro mesmo que ele o contradiga.',
     mixesSnapshotChunks: 'Um líder que cria um snapshot novo enquanto envia um anterior continua com partes do novo.',
     grantsVotesDespiteLeader: 'Um servidor concede votos embora receba mensagens de um líder atual.',

@@ -72,13 +72,17 @@ export const commitmentRules = [
     id: 'R17',
     says: 'A snapshot holds exactly the result of the entries that it replaces.',
     source: '§7',
-    memory: () => ({ taken: new Map<number, Digest>() }),
+    /** `changing`: of servers with a configuration that is not committed, as a compaction removes the entries before it. */
+    memory: () => ({ taken: new Map<number, Digest>(), changing: new Map<PeerId, StoredEntries>() }),
     before: ({ commitIndex }) => commitIndex,
-    check({ taken }, { peer, node, effects }, _cluster, before = 0) {
-      const { snapshot } = node
+    check({ taken, changing }, { peer, node, effects }, _cluster, before = 0) {
+      const { log, snapshot } = node
       const { index } = snapshot
+      const previous = changing.get(peer)
+      if (node.configurationIndex > node.commitIndex) changing.set(peer, { log, snapshot })
+      else changing.delete(peer)
       if (emitted(effects, 'compacted').length > 0) {
-        const whyNot = snapshotMismatch(node, before)
+        const whyNot = configurationMismatch(node, previous) ?? snapshotMismatch(node, before)
         if (whyNot !== null) return `the snapshot that ${peer} took at entry ${index} contains ${whyNot}`
         taken.set(index, digest(snapshot))
         evictOldest(taken)
@@ -116,7 +120,18 @@ function snapshotMismatch(node: RaftNode, commitIndexBefore: number): string | n
   if (commitIndexBefore < snapshot.index && snapshot.index < commitIndex) return null
   if (snapshot.index !== commitIndex) return 'entries that are not applied'
   if (!deepEqual(snapshot.machine, node.machine)) return 'a state machine that differs from the applied log'
-  if (!deepEqual(snapshot.sessions, node.sessions)) return 'sessions that differ from the applied log'
-  const { configuration } = configurationAt(node.log, snapshot, snapshot.index)
-  return deepEqual(snapshot.configuration, configuration) ? null : 'a configuration that differs from the log'
+  return deepEqual(snapshot.sessions, node.sessions) ? null : 'sessions that differ from the applied log'
+}
+
+type StoredEntries = Pick<RaftNode, 'log' | 'snapshot'>
+
+function configurationMismatch(node: RaftNode, previous: StoredEntries | undefined): string | null {
+  const { index, term, configuration } = node.snapshot
+  let expected = node.configuration
+  if (node.configurationIndex > index) {
+    // Entries that arrive and are compacted in one step are never seen here.
+    if (previous === undefined || previous.snapshot.index > index || termAt(previous.log, index) !== term) return null
+    expected = configurationAt(previous.log, previous.snapshot, index).configuration
+  }
+  return deepEqual(configuration, expected) ? null : 'a configuration that differs from the log'
 }

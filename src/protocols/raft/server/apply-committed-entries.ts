@@ -6,7 +6,6 @@ import type { Raft, RaftSnapshot } from '../schemas.ts'
 import { answerClient, applyEntry } from './client-sessions.ts'
 import { updateDurableState } from './durable-state.ts'
 import { compactTo, entryAt, termAt } from './log.ts'
-import { configurationAt } from './membership-configuration.ts'
 import type { RaftNode } from './node-state.ts'
 import type { RaftSetup } from './setup.ts'
 
@@ -41,11 +40,10 @@ function isCompactionDue({ role, commitIndex, log }: RaftNode, { decisions, opti
 function takeSnapshot(node: RaftNode, { options, decisions }: RaftSetup, ctx: Context<Raft>): void {
   checkSnapshotLimits(node.machine)
   const index = node.commitIndex
-  const { configuration } = node.configurationIndex <= index ? node : configurationAt(node.log, node.snapshot, index)
   const snapshot: RaftSnapshot = {
     index,
     term: termAt(node.log, index)!,
-    configuration,
+    configuration: decisions.configurationInSnapshot(node, index),
     sessions: decisions.sessionsInSnapshot(node.sessions),
     machine: node.machine,
   }

@@ -16,7 +16,7 @@ import {
   raftSnapshot,
 } from '../schemas.ts'
 import { appendToLog, createLog, type LogPosition, lastIndex, termAt } from './log.ts'
-import { areSameVoters, isJoint, jointConfiguration } from './membership-configuration.ts'
+import { areSameVoters, configurationAt, isJoint, jointConfiguration } from './membership-configuration.ts'
 import type { Leader, OutgoingSnapshot, RaftNode, RaftRole } from './node-state.ts'
 import type { RaftOptions } from './options.ts'
 
@@ -122,6 +122,10 @@ export const raftDecisions = {
 
   /** A snapshot includes the sessions. Without them, retried commands would be applied again (thesis §6.3). */
   sessionsInSnapshot: (sessions: Sessions): Sessions => [...sessions],
+
+  /** That of its last entry: a later one may still be deleted (§7). */
+  configurationInSnapshot: (node: RaftNode, index: number): MembershipConfiguration =>
+    (node.configurationIndex <= index ? node : configurationAt(node.log, node.snapshot, index)).configuration,
 
   /** Keeps the log if it contains the last entry of the snapshot, and discards it otherwise (§7). */
   logAfterSnapshot: (log: RaftLog, last: LogPosition): RaftLog =>

@@ -13,7 +13,7 @@ export const options = protocolOptions({
   initialVoters: [nullable(list(peer, membersMax)), null],
   /** The paper's recommendation (§9.3). */
   electionTimeoutMs: [intRangeBetween(1, 60_000), [150, 300]],
-  /** Well below the election timeout (§5.6): three consecutive heartbeats may be lost. */
+  /** Well below the election timeout (§5.6): two consecutive heartbeats may be lost. */
   heartbeatIntervalMs: [intBetween(1, 60_000), 40],
   preVote: [bool, true],
   checkQuorum: [bool, true],
