@@ -54,8 +54,11 @@ export class RuleMonitor<V extends Vocabulary, Node> {
   /** Must be called with every event, in order. */
   observe(event: TraceEvent<V>): void {
     if (event.type === 'step' && event.isSaving) this.#unsyncedSteps.set(event.node, event)
+    if (event.type === 'fault' && (event.fault.type === 'crash' || event.fault.type === 'leave'))
+      this.#unsyncedSteps.delete(event.fault.node)
     if (event.type !== 'synced') return this.#check(event)
     const step = this.#unsyncedSteps.get(event.node)
+    this.#unsyncedSteps.delete(event.node)
     if (step !== undefined) this.#check({ ...event, step }) // else a file or a peer claims a save that never began
   }
 

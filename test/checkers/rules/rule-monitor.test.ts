@@ -242,6 +242,10 @@ describe('a rule that compares a node with its state before the step', () => {
     ])
   })
 
+  test('gets nothing for a save that is claimed twice', () => {
+    expect(seenBy(() => monitor.observe({ type: 'synced', index: 2, atMs: 1, cause: 0, node: n1 }))).toEqual([])
+  })
+
   test('keeps its own memory', () => {
     expect(monitor.finalReports()[0]!.verdict).toMatchObject({ explanation: '5 events' })
   })
