@@ -86,12 +86,15 @@ export const explore: Command = {
   },
 }
 
-function uncheckedOf({ rules }: Lab, { messagesInFlightMax }: ExplorationBounds): readonly string[] {
+function uncheckedOf({ rules }: Lab, bounds: ExplorationBounds): readonly string[] {
+  const { messagesInFlightMax, drops, crashes, isSynchronous } = bounds
   const isBounded = messagesInFlightMax < Infinity
   const skipped = rules.filter(({ type }) => type === 'sometimes' || (type === 'eventually' && isBounded))
   return [
     ...(skipped.length > 0 ? [skipped.map(({ id }) => id).join(', ')] : []),
     ...(isBounded ? ['what rules decide at the end of a run'] : []),
+    ...(!isBounded && drops + crashes > 0 ? ['what rules decide at the end of a run with a loss or a crash'] : []),
+    ...(!isBounded && isSynchronous && drops === 0 ? ['lost messages, which need --drops'] : []),
     'what rules say of the operations of clients, such as linearizability',
   ]
 }
