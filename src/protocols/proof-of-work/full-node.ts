@@ -61,7 +61,10 @@ export function fullNodeHandlers(
 
   return {
     start(ctx, durable = { type: 'fullNode', blockchain: initialBlockchain(parameters), mempool: [] }) {
-      const { blockchain, mempool } = durable
+      const { mempool } = durable
+      // Sorted: payments spend the first outputs, and a disk does not keep the order of a map.
+      const unspent = new Map([...durable.blockchain.unspent].sort(([left], [right]) => (left < right ? -1 : 1)))
+      const blockchain = { ...durable.blockchain, unspent }
       const node: FullNode = {
         ...{ role: 'fullNode', blockchain, mempool },
         ...{ searchedBlock: null, orphans: new Map(), secretBranch: null, payees: [] },

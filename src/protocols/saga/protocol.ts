@@ -90,7 +90,8 @@ export function saga(given: Partial<SagaOptions> = {}, decisions = sagaDecisions
           const saved = { ...durable, startCount: durable.startCount + 1, journeys }
           ctx.save(saved)
           const node: Agent = { role: 'agent', saved, journeyCount: 0, tickets: new Map() }
-          for (const [number, { remaining, isUndoing }] of journeys) {
+          // Sorted: a disk does not keep the order of a map.
+          for (const [number, { remaining, isUndoing }] of [...journeys].sort(([left], [right]) => left - right)) {
             if (isUndoing) giveBack(node, number, ctx)
             else if (remaining.length > 0) bookNext(node, number, ctx)
           }
