@@ -16,8 +16,6 @@ interface Snapshot {
 
 /** What is remembered of one node between its steps. */
 interface ContractState {
-  /** The node after the last step, and the equal one of the second run, which goes on beside it. */
-  lastNode: Snapshot | null
   lastSave: Snapshot | null
   lastEffects: Snapshot | null
   /** The unanswered requests since the last start, by ticket. */
@@ -41,8 +39,8 @@ export const strictStep: StepFunction = (protocol, node, original, context) => {
   const randomBefore = context.random.state
 
   const savedBefore = savedStateOf(node)
-  const twin = state.lastNode?.value === node ? (state.lastNode?.copy as typeof node) : deepClone(node)
-  const expectedNode = step(protocol, twin, deepClone(input), context)
+  // In the copy, an object that the node has in two places is two objects, as after a rewind and in an exploration.
+  const expectedNode = step(protocol, deepClone(node), deepClone(input), context)
   const expectedEffects = context.effects
   context.random.state = randomBefore
   const after = step(protocol, node, input, context)
@@ -56,7 +54,6 @@ export const strictStep: StepFunction = (protocol, node, original, context) => {
   assertEqual(expectedEffects, effects, 'effects', `${name}: the same ${input.type} must have the same effects`)
   assertEqual(expectedNode, after, 'node', `${name}: the same ${input.type} must lead to the same node`)
 
-  state.lastNode = { value: after, copy: expectedNode }
   for (const effect of effects) checkEffect(protocol, effect, state.openRequests)
   deepFreeze(effects)
   const save = effects.findLast(effect => effect.type === 'save')
@@ -72,7 +69,7 @@ export const strictStep: StepFunction = (protocol, node, original, context) => {
 function contractStateOf(context: StepContext<any>): ContractState {
   const known = contractStates.get(context)
   if (known !== undefined) return known
-  const state: ContractState = { lastNode: null, lastSave: null, lastEffects: null, openRequests: new Map() }
+  const state: ContractState = { lastSave: null, lastEffects: null, openRequests: new Map() }
   contractStates.set(context, state)
   return state
 }

@@ -147,6 +147,17 @@ describe('a strict step notices', () => {
     expect(cheat(loose, add, add, add)).toThrow('counting: saved state must not change')
   })
 
+  test('an object that changes while the node has it in two places', () => {
+    const sharing = {
+      start() {
+        const round = { votes: 0 }
+        return { current: round, rounds: [round] }
+      },
+      ...onAdd(node => node.current.votes++),
+    }
+    expect(cheat(sharing, add)).toThrow('must lead to the same node, but node.rounds.0.votes differs')
+  })
+
   test('saved state that a later life changes', () => {
     const sharing = {
       vocabulary: { ...countingProtocol.vocabulary, durable: record({ seen: setOf(uint) }) },
