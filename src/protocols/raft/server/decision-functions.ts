@@ -41,10 +41,10 @@ export const raftDecisions = {
     role.type === 'leader' || (role.type === 'follower' && role.hasRecentLeaderContact),
 
   /**
-   * A server outside its latest configuration starts elections until that configuration is committed: it may be the only one
+   * A voter that the latest configuration removes starts elections until that configuration is committed: it may be the only one
    * whose log is up to date enough to win. Its own vote does not count (thesis §4.2.2, figure 4.6).
    */
-  mayCampaign: (isVoter: boolean, isConfigurationCommitted: boolean): boolean => isVoter || !isConfigurationCommitted,
+  mayCampaign: (isVoter: boolean, isBeingRemoved: boolean): boolean => isVoter || isBeingRemoved,
 
   /** The votes of a majority; in a joint configuration, of a majority of each (§5.2, §6). */
   hasWonElection: (configuration: MembershipConfiguration, votes: ReadonlySet<PeerId>): boolean =>

@@ -6,7 +6,7 @@ import type { Raft } from '../schemas.ts'
 import { updateDurableState } from './durable-state.ts'
 import { appendEntry, newProgress } from './leader-replication.ts'
 import { type LogPosition, lastIndex, lastTerm } from './log.ts'
-import { isVoter, membersOf, votersOf } from './membership-configuration.ts'
+import { configurationAt, isVoter, membersOf, votersOf } from './membership-configuration.ts'
 import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
 import {
   adoptHigherTerm,
@@ -173,8 +173,11 @@ function becomeLeader(node: RaftNode, setup: RaftSetup, ctx: Context<Raft>): voi
   appendEntry(node, role, { type: 'noOp' }, setup, ctx)
 }
 
-export const mayCampaign = (node: RaftNode, { decisions }: RaftSetup, { self }: Context<Raft>): boolean =>
-  decisions.mayCampaign(isVoter(node.configuration, self), node.configurationIndex <= node.commitIndex)
+export function mayCampaign(node: RaftNode, { decisions }: RaftSetup, { self }: Context<Raft>): boolean {
+  const { configuration, configurationIndex, commitIndex, log, snapshot } = node
+  const wasVoter = () => isVoter(configurationAt(log, snapshot, configurationIndex - 1).configuration, self)
+  return decisions.mayCampaign(isVoter(configuration, self), configurationIndex > commitIndex && wasVoter())
+}
 
 function completeTransfer(role: Leader, ctx: Context<Raft>): void {
   ctx.answer(role.leadershipTransfer!.ticket, undefined)

@@ -141,6 +141,11 @@ describe('§6 joint consensus', () => {
     expect(server.effects).toEqual([])
   })
 
+  it('a learner starts no election after a restart, although it does not know that its configuration is committed', () => {
+    const log = [withConfiguration(1, { ...settled(n1, n2, n3), learners: [n4] })]
+    expect(new RaftServerHarness(n4, { log }, plainly).fire('minElectionTimeout').isSet('electionTimeout')).toBe(false)
+  })
+
   it('[R21] a server outside its latest configuration starts elections until that is committed (thesis §4.2.2)', () => {
     const log = [withConfiguration(1, settled(n2, n3))]
     const server = new RaftServerHarness(n1, { log }, plainly).fire('electionTimeout')
