@@ -7,22 +7,21 @@ import { findSession } from '../server/client-sessions.ts'
 import { entryAt, lastIndex } from '../server/log.ts'
 import { isSingleVoter } from '../server/membership-configuration.ts'
 import type { RaftNode } from '../server/node-state.ts'
-import { options } from '../server/options.ts'
+import type { RaftOptions } from '../server/options.ts'
 import { always, alwaysAfterStep, sometimesAfterStep } from './constructors.ts'
 
-const { defaultOptions: defaults } = options
-
-/** The limits with the default options, which are also the maximum values that the lab accepts. */
-const sizeLimits = {
+const sizeLimitsOf = (options: RaftOptions) => ({
   // The log may be twice as long while a snapshot is being sent, plus the uncommitted entries and two appends.
-  entries: 2 * defaults.snapshotThreshold + defaults.entriesUncommittedMax + 2 * defaults.entriesPerAppendMax,
-  'committed entries': 2 * defaults.snapshotThreshold,
-  sessions: defaults.sessionsMax,
-  'cached answers': defaults.answersPerSessionMax,
-  'pending proposals': defaults.entriesUncommittedMax,
-  'pending reads': defaults.pendingReadsMax,
-  'entries in flight': defaults.entriesInFlightMax + defaults.entriesPerAppendMax,
-} as const
+  entries: 2 * options.snapshotThreshold + options.entriesUncommittedMax + 2 * options.entriesPerAppendMax,
+  'committed entries': 2 * options.snapshotThreshold,
+  sessions: options.sessionsMax,
+  'cached answers': options.answersPerSessionMax,
+  'pending proposals': options.entriesUncommittedMax,
+  'pending reads': options.pendingReadsMax,
+  'entries in flight': options.entriesInFlightMax + options.entriesPerAppendMax,
+})
+
+type LimitedSize = keyof ReturnType<typeof sizeLimitsOf>
 
 export const clientGuaranteeRules = [
   always({
@@ -119,7 +118,8 @@ export const clientGuaranteeRules = [
   alwaysAfterStep({
     id: 'R20',
     says: 'No log and no queue grows without limit.',
-    check(_memory, { peer, node }) {
+    memory: sizeLimitsOf,
+    check(sizeLimits, { peer, node }) {
       const passed = sizesOf(node).find(([name, count]) => count > sizeLimits[name])
       return passed === undefined || `${peer} has ${passed[1]} ${passed[0]}, and the limit is ${sizeLimits[passed[0]]}`
     },
@@ -151,8 +151,8 @@ function sizesOf({
   role,
   commitIndex,
   snapshot,
-}: RaftNode): readonly (readonly [keyof typeof sizeLimits, number])[] {
-  const measures: [keyof typeof sizeLimits, number][] = [
+}: RaftNode): readonly (readonly [LimitedSize, number])[] {
+  const measures: [LimitedSize, number][] = [
     ['entries', lastIndex(log) - log.compactedIndex],
     ['sessions', sessions.length],
   ]
