@@ -1,4 +1,5 @@
-// Liveness for clients: once all members run and reach each other, every request gets an outcome.
+// Liveness for clients: once all members run and reach each other, every request gets an outcome. For protocols
+// that must go on serving while some nodes are down, and within a time, see client-requests.ts.
 
 import { assert } from '../../core/assert.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
