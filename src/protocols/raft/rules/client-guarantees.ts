@@ -7,12 +7,14 @@ import { findSession } from '../server/client-sessions.ts'
 import { entryAt, lastIndex } from '../server/log.ts'
 import { isSingleVoter } from '../server/membership-configuration.ts'
 import type { RaftNode } from '../server/node-state.ts'
-import type { RaftOptions } from '../server/options.ts'
+import { type RaftOptions, options as raftOptions } from '../server/options.ts'
 import { always, alwaysAfterStep, sometimesAfterStep } from './constructors.ts'
 
 const sizeLimitsOf = (options: RaftOptions) => ({
   // The log may be twice as long while a snapshot is being sent, plus the uncommitted entries and two appends.
-  entries: 2 * options.snapshotThreshold + options.entriesUncommittedMax + 2 * options.entriesPerAppendMax,
+  // Each new leader adds an uncommitted entry beyond a lower limit, and a scenario can begin with more.
+  entries:
+    2 * options.snapshotThreshold + raftOptions.defaultOptions.entriesUncommittedMax + 2 * options.entriesPerAppendMax,
   'committed entries': 2 * options.snapshotThreshold,
   sessions: options.sessionsMax,
   'cached answers': options.answersPerSessionMax,
