@@ -81,7 +81,7 @@ test.each([
   ['explore ping --depth deep', "--depth: expected a whole number from 1 to 1000, got 'deep'"],
   ['explore ping --mutant x', '--mutant: expected takesOldAnswers or '],
   ['explore ping --drops -1', '--drops: expected a whole number from 0 to 100'],
-  ['explore ping --states none', '--states: expected a whole number from 1 to 100000000'],
+  ['explore ping --states none', '--states: expected a whole number from 1 to 16000000'],
   ['explore ping --time-limit 1', '--time-limit: expected a time'],
   ['mutants', 'PROTOCOL: expected one, got nothing'],
   ['mutants ping --all', 'PROTOCOL: expected none with --all'],

@@ -15,7 +15,8 @@ import { parseSetOptions } from '../set-option.ts'
 /** Larger searches would not end in useful time. */
 const nodesMax = 16
 const depthMax = 1_000
-const statesMax = 100_000_000
+/** A `Set` holds little more. */
+const statesMax = 16_000_000
 const messagesMax = 1_000_000
 /** Per run; each fault multiplies the number of states. */
 const faultsMax = 100

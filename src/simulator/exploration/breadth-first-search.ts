@@ -20,7 +20,6 @@ import { checkRules, checkTerminalRules, type ExplorationRule, type RuleViolatio
 import { StepError } from './step-error.ts'
 import { NodeSymmetry } from './symmetry.ts'
 import { type Transition, TransitionGenerator } from './transitions.ts'
-import { VisitedStates } from './visited-states.ts'
 
 export type ExplorationVerdict =
   | {
@@ -79,7 +78,7 @@ class Explorer<V extends Vocabulary, Node> {
   readonly #initialTransitions: readonly Transition<V, Node>[]
   readonly #view: ClusterStateView<V, Node>
   readonly #symmetry: NodeSymmetry | null
-  readonly #visited = new VisitedStates()
+  readonly #visited = new Set<bigint>()
   /** For each state its predecessor, and which transition led here: enough to compute its trace. */
   readonly #parents: number[] = []
   readonly #transitionIndexes: number[] = []
@@ -160,13 +159,20 @@ class Explorer<V extends Vocabulary, Node> {
       const checked = checkRules(this.#options.rules, from.state, transition, this.#view)
       if ('rule' in checked)
         return { type: 'broken', ...checked, trace: [...this.#traceTo(from.index), ...transition.events] }
-      if (this.#visited.add(this.#fingerprintOf(checked)) && this.#satisfiesConstraint(checked))
+      if (this.#visit(checked) && this.#satisfiesConstraint(checked))
         next.push(this.#addToFrontier(checked, from.index, transitionIndex))
       transitionIndex++
       isTerminal &&= isCrash(from.state, transition)
     }
     const broken = isTerminal ? this.#checkTerminalState(from.state) : null
     return broken === null ? null : { type: 'broken', ...broken, trace: this.#traceTo(from.index) }
+  }
+
+  /** False if it was visited before. */
+  #visit(state: ClusterState<V, Node>): boolean {
+    const { high, low } = this.#fingerprintOf(state)
+    const sizeBefore = this.#visited.size
+    return this.#visited.add((BigInt(high) << 32n) + BigInt(low)).size > sizeBefore
   }
 
   #satisfiesConstraint({ hosts }: ClusterState<V, Node>): boolean {
