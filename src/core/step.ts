@@ -49,7 +49,7 @@ export class StepContext<V extends Vocabulary> implements Context<V> {
 
   setTimer(timer: Timer<V>, delayMs: Milliseconds): void {
     assert(delayMs >= 0, 'a timer must have a delay of zero or more') // or a simulated clock would go back
-    this.effects.push({ type: 'set', timer, delayMs })
+    this.effects.push({ type: 'set', timer, delayMs: Math.ceil(delayMs) }) // clocks and traces have whole milliseconds
   }
 
   cancelTimer(timer: Timer<V>): void {

@@ -125,7 +125,7 @@ function checkEffect<V extends Vocabulary>(
       break
     case 'set':
       schemas.timer.check(effect.timer, `${name}.timer`)
-      assert(Number.isSafeInteger(effect.delayMs), `${name}: ${effect.timer.type} must wait whole milliseconds`)
+      assert(Number.isSafeInteger(effect.delayMs), `${name}: ${effect.timer.type} must have a finite delay`)
       break
     case 'cancel':
       schemas.timer.check(effect.timer, `${name}.timer`)

@@ -243,9 +243,9 @@ describe('a strict step notices', () => {
     ['saved state of another shape', ctx => ctx.save({ sum: 1 }), 'counting.durable.sum: no such field'],
     ['a timer nobody declared', ctx => ctx.setTimer({ type: 'tock' }, 1), 'counting.timer.type: expected tick'],
     [
-      'a timer of half a millisecond',
-      ctx => ctx.setTimer({ type: 'tick', round: 1 }, 0.5),
-      'tick must wait whole milliseconds',
+      'a timer that never fires',
+      ctx => ctx.setTimer({ type: 'tick', round: 1 }, Infinity),
+      'tick must have a finite delay',
     ],
     [
       'a cancelled timer nobody declared',
@@ -335,4 +335,11 @@ const anything = { ...countingProtocol.vocabulary.durable, check: (value: unknow
 test.each([-1, Number.NaN, undefined])('a timer with the delay %s is refused, also without strictness', delayMs => {
   const context = new StepContext<CountingVocabulary>(n1, new MemberList([n1]))
   expect(() => context.setTimer({ type: 'tick', round: 1 }, delayMs!)).toThrow('a delay of zero or more')
+})
+
+test('the delay of a timer is rounded up to whole milliseconds', () => {
+  const context = new StepContext<CountingVocabulary>(n1, new MemberList([n1]))
+  context.effects = []
+  context.setTimer({ type: 'tick', round: 1 }, 100 / 3)
+  expect(context.effects).toMatchObject([{ delayMs: 34 }])
 })
