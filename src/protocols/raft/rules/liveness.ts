@@ -4,6 +4,7 @@ import { jointQuorumValue, majority } from '../../../algorithms/quorum.ts'
 import { completedStep, emitted } from '../../../checkers/rules/completed-step.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { ClusterView } from '../../../trace/cluster-interface.ts'
+import { lastIndex } from '../server/log.ts'
 import { membersOf } from '../server/membership-configuration.ts'
 import type { RaftNode } from '../server/node-state.ts'
 import { eventually } from './constructors.ts'
@@ -36,6 +37,8 @@ export const livenessRules = [
       commitBefore: 0,
       committed: 0,
       target: null as number | null,
+      /** When an entry was last committed, or a leader had none to commit. */
+      progressMs: 0,
     }),
     observe(memory, event, cluster) {
       if (event.type === 'fault') {
@@ -47,17 +50,20 @@ export const livenessRules = [
       const step = completedStep(event, cluster)
       if (step === null) return
       const { node, peer } = step
+      const isIdle = node.role.type === 'leader' && node.commitIndex === lastIndex(node.log)
+      if (isIdle || node.commitIndex > memory.committed) memory.progressMs = event.atMs
       memory.committed = Math.max(memory.committed, node.commitIndex)
       if (memory.target !== null || node.role.type !== 'leader' || !cluster.livenessCore.includes(peer)) return
       if (node.commitIndex > memory.commitBefore) memory.target = node.commitIndex
     },
-    check({ lastFaultMs, recoveryMs, target }, cluster) {
+    check({ lastFaultMs, recoveryMs, target, progressMs }, cluster) {
       if (cluster.nowMs - lastFaultMs < recoveryMs || !hasCoreQuorum(cluster)) return true
       const leader = latestLeader(cluster)
       if (leader === null) return `there is no leader among ${cluster.livenessCore.join(' ')}`
       const { configuration, commitIndex, term, role } = leader.node
       const isAtWork = role.type === 'leader' && commitIndex >= role.noOpIndex
       if (!isAtWork) return `${leader.peer}, leader of term ${term}, has committed no entry of that term`
+      if (cluster.nowMs - progressMs > recoveryMs) return `${leader.peer} commits nothing after entry ${commitIndex}`
       for (const peer of cluster.livenessCore) {
         const node = cluster.node(peer)!
         if (!membersOf(configuration).has(peer) || node.commitIndex >= (target ?? role.noOpIndex)) continue

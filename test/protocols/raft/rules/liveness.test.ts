@@ -6,6 +6,7 @@ import { defaultFaultSchedule } from '../../../../src/faults/fault-schedule.ts'
 import { type Experiment, prepareExperiment, runExperiment } from '../../../../src/lab/experiment.ts'
 import { withFaultSchedule } from '../../../../src/lab/find-counterexample.ts'
 import lab from '../../../../src/protocols/raft/lab.ts'
+import { type RaftDecisions, raftDecisions } from '../../../../src/protocols/raft/server/decision-functions.ts'
 
 describe('[R22] a leader without replies from a quorum', () => {
   /** The verdict ten seconds after all servers, or all but the leader, were paused. */
@@ -51,4 +52,14 @@ test('[R21] the time to recover grows with the election timeout', () => {
     })
     expect(rules.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
   }
+})
+
+test('[R21] is broken by a leader that stops committing after its first entries', () => {
+  const quorumMatchIndex: RaftDecisions['quorumMatchIndex'] = (...acknowledged) =>
+    Math.min(20, raftDecisions.quorumMatchIndex(...acknowledged))
+  const mutants = [{ name: 'stalls', description: '', breaks: 'R21', decisions: { quorumMatchIndex } }]
+  const { rules } = runExperiment({ lab: { ...lab, mutants }, seed: 1, scenario: 'busy', mutant: 'stalls' })
+  expect(rules.find(({ id }) => id === 'R21')!.verdict).toMatchObject({
+    explanation: expect.stringContaining('commits nothing after entry 20'),
+  })
 })
