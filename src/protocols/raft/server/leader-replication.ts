@@ -127,11 +127,11 @@ function advanceCommitIndex(node: RaftNode, role: Leader, setup: RaftSetup, ctx:
   if (index <= node.commitIndex || !setup.decisions.canCommitByCounting(termAt(node.log, index), node.term)) return
   commitTo(node, index, setup, ctx)
   answerLeaderReads(node, role, setup, ctx)
-  if (node.configurationIndex <= index) finishConfigurationChange(node, role, setup, ctx)
+  if (node.configurationIndex <= index) maybeFinishConfigurationChange(node, role, setup, ctx)
 }
 
 /** After C_old,new is committed, appends C_new. After C_new is committed, completes the change (§6). */
-function finishConfigurationChange(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
+function maybeFinishConfigurationChange(node: RaftNode, role: Leader, setup: RaftSetup, ctx: Context<Raft>): void {
   const { configuration } = node
   if (isJoint(configuration)) {
     const next = simpleConfiguration(configuration.incoming, configuration.learners)
