@@ -21,6 +21,12 @@ export function initialBlockchain(parameters: ConsensusParameters): Blockchain {
   return { blocks: new Map([[tip, { block, height, chainWork, spent: [] }]]), tip, unspent: new Map() }
 }
 
+/** For a restart: payments spend the first outputs, and a disk does not keep the order of a map. */
+export const withSortedOutputs = (chain: Blockchain): Blockchain => ({
+  ...chain,
+  unspent: new Map([...chain.unspent].sort(([left], [right]) => (left < right ? -1 : 1))),
+})
+
 /** The chain with a block whose parent it has, or the reason why it is invalid. */
 export function addBlock(
   chain: Blockchain,

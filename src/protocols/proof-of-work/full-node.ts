@@ -17,6 +17,7 @@ import {
   initialBlockchain,
   nextHeaders,
   paymentsOf,
+  withSortedOutputs,
 } from './blockchain.ts'
 import { compactBlock, completeBlocks } from './compact-block.ts'
 import { askForBlocks, askForHeaders, type Downloads, type NodeContext } from './downloads.ts'
@@ -61,12 +62,8 @@ export function fullNodeHandlers(
 
   return {
     start(ctx, durable = { type: 'fullNode', blockchain: initialBlockchain(parameters), mempool: [] }) {
-      const { mempool } = durable
-      // Sorted: payments spend the first outputs, and a disk does not keep the order of a map.
-      const unspent = new Map([...durable.blockchain.unspent].sort(([left], [right]) => (left < right ? -1 : 1)))
-      const blockchain = { ...durable.blockchain, unspent }
       const node: FullNode = {
-        ...{ role: 'fullNode', blockchain, mempool },
+        ...{ role: 'fullNode', blockchain: withSortedOutputs(durable.blockchain), mempool: durable.mempool },
         ...{ searchedBlock: null, orphans: new Map(), secretBranch: null, payees: [] },
       }
       startMining(node, ctx)
