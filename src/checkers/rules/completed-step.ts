@@ -26,7 +26,7 @@ export function completedStep<V extends Vocabulary, Node>(
 ): CompletedStep<V, Node> | null {
   const step = event.type === 'synced' ? event.step : event
   if (step.type !== 'step' || (step === event && step.isSaving) || !cluster.isHonest(step.node)) return null
-  const { node: peer, input, effects, clockMs = step.atMs } = step
+  const { node: peer, input, effects, clockMs = Math.floor(step.atMs) } = step
   return { peer, node: cluster.node(peer)!, input, effects, clockMs }
 }
 

@@ -176,8 +176,7 @@ export const rules = [
         sentTo.delete(id)
         if (guest === undefined || node.silent.has(server) || input.type === 'peers') continue
         const isUnknown = answer?.from === server && !answer.message.ids.includes(id)
-        if (!isUnknown || Math.ceil(clockMs - atMs) < checkMs)
-          return `guest ${guest.guest} leaves ${server} without need`
+        if (!isUnknown || clockMs - atMs < checkMs) return `guest ${guest.guest} leaves ${server} without need`
       }
       for (const { to, message } of sentNow) sentTo.set(message.id, { server: to, atMs: clockMs })
       return true

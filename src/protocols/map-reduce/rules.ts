@@ -78,7 +78,7 @@ export const rules = [
       if (poll !== undefined) polls.set(poll.from, { life: poll.message.life, atMs: clockMs })
       for (const [worker, { atMs }] of polls) {
         if (node.workers.has(worker)) continue
-        if (Math.ceil(clockMs - atMs) < silentMs) return `${worker} is given up too early`
+        if (clockMs - atMs < silentMs) return `${worker} is given up too early`
         polls.delete(worker)
       }
       const lost = emitted(effects, 'lost').find(({ worker }) => polls.has(worker) && !hasRestarted)
@@ -100,14 +100,14 @@ export const rules = [
         const { assignment } = message.answer
         if (assignment === null) continue
         const { doneBy, workers, startedMs } = tasks[assignment.index] ?? waitingTask
-        const isSlow = hasBackupTasks && Math.ceil(clockMs - startedMs) >= longestMsOf(tasks)
+        const isSlow = hasBackupTasks && clockMs - startedMs >= longestMsOf(tasks)
         if (doneBy !== null || !workers.includes(to) || workers.length > (isSlow ? 2 : 1))
           return `${to} gets a task that needs no other laptop`
       }
       const [idle] = node.waiting.keys()
       if (idle === undefined || expiredTimer(input, 'checkWorkers') === undefined) return true
       const needsWorker = ({ doneBy, workers, startedMs }: Task) => {
-        const isVerySlow = hasBackupTasks && Math.floor(clockMs - startedMs) > 2 * longestMsOf(tasks)
+        const isVerySlow = hasBackupTasks && clockMs - startedMs > 2 * longestMsOf(tasks)
         return doneBy === null && workers.length < (isVerySlow ? 2 : 1)
       }
       return !tasks.some(needsWorker) || `${idle} waits, and there is a task for it`

@@ -96,7 +96,7 @@ export const rules = [
       const withdrawn = emitted(effects, 'givenToAnother').map(({ tile }) => ({ to: null, tile: tile - 1 }))
       for (const { to, tile } of [...withdrawn, ...tasks]) {
         const { worker = to, atMs = -Infinity } = given.get(tile) ?? {}
-        if (worker !== null && worker !== to && members.includes(worker) && Math.ceil(clockMs - atMs) < patienceMs)
+        if (worker !== null && worker !== to && members.includes(worker) && clockMs - atMs < patienceMs)
           return `${worker} has had too little time for tile ${tile + 1}`
         if (to === null) given.delete(tile)
         else given.set(tile, { worker: to, atMs: clockMs })

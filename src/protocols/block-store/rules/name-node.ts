@@ -49,7 +49,7 @@ export const safeModeRule = alwaysAfterStep({
     if (input.type === 'start') memory.startedMs = clockMs
     const report = received(input, 'report')
     if (report !== undefined) heardMs.set(report.from, clockMs)
-    const isRecent = (atMs = -Infinity) => Math.ceil(clockMs - atMs) < options.silenceMs
+    const isRecent = (atMs = -Infinity) => clockMs - atMs < options.silenceMs
     const missed = emitted(effects, 'missed').find(({ peer }) => isRecent(heardMs.get(peer)))?.peer
     if (missed !== undefined) return `${missed} is missed too early`
     if (report !== undefined && node.missed.has(report.from)) return `${report.from} reports, and is still missed`
