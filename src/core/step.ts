@@ -48,8 +48,7 @@ export class StepContext<V extends Vocabulary> implements Context<V> {
   }
 
   setTimer(timer: Timer<V>, delayMs: Milliseconds): void {
-    assert(delayMs >= 0, 'a timer must have a delay of zero or more') // or a simulated clock would go back
-    this.effects.push({ type: 'set', timer, delayMs: Math.ceil(delayMs) }) // clocks and traces have whole milliseconds
+    this.effects.push({ type: 'set', timer, delayMs: wholeDelayMs(delayMs) })
   }
 
   cancelTimer(timer: Timer<V>): void {
@@ -121,4 +120,10 @@ export const step: StepFunction = (protocol, node, input, context) => {
       return unreachable(input)
   }
   return node
+}
+
+/** Of a timer or a job. Clocks and traces have whole milliseconds, and a simulated clock must not go back. */
+export function wholeDelayMs(delayMs: Milliseconds): Milliseconds {
+  assert(delayMs >= 0, 'a timer or job must have a delay of zero or more')
+  return Math.ceil(delayMs)
 }

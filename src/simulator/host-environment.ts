@@ -5,7 +5,7 @@ import { memberIds, type PeerId, type Ticket } from '../core/ids.ts'
 import type { Input, Job, JobDefinition, Message, Protocol, Request, Vocabulary } from '../core/protocol.ts'
 import type { Outcome } from '../core/request-outcome.ts'
 import { deriveSeed, SeededRandom } from '../core/seeded-random.ts'
-import { type StepFunction, step } from '../core/step.ts'
+import { type StepFunction, step, wholeDelayMs } from '../core/step.ts'
 import { FaultyNetwork } from '../faults/faulty-network.ts'
 import type { HostEnvironment } from '../host/environment.ts'
 import { FaultInjector } from '../host/fault-injector.ts'
@@ -124,7 +124,7 @@ export class SimulatedEnvironment<V extends Vocabulary, Node> implements HostEnv
   startJob(host: SimulatedHost<V, Node>, job: Job<V>, cause: number): ScheduledEvent<V> {
     const { durationMs } = this.#definitionOf(job)
     const random = new SeededRandom(deriveSeed(this.seed, 'job', host.peer, this.nowUs))
-    const atUs = this.nowUs + 1000 * durationMs(job, random)
+    const atUs = this.nowUs + 1000 * wholeDelayMs(durationMs(job, random))
     const input = { type: 'done', job, result: undefined } as const
     return this.schedule(new ScheduledEvent<V>({ type: 'done', atUs, host, input, cause }))
   }

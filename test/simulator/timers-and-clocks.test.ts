@@ -191,3 +191,14 @@ function alarms(orders: readonly Order[], first: (simulator: AlarmCluster) => vo
   simulator.runTo(1_000)
   return rung
 }
+
+test('the duration of a job is rounded up to whole milliseconds', () => {
+  const jobs = { prove: { run: () => true, durationMs: () => 1.2345 } }
+  const simulator = new Simulator({ protocol: { ...quietCountingProtocol, jobs }, members: 1, seed: 1 })
+  const doneMs: number[] = []
+  simulator.watch(event => void (event.type === 'step' && event.input.type === 'done' && doneMs.push(event.atMs)))
+  simulator.runTo(5)
+  simulator.ask(simulator.members[0]!, { type: 'prove', text: '' })
+  simulator.runTo(9)
+  expect(doneMs).toEqual([7])
+})
