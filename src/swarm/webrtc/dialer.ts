@@ -83,7 +83,8 @@ type DialSession =
 export class Dialer {
   readonly #options: DialerOptions
   readonly #sessions = new Map<string, DialSession>()
-  readonly #sessionRate = new RateLimiter<PeerId>(sessionRate)
+  /** By route and peer: a member that forwards messages can send them in the name of others. */
+  readonly #sessionRate = new RateLimiter<string>(sessionRate)
   readonly #offerRate = new TokenBucket({ ...offerRate, nowMs: performance.now() })
   readonly #refusalRate = new TokenBucket({ ...refusalRate, nowMs: performance.now() })
   #listener: DialerListener | null = null
@@ -173,7 +174,7 @@ export class Dialer {
     if (message.type === 'end' || message.type === 'candidate') return // the session has ended here
     const sessionCount = [...this.#sessions.values()].filter(({ peer }) => peer === from).length
     const nowMs = performance.now()
-    const isAllowed = sessionCount < sessionsPerPeerMax && this.#sessionRate.take(from, 1, nowMs)
+    const isAllowed = sessionCount < sessionsPerPeerMax && this.#sessionRate.take(`${route} ${from}`, 1, nowMs)
     const isDirect = isAllowed && message.type === 'offer' && isWebRtcAvailable() && this.#offerRate.take(1, nowMs)
     const isTunnel = isAllowed && message.type === 'openTunnel' && carriesTunnels(signaling)
     const negotiation = isDirect

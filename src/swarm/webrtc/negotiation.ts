@@ -60,6 +60,7 @@ export class Negotiation {
   #resolve!: (port: Port) => void
   #reject!: (error: Error) => void
   #isSettled = false
+  #hasRemoteDescription = false
 
   constructor(options: NegotiationOptions) {
     this.#options = options
@@ -87,6 +88,8 @@ export class Negotiation {
     if (message.type === 'end') return this.#handleEnd()
     if (message.type === 'candidate') return this.#handleRemoteCandidate(message.candidate)
     if (message.type !== 'offer' && message.type !== 'answer') return // not part of a negotiation
+    if (this.#hasRemoteDescription) return // each further offer would be answered, without a limit
+    this.#hasRemoteDescription = true
     const { description, signature } = message
     const { self, peer, session } = this.#options
     const isValid = isValidSessionDescription(description)

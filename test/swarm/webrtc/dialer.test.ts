@@ -16,7 +16,7 @@ import {
   sessionsPerPeerMax,
 } from '../../../src/swarm/webrtc/dialer.ts'
 import { preparePeerConnection } from '../../../src/swarm/webrtc/prepared-peer-connection.ts'
-import { signalingMessage } from '../../../src/swarm/webrtc/signaling-messages.ts'
+import { type SignalingMessage, signalingMessage } from '../../../src/swarm/webrtc/signaling-messages.ts'
 import { eventually } from '../eventually.ts'
 
 afterEach(() => {
@@ -126,6 +126,26 @@ describe('the dialer', () => {
     const stray = encodeWithSchema(signalingMessage, { type: 'tunnelData', session: 1, bytes: new Uint8Array(0) })
     for (let count = 0; count < 1000; count++) stranger.send(ann, stray)
     await eventually(() => [target.made.droppedMessageCount, refusalCount]).toEqual([1000, refusalRate.capacity])
+  })
+  it('accepts a peer over one adapter, although its rate was used up in its name over another', async () => {
+    const [forged, honest] = [new InMemoryNetwork(), new InMemoryNetwork()]
+    const signalingAdapters = [
+      { name: 'invitation', adapter: forged.adapter(ann) },
+      { name: 'relay', adapter: honest.adapter(ann) },
+    ]
+    const target = new Dialer({ self: ann, signalingAdapters, ice: { iceServers: [] }, sign: bytes => key.sign(bytes) })
+    const accepted = vi.fn()
+    target.open({ peersChanged() {}, dialRequested() {}, notReached() {}, accepted })
+    vi.useFakeTimers({ toFake: ['performance'] })
+    const send = (network: InMemoryNetwork, messages: readonly SignalingMessage[]) => {
+      const adapter = network.adapter(bob)
+      adapter.open({ receive: () => {}, peersChanged: () => {} })
+      for (const message of messages) adapter.send(ann, encodeWithSchema(signalingMessage, message))
+    }
+    send(forged, Array(100).fill({ type: 'tunnelData', session: 1, bytes: new Uint8Array(0) }))
+    await eventually(() => target.droppedMessageCount).toBe(100)
+    send(honest, [{ type: 'openTunnel', session: 2 }])
+    await eventually(() => accepted.mock.calls.length).toBe(1)
   })
   it('limits how fast a peer begins sessions, each of which may need a peer connection of the browser', async () => {
     const network = new InMemoryNetwork()

@@ -1,0 +1,30 @@
+// A negotiation with a peer connection that only counts what it is given.
+
+import { expect, it, vi } from 'vitest'
+import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
+import { encodeSignedStatement } from '../../../src/swarm/webrtc/description-signature.ts'
+import { Negotiation } from '../../../src/swarm/webrtc/negotiation.ts'
+
+it('takes one description, however often it is sent', async () => {
+  const key = await generateKeyPair()
+  const [self, peer] = [peerIdOfKey(await generateKeyPair()), peerIdOfKey(key)]
+  const fingerprint = new Uint8Array(32)
+  const description = { usernameFragment: 'user', icePassword: 'password', fingerprint, setup: 'active' } as const
+  const signature = await key.sign(
+    encodeSignedStatement({ role: 'answer', from: peer, to: self, session: 1, description }),
+  )
+  const connection = { setRemoteDescription: vi.fn(), addEventListener() {} }
+  const preparedConnection = { connection, channel: { addEventListener() {} } } as never
+  const { signal } = new AbortController()
+  const negotiation = new Negotiation({
+    self,
+    peer,
+    session: 1,
+    preparedConnection,
+    signal,
+    sign: () => signature,
+    send() {},
+  })
+  await Promise.all([1, 2, 3].map(() => negotiation.receive({ type: 'answer', session: 1, description, signature })))
+  expect(connection.setRemoteDescription).toHaveBeenCalledOnce()
+})
