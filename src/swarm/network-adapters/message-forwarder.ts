@@ -18,6 +18,8 @@ type ForwardedMessage = Extract<Infer<typeof forwardingMessage>, { type: 'messag
 export const answerTimeoutMs = 8000
 /** A neighbour announces each change of its own neighbours. For each, this peer compares all that it knows. */
 export const announcementRate = { perSecond: 10, capacity: 2 * adapterPeersMax } as const
+/** Of the peers that one neighbour adds to its announcements. Each can cost a key exchange, and ids cost nothing. */
+export const announcedPeerRate = { perSecond: 10, capacity: 2 * adapterPeersMax } as const
 
 interface Route {
   readonly neighbour: PeerId
@@ -38,6 +40,7 @@ export class MessageForwarder {
   /** What each neighbour announced, which can arrive before this side knows that it is a neighbour. */
   readonly #announced = new Map<PeerId, readonly PeerId[]>()
   readonly #announcementRate = new RateLimiter<PeerId>(announcementRate)
+  readonly #announcedPeerRate = new RateLimiter<PeerId>(announcedPeerRate)
   readonly #routes = new Map<PeerId, Route>()
   #peers: PeerId[] = []
 
@@ -71,10 +74,16 @@ export class MessageForwarder {
     const message = decodeOrNull(forwardingMessage, bytes, 'forwarding')
     if (message?.type === 'message') this.#forwardOrReceive(id, message)
     else if (message?.type === 'neighbours' && this.#announcementRate.take(id, 1, performance.now())) {
-      if (this.#announced.size < adapterPeersMax || this.#announced.has(id)) this.#announced.set(id, message.peers)
+      if (this.#announced.size < adapterPeersMax || this.#announced.has(id)) this.#setAnnounced(id, message.peers)
       this.#peersChanged()
     }
     return message !== null
+  }
+
+  #setAnnounced(id: PeerId, peers: readonly PeerId[]): void {
+    const known = new Set(this.#announced.get(id))
+    const isAccepted = (peer: PeerId) => known.has(peer) || this.#announcedPeerRate.take(id, 1, performance.now())
+    this.#announced.set(id, peers.filter(isAccepted))
   }
 
   /** A neighbour may forward nothing to a peer that it announced: without an answer, the next one is tried. */

@@ -3,6 +3,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import {
+  announcedPeerRate,
   announcementRate,
   answerTimeoutMs,
   MessageForwarder,
@@ -71,4 +72,18 @@ it('compares its peers a limited number of times for a neighbour that announces 
   for (let count = 0; count < 5000; count++) forwarder.receive(eve, announcement)
   expect(forwarder.peers()).toEqual([eve, bob])
   expect(changes).toBeLessThan(2 * announcementRate.capacity)
+})
+
+it('takes a limited number of new peers from a neighbour that announces and withdraws them', () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  let addedCount = 0
+  const peersChanged = (peers: readonly PeerId[]) => void (addedCount += Number(peers.includes(invented[0]!)))
+  const forwarder = new MessageForwarder(ann, { receive: () => {}, peersChanged })
+  const announcements: Uint8Array[] = []
+  const liar = new MessageForwarder(eve, { receive: () => {}, peersChanged: () => {} })
+  liar.addNeighbour(ann, { send: bytes => void announcements.push(bytes.slice()), forward: () => {} })
+  for (const peer of invented.slice(0, 100)) liar.addNeighbour(peer, { send: () => undefined, forward: () => {} })
+  forwarder.addNeighbour(eve, { send: () => undefined, forward: () => {} })
+  for (let round = 0; round < 50; round++) for (const at of [0, -1]) forwarder.receive(eve, announcements.at(at)!)
+  expect(addedCount).toBe(Math.ceil(announcedPeerRate.capacity / 100))
 })
