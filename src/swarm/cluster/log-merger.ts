@@ -16,8 +16,8 @@ export const restartTimeoutMs = 30_000
 const unmergedEntriesMax = 20_000
 /** Characters of all entries that wait: twice what a merged log holds. Above it, the writer with the most is rejected. */
 export const unmergedLengthMax = 4 * logEntryBytesMax
-/** The record of an entry counts, too: the shortest text has only 23 characters. */
-const lengthOf = ({ text }: UnmergedEntry): number => text.length + 128
+/** The record of an entry counts, too: the shortest text has only 23 characters. The merged log limits own entries. */
+const lengthOf = ({ text, own }: UnmergedEntry): number => (own === null ? text.length + 128 : 0)
 
 /** In a large cluster, most participants only watch: those are not waited for until they write their first entry. */
 export const sendsWatermarks = (entryCount: number, otherParticipantCount: number): boolean =>
@@ -85,7 +85,7 @@ export class LogMerger {
   add(writer: string, index: number, text: string, own: TraceEvent<any> | null, skipsGap = false): void {
     const log = this.#logOf(writer, own !== null)
     if (log === null || log.isRejected || index < log.nextIndex || log.unmergedEntries.has(index)) return
-    if (index >= log.nextIndex + unmergedEntriesMax) return
+    if (own === null && index >= log.nextIndex + unmergedEntriesMax) return
     if (skipsGap) {
       this.#removeFrom(log, log.nextIndex)
       log.nextIndex = log.missingIndex = index
@@ -117,9 +117,9 @@ export class LogMerger {
   }
 
   #rejectLongest(): void {
-    const lengths = [...this.#logs.values()].map(({ writer, isOwn, unmergedEntries }) => ({
+    const lengths = [...this.#logs.values()].map(({ writer, unmergedEntries }) => ({
       writer,
-      length: isOwn ? 0 : [...unmergedEntries.values()].reduce((sum, unmerged) => sum + lengthOf(unmerged), 0),
+      length: [...unmergedEntries.values()].reduce((sum, unmerged) => sum + lengthOf(unmerged), 0),
     }))
     const { writer } = lengths.reduce((most, other) => (other.length > most.length ? other : most))
     this.rejectWriter(writer, `more than ${unmergedLengthMax} characters wait to be merged`)
@@ -209,14 +209,15 @@ export class LogMerger {
     }
   }
 
-  /** Further writers replace those that left first. Null when there are too many. */
+  /** A further writer replaces one that has left, with the fewest merged entries: they are merged again if it returns. Null when there are too many. */
   #logOf(writer: string, isOwn = false): WriterLog | null {
     const known = this.#logs.get(writer)
     if (known !== undefined) return known
     if (this.#logs.size >= writersMax) {
       const present = new Set(this.#options.otherWriters())
-      const left = [...this.#logs.values()].find(log => !log.isOwn && !present.has(log.writer))
-      if (left === undefined) return null
+      const absent = [...this.#logs.values()].filter(log => !log.isOwn && !present.has(log.writer))
+      if (absent.length === 0) return null
+      const left = absent.reduce((least, log) => (log.nextIndex < least.nextIndex ? log : least))
       this.#removeFrom(left, left.nextIndex)
       this.#logs.delete(left.writer)
     }

@@ -47,6 +47,8 @@ export class MergedLog<V extends Vocabulary, Node> {
   readonly #entries: MergedLogEntry[] = []
   #length = 0
   #skippedCount = 0
+  /** Own entries also count while they wait to be merged, which others can prolong. */
+  readonly #own = { count: 0, length: 0 }
   readonly #events: TraceEvent<V>[] = []
   /** By writer and index: the position in the merged log, or -1 for an entry that was skipped. */
   readonly #mergedIndexes = new Map<string, Map<number, number>>()
@@ -78,7 +80,8 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   get isFull(): boolean {
-    return this.#entries.length + this.#skippedCount >= mergedLogEntriesMax || this.#length >= mergedLogLengthMax
+    const count = Math.max(this.#entries.length + this.#skippedCount, this.#own.count)
+    return count >= mergedLogEntriesMax || Math.max(this.#length, this.#own.length) >= mergedLogLengthMax
   }
 
   hasPlaceFor(fault: Fault): boolean {
@@ -120,6 +123,8 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** Adds an event of this page. */
   appendOwn(writer: string, index: number, text: string, event: TraceEvent<V>): void {
     this.#add(writer, index, text, event)
+    this.#own.count++
+    this.#own.length += text.length
   }
 
   /** Copies the merged entries of another participant in their order. Entries that it skipped are skipped here, too. */

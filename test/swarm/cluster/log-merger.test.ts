@@ -4,6 +4,7 @@ import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { beforeEach, expect, it } from 'vitest'
 import { LogMerger } from '../../../src/swarm/cluster/log-merger.ts'
+import { writersMax } from '../../../src/swarm/cluster/messages.ts'
 
 let present: string[]
 let faults: unknown[]
@@ -53,4 +54,18 @@ it('reports a fault only when the entries before it are there, in their order', 
 it('reports a fault of a copied log, in which entries before it were skipped', () => {
   merger.add('ann', 2, entry({ type: 'fault', fault: 'copied' }), null, true)
   expect([faults, merger.nextIndexOf('ann')]).toEqual([['copied'], 3])
+})
+
+it('keeps all own entries, however many wait', () => {
+  const event = { type: 'fault' } as never
+  for (let index = 0; index < 21_000; index++) merger.add('own', index, entry(event), event)
+  expect(merger.nextIndexOf('own')).toBe(21_000)
+})
+
+it('remembers how far a writer was merged, although another takes all places while it is absent', () => {
+  merger.add('ann', 0, entry({}), null)
+  expect([...merger.takeReady(true)]).toHaveLength(1)
+  present = []
+  for (let number = 0; number < writersMax; number++) merger.advanceWatermark(`eve ${number}`, 0, 1)
+  expect(merger.nextIndexOf('ann')).toBe(1)
 })

@@ -7,7 +7,7 @@ import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { StepContext, step } from '../../../src/core/step.ts'
 import { encodeLogEntry } from '../../../src/swarm/cluster/log-entry.ts'
 import { mergeTimeoutMs, restartTimeoutMs } from '../../../src/swarm/cluster/log-merger.ts'
-import { MergedLog, mergedLogEntriesMax } from '../../../src/swarm/cluster/merged-log.ts'
+import { MergedLog, mergedLogEntriesMax, mergedLogLengthMax } from '../../../src/swarm/cluster/merged-log.ts'
 import type { ClusterLogCause } from '../../../src/swarm/cluster/messages.ts'
 import type { TraceEvent } from '../../../src/trace/event.ts'
 import { type EffectsVocabulary, effectsProtocol } from '../../host/effects-on-request-protocol.ts'
@@ -298,6 +298,11 @@ describe('entries that are not merged', () => {
       mergedLog.mergeReady(true)
     }
     expect([times().length, mergedLog.isFull]).toEqual([mergedLogEntriesMax, true])
+  })
+  it('own entries beyond the limit, also while the earlier ones wait', () => {
+    const text = JSON.stringify({ ...JSON.parse(skew(900)), padding: 'x'.repeat(mergedLogLengthMax / 4) })
+    for (let index = 0; index < 5; index++) mergedLog.appendOwn('own', index, text, {} as never)
+    expect([mergedLog.isFull, mergedLog.nextIndexOf('own'), times()]).toEqual([true, 4, []])
   })
   it('more entries than that without effect', () => {
     const lines = Array.from({ length: 10_000 }, () => '{"atMs":1,"cause":null,"type":"oversized"}')
