@@ -23,16 +23,20 @@ export const statesMax = 300
 export const fingerprintUnder = (renaming: Renaming, state: State): string =>
   JSON.stringify(clusterFingerprint(state, renaming))
 
-export function stateSpaceOf(lab: Lab, members: readonly PeerId[]) {
+/** A step that breaks a rule throws, unless it is skipped: not every lab tolerates these faults. */
+export function stateSpaceOf(lab: Lab, members: readonly PeerId[], { skipsViolations = false } = {}) {
   const bounds = { ...explorationBoundsOf(lab), crashes: 1, drops: 1, duplicates: 1, byzantineNodes: 0 }
   const generator = new TransitionGenerator(protocolOf(lab, lab.defaultOptions), members, bounds)
   const rules = lab.rules.flatMap(rule => explorationRulesOf(rule, lab.defaultOptions))
 
-  /** Without those that break a rule: not every lab tolerates these faults. */
   function successors(state: State): readonly State[] {
     const view = new ClusterStateView(members, state)
-    const checked = [...generator.from(state)].map(transition => checkRules(rules, state, transition, view))
-    return checked.filter((next): next is State => !('rule' in next))
+    return [...generator.from(state)].flatMap(transition => {
+      const checked = checkRules(rules, state, transition, view)
+      if (!('rule' in checked)) return [checked]
+      if (skipsViolations) return []
+      throw new Error(`${checked.rule}: ${checked.explanation}`)
+    })
   }
 
   const successorFingerprints = (state: State, renaming: Renaming): readonly string[] =>

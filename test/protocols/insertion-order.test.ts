@@ -12,7 +12,7 @@ const walkCount = 10
 const walkLengthMax = 30
 
 test.each(labFolders.filter(({ lab }) => lab.explorationBounds?.ignoresInsertionOrder))('$folder', ({ lab }) => {
-  const { startedState, successors, successorFingerprints } = stateSpaceOf(lab, memberIds(4))
+  const { startedState, successors, successorFingerprints } = stateSpaceOf(lab, memberIds(4), { skipsViolations: true })
   const random = new SeededRandom(1)
   let stateCount = 0
   for (let walk = 0; walk < walkCount; walk++) {
