@@ -30,7 +30,17 @@ const machine: readonly string[] = ['schemas', 'protocol', 'part', 'protocol fam
 /** Protocols that are built on another one, of which they import only the state machine and the names that readers see. */
 const foundations: { readonly [protocol: string]: string } = { 'lease-lock': 'raft' }
 /** Modules that elements and pages may use. */
-const browser = [...base, 'simulator', 'swarm', 'lab', 'documents', 'locales', 'pictures', 'picture model'] as const
+const browser = [
+  ...base,
+  'simulator',
+  'swarm',
+  'lab',
+  'scenario types',
+  'documents',
+  'locales',
+  'pictures',
+  'picture model',
+] as const
 
 export const codeModules: readonly CodeModule[] = [
   { name: 'core', path: 'src/core', isPure: true, mayImport: [] },
@@ -52,7 +62,7 @@ export const codeModules: readonly CodeModule[] = [
     name: 'scenarios of a family',
     path: 'src/protocol-families/*/scenarios.ts',
     isPure: true,
-    mayImport: [...base, 'lab', 'protocol family'],
+    mayImport: [...base, 'scenario types', 'protocol family'],
   },
   {
     name: 'workload of a family',
@@ -129,7 +139,7 @@ export const codeModules: readonly CodeModule[] = [
     mayImport: [
       ...base,
       ...machine,
-      'lab',
+      'scenario types',
       'workload',
       'mutants',
       'rules',
@@ -142,7 +152,7 @@ export const codeModules: readonly CodeModule[] = [
     name: 'scenarios part',
     path: 'src/protocols/*/scenarios/*.ts',
     isPure: true,
-    mayImport: [...base, ...machine, 'lab', 'workload', 'workload of a family', 'scenarios of a family'],
+    mayImport: [...base, ...machine, 'scenario types', 'workload', 'workload of a family', 'scenarios of a family'],
   },
   {
     name: 'paper reproductions',
@@ -235,7 +245,8 @@ export const codeModules: readonly CodeModule[] = [
     mayImport: ['core', 'algorithms', 'faults', 'trace', 'host', ...machine],
     packages: ['platform', 'arithmetic'],
   },
-  { name: 'lab', path: 'src/lab', mayImport: [...base, 'host', 'simulator', 'picture model'] },
+  { name: 'scenario types', path: 'src/lab/scenario.ts', isPure: true, mayImport: ['core', 'faults', 'trace'] },
+  { name: 'lab', path: 'src/lab', mayImport: [...base, 'scenario types', 'host', 'simulator', 'picture model'] },
   {
     name: 'documents',
     path: 'src/documents',
@@ -247,7 +258,16 @@ export const codeModules: readonly CodeModule[] = [
   {
     name: 'cli',
     path: 'src/cli',
-    mayImport: [...base, 'simulator', 'swarm', 'lab', 'relay', 'lab of a protocol', 'paper reproductions'],
+    mayImport: [
+      ...base,
+      'simulator',
+      'swarm',
+      'lab',
+      'scenario types',
+      'relay',
+      'lab of a protocol',
+      'paper reproductions',
+    ],
     packages: ['platform', 'arithmetic'],
   },
   { name: 'pictures', path: 'src/pictures', mayImport: ['picture model'], packages: ['elements'] },
@@ -260,7 +280,7 @@ export const codeModules: readonly CodeModule[] = [
   { name: 'locales', path: 'src/locales', mayImport: ['pictures', 'faults', 'trace'], packages: ['elements'] },
   { name: 'index', path: 'src/index.ts', mayImport: [...browser, 'elements'] },
   { name: 'build of the course', path: 'demo/course/vite-plugin.ts', mayImport: ['demo'], packages: ['platform'] },
-  { name: 'protocol entry', path: 'src/protocol.ts', mayImport: [...base, 'lab', 'picture model'] },
+  { name: 'protocol entry', path: 'src/protocol.ts', mayImport: [...base, 'lab', 'scenario types', 'picture model'] },
   {
     name: 'demo',
     path: 'demo',
