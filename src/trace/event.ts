@@ -93,3 +93,7 @@ export type TraceEvent<V extends Vocabulary = any> =
 
 /** A trace event without the index and time, which the recorder adds. */
 export type UntimedTraceEvent<Kind extends TraceEvent> = Kind extends unknown ? Omit<Kind, 'index' | 'atMs'> : never
+
+/** What the node read on its own clock in this step. */
+export const clockMsOf = ({ clockMs, atMs }: Pick<StepTraceEvent<any>, 'clockMs' | 'atMs'>): number =>
+  clockMs ?? Math.floor(atMs)

@@ -8,7 +8,7 @@ import { deepClone, deepEqual } from '../core/state-value.ts'
 import { StepContext, step } from '../core/step.ts'
 import { type ByzantineTransform, byzantineTransform, signatureOf } from '../faults/byzantine-node.ts'
 import type { Fault } from '../faults/fault.ts'
-import type { StepTraceEvent } from './event.ts'
+import { clockMsOf, type StepTraceEvent } from './event.ts'
 import { type FaultState, findActiveFault } from './fault-reducer.ts'
 import { formatValue } from './value-formatter.ts'
 
@@ -82,10 +82,10 @@ export class NodeReplayer<V extends Vocabulary, Node> {
   }
 
   /** Throws what the handler throws. */
-  computeEffects({ input, atMs, clockMs }: Omit<StepTraceEvent<V>, 'effects'>): readonly Effect<V>[] {
+  computeEffects(event: Omit<StepTraceEvent<V>, 'effects'>): readonly Effect<V>[] {
     const context = this.#context
-    context.nowMs = clockMs ?? Math.floor(atMs)
-    this.node = step(this.#protocol, this.node, input, context)
+    context.nowMs = clockMsOf(event)
+    this.node = step(this.#protocol, this.node, event.input, context)
     return this.#byzantineTransform?.(context.effects, this.#sentMessages) ?? context.effects
   }
 

@@ -3,6 +3,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import type { Effect, Event, Input, Message, Timer, Vocabulary } from '../../core/protocol.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
+import { clockMsOf } from '../../trace/event.ts'
 import type { ObservedEvent } from './rule.ts'
 
 export interface CompletedStep<V extends Vocabulary, Node> {
@@ -26,8 +27,8 @@ export function completedStep<V extends Vocabulary, Node>(
 ): CompletedStep<V, Node> | null {
   const step = event.type === 'synced' ? event.step : event
   if (step.type !== 'step' || (step === event && step.isSaving) || !cluster.isHonest(step.node)) return null
-  const { node: peer, input, effects, clockMs = Math.floor(step.atMs) } = step
-  return { peer, node: cluster.node(peer)!, input, effects, clockMs }
+  const { node: peer, input, effects } = step
+  return { peer, node: cluster.node(peer)!, input, effects, clockMs: clockMsOf(step) }
 }
 
 type MessageOf<V extends Vocabulary, Type> = Extract<Message<V>, { readonly type: Type }>

@@ -7,6 +7,7 @@ import { type ObservedEvent, rulesFor } from '../../checkers/rules/rule.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
+import { clockMsOf } from '../../trace/event.ts'
 import { type ClocksNode, type ClocksOptions, isLater, timeServer } from './node-state.ts'
 import { areConcurrent, isSameNote, numberOf } from './protocol.ts'
 import { averageRule, clockOffsetMs, majorityRule, serverRule } from './rules/clock-synchronization.ts'
@@ -100,7 +101,7 @@ export const rules = [
     before: node => node.saved.timestamp.time,
     check({ clock, offsetMaxMs }, event, cluster, before = Number.NEGATIVE_INFINITY) {
       if (clock !== 'hybrid' || event.type !== 'step') return true
-      const nowMs = Math.floor(event.clockMs ?? event.atMs) + (cluster.node(event.node)?.correctionMs ?? 0)
+      const nowMs = clockMsOf(event) + (cluster.node(event.node)?.correctionMs ?? 0)
       const time = readingsOf(event)[0]?.timestamp.time ?? nowMs
       const latestMs = Math.max(before, nowMs + offsetMaxMs) + 1 // one more if the counter was full
       return (nowMs <= time && time <= latestMs) || `at ${nowMs} the clock of ${event.node} says ${time}`
