@@ -3,7 +3,7 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
-import { forwardedBytesMax } from '../../src/swarm/message-ports/framed.ts'
+import { forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { introductionAdapter } from '../../src/swarm/room/introductions.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'

@@ -3,12 +3,8 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
-import {
-  FramedPort,
-  forwardedBytesMax,
-  forwardedSenderRate,
-  receivedRate,
-} from '../../src/swarm/message-ports/framed.ts'
+import { forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
+import { FramedPort, forwardedSenderRate, receivedRate } from '../../src/swarm/message-ports/framed.ts'
 import { portMessageBytesMax } from '../../src/swarm/message-ports/message-port.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
 

@@ -2,16 +2,16 @@
 // not fill it. Time is an input.
 
 import { setAsLatest } from './least-recently-used.ts'
-import { TokenBucket } from './token-bucket.ts'
+import { type Rate, TokenBucket } from './token-bucket.ts'
 
 /** Further senders replace those that have sent nothing for the longest time. */
 export const limitedSendersMax = 512
 
 export class RateLimiter<Sender> {
-  readonly #rate: { readonly perSecond: number; readonly capacity: number }
+  readonly #rate: Rate
   readonly #buckets = new Map<Sender, TokenBucket>()
 
-  constructor(rate: { readonly perSecond: number; readonly capacity: number }) {
+  constructor(rate: Rate) {
     this.#rate = rate
   }
 

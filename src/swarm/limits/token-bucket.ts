@@ -1,12 +1,18 @@
 // Token bucket (rate limiter): refills at a constant rate up to its capacity. Time is an input.
 
+export interface Rate {
+  readonly perSecond: number
+  /** The largest burst. */
+  readonly capacity: number
+}
+
 export class TokenBucket {
   readonly #perSecond: number
   readonly #capacity: number
   #tokens: number
   #refilledMs: number
 
-  constructor({ perSecond, capacity, nowMs }: { perSecond: number; capacity: number; nowMs: number }) {
+  constructor({ perSecond, capacity, nowMs }: Rate & { readonly nowMs: number }) {
     this.#perSecond = perSecond
     this.#capacity = capacity
     this.#tokens = capacity

@@ -2,16 +2,13 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
-import { FairShares } from '../limits/fair-share.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
+import { ForwardingLimit } from '../limits/forwarding-limit.ts'
 import { TokenBucket } from '../limits/token-bucket.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
 import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from './message-port.ts'
 
 /** An adapter message with the ids of its sender and its receiver. */
 const framedMessageBytesMax = adapterMessageBytesMax + 1024
-/** Limit of unsent forwarded messages; more are dropped, as on any network. */
-export const forwardedBytesMax = 4_194_304
 /** Of received messages and their parts; above it, the port is closed. So many take a third of a processor. */
 export const receivedRate = { perSecond: 25_000, capacity: 100_000 } as const
 /** Half of that, or others could have the receiver close this port. */
@@ -26,11 +23,13 @@ export interface FramedPortListener {
 
 export class FramedPort {
   readonly #port: Port
-  readonly #forwardedRate = new TokenBucket({ ...forwardedRate, nowMs: performance.now() })
-  readonly #senderRates = new RateLimiter<PeerId>(forwardedSenderRate)
-  readonly #senderShares = new FairShares<PeerId>(forwardedBytesMax)
+  readonly #forwardingLimit = new ForwardingLimit({
+    linkRate: forwardedRate,
+    senderRate: forwardedSenderRate,
+    bytesPerMessage: portMessageBytesMax,
+  })
   /** Forwarded messages that may still be in the port, oldest first; `end` is `#sentBytes` after each. */
-  readonly #unsent = new Set<{ readonly from: PeerId; readonly length: number; readonly end: number }>()
+  readonly #unsent = new Set<{ readonly end: number; readonly release: () => void }>()
   #sentBytes = 0
   #drainWaiters: (() => void)[] = []
 
@@ -72,13 +71,10 @@ export class FramedPort {
   /** Sends a message of another peer, which gets no backpressure: above its share or its rate, the message is dropped. */
   forward(bytes: Uint8Array, from: PeerId): void {
     this.#releaseShares()
-    const { length } = bytes
-    const [partCount, nowMs] = [Math.ceil(length / portMessageBytesMax), performance.now()]
-    if (this.#senderShares.remainingOf(from) < length) return
-    if (!this.#senderRates.take(from, partCount, nowMs) || !this.#forwardedRate.take(partCount, nowMs)) return
+    const release = this.#forwardingLimit.admit(from, bytes.length)
+    if (release === null) return
     void this.send(bytes)
-    this.#senderShares.add(from, length)
-    this.#unsent.add({ from, length, end: this.#sentBytes })
+    this.#unsent.add({ end: this.#sentBytes, release })
   }
 
   close(): void {
@@ -90,7 +86,7 @@ export class FramedPort {
     for (const message of this.#unsent) {
       if (message.end > leftBytes) return
       this.#unsent.delete(message)
-      this.#senderShares.add(message.from, -message.length)
+      message.release()
     }
   }
 

@@ -4,10 +4,7 @@
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf } from '../../core/schema.ts'
-import { FairShares } from '../limits/fair-share.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
-import { TokenBucket } from '../limits/token-bucket.ts'
-import { forwardedBytesMax } from '../message-ports/framed.ts'
+import { ForwardingLimit } from '../limits/forwarding-limit.ts'
 import { MessageForwarder, type NeighbourLink } from '../network-adapters/message-forwarder.ts'
 import {
   assertMessageFits,
@@ -31,7 +28,7 @@ const linkRate = { perSecond: defaultLimits.messagesPerSecondMax / 2, capacity: 
 /** Of one member, so that two leave some of a link's rate to others. */
 const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
 /** A large message counts as several, so that these rates also keep the limits of bytes. */
-const costOf = (bytes: Uint8Array): number => Math.ceil(bytes.length / 16_384)
+const bytesPerMessage = 16_384
 
 export function introductionAdapter(self: PeerId): IntroductionAdapter {
   let forwarder: MessageForwarder | null = null
@@ -71,19 +68,13 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
   }
 }
 
-/** Drops forwarded messages above the rate, and above their sender's share of what may wait for a slow reader. */
 function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
-  const rate = new TokenBucket({ ...linkRate, nowMs: performance.now() })
-  const senderRates = new RateLimiter<PeerId>(senderRate)
-  const unsentShares = new FairShares<PeerId>(forwardedBytesMax)
+  const limit = new ForwardingLimit({ linkRate, senderRate, bytesPerMessage })
   return {
     send,
     forward(bytes, from) {
-      if (unsentShares.remainingOf(from) < bytes.length) return
-      const [cost, nowMs] = [costOf(bytes), performance.now()]
-      if (!senderRates.take(from, cost, nowMs) || !rate.take(cost, nowMs)) return
-      unsentShares.add(from, bytes.length)
-      void send(bytes).finally(() => unsentShares.add(from, -bytes.length))
+      const release = limit.admit(from, bytes.length)
+      if (release !== null) void send(bytes).finally(release)
     },
   }
 }
