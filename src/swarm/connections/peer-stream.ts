@@ -5,11 +5,10 @@ import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
-import { compactBuffer, messagesPerCompaction } from '../libp2p/buffer-compaction.ts'
 import { DataChannelStream, flowControlWindowBytes } from '../libp2p/data-channel-stream.ts'
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import { resumeStream } from '../libp2p/unpause-stream.ts'
-import { whenWritable } from '../libp2p/when-writable.ts'
+import { sendWithBackpressure } from '../libp2p/when-writable.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
 import type { PeerRoute } from '../network-adapters/peer-route.ts'
 
@@ -34,7 +33,6 @@ export class PeerStream {
   readonly #decoder = new LengthPrefixDecoder(adapterMessageBytesMax)
   readonly #listener: PeerStreamListener
   #receivedCount = 0
-  #queuedCount = 0
   isRemoteEnded = false
 
   constructor(stream: Stream, connection: Connection, listener: PeerStreamListener) {
@@ -52,14 +50,9 @@ export class PeerStream {
   }
 
   send(bytes: Uint8Array): Promise<void> | undefined {
-    if (this.#stream.writeStatus !== 'writable') return // the stream is closing: the message is lost, as on any network
-    if (this.#stream.writeBufferLength > peerUnsentBytesMax) {
-      this.abort(`${this.connection.remotePeer} does not read: ${peerUnsentBytesMax} bytes are unsent`)
-      return
-    }
-    if (this.#stream.send(withLengthPrefix(bytes))) return
-    if (++this.#queuedCount % messagesPerCompaction === 0) compactBuffer(this.#stream, 'writeBuffer')
-    return whenWritable(this.#stream)
+    if (this.#stream.writeBufferLength > peerUnsentBytesMax)
+      return void this.abort(`${this.connection.remotePeer} does not read: ${peerUnsentBytesMax} bytes are unsent`)
+    return sendWithBackpressure(this.#stream, withLengthPrefix(bytes))
   }
 
   pause(): void {

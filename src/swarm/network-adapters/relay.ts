@@ -7,8 +7,7 @@ import { deadline } from '../async/deadline.ts'
 import { sleep } from '../async/sleep.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { compactBuffer, messagesPerCompaction } from '../libp2p/buffer-compaction.ts'
-import { whenWritable } from '../libp2p/when-writable.ts'
+import { sendWithBackpressure } from '../libp2p/when-writable.ts'
 import {
   adapterMessageBytesMax,
   adapterPeersMax,
@@ -50,7 +49,6 @@ class RelaySession {
   readonly #closed = new AbortController()
   readonly #peers = new Set<PeerId>()
   #stream: Stream | null = null
-  #queuedCount = 0
 
   constructor(options: RelayAdapterOptions, listener: NetworkAdapterListener) {
     this.#options = options
@@ -74,11 +72,8 @@ class RelaySession {
   }
 
   #sendToRelay(message: RelayClientMessage): Promise<void> | undefined {
-    const stream = this.#stream
-    if (stream?.writeStatus !== 'writable') return // not connected: the message is lost, as on any network
-    if (stream.send(withLengthPrefix(encodeWithSchema(relayClientMessage, message)))) return
-    if (++this.#queuedCount % messagesPerCompaction === 0) compactBuffer(stream, 'writeBuffer')
-    return whenWritable(stream)
+    if (this.#stream === null) return // not connected: the message is lost, as on any network
+    return sendWithBackpressure(this.#stream, withLengthPrefix(encodeWithSchema(relayClientMessage, message)))
   }
 
   async #reconnectForever(): Promise<void> {
