@@ -15,6 +15,10 @@ export const float: Schema<number> = {
   sample: random => random.pick([0, -1.5, 0.1, 1e300, Number.POSITIVE_INFINITY]),
 }
 
+// The UTF-8 of `core` is made for short texts. Measured for 16 MB: four seconds and 500 MB in each direction.
+const encoder = new TextEncoder()
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
+
 /** Null, booleans, finite numbers, strings, and arrays and objects of these. The type of received values is not checked. */
 export const json: Schema<any> = {
   name: 'JSON',
@@ -22,12 +26,11 @@ export const json: Schema<any> = {
     assertJson(value, path)
     return value
   },
-  write: (value, to) => to.text(JSON.stringify(value)),
+  write: (value, to) => to.bytes(encoder.encode(JSON.stringify(value))),
   read(from) {
     const bytes = from.bytes(multipartBytesMax)
     try {
-      // Measured for 16 MB: `from.text`, which is made for short texts, takes four seconds and 500 MB.
-      return JSON.parse(new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes))
+      return JSON.parse(decoder.decode(bytes))
     } catch {
       return from.fail('expected JSON')
     }
