@@ -164,8 +164,11 @@ class GossipsubNetwork implements GossipNetwork {
   async start(): Promise<void> {
     const { topicValidators, handleReceivedRpc, sendRpc } = this.#gossipsub
     this.#gossipsub.handleReceivedRpc = async (from, rpc) => {
-      const waitMs = this.#entryRate.overdraw(from.toString(), entryCountOf(rpc), performance.now())
-      if (waitMs > 0 || messageIdsIn(rpc).some(id => id.length > messageIdBytes)) return
+      const controls = controlsIn(rpc)
+      const messageIds = controls.flatMap(({ messageIDs = [] }) => messageIDs)
+      const entryCount = rpc.subscriptions.length + rpc.messages.length + controls.length + messageIds.length
+      const waitMs = this.#entryRate.overdraw(from.toString(), entryCount, performance.now())
+      if (waitMs > 0 || messageIds.some(id => id.length > messageIdBytes)) return
       await handleReceivedRpc.call(this.#gossipsub, from, rpc)
     }
     const validate = this.#gossipsub.validateReceivedMessage.bind(this.#gossipsub)
@@ -245,13 +248,8 @@ class GossipsubNetwork implements GossipNetwork {
 const isPadded = (message: RPC.Message): boolean =>
   (['from', 'seqno', 'signature', 'key'] as const).some(field => (message[field]?.length ?? 0) > fieldBytes[field])
 
-const entryCountOf = (rpc: RPC): number =>
-  rpc.subscriptions.length + rpc.messages.length + controlsIn(rpc).length + messageIdsIn(rpc).length
-
-const controlsIn = ({ control }: RPC): object[] => Object.values<readonly object[]>({ ...control }).flat()
-
-const messageIdsIn = (rpc: RPC): Uint8Array[] =>
-  controlsIn(rpc).flatMap(entry => (entry as Partial<RPC.ControlIWant>).messageIDs ?? [])
+const controlsIn = ({ control }: RPC): Partial<RPC.ControlIWant>[] =>
+  Object.values<readonly object[]>({ ...control }).flat()
 
 /** Each message arrives several times, and encoding an id takes a sixth of the time of verifying a signature. */
 const peerIdsByMultihash = new Map<string, PeerId>()
