@@ -112,7 +112,7 @@ export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): P
     storage: 'memory',
     openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
   })
-  const session = new ClassSession({ room, classCode, secretKey: null, changed: () => {} })
+  const session = new ClassSession({ room, keyHashPrefix: classCode, secretKey: null, changed: () => {} })
   await until(() => session.lesson.shown !== null)
   let cluster: RoomCluster
   return {

@@ -23,7 +23,7 @@ afterEach(() => {
 })
 
 const open = (name: string, key: Uint8Array | null = null) =>
-  new ClassSession({ room: join(network, peerId(name)), classCode, secretKey: key, changed: () => {} })
+  new ClassSession({ room: join(network, peerId(name)), keyHashPrefix: classCode, secretKey: key, changed: () => {} })
 
 it('a student with many ids has few forged lessons verified, and does not delay that of the lecturer', async () => {
   const [lecturer, ann] = [open('lecturer', secretKey), open('ann')]

@@ -48,8 +48,8 @@ export type ClassRoom = Pick<Room, 'self' | 'peers' | 'on' | 'channel'>
 
 export interface ClassSessionOptions {
   readonly room: ClassRoom
-  /** As it is typed, or the whole hash of the lecturer's key. */
-  readonly classCode: string
+  /** Of the lecturer's key: the class code as it is typed, or the whole hash from a link. */
+  readonly keyHashPrefix: string
   /** Null for students. */
   readonly secretKey: Uint8Array | null
   /** Where the lecturer collects predictions; it may have those from before a reload. */
@@ -74,11 +74,11 @@ export class ClassSession {
   #own: { readonly question: string; readonly option: number; receiver: PeerId | null } | null = null
 
   constructor(options: ClassSessionOptions) {
-    const { room, classCode, secretKey, changed } = options
+    const { room, keyHashPrefix, secretKey, changed } = options
     this.#options = options
     this.#predictions = options.predictions ?? new Map()
     this.isLecturer = secretKey !== null
-    this.#verifier = new LessonVerifier(classCode)
+    this.#verifier = new LessonVerifier(keyHashPrefix)
     this.#channel = room.channel('class', { ask, answer, message: signedLesson })
     this.#stopFunctions = [
       this.#channel.onMessage((from, signed) => {

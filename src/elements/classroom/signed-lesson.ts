@@ -117,18 +117,17 @@ export function signLesson(secretKey: Uint8Array, value: Lesson): SignedLesson {
 
 /** Verifies the lessons of one class. */
 export class LessonVerifier {
-  readonly #classCode: string
+  readonly #keyHashPrefix: string
   #publicKey: Uint8Array | null = null
 
-  /** The code can be longer than a typed one, up to the whole hash of the key. */
-  constructor(classCode: string) {
-    this.#classCode = classCode
+  constructor(keyHashPrefix: string) {
+    this.#keyHashPrefix = keyHashPrefix
   }
 
   /** Null unless the lecturer of this class has signed it. */
   read({ publicKey, lesson: bytes, signature }: SignedLesson): Lesson | null {
     const isKnown = this.#publicKey !== null && compareBytes(publicKey, this.#publicKey) === 0
-    if (!isKnown && (this.#publicKey !== null || !keyHashOf(publicKey).startsWith(this.#classCode))) return null
+    if (!isKnown && (this.#publicKey !== null || !keyHashOf(publicKey).startsWith(this.#keyHashPrefix))) return null
     this.#publicKey = publicKey
     return verifySignature({ publicKey, message: signedBytes(bytes), signature })
       ? decodeOrNull(lesson, bytes, 'lesson')

@@ -159,7 +159,7 @@ export class SwarmClassroom extends LitElement {
     const { predictions } = records
     const secretKey = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).secretKey
     const changed = () => this.requestUpdate()
-    const session = new ClassSession({ room, classCode: keyHash, secretKey, predictions, changed })
+    const session = new ClassSession({ room, keyHashPrefix: keyHash, secretKey, predictions, changed })
     const lab = new LabSynchronizer({ host: this, room, session, trouble: why => this.#showTrouble(why) })
     return { classCode, keyHash, recoveryCode, room, session, lab, records }
   }

@@ -241,7 +241,7 @@ export class RoomMembership {
 
   #acceptsBroadcast(author: PeerId, length: number, isNew: boolean): boolean {
     if (this.#bannedPeers.has(author)) return false
-    if (!this.#members.has(author) && !this.#makePlaceFor(author)) return false
+    if (!this.#members.has(author) && !this.#findSlotFor(author)) return false
     const rates = isNew ? this.#rates : this.#repetitionRates
     const violation = rates.exceededLimit(author, { bytes: length }, this.#options.now())
     if (violation !== null && isNew) this.#options.limitExceeded(author, violation)
@@ -249,7 +249,7 @@ export class RoomMembership {
   }
 
   /** In a full room, a discovered peer replaces one that is only heard: anybody can sign heartbeats for ids that have left. */
-  #makePlaceFor(author: PeerId): boolean {
+  #findSlotFor(author: PeerId): boolean {
     if (this.#members.size < adapterPeersMax) return true
     const discovered = this.#adapter.unconnectedPeers?.() ?? []
     if (!discovered.includes(author)) return false

@@ -33,8 +33,10 @@ const callLifetimeMs = 3 * answerTimeoutMs
 /** Of one chair. Each invitation draws the committee again, and keeps a page from following others. */
 export const invitationRate = { perSecond: 1 / 60, capacity: 2 * attemptsMax }
 
-/** Why an honest page refuses. Another member can cause each of these, and must not choose the voters that way. */
-/** Part of the protocol: the chair recognizes busy members by these texts. */
+/**
+ * Why an honest page refuses. Another member can cause each of these, and must not choose the voters that way: so the chair
+ * recognizes busy members by these texts, which are part of the protocol.
+ */
 const busyReasons = {
   otherVote: 'another vote has begun',
   invitationLimit: 'too many invitations',

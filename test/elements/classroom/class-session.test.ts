@@ -40,7 +40,10 @@ afterEach(async () => {
 
 function join(hub: InMemoryNetwork, name: string, key: Uint8Array | null = null) {
   const room = new Room({ adapter: hub.adapter(peerId(name)), name })
-  const member = { room, session: new ClassSession({ room, classCode, secretKey: key, changed: () => {} }) }
+  const member = {
+    room,
+    session: new ClassSession({ room, keyHashPrefix: classCode, secretKey: key, changed: () => {} }),
+  }
   members.push(member)
   return member
 }
