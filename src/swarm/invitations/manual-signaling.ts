@@ -3,6 +3,7 @@
 
 import { DataChannelPort } from '../message-ports/data-channel.ts'
 import type { Port } from '../message-ports/message-port.ts'
+import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
 import { compactSdp, expandSdp } from '../webrtc/compact-sdp.ts'
 import { type IceOptions, isWebRtcAvailable, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
 import { formatCandidate, parseCandidates } from './ice-candidate-format.ts'
@@ -53,7 +54,7 @@ export function createManualConnection(ice: IceOptions): ManualConnection {
       return await describe(await connection.createAnswer())
     },
     acceptAnswer: answer => applyRemoteDescription('answer', answer),
-    close: () => connection.close(),
+    close: () => closePeerConnection(connection, channel),
   }
 }
 

@@ -8,6 +8,7 @@ import { iceGatheringCompleted } from '../invitations/manual-signaling.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
+import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
 import { PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
 import type { MediaAsk, SharedMediaOptions } from './shared-media.ts'
 
@@ -150,7 +151,7 @@ class MediaConnection {
   close(): void {
     if (this.#isClosed) return
     this.#isClosed = true
-    this.#prepared.connection.close()
+    closePeerConnection(this.#prepared.connection, this.#prepared.channel)
     this.#closed()
   }
 

@@ -1,6 +1,7 @@
 // Message port over a WebRTC data channel. It owns the peer connection, which is closed with it.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
+import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
 import { BufferedPortListener, bufferedBytesLowWaterMark, type Port, type PortListener } from './message-port.ts'
 
 /** ICE recovers from a short interruption within seconds; after this time the port closes and the peers dial again. */
@@ -68,8 +69,7 @@ export class DataChannelPort implements Port {
   #closeNow(): void {
     this.#cancelDisconnectTimeout?.()
     this.#eventListeners.abort()
-    this.#channel.close()
-    this.#connection.close()
+    closePeerConnection(this.#connection, this.#channel)
     this.#listener.closed()
   }
 }

@@ -4,6 +4,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import { DataChannelPort } from '../message-ports/data-channel.ts'
 import type { Port } from '../message-ports/message-port.ts'
+import { closePeerConnection } from './close-peer-connection.ts'
 import { compactSdp, expandSdp, isValidCandidate, isValidSessionDescription } from './compact-sdp.ts'
 import { encodeSignedStatement, isSignatureValid, type SignedStatement } from './description-signature.ts'
 import type { PreparedPeerConnection } from './prepared-peer-connection.ts'
@@ -109,7 +110,7 @@ export class Negotiation {
 
   fail(reason: string, failure: DirectConnectionFailure = 'other'): void {
     this.#settle(() => {
-      this.#connection.close()
+      closePeerConnection(this.#connection, this.#options.preparedConnection.channel)
       const candidates = `${this.#localCandidateCount} candidates sent, ${this.#remoteCandidateCount} received`
       this.#reject(new NegotiationError(failure, `${reason} (${this.#progress}; ${candidates})`))
     })

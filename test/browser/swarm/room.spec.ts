@@ -166,7 +166,11 @@ test('on plain http, without secure-context APIs, tabs connect, keep their ids a
 })
 
 test('many joins and leaves do not leak connections, listeners or memory', async ({ context }) => {
-  const left = await openRoomTab(context, url, { room: 'leak' })
+  // The page leaves as soon as it is connected with one of them, and so closes a connection that is still being set up.
+  const [left, right] = [
+    await openRoomTab(context, url, { room: 'leak' }),
+    await openRoomTab(context, url, { room: 'leak' }),
+  ]
   const page = await context.newPage()
   const devtools = await context.newCDPSession(page)
   await devtools.send('Performance.enable')
@@ -186,13 +190,15 @@ test('many joins and leaves do not leak connections, listeners or memory', async
         await window.room.leave()
       }
     }, count)
+  // The last objects are collected a moment later; leaked ones never are. `window.room` keeps its first connection.
+  const expectNoLeakedConnection = () => expect.poll(async () => (await usage()).connections).toBe(1)
   await cycle(20)
+  await expectNoLeakedConnection()
   const before = await usage()
   await cycle(repetitions(200))
-  // The last objects are collected a moment later; leaked ones never are.
-  await expect.poll(async () => (await usage()).connections).toBe(before.connections)
+  await expectNoLeakedConnection()
   await expect.poll(async () => (await usage()).listeners).toBeLessThanOrEqual(before.listeners)
   const after = await usage()
   expect(after.heapBytes - before.heapBytes).toBeLessThan(2_000_000) // one leaked node has a megabyte
-  await expectPeers(left, [], 'direct')
+  await expectPeers(left, [right], 'direct')
 })
