@@ -43,6 +43,11 @@ export const documentHeartbeatIntervalMs = 30_000
  * were lost.
  */
 export const heartbeatRate = { perSecond: 20, capacity: 500 } as const
+/**
+ * Of the broadcasts that one peer causes for one document, by asking for state or presence in a large room. A newcomer causes four.
+ * Further answers are left to the next heartbeat.
+ */
+export const announcementRate = { perSecond: 0.5, capacity: 12 } as const
 /** A peer that missed this many heartbeats is treated as if it had closed the document. */
 export const missedHeartbeatsMax = 3
 /** The stored document is loaded before missing updates are requested, unless that takes longer than this. */

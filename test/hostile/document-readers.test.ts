@@ -2,8 +2,20 @@
 // time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { bytesPerItem, readerItemRate, syncResponseTimeoutMs, unfinishedBytesMax } from '../../src/documents/limits.ts'
-import { documentsChannelName } from '../../src/documents/network/document-mux.ts'
+import { peerId } from '../../src/core/ids.ts'
+import {
+  announcementRate,
+  bytesPerItem,
+  readerItemRate,
+  syncResponseTimeoutMs,
+  unfinishedBytesMax,
+} from '../../src/documents/limits.ts'
+import {
+  announcementDelayMs,
+  type DocumentRoom,
+  documentsChannelName,
+  openDocumentChannel,
+} from '../../src/documents/network/document-mux.ts'
 import { chunkBytesMax, type DocumentMessage, muxedMessage } from '../../src/documents/network/messages.ts'
 import { EncodedStateCache } from '../../src/documents/sync/encoded-state-cache.ts'
 import { documentIdOf, newDocumentKeys } from '../../src/documents/write-permission.ts'
@@ -168,4 +180,31 @@ it('a reader cannot keep the writer of a small document busy with decoding large
   for (let clock = 1; clock <= 12; clock++) await send({ type: 'sync', step: 'stateVector', bytes: vectorOf(clock) })
   await send({ type: 'sync', step: 'stateVector', bytes: vectorOf(0).slice(0, -1) }) // invalid, if it were decoded
   expect([encode.mock.calls.length, writer.troubles]).toEqual([2, []])
+})
+
+it('a reader without a direct link causes few broadcasts, and others are still answered', async () => {
+  vi.useFakeTimers()
+  const broadcast = vi.fn(async () => {})
+  const ignore = () => () => {}
+  const room: DocumentRoom = {
+    ...{ self: ann, id: 'room', peers: new Map(), on: ignore, onLeave: ignore, ban: ignore },
+    channel: () => ({ send: async () => {}, broadcast, onMessage: ignore }),
+  }
+  const listener = {
+    onPeerJoined: ignore,
+    onRouteChanged: ignore,
+    onPeerLeft: ignore,
+    onMessage: ignore,
+    onRoomLeft: ignore,
+  }
+  const channel = openDocumentChannel(room, opened.document, listener)
+  const answer = async (reader: string) => {
+    channel.announce(peerId(reader), opened)
+    await vi.advanceTimersByTimeAsync(announcementDelayMs)
+  }
+  for (let elapsedMs = 0; elapsedMs < 10_000; elapsedMs += announcementDelayMs) await answer('eve')
+  expect(broadcast.mock.calls.length).toBeLessThanOrEqual(announcementRate.capacity + 10 * announcementRate.perSecond)
+  broadcast.mockClear()
+  await answer('bob')
+  expect(broadcast).toHaveBeenCalledOnce()
 })

@@ -8,7 +8,7 @@ import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { setAsLatest } from '../../swarm/limits/least-recently-used.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/peer-route.ts'
-import { heartbeatRate } from '../limits.ts'
+import { announcementRate, heartbeatRate } from '../limits.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
 import { type DocumentMessage, type MuxedMessage, muxedMessage } from './messages.ts'
 
@@ -98,6 +98,8 @@ class DocumentMux {
   /** The documents of each peer, by the numbers that it assigned. */
   readonly #documentIdsByPeer = new Map<PeerId, Map<number, string>>()
   readonly #heartbeatRate = new RateLimiter<PeerId>(heartbeatRate)
+  /** By document and peer. */
+  readonly #announcementRate = new RateLimiter<string>(announcementRate)
   /** Of each document, those that will be broadcast soon, by type. */
   readonly #announcements = new Map<number, Map<string, DocumentMessage>>()
   /** No number is used twice: in a large room, an edit of a closed document can arrive after the heartbeat of the next one. */
@@ -174,6 +176,7 @@ class DocumentMux {
   /** When a class opens a document, each peer has to answer all others: one broadcast does that. */
   #announce(documentNumber: number, to: PeerId, message: DocumentMessage): void {
     if (this.#tabTransport?.has(to) || this.#isLinked(to)) return void this.#multicast(documentNumber, [to], [message])
+    if (!this.#announcementRate.take(`${documentNumber} ${to}`, 1, performance.now())) return
     const waiting = this.#announcements.get(documentNumber)
     if (waiting !== undefined) return void waiting.set(message.type, message)
     const announcements = new Map([[message.type as string, message]])
