@@ -6,6 +6,7 @@ import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import type { PeerId } from '../../src/core/ids.ts'
 import { maintenanceIntervalMs } from '../../src/swarm/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
+import { onDemandConnectionsMax } from '../../src/swarm/connections/on-demand-connections.ts'
 import { peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../src/swarm/connections/unused-connections.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
@@ -65,7 +66,7 @@ async function joinRoom() {
     await vi.advanceTimersByTimeAsync(0)
     return port
   }
-  return { adapter, dial }
+  return { adapter, dial, node }
 }
 
 const openCount = (ports: readonly DirectPort[]): number => ports.filter(({ isOpen }) => isOpen).length
@@ -119,4 +120,15 @@ it('a peer that was banned without a connection cannot open one, also after the 
   adapter.suspend()
   adapter.resume()
   expect([(await dial(eve)).isOpen, (await dial(bob)).isOpen]).toEqual([false, true])
+})
+
+it('peers that connect and are answered do not keep a page from connecting with others', async () => {
+  const { adapter, dial, node } = await joinRoom()
+  for (let count = 0; count < onDemandConnectionsMax; count++) {
+    const stranger = await newPeer()
+    await dial(stranger, peerStreamProtocol)
+    expect(adapter.keepConnected(stranger, true)).toBe(true)
+  }
+  vi.spyOn(node.dialer, 'peers').mockReturnValue([bob])
+  expect(adapter.keepConnected(bob, true)).toBe(true)
 })

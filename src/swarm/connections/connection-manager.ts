@@ -102,7 +102,8 @@ export class ConnectionManager {
   keepConnected(peer: PeerId, isSending: boolean): boolean {
     const [isNew, isNeighbour] = [!this.#onDemand.has(peer), this.#neighbours.has(peer)]
     if (isNew && !isNeighbour && !this.#knownPeers().includes(peer)) return false
-    if (!this.#onDemand.use(peer, isSending, performance.now())) return isNeighbour
+    const isOwn = isSending && !this.connectors.get(peer)?.route // an answer does not make it so
+    if (!this.#onDemand.use(peer, isOwn, performance.now())) return isNeighbour
     if (isNew) this.#connectOrRequestDial(peer)
     return true
   }

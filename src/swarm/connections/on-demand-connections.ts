@@ -1,5 +1,5 @@
 // Connections of a large room that are kept because messages are exchanged with the peer. When there are too many, idle ones are
-// replaced; and for a peer to which this one writes, also those over which it only receives.
+// replaced; and for one that this peer opens, also those that others have opened.
 
 import type { PeerId } from '../../core/ids.ts'
 
@@ -12,8 +12,8 @@ export const replaceableIdleMs = 10_000
 
 interface OnDemandConnection {
   readonly usedMs: number
-  /** This peer has written to the other one. */
-  readonly isSending: boolean
+  /** This peer has opened it, or asked for it. */
+  readonly isOwn: boolean
 }
 
 export class OnDemandConnections {
@@ -27,11 +27,11 @@ export class OnDemandConnections {
     return this.#connections.has(peer)
   }
 
-  /** To be called with each message; false when there is no place. */
-  use(peer: PeerId, isSending: boolean, nowMs: number): boolean {
+  /** To be called with each message; false when there is no slot. */
+  use(peer: PeerId, isOwn: boolean, nowMs: number): boolean {
     const known = this.#connections.get(peer)
-    if (known === undefined && !this.#makePlace(isSending, nowMs)) return false
-    this.#connections.set(peer, { usedMs: nowMs, isSending: isSending || known?.isSending === true })
+    if (known === undefined && !this.#findSlot(isOwn, nowMs)) return false
+    this.#connections.set(peer, { usedMs: nowMs, isOwn: isOwn || known?.isOwn === true })
     return true
   }
 
@@ -44,10 +44,10 @@ export class OnDemandConnections {
       if (nowMs - usedMs >= onDemandIdleTimeoutMs) this.#connections.delete(peer)
   }
 
-  #makePlace(isSending: boolean, nowMs: number): boolean {
+  #findSlot(isOwn: boolean, nowMs: number): boolean {
     if (this.#connections.size < onDemandConnectionsMax) return true
     const [replaceable] = [...this.#connections]
-      .filter(([, other]) => nowMs - other.usedMs >= replaceableIdleMs || (isSending && !other.isSending))
+      .filter(([, other]) => nowMs - other.usedMs >= replaceableIdleMs || (isOwn && !other.isOwn))
       .sort(([, left], [, right]) => left.usedMs - right.usedMs)
     return replaceable !== undefined && this.#connections.delete(replaceable[0])
   }

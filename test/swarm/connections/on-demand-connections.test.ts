@@ -8,10 +8,10 @@ import {
   replaceableIdleMs,
 } from '../../../src/swarm/connections/on-demand-connections.ts'
 
-function fullOf(isSending: boolean): OnDemandConnections {
+function fullOf(isOwn: boolean): OnDemandConnections {
   const connections = new OnDemandConnections()
   for (let number = 0; number < onDemandConnectionsMax; number++)
-    expect(connections.use(peerId(`peer${number}`), isSending, number)).toBe(true)
+    expect(connections.use(peerId(`peer${number}`), isOwn, number)).toBe(true)
   return connections
 }
 const bob = peerId('bob')
