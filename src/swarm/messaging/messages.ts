@@ -29,13 +29,15 @@ export const streamChunkBytesMax = 64_512
 const payload = bytesOf(payloadBytesMax)
 /** What a member tells about itself: JSON, or nothing. */
 const presence = textOf(presenceBytesMax)
-/** Number of a member's next broadcast within its session, such as a page load. */
-const sequenceNumber = { session: uint, number: uint }
+/** Of a member, such as a page load. A broadcast lists those of others, which must fit beside the largest payload. */
+const session = intBetween(0, 2 ** 32 - 1)
+/** Number of a member's next broadcast within its session. */
+const sequenceNumber = { session, number: uint }
 /**
  * Fields of every broadcast: its sequence number, the author's display name, and sessions of others that the author has heard,
  * which prove to them that it is new.
  */
-const broadcastFields = { ...sequenceNumber, name: textOf(nameBytesMax), heard: list(uint, adapterPeersMax) }
+const broadcastFields = { ...sequenceNumber, name: textOf(nameBytesMax), heard: list(session, adapterPeersMax) }
 
 export const roomMessage = variantOf({
   /** Sent when a connection opens; one with `expectsReply` is answered by another. */
