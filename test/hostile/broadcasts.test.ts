@@ -14,8 +14,9 @@ import {
   suspicionTimeoutMs,
 } from '../../src/swarm/gossip/failure-detector.ts'
 import type { GossipListener, GossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
-import { type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
+import { nameBytesMax, payloadBytesMax, type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { adapterMessageBytesMax, adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import type { RoomLimits } from '../../src/swarm/room/limits.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
@@ -154,4 +155,29 @@ it('a neighbour that floods a newcomer while it loads gossipsub does not make it
   await vi.advanceTimersByTimeAsync(100)
   expect(receive.mock.calls.filter(([from]) => from === bob)).toHaveLength(2)
   expect(receive.mock.calls.length).toBeLessThan(300)
+})
+
+it('broadcasts that somebody has held back, and passes on at once, do not get their author banned', async () => {
+  const { room, hear, forward } = await joinLargeRoom([bob], { messagesPerSecondMax: 10, messageBurstMax: 100 })
+  hear(bob, 0, heartbeat)
+  const forwarded = Array.from({ length: 200 }, (_, index) => forward(1, index + 1)).filter(Boolean)
+  expect(forwarded).toHaveLength(100)
+  hear(bob, 201, { type: 'heartbeat', presence: '"back"' })
+  expect(room.peers.get(bob)?.presence).toBe('back')
+})
+
+it('the sessions that others name leave room for the largest broadcast', () => {
+  const heartbeatOf = (session: number) =>
+    encodeWithSchema(roomMessage, { ...heartbeat, session, number: 0, name: '', heard: [] })
+  expect(decodeOrNull(roomMessage, heartbeatOf(2 ** 32), 'heartbeat')).toBeNull()
+  const longest = 'x'.repeat(nameBytesMax)
+  const { session } = decodeOrNull(roomMessage, heartbeatOf(2 ** 32 - 1), 'heartbeat') as BroadcastMessage
+  const fields = { session, number: 2 ** 52, name: longest, heard: Array(adapterPeersMax).fill(session) }
+  const largest = {
+    type: 'channelBroadcast',
+    ...fields,
+    channel: longest,
+    bytes: new Uint8Array(payloadBytesMax),
+  } as const
+  expect(encodeWithSchema(roomMessage, largest).length).toBeLessThanOrEqual(adapterMessageBytesMax)
 })

@@ -16,7 +16,7 @@ import { DedupWindow, type SequenceNumber } from './dedup-window.ts'
 import type { GossipChunk } from './emulated-connection.ts'
 import { FailureDetector, HeartbeatSchedule } from './failure-detector.ts'
 import type { BroadcastCopies, GossipListener, GossipNetwork } from './gossipsub.ts'
-import { SessionProofs } from './session-proofs.ts'
+import { type BroadcastPath, SessionProofs } from './session-proofs.ts'
 
 /** Loads gossipsub and joins the room's topic as this peer. */
 export type OpenGossipNetwork = (listener: GossipListener) => Promise<GossipNetwork>
@@ -47,7 +47,7 @@ export interface BroadcasterOptions {
   /** Whether the author was ever discovered or connected. Broadcasts of others are invented: anyone can sign with a new key. */
   readonly hasMet: (author: PeerId) => boolean
   /** Whether a broadcast of this author is delivered and forwarded: it exceeds no limit, and the room is not full. */
-  readonly accepts: (author: PeerId, length: number, isNew: boolean) => boolean
+  readonly accepts: (author: PeerId, length: number, path: BroadcastPath) => boolean
   readonly received: (author: PeerId, message: BroadcastMessage, copies: BroadcastCopies) => void
   /** A member without a connection has been silent for too long. */
   readonly peerFailed: (peer: PeerId) => void
@@ -165,7 +165,6 @@ export class Broadcaster {
     return true
   }
 
-  /** Stops monitoring the peer. */
   removePeer(peer: PeerId): void {
     this.#failureDetector.remove(peer)
   }
@@ -248,7 +247,8 @@ export class Broadcaster {
     // Gossipsub forgets after two minutes what it has forwarded, and would forward it again, at the cost of its author.
     if (message === null || this.#dedupWindow.has(author, message)) return false
     const isNew = this.#isProof(author, message, firstFrom) || this.#proofs.isNew(author, message)
-    if (!this.#options.accepts(author, bytes.length, isNew)) return false
+    const path = firstFrom === author ? 'direct' : isNew ? 'forwarded' : 'repeated'
+    if (!this.#options.accepts(author, bytes.length, path)) return false
     const isSmallRoom = this.#isFullMesh() && this.#connectedPeers.size <= fullMeshNeighboursMax
     if (!isSmallRoom || this.#smallRoomForwarding.take(bytes.length, this.#options.now())) return true
     // Gossipsub delivers only what it forwards.

@@ -15,6 +15,9 @@ interface HeardSession {
   latestProfile: number
 }
 
+/** How a broadcast has arrived. Others choose when what they forward arrives, and can repeat what is old. */
+export type BroadcastPath = 'direct' | 'forwarded' | 'repeated'
+
 export class SessionProofs {
   readonly #authors = new Map<PeerId, Map<number, HeardSession>>()
 

@@ -7,6 +7,7 @@ import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from '../gossip/broadcast-message.ts'
 import type { BroadcastCopies } from '../gossip/gossipsub.ts'
+import type { BroadcastPath } from '../gossip/session-proofs.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
 import { largestAbove } from '../limits/memory-budget.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
@@ -66,10 +67,8 @@ export class RoomMembership {
   /** Their finished streams can still be read. */
   readonly #formerMembers = new Set<MemberSession>()
   readonly #broadcaster: Broadcaster
-  readonly #rates: MemberRates
-  readonly #forwardingRates: MemberRates
-  /** Of broadcasts that may be old: anybody can repeat them, so their author is not banned for them. */
-  readonly #repetitionRates: MemberRates
+  /** By author, who is banned only for what it sends directly. `gossip` is what a neighbour forwards for all authors. */
+  readonly #rates: Readonly<Record<BroadcastPath | 'gossip', MemberRates>>
   /** Broadcasts of banned peers are not accepted through others either. */
   readonly #bannedPeers = new Set<PeerId>()
   readonly #closeAdapter: () => void
@@ -79,12 +78,15 @@ export class RoomMembership {
 
   constructor(options: RoomMembershipOptions) {
     this.#options = options
-    const { adapter, name, now, openGossip } = options
+    const { adapter, name, limits, now, openGossip } = options
     this.#profile = { name, presence: '' }
     this.#adapter = adapter
-    this.#rates = new MemberRates(options.limits)
-    this.#forwardingRates = new MemberRates(forwardingLimits(options.limits))
-    this.#repetitionRates = new MemberRates(options.limits)
+    this.#rates = {
+      direct: new MemberRates(limits),
+      forwarded: new MemberRates(limits),
+      repeated: new MemberRates(limits),
+      gossip: new MemberRates(forwardingLimits(limits)),
+    }
     this.#broadcaster = new Broadcaster({
       self: adapter.self,
       profile: () => this.#profile,
@@ -92,7 +94,7 @@ export class RoomMembership {
       openGossip,
       send: (to, bytes) => adapter.send(to, bytes),
       hasMet: author => adapter.hasMet?.(author) ?? true,
-      accepts: (author, length, isNew) => this.#acceptsBroadcast(author, length, isNew),
+      accepts: (author, length, path) => this.#acceptsBroadcast(author, length, path),
       received: (author, message, copies) => this.#handleBroadcast(author, message, copies),
       peerFailed: peer => this.#removeMember(peer, 'it was silent'),
       failed: reason => options.failed('gossip', reason),
@@ -211,7 +213,7 @@ export class RoomMembership {
     if (!member.isConnected) member.connected() // its first message can precede the adapter's notification
     const message = decodeOrNull(roomMessage, bytes, 'room')
     const received = { bytes: bytes.length, count: messageCountOf(message), isWellFormed: message !== null }
-    const rates = message?.type === 'gossip' && !message.isFirst ? this.#forwardingRates : this.#rates
+    const rates = this.#rates[message?.type === 'gossip' && !message.isFirst ? 'gossip' : 'direct']
     const violation = rates.exceededLimit(from, received, this.#options.now())
     if (violation !== null) return this.#options.limitExceeded(from, violation)
     if (message === null) return // counted by `exceededLimit`
@@ -220,8 +222,8 @@ export class RoomMembership {
     member.unansweredPingCount = 0
     if (isBroadcastMessage(message)) this.#broadcaster.receiveBroadcast(from, message)
     else if (message.type === 'gossip') this.#broadcaster.receiveGossip(from, message)
-    else if (message.type === 'message' || message.type === 'channelMessage') this.#options.received(from, message)
     else if (member.receive(message)) this.#options.changed(member.peer!)
+    if (message.type === 'message' || message.type === 'channelMessage') this.#options.received(from, message)
   }
 
   #handleHello(from: PeerId, member: MemberSession, hello: Extract<RoomMessage, { type: 'hello' }>): void {
@@ -239,12 +241,11 @@ export class RoomMembership {
     if (isChanged) (isNew ? joined : changed)(member.peer!)
   }
 
-  #acceptsBroadcast(author: PeerId, length: number, isNew: boolean): boolean {
+  #acceptsBroadcast(author: PeerId, length: number, path: BroadcastPath): boolean {
     if (this.#bannedPeers.has(author)) return false
     if (!this.#members.has(author) && !this.#findSlotFor(author)) return false
-    const rates = isNew ? this.#rates : this.#repetitionRates
-    const violation = rates.exceededLimit(author, { bytes: length }, this.#options.now())
-    if (violation !== null && isNew) this.#options.limitExceeded(author, violation)
+    const violation = this.#rates[path].exceededLimit(author, { bytes: length }, this.#options.now())
+    if (violation !== null && path === 'direct') this.#options.limitExceeded(author, violation)
     return violation === null
   }
 

@@ -1,11 +1,13 @@
 // Rooms too large for a full mesh: who is connected, who receives what, and who is missed.
 
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import type { PeerId } from '../../../src/core/ids.ts'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import { fullMeshNeighboursMax, largeRoomNeighboursMax } from '../../../src/swarm/connections/topology.ts'
+import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import type { RoomEvents, RoomOptions } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
+import { join, leaveRooms } from './in-memory-rooms.ts'
 import { enter, type Guest, leaveLargeRooms, PartialMeshNetwork } from './large-in-memory-rooms.ts'
 
 // All members share one thread. In real time, a busy machine has more heartbeats to verify, and its delays extend all deadlines.
@@ -134,4 +136,20 @@ it('a flooding member is banned by its neighbours, which forward no more than th
   for (let number = 0; number < 1000; number++) void first.room.broadcast(new Uint8Array(1))
   await advanceTimeUntil(() => linksOf(first).every(id => cutBy.has(id)))
   for (const { broadcasts } of rest) expect(broadcasts.length).toBeLessThan(400)
+})
+
+it('a connection is kept for a member that only sends messages over it', async () => {
+  const network = new InMemoryNetwork()
+  const keepConnected = vi.fn(() => true)
+  const ann = join(network, peerId('ann'), { adapter: { ...network.adapter(peerId('ann')), keepConnected } })
+  const bob = join(network, peerId('bob'))
+  onTestFinished(leaveRooms)
+  await advanceTimeUntil(() => bob.peers.size === 1)
+  await bob.send(ann.self, Uint8Array.of(1))
+  await bob.channel('votes').send(ann.self, 1)
+  await vi.advanceTimersByTimeAsync(1)
+  expect(keepConnected.mock.calls).toEqual([
+    [bob.self, false],
+    [bob.self, false],
+  ])
 })
