@@ -12,10 +12,10 @@ import type { ManualAction } from '../trace/manual-actions.ts'
 import { type TraceHeader, traceFormatVersion } from '../trace/trace.ts'
 import type { Lab } from './define-lab.ts'
 import { protocolOptionsOf } from './experiment.ts'
+import { LiveRuleVerdicts } from './live-rule-verdicts.ts'
 import { runMomentsMax } from './player-moments.ts'
 import { clusterViewAtEnd } from './recording/cluster-view.ts'
 import { RunHistory } from './recording/run-history.ts'
-import { RuleVerdicts } from './rule-verdicts.ts'
 import type { PerformedAction, RecordedFault, Run } from './run-interface.ts'
 
 /** A cluster of real peers with the events known so far. */
@@ -76,7 +76,7 @@ const migrationFaults: ReadonlySet<Fault['type']> = new Set(['crash', 'restart',
 
 export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, Node> {
   readonly history: RunHistory<V, Node>
-  readonly ruleVerdicts: RuleVerdicts
+  readonly ruleVerdicts: LiveRuleVerdicts
   readonly actions: PerformedAction<V>[] = []
   readonly overruledFaults = []
   readonly faultsOfOthers: RecordedFault[] = []
@@ -97,7 +97,7 @@ export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, N
       isDiskSlow: true,
       initialConditions: healthyNetwork,
     })
-    this.ruleVerdicts = new RuleVerdicts({
+    this.ruleVerdicts = new LiveRuleVerdicts({
       lab,
       cluster: clusterViewAtEnd(this.history),
       protocolOptions: protocolOptionsOf(lab, options.parameters),

@@ -9,6 +9,7 @@ import type { Trace, TraceHeader } from '../trace/trace.ts'
 import type { Lab } from './define-lab.ts'
 import { protocolOptionsOf } from './experiment.ts'
 import { protocolFromTraceHeader, protocolFromUntrustedHeader } from './experiment-from-trace.ts'
+import { LiveRuleVerdicts } from './live-rule-verdicts.ts'
 import { clusterViewAtEnd } from './recording/cluster-view.ts'
 import { RunHistory } from './recording/run-history.ts'
 import { RuleVerdicts } from './rule-verdicts.ts'
@@ -45,7 +46,7 @@ export class RecordedRun<V extends Vocabulary = any, Node = any> implements Run<
       isDiskSlow: !isSimulated || saveMs[1] > 0,
       initialConditions: { ...healthyNetwork, ...(isSimulated ? scenario?.network : {}) },
     })
-    this.ruleVerdicts = new RuleVerdicts({
+    this.ruleVerdicts = new (isSimulated ? RuleVerdicts : LiveRuleVerdicts)({
       lab,
       cluster: clusterViewAtEnd(this.history),
       protocolOptions: protocolOptionsOf(lab, header),

@@ -7,7 +7,7 @@ import { worstFaultScheduleOf } from '../../../src/lab/full-lab.ts'
 import { sampleLabFolders } from '../../protocols/all-labs.ts'
 import { eventually } from '../eventually.ts'
 import { type ClusterPage, InMemoryPages } from './in-memory-pages.ts'
-import { recordedRunOf } from './recorded-run.ts'
+import { isViolation, recordedRunOf } from './recorded-run.ts'
 
 const pages = new InMemoryPages()
 afterEach(() => pages.close())
@@ -38,7 +38,7 @@ describe.each(sampleLabFolders)('$folder on real peers', ({ lab }) => {
       expect(run.divergence).toBe(null)
       const always = new Set(lab.rules.filter(({ type }) => type === 'always').map(({ id }) => id))
       const reports = run.ruleVerdicts.reportsAt(run.history.length).filter(({ id }) => always.has(id))
-      expect(reports.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+      expect(reports.filter(({ verdict }) => isViolation(verdict))).toEqual([])
       expect(reports.length).toBeGreaterThan(0)
     }
   })

@@ -1,6 +1,8 @@
 // Recording of a live cluster, in the form in which a lab reads it from a file.
 
+import type { RuleVerdict } from '../../../src/checkers/rules/rule-monitor.ts'
 import type { Lab } from '../../../src/lab/define-lab.ts'
+import { gapReason } from '../../../src/lab/live-rule-verdicts.ts'
 import { liveTraceHeader } from '../../../src/lab/live-run.ts'
 import { RecordedRun } from '../../../src/lab/recorded-run.ts'
 import type { RoomCluster } from '../../../src/swarm/cluster/cluster.ts'
@@ -16,10 +18,14 @@ export function recordedRunOf(cluster: RoomCluster, lab: Lab, scenario = scenari
 export const unsatisfiedRulesOf = ({ ruleVerdicts, history }: RecordedRun): readonly string[] =>
   ruleVerdicts
     .reportsAt(history.length)
-    .filter(({ type, verdict }) => verdict.type === 'broken' || (type === 'eventually' && verdict.type !== 'holds'))
+    .filter(({ type, verdict }) => isViolation(verdict) || (type === 'eventually' && verdict.type !== 'holds'))
     .map(({ id }) => id)
 
 export const brokenRulesOf = ({ ruleVerdicts, history }: RecordedRun): readonly string[] =>
-  ruleVerdicts.reportsAt(history.length).flatMap(({ id, verdict }) => (verdict.type === 'broken' ? [id] : []))
+  ruleVerdicts.reportsAt(history.length).flatMap(({ id, verdict }) => (isViolation(verdict) ? [id] : []))
+
+/** Also one that a reader is not shown, because the recording has a gap: it should have none. */
+export const isViolation = (verdict: RuleVerdict): boolean =>
+  verdict.type === 'broken' || (verdict.type === 'unknown' && verdict.reason === gapReason)
 
 const scenarioWithoutOptions = (lab: Lab): string => lab.scenarios.find(({ options }) => options === undefined)!.name

@@ -1,0 +1,71 @@
+// Rule verdicts of a run on real peers, whose recording can have gaps: a page that was cut off delivers its events late or never,
+// and one that reloads alone has disks but no log. Rules expect every event at its time, so a violation after a gap is undecided.
+
+import type { RuleReport } from '../checkers/rules/rule-monitor.ts'
+import { unknown } from '../checkers/verdict.ts'
+import type { PeerId } from '../core/ids.ts'
+import { deepEqual } from '../core/state-value.ts'
+import { clockMsOf, type StepTraceEvent, type TraceEvent } from '../trace/event.ts'
+import { RuleVerdicts, type RuleVerdictsOptions } from './rule-verdicts.ts'
+
+export const gapReason = 'earlier events are missing from the recording, or late'
+/** The merged log shifts times by up to a second because clocks differ. */
+const shiftMsMax = 1000
+
+export class LiveRuleVerdicts extends RuleVerdicts {
+  readonly #gaps: GapDetector
+
+  constructor(options: RuleVerdictsOptions) {
+    const gaps = new GapDetector()
+    const onRuleError = (error: Error) => {
+      if (gaps.firstIndex !== null) return
+      if (options.onRuleError === undefined) throw error
+      options.onRuleError(error)
+    }
+    super({ ...options, onRuleError })
+    this.#gaps = gaps
+  }
+
+  override observe(event: TraceEvent): void {
+    this.#gaps.observe(event)
+    super.observe(event)
+  }
+
+  override reportsAt(position: number): readonly RuleReport[] {
+    const { firstIndex } = this.#gaps
+    return super.reportsAt(position).map(report => {
+      const { verdict } = report
+      const isAfterGap = firstIndex !== null && verdict.type === 'broken' && (verdict.at ?? position) >= firstIndex
+      return isAfterGap ? { ...report, verdict: unknown(gapReason) } : report
+    })
+  }
+}
+
+class GapDetector {
+  firstIndex: number | null = null
+  /** By node: the last two contents of its disk, since a crash may prevent the latest save. */
+  readonly #disks = new Map<PeerId, readonly unknown[]>()
+  readonly #nodesWithWrongClock = new Set<PeerId>()
+
+  observe(event: TraceEvent): void {
+    if (event.type === 'fault' && (event.fault.type === 'skew' || event.fault.type === 'drift'))
+      this.#nodesWithWrongClock.add(event.fault.node)
+    if (event.type !== 'step' || this.firstIndex !== null) return
+    if (this.#isLate(event) || this.#lacksCause(event)) this.firstIndex = event.index
+    const { node, input, effects } = event
+    if (input.type === 'start') this.#disks.set(node, [input.durable])
+    const save = effects.findLast(effect => effect.type === 'save')
+    if (save !== undefined) this.#disks.set(node, [this.#disks.get(node)?.at(-1), save.durable])
+  }
+
+  #isLate(step: StepTraceEvent<any>): boolean {
+    return step.atMs - clockMsOf(step) > shiftMsMax && !this.#nodesWithWrongClock.has(step.node)
+  }
+
+  /** No recorded step has sent its message, or saved its disk. A fault can empty a disk. */
+  #lacksCause({ node, input, cause }: StepTraceEvent<any>): boolean {
+    if (input.type === 'message') return cause === null
+    if (input.type !== 'start' || input.durable === undefined) return false
+    return !this.#disks.get(node)?.some(saved => deepEqual(saved, input.durable))
+  }
+}

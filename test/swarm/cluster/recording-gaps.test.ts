@@ -1,0 +1,90 @@
+// Goal: a violation is shown unless the recording has a gap before it. Method: a rule that is broken by a request of 99, and
+// simulated time.
+
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../../src/core/ids.ts'
+import type { Lab } from '../../../src/lab/define-lab.ts'
+import { LiveRun } from '../../../src/lab/live-run.ts'
+import ping from '../../../src/protocols/ping/lab.ts'
+import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
+import { effectsProtocol } from '../../host/effects-on-request-protocol.ts'
+import { advanceTimeUntilSettled as settled } from '../simulated-time.ts'
+import { type ClusterPage, InMemoryPages, lateLog } from './in-memory-pages.ts'
+
+type Page = ClusterPage<any, any>
+
+let pages: InMemoryPages
+beforeEach(() => {
+  pages = new InMemoryPages()
+  vi.useFakeTimers()
+})
+afterEach(async () => {
+  await settled(pages.close())
+  vi.useRealTimers()
+})
+
+const [n1, n2] = [peerId('n1'), peerId('n2')]
+const check = (_memory: unknown, event: any) => event.input?.request?.amount !== 99 || 'it is broken'
+const lab: Lab = { ...ping, rules: [{ id: 'R1', says: '', type: 'always', memory: () => ({}), check }] }
+
+async function open(name: string, store = memoryClusterStore(), lateMs = 0): Promise<Page> {
+  const page = await settled(pages.open(name, { nodes: 2, protocol: () => effectsProtocol, store }, lateLog(lateMs)))
+  await vi.advanceTimersByTimeAsync(1000)
+  return page
+}
+
+async function keep({ cluster }: Page, node = n1, amount = 1, waitMs = 500): Promise<void> {
+  cluster.ask(node, { type: 'keep', amount })
+  await vi.advanceTimersByTimeAsync(waitMs)
+}
+
+function verdictOf({ cluster }: Page): string {
+  const parameters = { scenario: ping.scenarios[0]!.name, mutant: null, options: {} }
+  const run = new LiveRun({ lab, protocol: effectsProtocol, parameters, cluster, backend: () => 'tabs' })
+  return run.ruleVerdicts.reportsAt(run.history.length)[0]!.verdict.type
+}
+
+it('a violation is shown after migrations, reloads and faults of clocks and disks', async () => {
+  const first = await open('ann')
+  await keep(first, n2)
+  await keep(first, n1)
+  await open('bob')
+  await settled(first.room.leave())
+  const ann = await open('ann', first.store)
+  ann.cluster.injectFault({ type: 'skew', node: n1, byMs: -60_000 })
+  ann.cluster.injectFault({ type: 'crash', node: n1, disk: 'lost' })
+  ann.cluster.injectFault({ type: 'restart', node: n1 })
+  await keep(ann, n1, 99)
+  expect(verdictOf(ann)).toBe('broken')
+})
+
+it('a rule is undecided after a message whose sender is missing from the recording', async () => {
+  const [ann, bob] = [await open('ann'), await open('bob', memoryClusterStore(), 100)]
+  await keep(bob, n2, 1, 10)
+  pages.cut('bob')
+  await keep(ann, n1, 99)
+  expect(verdictOf(ann)).toBe('unknown')
+})
+
+it.each([
+  ['before', 'broken'],
+  ['after', 'unknown'],
+])('a rule that is violated %s steps are merged late is %s', async (when, verdict) => {
+  const [ann, bob] = [await open('ann'), await open('bob')]
+  pages.cut('bob')
+  await keep(bob, n2, 1, 2000)
+  await keep(ann, n1, when === 'before' ? 99 : 1)
+  pages.cut()
+  await keep(ann)
+  await keep(ann, n1, 99)
+  expect(verdictOf(ann)).toBe(verdict)
+})
+
+it('a rule is undecided on a page that has resumed alone, with disks but without the log', async () => {
+  const first = await open('ann')
+  await keep(first)
+  await settled(first.room.leave())
+  const ann = await open('ann', first.store)
+  await keep(ann, n1, 99)
+  expect(verdictOf(ann)).toBe('unknown')
+})
