@@ -37,6 +37,11 @@ export class AbsentNodes {
     if (wasAbsent) replica.inject({ type: 'resume', node })
   }
 
+  /** The coordinator does not end a pause that its log lacks, because the page that wrote it was cut off and has left. */
+  handleNodeReportedAgain(replica: LocalReplica<any, any>, node: PeerId): void {
+    if (replica.mergedLog.isAway(node) && !replica.mergedLog.hasUnmergedFaults) replica.inject({ type: 'resume', node })
+  }
+
   close(): void {
     this.#closed.abort()
   }

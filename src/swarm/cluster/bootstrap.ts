@@ -173,12 +173,12 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
 
   async #join({ epoch, config, members, clock, entries }: RemoteClusterState): Promise<void> {
     const replica = this.#createReplica({ epoch, config, members }, clock)
-    const disks = await this.#stored.join({ epoch, config, members: members.initial })
+    const { disks, offeredNodes } = await this.#stored.join({ epoch, config, members: members.initial })
     this.#switchReplica(replica, entries)
     const { store, name } = this.#options.clusterOptions
     for (const [node, disk] of disks)
       if (replica.members.indexOf(node) < 0) replica.inject({ type: 'join', node }, disk)
-      else if (isDiskOutdated(replica, node)) void store.deleteDisk(name, epoch.id, node)
+      else if (isDiskOutdated(replica, node, offeredNodes)) void store.deleteDisk(name, epoch.id, node)
       else if (this.#options.router.participantHosting(node) === undefined) replica.restartNode(node, disk, null)
     this.#options.router.status.broadcast(true)
   }

@@ -15,6 +15,8 @@ export interface StoredCluster {
   /** With which the cluster started. */
   readonly members: readonly PeerId[]
   readonly disks: ReadonlyMap<PeerId, Uint8Array | null>
+  /** Those whose disk was last saved for a migration: another page may have continued from it. */
+  readonly offeredNodes?: ReadonlySet<PeerId>
 }
 
 export interface ClusterStore {
@@ -26,28 +28,42 @@ export interface ClusterStore {
    * Saves a node's disk; null is an empty one. Returns null when it is saved synchronously. A late save of an earlier
    * epoch does not change the disks of the stored one.
    */
-  saveDisk(name: string, epochId: string, node: PeerId, disk: Uint8Array | null): Promise<void> | null
+  saveDisk(
+    name: string,
+    epochId: string,
+    node: PeerId,
+    disk: Uint8Array | null,
+    isOffered?: boolean,
+  ): Promise<void> | null
   /** The node moved to another page. */
   deleteDisk(name: string, epochId: string, node: PeerId): Promise<void>
 }
 
 export function memoryClusterStore(): ClusterStore {
-  const clusters = new Map<string, Omit<StoredCluster, 'disks'> & { readonly disks: Map<PeerId, Uint8Array | null> }>()
-  const disksOf = (name: string, epochId: string) => {
+  const copyOf = (cluster: StoredCluster) => ({
+    ...cluster,
+    disks: new Map(cluster.disks),
+    offeredNodes: new Set(cluster.offeredNodes),
+  })
+  const clusters = new Map<string, ReturnType<typeof copyOf>>()
+  const clusterOf = (name: string, epochId: string) => {
     const cluster = clusters.get(name)
-    return cluster?.epoch.id === epochId ? cluster.disks : undefined
+    return cluster?.epoch.id === epochId ? cluster : undefined
   }
   return {
     async load(name) {
       const cluster = clusters.get(name)
-      return cluster === undefined ? null : { ...cluster, disks: new Map(cluster.disks) }
+      return cluster === undefined ? null : copyOf(cluster)
     },
-    reset: async (name, cluster) => void clusters.set(name, { ...cluster, disks: new Map(cluster.disks) }),
-    saveDisk(name, epochId, node, disk) {
-      disksOf(name, epochId)?.set(node, disk)
+    reset: async (name, cluster) => void clusters.set(name, copyOf(cluster)),
+    saveDisk(name, epochId, node, disk, isOffered) {
+      const cluster = clusterOf(name, epochId)
+      cluster?.disks.set(node, disk)
+      if (isOffered) cluster?.offeredNodes.add(node)
+      else cluster?.offeredNodes.delete(node)
       return null
     },
-    deleteDisk: async (name, epochId, node) => void disksOf(name, epochId)?.delete(node),
+    deleteDisk: async (name, epochId, node) => void clusterOf(name, epochId)?.disks.delete(node),
   }
 }
 
@@ -70,10 +86,10 @@ export function browserClusterStore(scope: string): ClusterStore {
         database => resetCluster(database, scope, name, cluster),
         () => memory.reset(name, cluster),
       ),
-    saveDisk: (name, epochId, node, disk) =>
+    saveDisk: (name, epochId, node, disk, isOffered) =>
       inDatabase(
-        database => putDisk(database, [scope, name, epochId, node], disk),
-        async () => void memory.saveDisk(name, epochId, node, disk),
+        database => putDisk(database, [scope, name, epochId, node], isOffered ? { offered: disk } : disk),
+        async () => void memory.saveDisk(name, epochId, node, disk, isOffered),
       ),
     deleteDisk: (name, epochId, node) =>
       inDatabase(
@@ -91,13 +107,18 @@ interface StoredClusterRecord {
 
 type Database = Exclude<Awaited<ReturnType<typeof openDatabase>>, null>
 
+type DiskRecord = Uint8Array | null | OfferedDisk
+type OfferedDisk = { readonly offered: Uint8Array | null }
+
+const isOfferedDisk = (record: DiskRecord): record is OfferedDisk => record !== null && 'offered' in record
+
 type DiskKey = [scope: string, name: string, epochId: string, node: string]
 
 async function openDatabase() {
   try {
     return await openDB<{
       clusters: { key: [string, string]; value: StoredClusterRecord & { readonly sinceMs: number } }
-      disks: { key: DiskKey; value: Uint8Array | null }
+      disks: { key: DiskKey; value: DiskRecord }
     }>('tabswarm clusters', 1, {
       upgrade(database) {
         database.createObjectStore('clusters')
@@ -115,12 +136,14 @@ async function loadCluster(database: Database, scope: string, name: string): Pro
   try {
     const epoch = clusterEpoch.check(cluster.epoch, 'epoch')
     const range = IDBKeyRange.bound([scope, name, epoch.id], [scope, name, epoch.id, []])
-    const [keys, disks] = await Promise.all([database.getAllKeys('disks', range), database.getAll('disks', range)])
+    const [keys, records] = await Promise.all([database.getAllKeys('disks', range), database.getAll('disks', range)])
+    const disks = keys.map(([, , , node], index) => [peerId(node), records[index]!] as const)
     return {
       epoch,
       config: String(cluster.config),
       members: (cluster.members as string[]).map(peerId),
-      disks: new Map(keys.map(([, , , node], index) => [peerId(node), disks[index]!])),
+      disks: new Map(disks.map(([node, record]) => [node, isOfferedDisk(record) ? record.offered : record])),
+      offeredNodes: new Set(disks.flatMap(([node, record]) => (isOfferedDisk(record) ? [node] : []))),
     }
   } catch (error) {
     // Written by an incompatible version: ignored.
@@ -133,7 +156,7 @@ async function resetCluster(
   database: Database,
   scope: string,
   name: string,
-  { disks, ...cluster }: StoredCluster,
+  { disks, offeredNodes, ...cluster }: StoredCluster,
 ): Promise<void> {
   const transaction = database.transaction(['clusters', 'disks'], 'readwrite', { durability: 'strict' })
   const [clusterStore, diskStore] = [transaction.objectStore('clusters'), transaction.objectStore('disks')]
@@ -146,12 +169,13 @@ async function resetCluster(
   const byAge = keys.map((key, index) => ({ key, sinceMs: all[index]!.sinceMs })).sort((a, b) => a.sinceMs - b.sinceMs)
   for (const { key } of byAge.slice(0, Math.max(0, byAge.length - storedClustersMax + 1))) await remove(key)
   await clusterStore.put({ ...cluster, sinceMs: Date.now() }, [scope, name])
-  for (const [node, disk] of disks) await diskStore.put(disk, [scope, name, cluster.epoch.id, node])
+  for (const [node, disk] of disks)
+    await diskStore.put(offeredNodes?.has(node) ? { offered: disk } : disk, [scope, name, cluster.epoch.id, node])
   await transaction.done
 }
 
 /** Resolves when the data is durable: messages that depend on it are sent only then. */
-async function putDisk(database: Database, key: DiskKey, disk: Uint8Array | null): Promise<void> {
+async function putDisk(database: Database, key: DiskKey, disk: DiskRecord): Promise<void> {
   const transaction = database.transaction('disks', 'readwrite', { durability: 'strict' })
   await Promise.all([transaction.store.put(disk, key), transaction.done])
 }

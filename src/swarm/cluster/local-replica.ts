@@ -4,8 +4,7 @@ import { MalformedError } from '../../core/byte-reader-writer.ts'
 import type { MemberList } from '../../core/cluster-members.ts'
 import { decode, durableBytesMax, encode, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { Durable, Message, Protocol, Request, Vocabulary } from '../../core/protocol.ts'
-import { type Outcome, refused } from '../../core/request-outcome.ts'
+import type { Durable, Message, Protocol, Vocabulary } from '../../core/protocol.ts'
 import { type Fault, fault as faultSchema } from '../../faults/fault.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { randomInteger } from '../identity/random-id.ts'
@@ -21,6 +20,7 @@ import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition
 import { clusterNodesMax, newWriter } from './messages.ts'
 import { NodeOffers } from './node-offers.ts'
 import { OwnLog } from './own-log.ts'
+import { PausedNodes } from './paused-nodes.ts'
 import { type ClusterPermissions, mayLogFault } from './permissions.ts'
 import type { SynchronizedClock } from './synchronized-clock.ts'
 
@@ -79,7 +79,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.environment.sendPeersToNodes(cause),
   )
   readonly #causeNumbers: CauseNumbers
-  readonly #pausedNodes = new Set<PeerId>()
+  readonly #pausedNodes = new PausedNodes(node => this.environment.hosts.has(node))
   readonly #latestStartIndexes = new Map<PeerId, number>()
 
   constructor(options: LocalReplicaOptions<V, Node>) {
@@ -100,16 +100,12 @@ export class LocalReplica<V extends Vocabulary, Node> {
       mayLogFault: (writer, fault) => mayLogFault(permissions, writer, fault),
       faultReceived: (position, fault, offeredTo) => this.#applyReceivedFault(position, fault, offeredTo),
       eventMerged: (event, entry) => {
-        // What happened to a node before it migrated here is over.
-        const isRemote =
-          event.type === 'fault' && 'node' in event.fault && !this.environment.hosts.has(event.fault.node)
-        if (isRemote && entry.writer !== this.writer) this.#updatePausedNodes(event.fault)
+        if (entry.writer !== this.writer) this.#pausedNodes.applyRemote(event)
         callbacks.eventMerged(event, entry)
       },
       writerRejected: (writer, reason) => callbacks.reportProblem(writer, reason),
     })
     this.offers = new NodeOffers(this.mergedLog)
-    const { durable: schema } = schemasOf(protocol.vocabulary)
     this.environment = new LiveHostEnvironment<V, Node>(protocol, liveNetworkConditions, {
       nowUs: () => clock.nowUs,
       seed: randomInteger(32),
@@ -117,7 +113,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       members: () => this.#members,
       appendToLog: event => this.#appendToLog(event),
       forwardMessage: (from, to, message, cause) => this.#forwardMessage(from, to, message, cause),
-      saveDisk: (node, disk) => store.saveDisk(name, epoch.id, node, disk === undefined ? null : encode(schema, disk)),
+      saveDisk: (node, disk) => store.saveDisk(name, epoch.id, node, this.encodeDisk(disk)),
       failed: (node, error) => callbacks.reportProblem(node, error.message),
       callbackFailed: error => callbacks.reportProblem('client', error.message),
     })
@@ -143,6 +139,10 @@ export class LocalReplica<V extends Vocabulary, Node> {
   isRunning(peer: PeerId): boolean {
     const host = this.environment.hosts.get(peer)
     return !this.#pausedNodes.has(peer) && (host === undefined ? this.mergedLog.isRunning(peer) : host.isUp)
+  }
+
+  encodeDisk(durable: Durable<V> | undefined): Uint8Array | null {
+    return durable === undefined ? null : encode(schemasOf(this.options.protocol.vocabulary).durable, durable)
   }
 
   /** Throws `MalformedError`. */
@@ -176,45 +176,41 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.startNode(node, disk, { writer: this.writer, index })
   }
 
+  /** No step waits for this save. */
+  storeDisk(node: PeerId, disk: Uint8Array | null, isOffered = false): void {
+    const { store, name, epoch, callbacks } = this.options
+    store.saveDisk(name, epoch.id, node, disk, isOffered)?.catch(error => callbacks.reportProblem(node, error.message))
+  }
+
   /** Stops a node for migration to the page of a writer. Null if it cannot migrate: it is Byzantine, or its disk is too large. */
   stopNodeForMigration(node: PeerId, to: string): StoppedNode | null {
     const host = this.environment.hosts.get(node)
     if (host === undefined || !host.isHonest) return null
-    const { durable } = host.disk
-    const disk = durable === undefined ? null : encode(schemasOf(this.options.protocol.vocabulary).durable, durable)
+    const disk = this.encodeDisk(host.disk.durable)
     if (disk !== null && disk.length > durableBytesMax) return null
     const position = { writer: this.writer, index: this.environment.latestLogIndex + 1 }
     this.offers.addOwn(node, position, to)
     this.inject({ type: 'crash', node, disk: 'synced' })
+    this.storeDisk(node, disk, true)
     return { disk, position }
+  }
+
+  /** With its disk. */
+  removeNode(node: PeerId): void {
+    this.environment.removeNode(node)
+    void this.options.store.deleteDisk(this.options.name, this.options.epoch.id, node)
   }
 
   inject(fault: Fault, disk: Uint8Array | null = null): void {
     this.environment.injectFault(fault, index => {
-      this.#updatePausedNodes(fault)
+      this.#pausedNodes.apply(fault)
       this.#applyFault(fault, index)
-      if (fault.type === 'join' && !this.environment.hosts.has(fault.node)) this.startNode(fault.node, disk, null)
+      if (fault.type === 'join' && !this.environment.hosts.has(fault.node)) {
+        this.storeDisk(fault.node, disk) // or a reload loses a node that has saved nothing
+        this.startNode(fault.node, disk, null)
+      }
       this.options.callbacks.sendLogNow()
     })
-  }
-
-  /** Processes a request of another page and returns the answer in the protocol's encoding. */
-  async answerRemoteRequest(
-    node: PeerId,
-    bytes: Uint8Array,
-  ): Promise<{ readonly outcome: Outcome; readonly bytes: Uint8Array }> {
-    const { vocabulary } = this.options.protocol
-    const none = new Uint8Array(0)
-    let request: Request<V>
-    try {
-      request = decode(schemasOf(vocabulary).request, bytes, 'request')
-    } catch (error) {
-      if (error instanceof MalformedError) return { outcome: refused(error.message), bytes: none }
-      throw error
-    }
-    const outcome = await new Promise<Outcome>(resolve => this.environment.ask(node, request, resolve, null))
-    if (outcome.type !== 'answered') return { outcome, bytes: none }
-    return { outcome, bytes: encode(vocabulary.requests[request.type]!.answer, outcome.answer) }
   }
 
   /** Delivers a message of a node on another page. Malformed ones are recorded and dropped. */
@@ -271,12 +267,6 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.#applyFault(fault, this.#causeNumbers.numberOf(position))
   }
 
-  #updatePausedNodes(fault: Fault): void {
-    if (fault.type === 'pause') this.#pausedNodes.add(fault.node)
-    if (fault.type === 'resume' || fault.type === 'crash' || fault.type === 'restart')
-      this.#pausedNodes.delete(fault.node)
-  }
-
   #applyFault(fault: Fault, cause: number): void {
     if (isChangedLinkTooMany(this.environment.network.conditions, fault)) return
     this.environment.applyFault(fault, cause)
@@ -287,7 +277,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
         return this.#membersChanges.receive('members', cause)
       case 'leave':
         this.#members = this.#members.without(fault.node)
-        this.environment.removeNode(fault.node)
+        if (this.environment.hosts.has(fault.node)) this.removeNode(fault.node)
         return this.#membersChanges.receive('members', cause)
     }
   }

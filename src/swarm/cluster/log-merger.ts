@@ -238,7 +238,7 @@ export class LogMerger {
   #earliestHead(): LogHead | null {
     let earliest: LogHead | null = null
     for (const head of this.#heads()) {
-      if (earliest !== null && head.unmerged.atMs >= earliest.unmerged.atMs) continue
+      if (earliest !== null && !isBefore(head, earliest)) continue
       if (this.#isCauseMerged(head.unmerged)) earliest = head
     }
     return earliest
@@ -250,8 +250,15 @@ export class LogMerger {
     if (cause === null || this.#options.nowMs() - receivedMs > timeoutMs) return true
     const log = this.#logs.get(cause.writer)
     if (log !== undefined && cause.writtenUpTo < log.nextIndex) return true
-    if (isRestart) return false // its former page may be absent for a moment only
+    if (isRestart && !this.#isReplaced(cause.writer)) return false // its former page may be absent for a moment only
     return log?.unmergedEntries.has(cause.writtenUpTo) !== true && !this.#options.otherWriters().includes(cause.writer)
+  }
+
+  /** Its page has reloaded, and writes another log. */
+  #isReplaced(writer: string): boolean {
+    const own = [...this.#logs.values()].flatMap(log => (log.isOwn ? [log.writer] : []))
+    const present = [...own, ...this.#options.otherWriters()]
+    return !present.includes(writer) && present.map(participantOfWriter).includes(participantOfWriter(writer))
   }
 
   /** Not only the earliest: a participant could send earlier ones without end. */
@@ -278,3 +285,9 @@ export class LogMerger {
     return nowMs - log.awaitedSinceMs <= mergeTimeoutMs
   }
 }
+
+/** The writers break a tie, in the same way on every page. */
+const isBefore = (left: LogHead, right: LogHead): boolean =>
+  left.unmerged.atMs === right.unmerged.atMs
+    ? left.log.writer < right.log.writer
+    : left.unmerged.atMs < right.unmerged.atMs

@@ -12,6 +12,7 @@ import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { AbsentNodes } from './absent-nodes.ts'
 import type { ClusterStore } from './durable-store.ts'
+import { faultTargetOf } from './fault-target.ts'
 import type { LocalReplica } from './local-replica.ts'
 import { LogTransfer } from './log-transfer.ts'
 import {
@@ -24,7 +25,7 @@ import {
 } from './messages.ts'
 import { NodeMigrator } from './node-migration.ts'
 import { NodePlacement } from './node-placement.ts'
-import { askRemoteNode } from './remote-request.ts'
+import { answerRemoteRequest, askRemoteNode } from './remote-request.ts'
 import { StatusSender } from './status-sender.ts'
 
 /** Limit of unsent bytes to one page; further messages are lost, as on a congested network. */
@@ -148,8 +149,9 @@ export class MessageRouter<V extends Vocabulary, Node> {
     this.#placement.updateStatus(from, status)
     for (const node of status.hostedNodes) {
       if (this.#migrator.mayHaveMovedTo(node, from)) this.#migrator.removeNode(replica, node)
-      if (previous?.hostedNodes.includes(node) || replica.environment.hosts.has(node)) continue
-      if (this.#placement.participantHosting(node) === from) this.#absentNodes.handleNodeReported(replica, node, from)
+      if (replica.environment.hosts.has(node) || this.#placement.participantHosting(node) !== from) continue
+      if (previous?.hostedNodes.includes(node)) this.#absentNodes.handleNodeReportedAgain(replica, node)
+      else this.#absentNodes.handleNodeReported(replica, node, from)
     }
     void this.#logTransfer.fetchMissingEntries(replica, from, status.writer, status.entryCount)
     this.#options.placementChanged()
@@ -208,17 +210,12 @@ export class MessageRouter<V extends Vocabulary, Node> {
     return true
   }
 
-  /**
-   * Injects the fault here, or for a node of another page there: the log of that page then tells between which steps it
-   * happened. Ignored when the log is full, because the other pages could not be told.
-   */
   injectFault(replica: LocalReplica<V, Node>, fault: Fault): void {
-    const isLocal = !('node' in fault) || replica.environment.hosts.has(fault.node)
-    const participant = isLocal ? undefined : this.#placement.participantHosting(fault.node)
-    if (!replica.mergedLog.hasPlaceFor(fault))
-      this.#options.reportProblem('log', 'it is full: the fault was not injected')
-    else if (participant === undefined) replica.inject(fault)
-    else void this.#options.channel.send(participant, { type: 'fault', epoch: replica.options.epoch, fault })
+    const target = faultTargetOf(fault, replica, this.#placement, node => this.#migrator.isMoving(node))
+    if (target.type === 'here') replica.inject(fault)
+    else if (target.type === 'nowhere')
+      this.#options.reportProblem(target.subject, `${target.reason}: the fault was not injected`)
+    else void this.#options.channel.send(target.participant, { type: 'fault', epoch: replica.options.epoch, fault })
   }
 
   ask(
@@ -264,7 +261,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
           ![...this.participantsByNode().values()].includes(from)
         )
           throw new AskError('refused', 'this participant may not send requests')
-        const { outcome, bytes } = await replica.answerRemoteRequest(request.node, request.bytes)
+        const { outcome, bytes } = await answerRemoteRequest(replica, request.node, request.bytes)
         const reason = outcome.type === 'answered' ? '' : truncateText(outcome.reason, reasonBytesMax)
         return { type: 'outcome', status: outcome.type, reason, bytes }
       }

@@ -9,7 +9,13 @@ import type { Channel } from '../messaging/typed-channel.ts'
 import type { ClusterStore } from './durable-store.ts'
 import type { LiveHost } from './host-environment.ts'
 import type { LocalReplica, StoppedNode } from './local-replica.ts'
-import type { ClusterAnswer, ClusterAsk, ClusterMessage } from './messages.ts'
+import {
+  type ClusterAnswer,
+  type ClusterAsk,
+  type ClusterLogPosition,
+  type ClusterMessage,
+  isWriterOf,
+} from './messages.ts'
 import type { NodePlacement } from './node-placement.ts'
 
 /** A node that is moving to another page: stopped here, and hosted by nobody until that page has confirmed it. */
@@ -60,6 +66,8 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   readonly #options: NodeMigratorOptions<V, Node>
   readonly #moves = new Map<PeerId, NodeMove>()
   readonly #arrivals = new Map<PeerId, Promise<boolean>>()
+  /** By node: the writer whose offer this page has accepted. */
+  readonly #senders = new Map<PeerId, string>()
   /** Every offer stops the node: participants that decline again and again must not keep it from working. */
   readonly #declinedOffers = new Map<PeerId, { readonly count: number; readonly untilMs: number }>()
   #latestHostingMs = performance.now()
@@ -79,6 +87,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   reset(): void {
     this.#moves.clear()
     this.#arrivals.clear()
+    this.#senders.clear()
   }
 
   isMoving(node: PeerId): boolean {
@@ -190,6 +199,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     const nowMs = performance.now()
     const durationMs = Math.max(offerDurationMsMin, nowMs - move.startedMs)
     this.#declinedOffers.set(move.to, { count, untilMs: nowMs + durationMs * 2 ** count })
+    replica.storeDisk(move.node, move.stopped.disk) // no longer offered
     replica.inject({ type: 'restart', node: move.node })
   }
 
@@ -211,7 +221,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     { epoch, node, position, disk }: Extract<ClusterAsk, { type: 'acceptNode' }>,
   ): Promise<boolean> {
     if (epoch.id !== replica.options.epoch.id) return false
-    if (replica.environment.hosts.has(node)) return !this.isMoving(node) // it was accepted, but the answer was lost
+    if (replica.environment.hosts.has(node)) return this.#acceptAgain(replica, from, node, position)
     const placement = this.#options.placement()
     // The claim of a third page counts only if the log does not contradict it.
     const isLogged = replica.mergedLog.writerOf(node) === position.writer && replica.isStartMerged(node)
@@ -231,16 +241,30 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       await this.#options.store.deleteDisk(this.#options.name, epoch.id, node)
       return false
     }
+    this.#senders.set(node, position.writer)
     replica.restartNode(node, disk, position)
     this.#options.broadcastStatus()
     this.#options.placementChanged()
     return true
   }
 
+  /**
+   * The node was accepted, but the answer was lost. If the sender has reloaded and run it meanwhile, the node is down in the log
+   * since the new offer: it restarts, once, or its steps would be skipped.
+   */
+  #acceptAgain(replica: LocalReplica<V, Node>, from: PeerId, node: PeerId, position: ClusterLogPosition): boolean {
+    if (this.isMoving(node)) return false
+    const sender = this.#senders.get(node) ?? ''
+    if (!isWriterOf(sender, from) || sender === position.writer) return true
+    this.#senders.delete(node)
+    replica.inject({ type: 'crash', node, disk: 'synced' })
+    replica.restartNode(node, replica.encodeDisk(replica.environment.hosts.get(node)!.disk.durable), position)
+    return true
+  }
+
   removeNode(replica: LocalReplica<V, Node>, node: PeerId): void {
     this.#moves.delete(node)
-    replica.environment.removeNode(node)
-    void this.#options.store.deleteDisk(this.#options.name, replica.options.epoch.id, node)
+    replica.removeNode(node)
     this.#options.placementChanged()
   }
 }

@@ -7,13 +7,18 @@ import { decodeLogEntry } from './log-entry.ts'
 import { isWriterOf } from './messages.ts'
 
 /** The log, just copied, must give the node to another participant: anybody can claim it in a status. */
-export function isDiskOutdated({ mergedLog, options }: LocalReplica<any, any>, node: PeerId): boolean {
+export function isDiskOutdated(
+  { mergedLog, options }: LocalReplica<any, any>,
+  node: PeerId,
+  offeredNodes: ReadonlySet<PeerId> = new Set(),
+): boolean {
   const isOwn = (writer: string | null | undefined) => isWriterOf(writer ?? '', options.self)
   const holder = mergedLog.holderOf(node)
   if (holder === undefined || isOwn(holder)) return false
   if (options.callbacks.isHostedBy(node, holder)) return true
+  if (!offeredNodes.has(node)) return false // the log of a page that was cut off can end before the node returned here
   if (isOwn(mergedLog.writerOf(node))) return false // the offer may not have been accepted
-  // The log of a page that was cut off can end before the node came here.
+  // Nor is that known if the log ends before the node came here.
   return mergedLog.events.some((event, index) => {
     const entry = mergedLog.entries[index]!
     if (event.type === 'step') return event.node === node && isOwn(entry.writer)

@@ -4,9 +4,10 @@ import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { decode, encode, messageBytesMax, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Request, Vocabulary } from '../../core/protocol.ts'
-import { type Outcome, unknownOutcome } from '../../core/request-outcome.ts'
+import { type Outcome, refused, unknownOutcome } from '../../core/request-outcome.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
+import type { LocalReplica } from './local-replica.ts'
 import type { ClusterAnswer, ClusterAsk, ClusterEpoch, ClusterMessage } from './messages.ts'
 
 /** Then the outcome is unknown. */
@@ -41,4 +42,24 @@ export async function askRemoteNode<V extends Vocabulary>(remoteRequest: RemoteR
     if (error instanceof MalformedError) return unknownOutcome(error.message)
     throw error
   }
+}
+
+/** Processes a request of another page and returns the answer in the protocol's encoding. */
+export async function answerRemoteRequest<V extends Vocabulary>(
+  replica: LocalReplica<V, any>,
+  node: PeerId,
+  bytes: Uint8Array,
+): Promise<{ readonly outcome: Outcome; readonly bytes: Uint8Array }> {
+  const { vocabulary } = replica.options.protocol
+  const none = new Uint8Array(0)
+  let request: Request<V>
+  try {
+    request = decode(schemasOf(vocabulary).request, bytes, 'request')
+  } catch (error) {
+    if (error instanceof MalformedError) return { outcome: refused(error.message), bytes: none }
+    throw error
+  }
+  const outcome = await new Promise<Outcome>(resolve => replica.environment.ask(node, request, resolve, null))
+  if (outcome.type !== 'answered') return { outcome, bytes: none }
+  return { outcome, bytes: encode(vocabulary.requests[request.type]!.answer, outcome.answer) }
 }

@@ -1,4 +1,4 @@
-// The epochs whose disks a page has stored: its latest one, and an earlier one whose participants it did not find.
+// The epochs whose disks a page has stored: its latest one, and earlier ones whose participants it did not find.
 
 import { decode, durableBytesMax, schemasOf } from '../../core/codec.ts'
 import type { StoredCluster } from './durable-store.ts'
@@ -6,19 +6,20 @@ import { compareEpochs } from './messages.ts'
 import type { RoomClusterOptions } from './options.ts'
 import { mayJoinEpoch } from './permissions.ts'
 
+/** Pages that reload while they are cut off start, and join, epochs of their own. */
+const earlierEpochsMax = 2
 const noDisks: StoredCluster['disks'] = new Map()
 
 export class StoredEpochs {
   readonly #options: RoomClusterOptions<any, any>
   readonly #reportProblem: (subject: string, reason: string) => void
-  readonly #earlierName: string
   #latest: StoredCluster | null = null
-  #earlier: StoredCluster | null = null
+  /** Each is stored under the name of its slot. */
+  readonly #earlier: (StoredCluster | null)[] = []
 
   constructor(options: RoomClusterOptions<any, any>, reportProblem: (subject: string, reason: string) => void) {
     this.#options = options
     this.#reportProblem = reportProblem
-    this.#earlierName = `${options.name} (earlier epoch)`
   }
 
   /** With its disks as they were before this page ran its nodes. */
@@ -29,15 +30,16 @@ export class StoredEpochs {
   async load(): Promise<void> {
     const { store, name } = this.#options
     this.#latest = this.#readable(await store.load(name))
-    this.#earlier = this.#readable(await store.load(this.#earlierName))
+    for (let slot = 0; slot < earlierEpochsMax; slot++)
+      this.#earlier[slot] = this.#readable(await store.load(this.#nameOf(slot)))
   }
 
-  /** Makes this epoch the latest one, and returns the disks that the page has of it. */
-  async join(cluster: Omit<StoredCluster, 'disks'>): Promise<StoredCluster['disks']> {
-    const earlier = this.#earlier?.epoch.id === cluster.epoch.id ? this.#earlier : null
-    if (this.#latest?.epoch.id !== cluster.epoch.id) await this.reset({ ...cluster, disks: earlier?.disks ?? noDisks })
-    if (earlier !== null && this.#earlier === earlier) await this.#saveEarlier({ ...earlier, disks: noDisks }) // soon outdated
-    return this.#latest!.disks
+  /** Makes this epoch the latest one, and returns what the page has stored of it. */
+  async join(cluster: Omit<StoredCluster, 'disks'>): Promise<StoredCluster> {
+    const earlier = this.#earlier.find(stored => stored?.epoch.id === cluster.epoch.id)
+    if (this.#latest?.epoch.id !== cluster.epoch.id) await this.reset({ disks: noDisks, ...earlier, ...cluster })
+    if (earlier && this.#earlier.includes(earlier)) await this.#saveEarlier({ ...earlier, disks: noDisks }) // soon outdated
+    return this.#latest!
   }
 
   /** The replaced epoch is kept if it wins over this one: the page returns to it when its participants appear. */
@@ -49,9 +51,22 @@ export class StoredEpochs {
     this.#latest = cluster
   }
 
+  /** In the slot of the same epoch, or one without disks, or that of the epoch that started first. */
   async #saveEarlier(cluster: StoredCluster): Promise<void> {
-    await this.#options.store.reset(this.#earlierName, cluster)
-    this.#earlier = cluster
+    const ranks = this.#earlier.map(stored =>
+      stored?.epoch.id === cluster.epoch.id
+        ? -2
+        : stored === null || stored.disks.size === 0
+          ? -1
+          : stored.epoch.startedMs,
+    )
+    const slot = ranks.indexOf(Math.min(...ranks))
+    await this.#options.store.reset(this.#nameOf(slot), cluster)
+    this.#earlier[slot] = cluster
+  }
+
+  #nameOf(slot: number): string {
+    return `${this.#options.name} (earlier epoch ${slot})`
   }
 
   /** An earlier version of the protocol may have saved what this one cannot read: then the page starts without it. */

@@ -87,3 +87,9 @@ it('remembers an absent writer, although all writers of another participant have
   }
   expect(merger.missingIndexOf('ann 1')).toBe(1)
 })
+
+it('orders entries of the same time by their writers, in whichever order they arrive', () => {
+  const merger = new LogMerger({ nowMs: () => 0, otherWriters: () => [], faultReceived() {}, writerRejected() {} })
+  for (const writer of ['bob 1', 'ann 1']) merger.add(writer, 0, JSON.stringify({ atMs: 0, cause: null }), null)
+  expect([...merger.takeReady(true)].map(({ writer }) => writer)).toEqual(['ann 1', 'bob 1'])
+})
