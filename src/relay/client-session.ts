@@ -23,6 +23,7 @@ import type { RelayLimits } from './limits.ts'
 import type { BufferingClient, MemoryLimit } from './memory-limit.ts'
 import type { Metrics } from './metrics.ts'
 import type { RoomMember, RoomRegistry } from './room-registry.ts'
+import { StrangerLimit } from './stranger-limit.ts'
 import type { TrafficLimit } from './traffic-limit.ts'
 
 export interface ClientSessionOptions {
@@ -55,6 +56,8 @@ export class ClientSession implements RoomMember, BufferingClient {
   #pauseTimeout: ReturnType<typeof setTimeout> | undefined
   readonly #unsent: FairQueue
   #isSending = false
+  /** Null unless the client requires acceptance. */
+  #strangerLimit: StrangerLimit | null = null
   readonly #joinTimeout: ReturnType<typeof setTimeout>
 
   constructor(options: ClientSessionOptions) {
@@ -80,6 +83,11 @@ export class ClientSession implements RoomMember, BufferingClient {
   send(message: RelayServerMessage, from: Sender): void {
     const { stream, metrics, limits } = this.#options
     if (stream.writeStatus !== 'writable') return // it is leaving
+    if (
+      message.type === 'message' &&
+      this.#strangerLimit?.take(from, message.bytes.length, performance.now()) === false
+    )
+      return metrics.increment('messages_dropped_total')
     if (this.#unsent.senderCount >= limits.queuedSendersPerMemberMax) return this.#disconnectSlowReader()
     const bytes = withLengthPrefix(encodeWithSchema(relayServerMessage, message))
     if (message.type !== 'message') this.#unsent.addNotice(from, bytes)
@@ -154,8 +162,11 @@ export class ClientSession implements RoomMember, BufferingClient {
       return this.disconnect('malformed message')
     }
     if (message.type === 'join') this.#handleJoin(message.roomId)
-    else if (this.#roomId === null)
-      this.disconnect('it is in no room') // new streams have no rate
+    else if (message.type === 'requireAcceptance' && this.#strangerLimit === null)
+      this.#strangerLimit = new StrangerLimit(this.#options.limits)
+    else if (this.#roomId === null || message.type === 'requireAcceptance')
+      this.disconnect('it is in no room, or repeats itself') // new streams have no rate
+    else if (message.type === 'accept') this.#handleAccept(this.#roomId, message.peer)
     else this.#forward(this.#roomId, message)
   }
 
@@ -169,6 +180,11 @@ export class ClientSession implements RoomMember, BufferingClient {
     clearTimeout(this.#joinTimeout)
     this.#roomId = toHex(roomId)
     this.#leave = leave
+  }
+
+  #handleAccept(roomId: string, peer: PeerId): void {
+    const member = this.#options.rooms.memberOf(roomId, peer)
+    if (member !== null) this.#strangerLimit?.accept(member)
   }
 
   #forward(roomId: string, { to, bytes }: Extract<RelayClientMessage, { type: 'message' }>): void {

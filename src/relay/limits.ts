@@ -41,6 +41,12 @@ export const relayLimits = {
   /** From one network: sixty pages with four rooms. All members of a room are told who joins and leaves. */
   joinsPerSecondMax: 8,
   joinBurstMax: 240,
+  /**
+   * To one member of a room with a password, from all in one network that it has not accepted. A key exchange takes about 300 bytes,
+   * so the burst suffices for a full room, or for sixty slow pages that repeat their requests.
+   */
+  strangerBytesPerSecondMax: 2048,
+  strangerByteBurstMax: 49_152,
   /** A connection that is in no room for that long is closed. */
   joinTimeoutMs: 10_000,
   /** A download of which nothing was read for that long is ended. */

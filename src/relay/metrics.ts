@@ -8,7 +8,8 @@ export const counterDescriptions = {
   joins_refused_total: 'Rooms not joined, because of a limit or a malformed message.',
   messages_total: 'Messages forwarded.',
   bytes_total: 'Bytes forwarded.',
-  messages_dropped_total: 'Messages to a peer that is not in the room, or whose queue is full.',
+  messages_dropped_total:
+    'Messages to a peer that is not in the room, has not accepted their sender, or whose queue is full.',
   malformed_total: 'Malformed messages.',
   slowed_total: 'Pauses of a sender above its rate.',
   slow_readers_total: 'Members disconnected because they did not read.',

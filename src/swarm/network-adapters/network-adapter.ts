@@ -13,6 +13,8 @@ export interface NetworkAdapterListener {
   receive(from: PeerId, bytes: Uint8Array): void
   /** Called with all other members whenever they change. */
   peersChanged(peers: readonly PeerId[]): void
+  /** Asks an adapter that has `accept` to deliver only as much as key exchanges need from peers that are not accepted. */
+  readonly requiresAcceptance?: boolean
 }
 
 /**
@@ -32,6 +34,8 @@ export interface NetworkAdapter {
   peers(): readonly PeerId[]
   /** A returned promise asks the caller to wait before sending more to this peer. */
   send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined
+  /** See `requiresAcceptance`. It takes effect before what is sent next arrives, and lasts while the peer is listed. */
+  accept?(peer: PeerId): void
   /** Starts to send and receive; the returned function closes the adapter. An adapter is open once at a time. */
   open(listener: NetworkAdapterListener): () => void
 }

@@ -12,6 +12,10 @@ export const relayMessageBytesMax = adapterMessageBytesMax + 512
 export const relayClientMessage = variantOf({
   join: { roomId: bytesOf(roomIdBytes) },
   message: { to: peer, bytes: bytesOf(adapterMessageBytesMax) },
+  /** Sent before `join`: this client wants only as much as key exchanges need from members that it has not accepted. */
+  requireAcceptance: {},
+  /** Lasts until one of the two leaves. */
+  accept: { peer },
 })
 
 export const relayServerMessage = variantOf({

@@ -39,7 +39,8 @@ export interface RelayAdapterOptions {
 }
 
 export function relayAdapter(options: RelayAdapterOptions): NetworkAdapter {
-  return sessionAdapter(options.self, adapterMessageBytesMax, listener => new RelaySession(options, listener))
+  const adapter = sessionAdapter(options.self, adapterMessageBytesMax, listener => new RelaySession(options, listener))
+  return { ...adapter, accept: peer => adapter.session()?.accept(peer) }
 }
 
 /** One open adapter, with its reconnection loop. */
@@ -62,6 +63,10 @@ class RelaySession {
 
   send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined {
     return this.#peers.has(to) ? this.#sendToRelay({ type: 'message', to, bytes }) : undefined
+  }
+
+  accept(peer: PeerId): void {
+    void this.#sendToRelay({ type: 'accept', peer })
   }
 
   close(): void {
@@ -109,6 +114,7 @@ class RelaySession {
       }
     })
     this.#stream = stream
+    if (this.#listener.requiresAcceptance) void this.#sendToRelay({ type: 'requireAcceptance' })
     void this.#sendToRelay({ type: 'join', roomId: fromHex(this.#options.rendezvousId) })
     await ended
     if (this.#closed.signal.aborted) return

@@ -29,6 +29,7 @@ const encryptionOverheadBytesMax = 48
 /**
  * The peer with the lower id is the initiator. `request` asks it to start, `start` and `reply` exchange the shares, and
  * each side accepts messages after the other's tag. `unchanged` carries a message that is encrypted end to end already.
+ * Over an adapter that has `accept`, the initiator also waits for `accepted`: what it sent before could be dropped.
  */
 const passwordMessage = variantOf({
   request: {},
@@ -37,6 +38,7 @@ const passwordMessage = variantOf({
   confirm: { session: bytesOf(sessionBytes), tag: bytesOf(tagBytes) },
   encrypted: { number: uint, bytes: bytesOf(adapterMessageBytesMax) },
   unchanged: { bytes: bytesOf(adapterMessageBytesMax) },
+  accepted: {},
 })
 type PasswordMessage = Infer<typeof passwordMessage>
 type MessageOf<Type extends PasswordMessage['type']> = Extract<PasswordMessage, { type: Type }>
@@ -67,6 +69,8 @@ type PeerState =
   | { readonly type: 'started'; readonly sinceMs: number; readonly exchange: PasswordExchange }
   /** This side has sent `reply`. */
   | { readonly type: 'replied'; readonly sinceMs: number; readonly session: Uint8Array; readonly keys: ExchangedKeys }
+  /** This side has sent `confirm`, and waits for `accepted`. */
+  | { readonly type: 'confirmed'; readonly sinceMs: number; readonly cipher: PairwiseCipher }
   | { readonly type: 'authenticated'; readonly cipher: PairwiseCipher }
   | { readonly type: 'wrongPassword' }
 
@@ -86,6 +90,7 @@ class PasswordSession {
     this.#closeAdapter = options.adapter.open({
       receive: (from, bytes) => this.#receive(from, bytes),
       peersChanged: peers => this.#peersChanged(peers),
+      requiresAcceptance: true,
     })
     this.#stopRequesting = startInterval(exchangeTimeoutMs, () => this.#repeatRequests())
     this.#stopRetrying = startInterval(retryIntervalMs, () => this.#retryFailedExchanges())
@@ -158,7 +163,8 @@ class PasswordSession {
     if (message.type === 'request') this.#handleRequest(from)
     else if (message.type === 'start') this.#handleStart(from, message)
     else if (message.type === 'reply') this.#handleReply(from, message)
-    else this.#handleConfirm(from, message)
+    else if (message.type === 'confirm') this.#handleConfirm(from, message)
+    else this.#handleAccepted(from)
   }
 
   /** Every exchange costs computing time, and may be a guess. */
@@ -211,23 +217,38 @@ class PasswordSession {
     if (state?.type !== 'started' || !equalBytes(session, state.exchange.session)) return // of an earlier exchange
     const keys = state.exchange.keysWith(share)
     if (keys === null) return this.#setState(from, { type: 'wrongPassword' }) // an invalid share
+    const cipher = this.#verify(from, keys, tag)
     this.#send(from, { type: 'confirm', session, tag: keys.ownTag })
-    this.#verify(from, keys, tag)
+    if (cipher === null) this.#reject(from)
+    else if (this.#adapter.accept) this.#setState(from, { type: 'confirmed', sinceMs: performance.now(), cipher })
+    else this.#setState(from, { type: 'authenticated', cipher })
   }
 
   #handleConfirm(from: PeerId, { session, tag }: MessageOf<'confirm'>): void {
     const state = this.#states.get(from)
-    if (state?.type === 'replied' && equalBytes(session, state.session)) this.#verify(from, state.keys, tag)
+    if (state?.type !== 'replied' || !equalBytes(session, state.session)) return // of an earlier exchange
+    const cipher = this.#verify(from, state.keys, tag)
+    if (cipher === null) return this.#reject(from)
+    if (this.#adapter.accept) this.#send(from, { type: 'accepted' })
+    this.#setState(from, { type: 'authenticated', cipher })
   }
 
-  #verify(peer: PeerId, keys: ExchangedKeys, tag: Uint8Array): void {
-    if (equalBytes(tag, keys.expectedTag)) {
-      this.#options.guessLimit.proven(peer)
-      this.#setState(peer, { type: 'authenticated', cipher: new PairwiseCipher(keys) })
-    } else {
-      this.#setState(peer, { type: 'wrongPassword' })
-      this.#options.onWrongPassword?.(peer)
-    }
+  #handleAccepted(from: PeerId): void {
+    const state = this.#states.get(from)
+    if (state?.type === 'confirmed') this.#setState(from, { type: 'authenticated', cipher: state.cipher })
+  }
+
+  /** Accepts a peer whose tag proves the password; otherwise returns null. */
+  #verify(peer: PeerId, keys: ExchangedKeys, tag: Uint8Array): PairwiseCipher | null {
+    if (!equalBytes(tag, keys.expectedTag)) return null
+    this.#options.guessLimit.proven(peer)
+    this.#adapter.accept?.(peer)
+    return new PairwiseCipher(keys)
+  }
+
+  #reject(peer: PeerId): void {
+    this.#setState(peer, { type: 'wrongPassword' })
+    this.#options.onWrongPassword?.(peer)
   }
 
   /** Reports a peer that was authenticated as absent until it is again: it has lost its state. */

@@ -1,0 +1,154 @@
+// Goal: somebody without the password of a room cannot fill the links of its members through the relay. Method: the sessions of a
+// relay and the adapters of pages, joined by streams in memory, in simulated time.
+
+import type { Connection } from '@libp2p/interface'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { utf8Encode } from '../../src/core/bytes.ts'
+import { type PeerId, peerId } from '../../src/core/ids.ts'
+import { ClientSession } from '../../src/relay/client-session.ts'
+import { type RelayLimits, relayLimits } from '../../src/relay/limits.ts'
+import { MemoryLimit } from '../../src/relay/memory-limit.ts'
+import { Metrics } from '../../src/relay/metrics.ts'
+import { RoomRegistry } from '../../src/relay/room-registry.ts'
+import { forwardingOverheadBytes } from '../../src/relay/stranger-limit.ts'
+import { TrafficLimit } from '../../src/relay/traffic-limit.ts'
+import { RateLimiter } from '../../src/swarm/limits/rate-limiter.ts'
+import { adapterPeersMax, type NetworkAdapter } from '../../src/swarm/network-adapters/network-adapter.ts'
+import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
+import { GuessLimit } from '../../src/swarm/password/guess-limit.ts'
+import { passwordAdapter, requestsMax } from '../../src/swarm/password/password-adapter.ts'
+
+const honestNetwork = '192.0.2.1'
+const hostileNetwork = '198.51.100.1'
+const { strangerByteBurstMax } = relayLimits
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+/** One end of a stream. */
+class MemoryStream extends EventTarget {
+  status = 'open'
+  writeStatus = 'writable'
+  receivedBytes = 0
+  remote!: MemoryStream
+
+  send(data: Uint8Array): boolean {
+    this.remote.receivedBytes += data.length
+    queueMicrotask(() => this.remote.dispatchEvent(Object.assign(new Event('message'), { data })))
+    return true
+  }
+
+  abort(): void {
+    for (const end of [this, this.remote])
+      Object.assign(end, { status: 'aborted', writeStatus: 'closed' }).dispatchEvent(new Event('close'))
+  }
+
+  async close(): Promise<void> {
+    this.abort()
+  }
+}
+
+function relayInMemory(changedLimits: Partial<RelayLimits> = {}) {
+  const limits = { ...relayLimits, ...changedLimits }
+  const shared = {
+    limits,
+    metrics: new Metrics(),
+    rooms: new RoomRegistry(limits),
+    memoryLimit: new MemoryLimit(limits),
+    joinRate: new RateLimiter<string>({ perSecond: limits.joinsPerSecondMax, capacity: limits.joinBurstMax }),
+    trafficLimit: new TrafficLimit(limits),
+  }
+  const streams = new Map<string, MemoryStream>()
+  const adapterOf = (name: string, address: string): NetworkAdapter => {
+    const newStream = async () => {
+      const [own, stream] = [new MemoryStream(), new MemoryStream()]
+      own.remote = stream
+      stream.remote = own
+      streams.set(name, own)
+      const connection = { remotePeer: name, remoteAddr: `/ip4/${address}` }
+      new ClientSession({ stream, connection, ...shared } as never)
+      return own
+    }
+    const connect = async () => ({ newStream }) as unknown as Connection
+    return relayAdapter({ self: peerId(name), rendezvousId: '00'.repeat(32), connect })
+  }
+  return { adapterOf, streams, metrics: shared.metrics }
+}
+
+const withPassword = (adapter: NetworkAdapter, password = 'correct horse') =>
+  passwordAdapter({ adapter, password: utf8Encode(password), guessLimit: new GuessLimit() })
+
+/** Sends the greeting to each peer as soon as it is listed, and returns the senders of what arrives. */
+function open(adapter: NetworkAdapter, greeting?: Uint8Array): PeerId[] {
+  const senders: PeerId[] = []
+  let listed: readonly PeerId[] = []
+  const close = adapter.open({
+    receive: from => void senders.push(from),
+    peersChanged(peers) {
+      for (const peer of peers) if (greeting && !listed.includes(peer)) void adapter.send(peer, greeting)
+      listed = peers
+    },
+  })
+  onTestFinished(close)
+  return senders
+}
+
+describe('[R7] in a room with a password', () => {
+  it.each([
+    { kind: 'large', bytes: 20_000, count: 10 },
+    { kind: 'empty', bytes: 0, count: 200 },
+  ])(
+    '$kind messages of many ids hardly load the link of a member, nor keep a newcomer out',
+    async ({ bytes, count }) => {
+      const { adapterOf, streams } = relayInMemory({ strangerBytesPerSecondMax: 0 })
+      const heard = open(withPassword(adapterOf('zoe', honestNetwork)))
+      const eves = Array.from({ length: 20 }, (_, number) => adapterOf(`${number}`.padEnd(52, 'e'), hostileNetwork))
+      for (const eve of eves) open(eve)
+      await vi.advanceTimersByTimeAsync(100)
+      const link = Object.assign(streams.get('zoe')!, { receivedBytes: 0 })
+      for (const eve of eves)
+        for (let sent = 0; sent < count; sent++) void eve.send(peerId('zoe'), new Uint8Array(bytes))
+      await vi.advanceTimersByTimeAsync(100)
+      expect(link.receivedBytes).toBeLessThan(strangerByteBurstMax)
+      open(withPassword(adapterOf('ann', honestNetwork)), new Uint8Array(1))
+      await vi.advanceTimersByTimeAsync(100)
+      expect(heard).toEqual(['ann'])
+    },
+  )
+
+  it.each(['ann', 'zoe'])('a wrong guess of %s lifts no limit', async name => {
+    const { adapterOf, streams } = relayInMemory()
+    open(withPassword(adapterOf('bob', honestNetwork)))
+    const eve = adapterOf(name, hostileNetwork)
+    open(withPassword(eve, 'wrong'))
+    await vi.advanceTimersByTimeAsync(100)
+    void eve.send(peerId('bob'), new Uint8Array(strangerByteBurstMax))
+    await vi.advanceTimersByTimeAsync(100)
+    expect(streams.get('bob')!.receivedBytes).toBeLessThan(1000)
+  })
+
+  it('the first messages after an exchange arrive in both directions, however large, also after a reconnection', async () => {
+    const { adapterOf, streams } = relayInMemory()
+    const greeting = new Uint8Array(2 * strangerByteBurstMax)
+    const heard = ['ann', 'bob'].map(name => open(withPassword(adapterOf(name, honestNetwork)), greeting))
+    await vi.advanceTimersByTimeAsync(1000)
+    for (const name of ['ann', 'bob']) {
+      streams.get(name)!.abort()
+      await vi.advanceTimersByTimeAsync(1000)
+    }
+    expect(heard).toEqual([Array(3).fill('bob'), Array(3).fill('ann')])
+  })
+
+  // One exchange with its share of the limit, since those of a whole room take seconds to compute.
+  it.each([
+    { room: 'a full room', members: adapterPeersMax, repeatedRequests: 0 },
+    { room: 'sixty slow pages', members: 60, repeatedRequests: requestsMax - 1 },
+  ])('the exchanges of $room behind one address need not wait', async ({ members, repeatedRequests }) => {
+    const share = strangerByteBurstMax / members - repeatedRequests * (1 + forwardingOverheadBytes)
+    const { adapterOf, metrics } = relayInMemory({ strangerBytesPerSecondMax: 0, strangerByteBurstMax: share })
+    const heard = ['ann', 'bob'].map(name => open(withPassword(adapterOf(name, honestNetwork)), new Uint8Array(4000)))
+    await vi.advanceTimersByTimeAsync(100)
+    expect(heard).toEqual([['bob'], ['ann']])
+    expect(metrics.get('messages_dropped_total')).toBe(0)
+  })
+})
