@@ -48,13 +48,13 @@ export const readBytesMax = 4096
 export class ClientSession implements RoomMember, BufferingClient {
   readonly peer: PeerId
   readonly network: string
+  readonly unsent: FairQueue
   readonly #options: ClientSessionOptions
   readonly #unread = new Uint8ArrayList()
   readonly #deframer = new LengthPrefixDecoder(relayMessageBytesMax)
   #roomId: string | null = null
   #leave: (() => void) | null = null
   #pauseTimeout: ReturnType<typeof setTimeout> | undefined
-  readonly #unsent: FairQueue
   #isSending = false
   /** Null unless the client requires acceptance. */
   #strangerLimit: StrangerLimit | null = null
@@ -65,7 +65,7 @@ export class ClientSession implements RoomMember, BufferingClient {
     const { stream, connection, limits, memoryLimit } = options
     this.peer = peerId(connection.remotePeer.toString())
     this.network = networkOf(connection.remoteAddr.toString().split('/')[2]!)
-    this.#unsent = new FairQueue(limits.queuedBytesPerMemberMax)
+    this.unsent = new FairQueue(limits.queuedBytesPerMemberMax)
     this.#joinTimeout = setTimeout(() => this.disconnect('it joined no room'), limits.joinTimeoutMs)
     memoryLimit.clients.add(this)
     stream.addEventListener('close', () => this.#leaveRoom())
@@ -76,7 +76,7 @@ export class ClientSession implements RoomMember, BufferingClient {
   get bufferedBytes(): number {
     const { readBufferLength, writeBufferLength } = this.#options.stream
     const receivedBytes = readBufferLength + this.#unread.byteLength + this.#deframer.bufferedBytes
-    return receivedBytes + this.#unsent.bufferedBytes + writeBufferLength
+    return receivedBytes + this.unsent.bufferedBytes + writeBufferLength
   }
 
   /** Messages to a member that does not read wait in its queue, so that neither the sender nor others wait for it. */
@@ -88,10 +88,10 @@ export class ClientSession implements RoomMember, BufferingClient {
       this.#strangerLimit?.take(from, message.bytes.length, performance.now()) === false
     )
       return metrics.increment('messages_dropped_total')
-    if (this.#unsent.senderCount >= limits.queuedSendersPerMemberMax) return this.#disconnectSlowReader()
+    if (this.unsent.senderCount >= limits.queuedSendersPerMemberMax) return this.#disconnectSlowReader()
     const bytes = withLengthPrefix(encodeWithSchema(relayServerMessage, message))
-    if (message.type !== 'message') this.#unsent.addNotice(from, bytes)
-    else if (!this.#unsent.add(from, bytes)) return metrics.increment('messages_dropped_total')
+    if (message.type !== 'message') this.unsent.addNotice(from, bytes)
+    else if (!this.unsent.add(from, bytes)) return metrics.increment('messages_dropped_total')
     if (!this.#isSending) this.#sendQueue().catch(error => this.disconnect(error.message))
   }
 
@@ -99,7 +99,7 @@ export class ClientSession implements RoomMember, BufferingClient {
     const { stream } = this.#options
     this.#isSending = true
     while (stream.writeStatus === 'writable') {
-      const bytes = this.#unsent.take()
+      const bytes = this.unsent.take()
       if (bytes === null) break
       stream.send(bytes)
       while (stream.writableNeedsDrain && stream.status === 'open') await this.#waitForReader()

@@ -14,11 +14,14 @@ interface QueuedMessage {
   readonly bytes: Uint8Array<ArrayBuffer>
   /** Messages are sent in this order. */
   readonly finishTag: number
+  readonly isNotice: boolean
 }
 
 interface SenderQueue extends Sender {
-  readonly messages: QueuedMessage[]
+  messages: QueuedMessage[]
   bufferedBytes: number
+  /** The part of them that is never dropped. */
+  noticeBytes: number
 }
 
 /** Self-clocked fair queueing (Golestani 1994). */
@@ -43,7 +46,7 @@ export class FairQueue {
 
   /** Adds a message of the relay itself. It passes those of all other members, but not those that the named one has sent before. */
   addNotice(about: Sender, bytes: Uint8Array<ArrayBuffer>): void {
-    this.#append(about, bytes, 0)
+    this.#append(about, { bytes, isNotice: true }, 0)
   }
 
   /** Returns false, and adds nothing, when the sender has used up its share. */
@@ -54,7 +57,7 @@ export class FairQueue {
     // New ids cost nothing, so that a network gets one share, which its members divide.
     const share = fairShare(fairShare(this.#bytesMax, sumOfBytes(others)), sumOfBytes(neighbours))
     if ((this.#senders.get(sender.peer)?.bufferedBytes ?? 0) + bytes.length > share) return false
-    this.#append(sender, bytes, bytes.length * (neighbours.length + 1))
+    this.#append(sender, { bytes, isNotice: false }, bytes.length * (neighbours.length + 1))
     return true
   }
 
@@ -64,18 +67,40 @@ export class FairQueue {
     for (const sender of this.#senders.values())
       if (next === null || sender.messages[0]!.finishTag < next.messages[0]!.finishTag) next = sender
     if (next === null) return null
-    const { bytes, finishTag } = next.messages.shift()!
+    const { bytes, finishTag, isNotice } = next.messages.shift()!
     this.#virtualTime = finishTag
     next.bufferedBytes -= bytes.length + arrayOverheadBytes
+    if (isNotice) next.noticeBytes -= bytes.length + arrayOverheadBytes
     if (next.messages.length === 0) this.#senders.delete(next.peer)
     return bytes
   }
 
-  #append({ peer, network }: Sender, bytes: Uint8Array<ArrayBuffer>, cost: number): void {
-    const sender = this.#senders.get(peer) ?? { peer, network, messages: [], bufferedBytes: 0 }
+  /** What `dropFrom` would free, for each network that has sent something. */
+  droppableBytes(): Map<string, number> {
+    const byNetwork = new Map<string, number>()
+    for (const { network, bufferedBytes, noticeBytes } of this.#senders.values())
+      if (bufferedBytes > noticeBytes)
+        byNetwork.set(network, (byNetwork.get(network) ?? 0) + bufferedBytes - noticeBytes)
+    return byNetwork
+  }
+
+  /** Notices stay: without them, the member would have a wrong list of the others. */
+  dropFrom(network: string): void {
+    for (const sender of this.#senders.values()) {
+      if (sender.network !== network) continue
+      sender.messages = sender.messages.filter(({ isNotice }) => isNotice)
+      sender.bufferedBytes = sender.noticeBytes
+      if (sender.messages.length === 0) this.#senders.delete(sender.peer)
+    }
+  }
+
+  #append({ peer, network }: Sender, { bytes, isNotice }: Omit<QueuedMessage, 'finishTag'>, cost: number): void {
+    const sender = this.#senders.get(peer) ?? { peer, network, messages: [], bufferedBytes: 0, noticeBytes: 0 }
     this.#senders.set(peer, sender)
-    sender.messages.push({ bytes, finishTag: (sender.messages.at(-1)?.finishTag ?? this.#virtualTime) + cost })
+    const finishTag = (sender.messages.at(-1)?.finishTag ?? this.#virtualTime) + cost
+    sender.messages.push({ bytes, finishTag, isNotice })
     sender.bufferedBytes += bytes.length + arrayOverheadBytes
+    if (isNotice) sender.noticeBytes += bytes.length + arrayOverheadBytes
   }
 }
 

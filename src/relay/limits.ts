@@ -55,7 +55,7 @@ export const relayLimits = {
   queuedBytesPerMemberMax: 16_777_216,
   /** Whose messages, joins or departures wait for one member: four full rooms. A member that is further behind is disconnected. */
   queuedSendersPerMemberMax: 512,
-  /** All bytes that wait in the relay. Above it, clients are disconnected: see memory-limit.ts. */
+  /** All bytes that wait in the relay. Above it, messages are dropped or clients disconnected: see memory-limit.ts. */
   bufferedBytesMax: 268_435_456,
   memoryCheckIntervalMs: 1000,
   /** A member that has not read its queue by then is disconnected. */

@@ -1,12 +1,24 @@
-// Limit of the bytes that wait in the relay: messages that clients do not read, or have not sent completely. Above it, the
-// client with the most is disconnected, of the network with the most.
+// Limit of the bytes that wait in the relay: messages that clients do not read, or have not sent completely. A queued message counts
+// for the network that sent it, since its receiver has not asked for it. Above the limit, the network with the most loses the messages
+// that it has queued, and then its largest clients.
 
+import type { FairQueue } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
 
 export interface BufferingClient {
   readonly network: string
+  /** Including `unsent`. */
   readonly bufferedBytes: number
+  readonly unsent: FairQueue
   disconnect(reason: string): void
+}
+
+/** Bytes that count for a network, and can be freed together. */
+interface Allocation {
+  readonly client: BufferingClient
+  readonly bytes: number
+  /** Whether they wait for the client in its queue. */
+  readonly isQueued: boolean
 }
 
 export class MemoryLimit {
@@ -19,22 +31,55 @@ export class MemoryLimit {
 
   /** To be called periodically. */
   enforce(): void {
-    for (let client = this.#excessClient(); client !== null; client = this.#excessClient()) {
-      this.clients.delete(client)
-      client.disconnect('the relay has no memory left')
+    for (let excessBytes = this.#excessBytes(); excessBytes > 0; excessBytes = this.#excessBytes()) {
+      const [network, allocations] = largestBy([...this.#allocationsByNetwork()], ([, all]) => sumOfBytes(all))
+      const queued = allocations.filter(({ isQueued }) => isQueued)
+      if (queued.length > 0) dropQueued(network, queued, excessBytes)
+      else this.#disconnect(largestBy(allocations, ({ bytes }) => bytes).client)
     }
   }
 
-  #excessClient(): BufferingClient | null {
-    const byNetwork = new Map<string, number>()
-    let totalBytes = 0
-    for (const { network, bufferedBytes } of this.clients) {
-      byNetwork.set(network, (byNetwork.get(network) ?? 0) + bufferedBytes)
-      totalBytes += bufferedBytes
-    }
-    if (totalBytes <= this.#limits.bufferedBytesMax) return null
-    const [largest] = [...byNetwork].sort(([, left], [, right]) => right - left)
-    const clients = [...this.clients].filter(({ network }) => network === largest![0])
-    return clients.reduce((most, client) => (client.bufferedBytes > most.bufferedBytes ? client : most))
+  #excessBytes(): number {
+    return [...this.clients].reduce((sum, { bufferedBytes }) => sum + bufferedBytes, -this.#limits.bufferedBytesMax)
   }
+
+  #allocationsByNetwork(): Map<string, Allocation[]> {
+    const byNetwork = new Map<string, Allocation[]>()
+    const add = (network: string, allocation: Allocation) => {
+      if (!byNetwork.has(network)) byNetwork.set(network, [])
+      byNetwork.get(network)!.push(allocation)
+    }
+    for (const client of this.clients) {
+      let ownBytes = client.bufferedBytes
+      for (const [network, bytes] of client.unsent.droppableBytes()) {
+        add(network, { client, bytes, isQueued: true })
+        ownBytes -= bytes
+      }
+      add(client.network, { client, bytes: ownBytes, isQueued: false })
+    }
+    return byNetwork
+  }
+
+  #disconnect(client: BufferingClient): void {
+    this.clients.delete(client)
+    client.disconnect('the relay has no memory left')
+  }
+}
+
+/** The longest queues first, so that what a class sends to somebody who does not read is lost before what it sends to its members. */
+function dropQueued(network: string, queued: readonly Allocation[], excessBytes: number): void {
+  let freedBytes = 0
+  for (const { client, bytes } of queued.toSorted((left, right) => right.bytes - left.bytes)) {
+    if (freedBytes >= excessBytes) return
+    client.unsent.dropFrom(network)
+    freedBytes += bytes
+  }
+}
+
+const sumOfBytes = (allocations: readonly Allocation[]): number =>
+  allocations.reduce((sum, { bytes }) => sum + bytes, 0)
+
+function largestBy<Item>(items: readonly Item[], sizeOf: (item: Item) => number): Item {
+  const sizes = items.map(sizeOf)
+  return items[sizes.indexOf(Math.max(...sizes))]!
 }

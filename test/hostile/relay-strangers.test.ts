@@ -1,5 +1,6 @@
-// Goal: somebody without the password of a room cannot fill the links of its members through the relay. Method: the sessions of a
-// relay and the adapters of pages, joined by streams in memory, in simulated time.
+// Goal: somebody without the password of a room cannot fill the links of its members through the relay, and no flood makes its
+// receivers pay for the relay's memory. Method: the sessions of a relay and the adapters of pages, joined by streams in memory, in
+// simulated time.
 
 import type { Connection } from '@libp2p/interface'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -29,6 +30,9 @@ afterEach(() => void vi.useRealTimers())
 class MemoryStream extends EventTarget {
   status = 'open'
   writeStatus = 'writable'
+  readBufferLength = 0
+  writeBufferLength = 0
+  writableNeedsDrain = false
   receivedBytes = 0
   remote!: MemoryStream
 
@@ -72,7 +76,7 @@ function relayInMemory(changedLimits: Partial<RelayLimits> = {}) {
     const connect = async () => ({ newStream }) as unknown as Connection
     return relayAdapter({ self: peerId(name), rendezvousId: '00'.repeat(32), connect })
   }
-  return { adapterOf, streams, metrics: shared.metrics }
+  return { adapterOf, streams, metrics: shared.metrics, memoryLimit: shared.memoryLimit }
 }
 
 const withPassword = (adapter: NetworkAdapter, password = 'correct horse') =>
@@ -150,5 +154,49 @@ describe('[R7] in a room with a password', () => {
     await vi.advanceTimersByTimeAsync(100)
     expect(heard).toEqual([['bob'], ['ann']])
     expect(metrics.get('messages_dropped_total')).toBe(0)
+  })
+})
+
+describe('[R5] above its memory limit, a relay', () => {
+  /** Each sender queues messages of 10 kB for members whose windows are full. Returns what each of them gets in the end. */
+  async function overflow(addresses: Record<string, string>, queued: readonly [string, string, number][]) {
+    const { adapterOf, streams, memoryLimit } = relayInMemory({ bufferedBytesMax: 100_000 })
+    const pages = new Map(Object.entries(addresses).map(([name, address]) => [name, adapterOf(name, address)]))
+    const heard = Object.fromEntries([...pages].map(([name, adapter]) => [name, open(adapter)]))
+    await vi.advanceTimersByTimeAsync(0)
+    const windows = [...streams.values()].map(({ remote }) => Object.assign(remote, { writableNeedsDrain: true }))
+    open(adapterOf('first', honestNetwork)) // its notice is under way, so that all else waits
+    await vi.advanceTimersByTimeAsync(0)
+    open(adapterOf('second', hostileNetwork))
+    for (const [from, to, count] of queued)
+      for (let sent = 0; sent < count; sent++) void pages.get(from)!.send(peerId(to), new Uint8Array(10_000))
+    await vi.advanceTimersByTimeAsync(0)
+    memoryLimit.enforce()
+    for (const stream of windows) Object.assign(stream, { writableNeedsDrain: false }).dispatchEvent(new Event('drain'))
+    await vi.advanceTimersByTimeAsync(0)
+    expect(windows.map(({ status }) => status)).not.toContain('aborted')
+    for (const page of pages.values()) expect(page.peers()).toContain('second')
+    return heard
+  }
+
+  it('drops a flood of several ids, but neither its receivers, nor their messages, nor notices', async () => {
+    const addresses = { ann: honestNetwork, bob: honestNetwork, eve: hostileNetwork, mal: hostileNetwork }
+    const { ann, bob } = await overflow(addresses, [
+      ['eve', 'ann', 4],
+      ['mal', 'ann', 4],
+      ['eve', 'bob', 4],
+      ['mal', 'bob', 4],
+      ['ann', 'bob', 3],
+      ['bob', 'ann', 3],
+    ])
+    expect({ ann, bob }).toEqual({ ann: Array(3).fill('bob'), bob: Array(3).fill('ann') })
+  })
+
+  it('drops what a class sends to somebody who does not read before what it sends to its members', async () => {
+    const { bob } = await overflow({ ann: honestNetwork, bob: honestNetwork, eve: hostileNetwork }, [
+      ['ann', 'bob', 3],
+      ['ann', 'eve', 12],
+    ])
+    expect(bob).toEqual(Array(3).fill('ann'))
   })
 })

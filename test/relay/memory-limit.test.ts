@@ -1,6 +1,7 @@
 // Limit of what waits in the relay.
 
 import { expect, it } from 'vitest'
+import { FairQueue } from '../../src/relay/fair-queue.ts'
 import { relayLimits } from '../../src/relay/limits.ts'
 import { MemoryLimit } from '../../src/relay/memory-limit.ts'
 
@@ -9,7 +10,12 @@ it('disconnects the largest clients of the network that holds the most, until th
   const disconnected: number[] = []
   const add = (network: string, ...sizes: number[]) => {
     for (const bufferedBytes of sizes)
-      limit.clients.add({ network, bufferedBytes, disconnect: () => disconnected.push(bufferedBytes) })
+      limit.clients.add({
+        network,
+        bufferedBytes,
+        unsent: new FairQueue(0),
+        disconnect: () => disconnected.push(bufferedBytes),
+      })
   }
   add('192.0.2.1', 50)
   add('198.51.100.1', 19, 21)
