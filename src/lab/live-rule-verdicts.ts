@@ -41,6 +41,10 @@ export class LiveRuleVerdicts extends RuleVerdicts {
   }
 }
 
+/** The ids of those that would be shown as broken without the gap. */
+export const rulesUndecidedAfterGap = (reports: readonly RuleReport[]): string[] =>
+  reports.filter(({ verdict }) => verdict.type === 'unknown' && verdict.reason === gapReason).map(({ id }) => id)
+
 class GapDetector {
   firstIndex: number | null = null
   /** By node: the last two contents of its disk, since a crash may prevent the latest save. */

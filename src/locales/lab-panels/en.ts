@@ -16,6 +16,9 @@ export const en: LabPanelsTexts = {
         : `${broken} ${broken === 1 ? 'rule is' : 'rules are'} broken`,
   goToVerdict: 'Undecided: see the end',
   decidedAtEnd: 'This rule sets no deadline, so it breaks only if the run ends like this.',
+  recordingGap: 'Undecided: the recording has a gap',
+  undecidedAfterGap:
+    'A device was away or was reloaded, so steps are missing or late. After a restart for everyone, this rule is checked again.',
   readerActions: {
     nodeHint: 'Select a node to crash it or cut it off.',
     summary: ({ nodes, up, inFlight, broken }) =>

@@ -16,6 +16,9 @@ export const es: LabPanelsTexts = {
         : `${broken} ${broken === 1 ? 'regla incumplida' : 'reglas incumplidas'}`,
   goToVerdict: 'Sin decidir: ver el final',
   decidedAtEnd: 'Esta regla no fija un plazo, así que solo se rompe si la ejecución termina así.',
+  recordingGap: 'Sin decidir: la grabación tiene un hueco',
+  undecidedAfterGap:
+    'Un dispositivo estuvo ausente o se recargó, así que faltan pasos o llegaron tarde. Tras reiniciar para todos, esta regla se comprueba de nuevo.',
   readerActions: {
     nodeHint: 'Elige un nodo para derribarlo o aislarlo.',
     summary: ({ nodes, up, inFlight, broken }) =>

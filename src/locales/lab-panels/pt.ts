@@ -16,6 +16,9 @@ export const pt: LabPanelsTexts = {
         : `${broken} ${broken === 1 ? 'regra violada' : 'regras violadas'}`,
   goToVerdict: 'Sem decisão: ver o fim',
   decidedAtEnd: 'Esta regra não tem prazo, então só é violada se a execução terminar assim.',
+  recordingGap: 'Sem decisão: a gravação tem uma lacuna',
+  undecidedAfterGap:
+    'Um dispositivo esteve ausente ou foi recarregado, então há passos faltando ou atrasados. Depois de reiniciar para todos, esta regra volta a ser verificada.',
   readerActions: {
     nodeHint: 'Escolha um nó para derrubá-lo ou isolá-lo.',
     summary: ({ nodes, up, inFlight, broken }) =>

@@ -53,6 +53,9 @@ export interface LabPanelsTexts {
   /** Where a story has shown a failure of which only the end of the run decides. */
   readonly goToVerdict: string
   readonly decidedAtEnd: string
+  /** Where a rule seems broken in a run on real peers, after events that are missing. */
+  readonly recordingGap: string
+  readonly undecidedAfterGap: string
   readonly readerActions: ReaderActionTexts
   // Set-up
   /** On the buttons that step through the events. */

@@ -2,6 +2,7 @@
 // everywhere, and what was recorded goes on in the simulator.
 
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
+import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
@@ -113,6 +114,22 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   await ann.getByRole('button', { name: 'Restart for everyone…' }).click()
   await ann.getByRole('button', { name: 'Restart for all 2 participants' }).click()
   await expect(ann.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
+})
+
+test('a broken rule is shown, but after a gap in the recording the lab says that it is undecided', async ({ page }) => {
+  const verdictAfterRestartOfNode = () =>
+    page.locator('swarm-lab').evaluate((lab: SwarmLab) => {
+      lab.session!.perform({ type: 'fault', fault: { type: 'crash', node: lab.session!.members[0]!, disk: 'synced' } })
+      lab.session!.perform({ type: 'fault', fault: { type: 'restart', node: lab.session!.members[0]! } })
+      return lab.shadowRoot!.querySelector('p.verdict, button.verdict')?.textContent
+    })
+  await page.goto(`${pages.origin}demo/lab.html?protocol=ping&mutant=forgetsItsRound&room=gap`)
+  await join(page, 'Ann')
+  await expect.poll(verdictAfterRestartOfNode).toBe('1 rule is broken')
+  await page.reload() // its nodes continue from their disks, without the earlier events
+  await join(page, 'Ann')
+  await expect.poll(verdictAfterRestartOfNode).toBe('Undecided: the recording has a gap')
+  await expect(page.locator('.broken-rules')).toContainText('A round number that a peer has received is never reused')
 })
 
 test.describe('on laptops', () => {

@@ -4,6 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
+import { rulesUndecidedAfterGap } from '../../../lab/live-rule-verdicts.ts'
 import { momentsOf, violationsOf } from '../../../lab/player-moments.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
@@ -18,6 +19,8 @@ export function renderVerdict(
   const broken = session.brokenRuleCount
   if (broken === 0 && rulesFailingAtEnd(session.run, session.position).length > 0)
     return html`<button type="button" class="quiet-button verdict unknown" @click=${() => runCommand('toEnd')}>${texts.goToVerdict}</button>`
+  if (broken === 0 && rulesUndecidedAfterGap(session.ruleReports).length > 0)
+    return html`<p class="verdict unknown">${texts.recordingGap}</p>`
   const isThere = violationsOf(session.run)[0]?.position === session.position
   return broken
     ? html`<button type="button" class="quiet-button verdict broken" aria-disabled=${isThere} @click=${() => runCommand('toViolation')}>${texts.verdict(broken, session.areRulesDecided)}</button>`
@@ -38,17 +41,18 @@ export function renderBrokenRules(session: LabSession, labTexts: LabTexts): Temp
   )}</ul>`
 }
 
-/** Why no rule is broken yet, where the story has shown a failure. */
+/** Why no rule is broken, where the story or a recording with a gap has shown a failure. */
 export function renderUndecidedRules(
-  { run, position, brokenRuleCount }: LabSession,
+  { run, position, brokenRuleCount, ruleReports }: LabSession,
   labTexts: LabTexts,
   texts: LabPanelsTexts,
 ): TemplateResult | typeof nothing {
-  const rules = brokenRuleCount === 0 ? rulesFailingAtEnd(run, position) : []
+  const afterGap = rulesUndecidedAfterGap(ruleReports)
+  const rules = afterGap.length === 0 && brokenRuleCount === 0 ? rulesFailingAtEnd(run, position) : afterGap
   if (rules.length === 0) return nothing
   return html`<ul class="broken-rules">${rules.map(
     rule => html`<li class="verdict unknown"><div><p>${labTexts.rules[rule]}</p>
-      <small class="quiet">${texts.decidedAtEnd}</small></div></li>`,
+      <small class="quiet">${rules === afterGap ? texts.undecidedAfterGap : texts.decidedAtEnd}</small></div></li>`,
   )}</ul>`
 }
 
