@@ -1,6 +1,7 @@
 // A vote that has begun: the ballot of this page, who has voted, and at the end the result.
 
 import { html, nothing, type TemplateResult } from 'lit'
+import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../core/ids.ts'
 import type { VoteTexts } from '../../locales/vote/texts.ts'
 import type { CurrentVote } from '../../swarm/voting/current-vote.ts'
@@ -91,11 +92,13 @@ function renderBallot({ vote, texts, join }: CurrentVoteViewOptions): TemplateRe
     const choice = Number(new FormData(event.target as HTMLFormElement).get('choice'))
     vote.vote(choice).catch(() => {}) // the form is enabled again
   }
+  const choices = election.options.map(
+    (option, index) =>
+      html`<label class="choice"><input type="radio" name="choice" value=${index} required /> ${option}</label>`,
+  )
+  // The chair can replace the vote: a selection must not carry over to the next one.
   return html`<form @submit=${send}>
-    <fieldset ?disabled=${isSending} aria-labelledby="title">${election.options.map(
-      (option, index) =>
-        html`<label class="choice"><input type="radio" name="choice" value=${index} required /> ${option}</label>`,
-    )}</fieldset>
+    <fieldset ?disabled=${isSending} aria-labelledby="title">${keyed(vote.id, choices)}</fieldset>
     ${election.isSecret ? html`<p class="quiet small">${texts.secretHint}</p>` : nothing}
     <button class="primary" part="button" ?disabled=${isSending}>${texts.vote}</button>
     ${isSending ? html`<p role="status">${texts.sending}</p>` : nothing}

@@ -67,6 +67,8 @@ export class SwarmVote extends LitElement {
   declare private isDraftOpen: boolean
   readonly #language = new LocalizeController<VoteTexts>(this, en, loadVoteTexts)
   readonly #fileCheck = new ResultFileCheck(this)
+  /** By the chair. They stay so when they leave and return. */
+  readonly #excludedVoters = new Set<string>()
   #session: VoteSession | null = null
   #latestVoteId: string | null = null
   #stopListening: readonly (() => void)[] = []
@@ -197,24 +199,31 @@ export class SwarmVote extends LitElement {
       ${
         others.length === 0
           ? html`<p>${texts.alone}</p>`
-          : html`<fieldset><legend>${texts.voters}</legend>${this.#renderMembers('voter', others, true)}
+          : html`<fieldset @change=${this.#toggleVoter}><legend>${texts.voters}</legend>
+              ${this.#renderMembers('voter', others, id => !this.#excludedVoters.has(id))}
               <p class="quiet small">${texts.tolerance(traitorsMax)}</p></fieldset>
             <details><summary>${texts.practice}</summary><fieldset aria-label=${texts.practice} aria-describedby="practice-hint">
               <p id="practice-hint" class="quiet small">${texts.practiceHint}</p>
-              ${this.#renderMembers('traitor', members, false)}</fieldset></details>`
+              ${this.#renderMembers('traitor', members, () => false)}</fieldset></details>`
       }
       <button class="primary" part="button" ?disabled=${isStarting || others.length === 0}>
         ${isStarting ? texts.starting : texts.start}</button>
     </form>`
   }
 
-  #renderMembers(field: string, members: readonly NamedMember[], areChecked: boolean): TemplateResult {
+  #renderMembers(field: string, members: readonly NamedMember[], isChecked: (id: string) => boolean): TemplateResult {
     return html`<div class="row">${repeat(
       members,
       ({ id }) => id,
       ({ id, name }) =>
-        html`<label class="check"><input type="checkbox" name=${field} value=${id} ?checked=${areChecked} /> ${name}</label>`,
+        html`<label class="check"><input type="checkbox" name=${field} value=${id} ?checked=${isChecked(id)} /> ${name}</label>`,
     )}</div>`
+  }
+
+  readonly #toggleVoter = ({ target }: Event): void => {
+    const { checked, value } = target as HTMLInputElement
+    if (checked) this.#excludedVoters.delete(value)
+    else this.#excludedVoters.add(value)
   }
 
   /** This page is the first. */

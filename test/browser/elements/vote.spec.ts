@@ -140,6 +140,24 @@ test('an element with its own room asks for a name, and keeps secret ballots clo
   const previous = voteOn(ben).locator('.previous')
   await previous.getByText('Zoo or sea?').click()
   await expect(previous).toContainText('A tie between Zoo and Sea')
+
+  // A selection does not carry over to a vote with which the chair replaces this one.
+  await voteOn(ben).getByRole('radio', { name: 'Zoo' }).press('Space')
+  await voteOn(ann).getByRole('button', { name: 'Leave this vote' }).press('Enter')
+  await voteOn(ann).evaluate(element => element.setAttribute('options', 'Tea, Coffee'))
+  await voteOn(ann).getByRole('button', { name: 'Start the vote' }).press('Enter')
+  await expect(voteOn(ben).getByRole('radio', { name: 'Tea' })).not.toBeChecked()
+
   await voteOn(ben).getByRole('button', { name: 'Leave this vote' }).press('Enter')
   await expect(voteOn(ben).getByRole('button', { name: 'Start the vote' })).toBeVisible()
+})
+
+test('a member that the chair has left out is still left out after joining again', async ({ context }) => {
+  const [ann, eve] = (await joinAll(context, 'excluded', ['Ann', 'Eve'])) as [Page, Page]
+  const checkbox = voteOn(ann).getByRole('group', { name: 'Who votes with you' }).getByRole('checkbox')
+  await checkbox.uncheck()
+  await eve.locator('swarm-room').getByRole('button', { name: 'Leave' }).click()
+  await expect(checkbox).toHaveCount(0)
+  await eve.locator('swarm-room button.join').click()
+  await expect(checkbox).not.toBeChecked()
 })
