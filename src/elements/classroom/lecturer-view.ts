@@ -1,6 +1,7 @@
 // What the lecturer sees: the lobby, the lab that all students follow, and the class beside it.
 
 import { html, nothing, type TemplateResult } from 'lit'
+import { keyed } from 'lit/directives/keyed.js'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import type { RoomTexts } from '../../locales/room/texts.ts'
 import type { Room } from '../../swarm/room/room.ts'
@@ -117,8 +118,13 @@ function renderRunForm({ labSynchronizer, attendance, texts, labElement }: Lectu
   }
   const shownNodes = shown?.members.length ?? 0
   const nodes = run !== null ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), proposedNodesMax)
+  // The attribute, not the property: a number that the lecturer has typed for this lab stays when students join.
+  const input = keyed(
+    labElement()?.protocol,
+    html`<input name="nodes" type="number" min="1" max="128" value=${nodes || ''} />`,
+  )
   return html`<form id="run" class="row" @submit=${start}>
-    ${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}<input name="nodes" type="number" min="1" max="128" .value=${`${nodes || ''}`} /></label>`}
+    ${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}${input}</label>`}
     <button ?disabled=${isBusy}>${run === null ? texts.runOnDevices : texts.restartRun}</button>
     ${run === null ? nothing : html`<button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.endRun()}>${texts.endRun}</button>`}
   </form>`

@@ -108,6 +108,12 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   await other.getByRole('button', { name: /^Show “.*” to the class/ }).press('Enter')
   await expect(ann.locator('swarm-lab')).toHaveAttribute('protocol', 'ping')
 
+  const nodes = other.locator('#run').getByLabel('Nodes')
+  await nodes.fill('7')
+  await other.locator('swarm-lab').evaluate(lab => lab.setAttribute('nodes', '4'))
+  await expect(nodes).toHaveAttribute('value', '4') // another proposal, as when students join
+  await expect(nodes).toHaveValue('7')
+
   await other.emulateMedia({ reducedMotion: 'reduce' })
   await other.getByRole('button', { name: 'Show the class code' }).press('Enter')
   const seats = { en: 'Seats', es: 'Asientos', pt: 'Lugares' }
