@@ -3,18 +3,14 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
-import {
-  inviteIntervalMs,
-  MediaConnections,
-  mediaCandidatesMax,
-  mediaSectionsMax,
-} from '../../src/swarm/media/media-connections.ts'
+import { limitDescription, lineLimits } from '../../src/swarm/media/description-limits.ts'
+import { inviteIntervalMs, MediaConnections } from '../../src/swarm/media/media-connections.ts'
 
 const openConnections = vi.hoisted(() => new Set<object>())
 vi.mock('../../src/swarm/invitations/manual-signaling.ts', () => ({ iceGatheringCompleted: async () => {} }))
 vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
   PreparedPeerConnection: class {
-    channel = {}
+    channel = { close: () => {} }
     connection = {
       localDescription: { sdp: '' },
       setRemoteDescription: async () => {},
@@ -62,8 +58,13 @@ function offer(description: string, { isMember = true } = {}): Promise<string> {
 }
 
 it.each([
-  { name: 'tracks', line: 'm=video 9 UDP/TLS/RTP/SAVPF 96\r\n', countMax: mediaSectionsMax },
-  { name: 'candidates', line: 'a=candidate:1 1 udp 1 192.0.2.1 9 typ host\r\n', countMax: mediaCandidatesMax },
+  { name: 'tracks', line: 'm=video 9 UDP/TLS/RTP/SAVPF 96\r\n', countMax: lineLimits.tracks.countMax },
+  {
+    name: 'candidates',
+    line: 'a=candidate:1 1 udp 1 192.0.2.1 9 typ host\r\n',
+    countMax: lineLimits.candidates.countMax,
+  },
+  { name: 'streams', line: 'a=msid:stream track\r\n', countMax: lineLimits.streams.countMax },
 ])('an offer with very many $name does not reach the browser', async ({ name, line, countMax }) => {
   await expect(offer(line.repeat(countMax))).resolves.toBe('')
   await expect(offer(line.repeat(countMax + 1))).rejects.toThrow(`too many ${name}`)
@@ -71,4 +72,9 @@ it.each([
 
 it('the offer of a member that has left meanwhile opens no connection, which nothing would close', async () => {
   await expect(offer('', { isMember: false })).rejects.toThrow('has left')
+})
+
+it('kinds of feedback that no browser uses are left out of a description', () => {
+  const honest = 'm=video 9 UDP/TLS/RTP/SAVPF 96\r\na=rtcp-fb:96 nack pli\r\na=rtcp-mux\r\n'
+  expect(limitDescription(`${honest}a=rtcp-fb:* x1\r\na=rtcp-fb:96 x2\na=rtcp-fb:96 nack x3\r\n`)).toBe(honest)
 })

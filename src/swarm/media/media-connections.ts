@@ -10,6 +10,7 @@ import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
 import { PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
+import { limitDescription } from './description-limits.ts'
 import type { MediaAsk, SharedMediaOptions } from './shared-media.ts'
 
 /** A camera and a screen. */
@@ -18,10 +19,6 @@ export const sharesPerMemberMax = 2
 const offerRate = { perSecond: 0.5, capacity: 10 }
 /** Members that show no media yet, or have lost the connection, are invited again. */
 export const inviteIntervalMs = 3000
-/** Of a description: one for each track, and one for the data channel. Measured: 500 block Chromium for three seconds. */
-export const mediaSectionsMax = 16
-/** An offer has some for each section. Measured: 1,300 take 0.7 seconds. */
-export const mediaCandidatesMax = 256
 
 export class MediaConnections {
   readonly #options: SharedMediaOptions
@@ -124,6 +121,7 @@ class MediaConnection {
     this.#prepared = new PreparedPeerConnection(ice)
     const { connection, channel } = this.#prepared
     channel.onclose = () => this.close()
+    connection.ondatachannel = () => this.close() // each further one would take memory
     connection.onconnectionstatechange = () => {
       if (connection.connectionState === 'failed') this.close()
     }
@@ -140,12 +138,12 @@ class MediaConnection {
     connection.ontrack = ({ streams: [stream] }) => {
       if (stream !== undefined) channel.onopen = () => received(stream) // all tracks belong to one stream
     }
-    await connection.setRemoteDescription({ type: 'offer', sdp: withinLimits(offer) })
+    await connection.setRemoteDescription({ type: 'offer', sdp: limitDescription(offer) })
     return await this.#describe(await connection.createAnswer())
   }
 
   async acceptAnswer(answer: string): Promise<void> {
-    await this.#prepared.connection.setRemoteDescription({ type: 'answer', sdp: withinLimits(answer) })
+    await this.#prepared.connection.setRemoteDescription({ type: 'answer', sdp: limitDescription(answer) })
   }
 
   close(): void {
@@ -161,11 +159,4 @@ class MediaConnection {
     await iceGatheringCompleted(connection)
     return connection.localDescription!.sdp
   }
-}
-
-function withinLimits(description: string): string {
-  const countOf = (lineStart: RegExp) => description.match(lineStart)?.length ?? 0
-  if (countOf(/^m=/gm) > mediaSectionsMax) throw new AskError('refused', 'too many tracks')
-  if (countOf(/^a=candidate/gm) > mediaCandidatesMax) throw new AskError('refused', 'too many candidates')
-  return description
 }

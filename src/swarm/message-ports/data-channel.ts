@@ -26,6 +26,8 @@ export class DataChannelPort implements Port {
     channel.addEventListener('message', event => this.#receive(event.data), { signal })
     channel.addEventListener('bufferedamountlow', () => this.#listener.drained(), { signal })
     channel.addEventListener('close', () => this.#closeNow(), { signal })
+    // The only channel is negotiated. Each further one that the peer opens can take 130 kB.
+    connection.addEventListener('datachannel', () => this.#closeNow(), { signal })
     connection.addEventListener('connectionstatechange', () => this.#connectionStateChanged(), { signal })
   }
 

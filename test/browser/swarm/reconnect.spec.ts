@@ -1,6 +1,6 @@
 // Reconnection after a direct connection breaks while both tabs still discover each other.
 
-import { expect, test } from '@playwright/test'
+import { type BrowserContext, expect, test } from '@playwright/test'
 import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -19,7 +19,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('two tabs reconnect after their connection breaks, whichever side notices it', async ({ context }) => {
+async function openConnectedTabs(context: BrowserContext): Promise<readonly [RoomTab, RoomTab]> {
   await context.addInitScript(() => {
     const Real = window.RTCPeerConnection
     window.connections = []
@@ -37,6 +37,11 @@ test('two tabs reconnect after their connection breaks, whichever side notices i
   ] as const
   await expectPeers(tabs[0], [tabs[1]], 'direct')
   await expectPeers(tabs[1], [tabs[0]], 'direct')
+  return tabs
+}
+
+test('two tabs reconnect after their connection breaks, whichever side notices it', async ({ context }) => {
+  const tabs = await openConnectedTabs(context)
   for (const [number, loser] of tabs.entries()) {
     const other = tabs[1 - number]!
     const beganMs = performance.now()
@@ -49,6 +54,12 @@ test('two tabs reconnect after their connection breaks, whichever side notices i
   }
   const counts = await Promise.all(tabs.map(({ page }) => page.evaluate(() => window.connections.length)))
   expect(Math.min(...counts)).toBeGreaterThanOrEqual(3) // the first connection, and one after each break
+})
+
+test('a connection on which the peer opens a further data channel is closed', async ({ context }) => {
+  const [ann, eve] = await openConnectedTabs(context)
+  await eve.page.evaluate(() => void window.connections.at(-1)!.createDataChannel('further'))
+  await expect.poll(() => ann.page.evaluate(() => window.connections[0]!.connectionState)).toBe('closed')
 })
 
 /** Messages are lost while no connection is open, so this one is repeated until it arrives. */
