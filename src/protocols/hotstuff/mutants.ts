@@ -18,7 +18,7 @@ export const mutants: readonly Mutant<HotStuffOptions, HotStuffDecisions>[] = [
     description: 'Sells a seat after one proof, instead of three.',
     breaks: 'R1',
     options: { viewChangeTimeoutMs: 50 },
-    demonstration: { scenario: 'busy', seed: 140, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 90, hasRandomFaults: true },
     decisions: { committedOf: (_first, _second, third) => third },
   },
   {
@@ -46,7 +46,7 @@ export const mutants: readonly Mutant<HotStuffOptions, HotStuffDecisions>[] = [
     name: 'believesOneReply',
     description: 'A client believes the first answer, whoever gives it.',
     breaks: 'R4',
-    demonstration: { scenario: 'busy', seed: 1, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 4, hasRandomFaults: true },
     decisions: { repliesNeeded: () => 1 },
   },
   {
@@ -144,7 +144,7 @@ export const mutants: readonly Mutant<HotStuffOptions, HotStuffDecisions>[] = [
     name: 'votesTwice',
     description: 'Votes for each block that a leader proposes for the same place in the chain.',
     breaks: 'R12',
-    demonstration: { scenario: 'busy', seed: 4, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 1, hasRandomFaults: true },
     decisions: { mayVote: (block, voted) => block.hash !== voted.hash && !isLater(voted, block) },
   },
   {

@@ -28,17 +28,19 @@ const newViewOf = ({ durable: { view, highest } }: HotStuffNode): HotStuffMessag
   type: 'newView',
   view,
   highest,
+  isAnswer: false,
 })
 
 export function handleNewView(
   node: HotStuffNode,
-  { view, highest }: HotStuffMessage<'newView'>,
+  { view, highest, isAnswer }: HotStuffMessage<'newView'>,
   from: PeerId,
   ctx: HotStuffContext,
 ): void {
   node.newViews.set(from, Math.max(view, node.newViews.get(from) ?? 0))
   if (isLater(node.durable.highest.block, highest.block)) sendChain(node, node.durable.highest, from, ctx)
-  if (view < node.durable.view) ctx.send(from, newViewOf(node))
+  // Also for the same view: a replica that has entered it asks no more, and the sender may have missed its message.
+  if (!isAnswer && view <= node.durable.view) ctx.send(from, { ...newViewOf(node), isAnswer: true })
 }
 
 /** Joins the others once f + 1 want a later view, since one of them is honest; and enters it once a quorum does. */

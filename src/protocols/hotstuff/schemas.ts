@@ -45,8 +45,8 @@ export const vocabulary = {
     proposal: { block },
     /** To the leader only. */
     vote: { block: blockId, signature },
-    /** The sender wants the leader of this view. */
-    newView: { view: uint, highest: certificate },
+    /** The sender wants the leader of this view. An answer gets no answer, or two replicas would never stop. */
+    newView: { view: uint, highest: certificate, isAnswer: bool },
     getChain: { certificate },
     chain,
     /** Now and then, to one replica: its leader may leave it out. */

@@ -69,7 +69,7 @@ describe('a replica (§4.2, §5)', () => {
     const third = blockAfter(certify(second), null)
     for (const block of [first, second, third]) propose(block)
     expect(node.state).toMatchObject({ lastExecuted: 0, durable: { locked: idOf(first) } })
-    node.receiveMessage(n1, { type: 'newView', view: 0, highest: certify(third) })
+    node.receiveMessage(n1, { type: 'newView', view: 0, highest: certify(third), isAnswer: false })
     expect(node.state.lastExecuted).toBe(1)
   })
 
@@ -149,10 +149,28 @@ describe('a replica (§4.2, §5)', () => {
   })
 
   test('joins a later view when two others want it, but not for one, who may be faulty (§4.4)', () => {
-    node.receiveMessage(n1, { type: 'newView', view: 7, highest: genesis })
+    node.receiveMessage(n1, { type: 'newView', view: 7, highest: genesis, isAnswer: false })
     expect(node.state.durable.view).toBe(0)
-    node.receiveMessage(n2, { type: 'newView', view: 2, highest: genesis })
+    node.receiveMessage(n2, { type: 'newView', view: 2, highest: genesis, isAnswer: false })
     expect(node.state.durable).toMatchObject({ view: 2, isViewActive: true })
+  })
+
+  describe('that has entered a view', () => {
+    const newView = { type: 'newView', view: 1, highest: genesis, isAnswer: false } as const
+    beforeEach(() => {
+      for (const from of [n1, n4]) node.receiveMessage(from, newView)
+    })
+
+    test('[R8] answers a replica that still asks for it', () => {
+      node.receiveMessage(n1, newView)
+      expect(node.state.durable).toMatchObject({ view: 1, isViewActive: true })
+      expect(node.calls).toEqual([{ type: 'send', to: n1, message: { ...newView, isAnswer: true } }])
+    })
+
+    test('does not answer an answer', () => {
+      node.receiveMessage(n1, { ...newView, isAnswer: true })
+      expect(node.calls).toEqual([])
+    })
   })
 })
 
