@@ -10,7 +10,7 @@ export const mutants: readonly Mutant<HotStuffOptions, HotStuffDecisions>[] = [
     name: 'smallQuorums',
     description: 'Believes two of four replicas, instead of three.',
     breaks: 'R1',
-    demonstration: { scenario: 'busy', seed: 7, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 10, hasRandomFaults: true },
     decisions: { quorum: replicas => 2 * faultyMax(replicas) },
   },
   {
@@ -18,7 +18,7 @@ export const mutants: readonly Mutant<HotStuffOptions, HotStuffDecisions>[] = [
     description: 'Sells a seat after one proof, instead of three.',
     breaks: 'R1',
     options: { viewChangeTimeoutMs: 50 },
-    demonstration: { scenario: 'busy', seed: 90, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 117, hasRandomFaults: true },
     decisions: { committedOf: (_first, _second, third) => third },
   },
   {

@@ -24,7 +24,7 @@ export function askForView(node: HotStuffNode, setup: HotStuffSetup, ctx: HotStu
   startViewChangeTimer(node, setup, ctx)
 }
 
-const newViewOf = ({ durable: { view, highest } }: HotStuffNode): HotStuffMessage<'newView'> => ({
+export const newViewOf = ({ durable: { view, highest } }: HotStuffNode): HotStuffMessage<'newView'> => ({
   type: 'newView',
   view,
   highest,

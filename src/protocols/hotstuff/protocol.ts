@@ -24,9 +24,10 @@ import {
   type HotStuffOptions,
   type HotStuffSetup,
   options,
+  sendToReplicas,
   signedContents,
 } from './node-state.ts'
-import { askForView, enterView, followNewViews, handleNewView, leaveView } from './pacemaker.ts'
+import { askForView, enterView, followNewViews, handleNewView, leaveView, newViewOf } from './pacemaker.ts'
 import { handleVote, propose, vote } from './proposals-and-votes.ts'
 import { type Certificate, type HotStuff, vocabulary } from './schemas.ts'
 
@@ -53,6 +54,8 @@ export function hotStuff(
       if (durable === undefined) ctx.save(node.durable)
       commit(node, setup, ctx)
       if (!node.durable.isViewActive) askForView(node, setup, ctx)
+      // Those who are further answer with their blocks. If no more requests come, nothing else would tell it of them.
+      else if (durable !== undefined && replicas.includes(ctx.self)) sendToReplicas(node, newViewOf(node), ctx)
       return node
     },
 

@@ -185,6 +185,17 @@ test('[R9] a replica catches up although its leader sends it nothing, and no cli
   expect(simulator.node(n2)!.lastExecuted - simulator.node(n4)!.lastExecuted).toBeLessThanOrEqual(16)
 })
 
+test('[R9] a replica catches up after a restart, although no more requests come', () => {
+  const simulator = new Simulator({ protocol: hotStuff({ machine: keyValue }), members: 4, seed: 1 })
+  simulator.runTo(100) // without a saved state, a restart is a first start
+  simulator.injectFault({ type: 'crash', node: n4, disk: 'synced' })
+  simulator.ask(n2, { type: 'execute', command: { type: 'put', key: 'a', value: 'Ana' } }, () => {})
+  simulator.runTo(1000)
+  simulator.injectFault({ type: 'restart', node: n4 })
+  simulator.runTo(2000)
+  expect(simulator.node(n4)!.lastExecuted).toBeGreaterThan(0)
+})
+
 test.each([4, 7, 10])('the chart shows as many messages as %i replicas send', nodeCount => {
   const sent = (lab: typeof pbftLab | typeof hotStuffLab) =>
     runExperiment({ lab, seed: 1, scenario: 'one-seat', nodeCount }).counts.messages

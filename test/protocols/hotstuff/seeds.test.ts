@@ -1,4 +1,4 @@
-// Seeds that once failed, because a replica that had entered a view did not answer those that still asked for it.
+// Seeds that once failed.
 
 import { expect, test } from 'vitest'
 import { withFaultSchedule } from '../../../src/lab/find-counterexample.ts'
@@ -6,13 +6,13 @@ import { worstFaultScheduleOf } from '../../../src/lab/full-lab.ts'
 import lab from '../../../src/protocols/hotstuff/lab.ts'
 import { runAndCollectFailures } from '../run-many-seeds.ts'
 
-/** The other rules would take most of the time. */
-const withOneRule = { ...lab, rules: lab.rules.filter(({ id }) => id === 'R8') }
-
 test.each([
-  [185, 'a partition has dropped a `newView`'],
-  [440, 'its leader has forgotten in a crash who wants it'],
-])('[R8] seed %i: a view begins although %s', seed => {
+  ['R8', 185, 'a view begins although a partition has dropped the `newView` of a replica that has entered it'],
+  ['R8', 440, 'a view begins although its leader has forgotten in a crash who wants it'],
+  ['R9', 1395, 'a replica restarts after the last request'],
+  ['R9', 1563, 'a replica restarts after the last request'],
+])('[%s] seed %i: %s', (rule, seed) => {
+  const withOneRule = { ...lab, rules: lab.rules.filter(({ id }) => id === rule) } // faster
   const broken: string[] = []
   runAndCollectFailures(withFaultSchedule(withOneRule, worstFaultScheduleOf(lab), seed), broken)
   expect(broken).toEqual([])
