@@ -17,8 +17,8 @@ export const mutants: readonly Mutant<HotStuffOptions, HotStuffDecisions>[] = [
     name: 'commitsAtOnce',
     description: 'Sells a seat after one proof, instead of three.',
     breaks: 'R1',
-    options: { viewChangeTimeoutMs: 50 },
-    demonstration: { scenario: 'busy', seed: 117, hasRandomFaults: true },
+    options: { viewChangeTimeoutMs: 40 },
+    demonstration: { scenario: 'busy', seed: 1, hasRandomFaults: true },
     decisions: { committedOf: (_first, _second, third) => third },
   },
   {
