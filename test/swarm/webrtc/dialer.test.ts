@@ -167,7 +167,7 @@ describe('the dialer', () => {
         super()
         created++
       }
-      createDataChannel = () => new EventTarget()
+      createDataChannel = () => Object.assign(new EventTarget(), { close() {} })
       close() {}
     }
     vi.stubGlobal('RTCPeerConnection', CountedPeerConnection)
