@@ -7,7 +7,7 @@ import type { PeerId } from '../../src/core/ids.ts'
 import { maintenanceIntervalMs } from '../../src/swarm/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
 import { onDemandConnectionsMax } from '../../src/swarm/connections/on-demand-connections.ts'
-import { peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
+import { PeerConnector, peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../src/swarm/connections/unused-connections.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { frameHeaderBytes, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
@@ -66,7 +66,7 @@ async function joinRoom() {
     await vi.advanceTimersByTimeAsync(0)
     return port
   }
-  return { adapter, dial, node }
+  return { adapter, dial, node, requestDial: (peer: PeerId) => open.mock.lastCall![0].dialRequested(peer) }
 }
 
 const openCount = (ports: readonly DirectPort[]): number => ports.filter(({ isOpen }) => isOpen).length
@@ -122,13 +122,28 @@ it('a peer that was banned without a connection cannot open one, also after the 
   expect([(await dial(eve)).isOpen, (await dial(bob)).isOpen]).toEqual([false, true])
 })
 
-it('peers that connect and are answered do not keep a page from connecting with others', async () => {
-  const { adapter, dial, node } = await joinRoom()
+async function joinRoomOfAnsweredStrangers() {
+  const room = await joinRoom()
+  const { adapter, dial } = room
   for (let count = 0; count < onDemandConnectionsMax; count++) {
     const stranger = await newPeer()
     await dial(stranger, peerStreamProtocol)
     expect(adapter.keepConnected(stranger, true)).toBe(true)
   }
-  vi.spyOn(node.dialer, 'peers').mockReturnValue([bob])
+  vi.spyOn(room.node.dialer, 'peers').mockReturnValue([bob])
+  return room
+}
+
+it('peers that connect and are answered do not keep a page from connecting with others', async () => {
+  const { adapter } = await joinRoomOfAnsweredStrangers()
   expect(adapter.keepConnected(bob, true)).toBe(true)
+})
+
+it('nor from dialling a discovered peer that asks for it', async () => {
+  const { requestDial } = await joinRoomOfAnsweredStrangers()
+  const connect = vi.spyOn(PeerConnector.prototype, 'connect')
+  requestDial(eve)
+  expect(connect).not.toHaveBeenCalled()
+  requestDial(bob)
+  expect(connect).toHaveBeenCalledOnce()
 })

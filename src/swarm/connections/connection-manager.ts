@@ -174,9 +174,9 @@ export class ConnectionManager {
     else void connector.connect()
   }
 
-  /** Without a free place, its next request may find one. */
+  /** Without a free slot, the connection lasts for `connectionLifetimeMsMin`, like one that the peer has dialled. */
   #dialRequested(peer: PeerId): void {
-    if (this.keepConnected(peer, false)) void this.#connectorFor(peer)?.connect()
+    if (this.keepConnected(peer, false) || this.#knownPeers().includes(peer)) void this.#connectorFor(peer)?.connect()
   }
 
   /** Repeats unanswered dial requests, and closes connections that are no longer needed. */
