@@ -27,6 +27,8 @@ interface CodeEditorOptions {
   readonly compiler: Compiler
   readonly text: string
   readonly label: string
+  /** False for code of a stranger: checking some types takes gigabytes, and ends all tabs that share the process. */
+  readonly mayCheckTypes: () => boolean
   readonly onChange: () => void
   readonly onRun: () => void
 }
@@ -34,11 +36,13 @@ interface CodeEditorOptions {
 export class CodeEditor {
   readonly #view: EditorView
   readonly #compiler: Compiler
+  readonly #mayCheckTypes: () => boolean
   /** What happened when the code ran, until it changes. */
   #problem: LineProblem | null = null
 
-  constructor({ root, compiler, text, label, onChange, onRun }: CodeEditorOptions) {
+  constructor({ root, compiler, text, label, mayCheckTypes, onChange, onRun }: CodeEditorOptions) {
     this.#compiler = compiler
+    this.#mayCheckTypes = mayCheckTypes
     const run = (): boolean => {
       onRun()
       return true
@@ -110,7 +114,7 @@ export class CodeEditor {
   }
 
   async #findErrors({ state: { doc } }: EditorView): Promise<readonly Diagnostic[]> {
-    const errors = await this.#compiler.call('findErrors', doc.toString())
+    const errors = this.#mayCheckTypes() ? await this.#compiler.call('findErrors', doc.toString()) : []
     const found = errors.map((error): Diagnostic => ({ ...error, severity: 'error' }))
     if (this.#problem === null || this.#problem.line > doc.lines) return found
     const { from, to } = doc.line(this.#problem.line)
@@ -120,7 +124,7 @@ export class CodeEditor {
   async #complete(context: CompletionContext): Promise<CompletionResult | null> {
     const word = context.matchBefore(/[\w$]*/)!
     const isAfterDot = context.state.sliceDoc(word.from - 1, word.from) === '.'
-    if (!context.explicit && !isAfterDot && word.text === '') return null
+    if (!this.#mayCheckTypes() || (!context.explicit && !isAfterDot && word.text === '')) return null
     const text = context.state.doc.toString()
     const found = await this.#compiler.call('complete', text, context.pos)
     const options = found.map(({ label, kind }) => ({
@@ -135,7 +139,7 @@ export class CodeEditor {
   }
 
   async #describe({ state }: EditorView, position: number): Promise<Tooltip | null> {
-    const found = await this.#compiler.call('describe', state.doc.toString(), position)
+    const found = this.#mayCheckTypes() ? await this.#compiler.call('describe', state.doc.toString(), position) : null
     if (found === null) return null
     const { from, to, type, documentation } = found
     return {

@@ -77,6 +77,7 @@ export class Playground extends LitElement {
       compiler: this.#compiler,
       text,
       label: this.#texts.code,
+      mayCheckTypes: () => !this.#isFromLink,
       onChange: () => this.#onChange(),
       onRun: () => void this.#start('check'),
     })

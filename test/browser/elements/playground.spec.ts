@@ -105,3 +105,22 @@ test('the sandbox refuses to run with the origin of the site', async ({ page }) 
   await page.goto(`${pages.origin}demo/playground-sandbox.html`)
   expect((await refusal).message).toContain('only in an iframe with sandbox')
 })
+
+test('the types of a link are checked only once the reader has edited its code', async ({ page }) => {
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype
+    Worker.prototype.postMessage = function (request: { method?: string }) {
+      if (request.method !== undefined)
+        document.body.dataset.calls = `${document.body.dataset.calls ?? ''}${request.method} `
+      postMessage.call(this, request)
+    }
+  })
+  await page.clock.install()
+  await runFromLink(page, `const wrong: number = 'text'\n${starter}`)
+  await page.locator('.cm-line').first().hover({ position: { x: 70, y: 8 } })
+  await page.clock.runFor(2_000)
+  await expect(page.locator('body')).toHaveAttribute('data-calls', 'compile ')
+  await page.getByRole('textbox').focus()
+  await page.keyboard.insertText(' ')
+  await expect(page.locator('.cm-lintRange-error')).toHaveText('wrong')
+})
