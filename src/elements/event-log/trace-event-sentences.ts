@@ -46,8 +46,14 @@ export function traceEventSentences(event: TraceEvent, context: SentenceContext)
   }
 }
 
+/** Enough for the nodes of a class. A page reserves room for the longest caption, and a partition can name millions. */
+const partitionLengthMax = 800
+
 export function faultSentence(fault: Fault, texts: EventLogTexts): string {
-  if (fault.type === 'partition') return texts.fault.partition({ groups: fault.groups.map(group => group.join(', ')) })
+  if (fault.type === 'partition') {
+    const sentence = texts.fault.partition({ groups: fault.groups.map(group => group.join(', ')) })
+    return sentence.length > partitionLengthMax ? `${sentence.slice(0, partitionLengthMax)}…` : sentence
+  }
   const sentenceOf = texts.fault[fault.type] as (fault: Fault) => string
   return sentenceOf(fault)
 }
