@@ -58,7 +58,8 @@ function offer(description: string, { isMember = true } = {}): Promise<string> {
 }
 
 it.each([
-  { name: 'tracks', line: 'm=video 9 UDP/TLS/RTP/SAVPF 96\r\n', countMax: lineLimits.tracks.countMax },
+  { name: 'tracks', line: 'm=audio 9 UDP/TLS/RTP/SAVPF 0\r\n', countMax: lineLimits.tracks.countMax },
+  { name: 'videos', line: 'm=video 9 UDP/TLS/RTP/SAVPF 96\r\n', countMax: lineLimits.videos.countMax },
   {
     name: 'candidates',
     line: 'a=candidate:1 1 udp 1 192.0.2.1 9 typ host\r\n',
@@ -74,7 +75,21 @@ it('the offer of a member that has left meanwhile opens no connection, which not
   await expect(offer('', { isMember: false })).rejects.toThrow('has left')
 })
 
-it('kinds of feedback that no browser uses are left out of a description', () => {
+it('kinds of feedback that no browser uses, and repeated ones, are left out of a description', () => {
   const honest = 'm=video 9 UDP/TLS/RTP/SAVPF 96\r\na=rtcp-fb:96 nack pli\r\na=rtcp-mux\r\n'
-  expect(limitDescription(`${honest}a=rtcp-fb:* x1\r\na=rtcp-fb:96 x2\na=rtcp-fb:96 nack x3\r\n`)).toBe(honest)
+  expect(
+    limitDescription(`${honest}a=rtcp-fb:* x1\r\na=rtcp-fb:96 x2\na=rtcp-fb:96 nack x3\r\na=rtcp-fb:96 nack pli\r\n`),
+  ).toBe(honest)
+})
+
+it('each codec of a track keeps one short line of parameters', () => {
+  const track = 'm=audio 9 UDP/TLS/RTP/SAVPF 96 97\r\na=fmtp:96 profile-id=0\r\na=fmtp:97 apt=96\r\n'
+  const unusual = `a=fmtp:96 again\r\na=fmtp:096 again\r\na=fmtp:98 ${'a=1;'.repeat(100)}\r\n`
+  expect(limitDescription(track + unusual + track)).toBe(track + track)
+})
+
+it('a stream with two videos, which all members would refuse, is not shared', () => {
+  const media = new MediaConnections({ room: { on() {}, onLeave() {} } } as never, {} as never)
+  const getTracks = () => [{ kind: 'video' }, { kind: 'video' }]
+  expect(() => media.share({ getTracks } as never)).toThrow('at most one track of video')
 })

@@ -37,6 +37,11 @@ export class MediaConnections {
 
   /** Shows the stream to all members until the returned function is called, or all its tracks have ended. */
   share(stream: MediaStream): () => void {
+    const kinds = stream.getTracks().map(({ kind }) => kind)
+    if (new Set(kinds).size < kinds.length)
+      throw new RangeError(
+        'stream: expected at most one track of video and one of audio; share further ones separately',
+      )
     const { room } = this.#options
     const share = randomInteger(32)
     let isSharing = true
