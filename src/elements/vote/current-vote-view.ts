@@ -35,13 +35,14 @@ export function renderCurrentVote(options: CurrentVoteViewOptions): TemplateResu
 
 /** The result before the current vote. */
 export function renderPreviousVote({
-  vote: { election, result },
+  vote: { election, result, checkCode },
   texts,
   language,
   save,
 }: Pick<CurrentVoteViewOptions, 'vote' | 'texts' | 'language' | 'save'>): TemplateResult {
   return html`<details class="previous" part="previous"><summary>${election.question}</summary>
     ${renderResult({ election, result, texts, language })}
+    <p class="small">${texts.checkCode(checkCode)}</p>
     <button type="button" part="button" @click=${save}>${texts.save}</button>
   </details>`
 }

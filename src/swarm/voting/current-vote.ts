@@ -58,8 +58,9 @@ export class CurrentVote {
     return pbftDecisions.quorum(this.committee.length)
   }
 
+  /** Final once the vote is closed. */
   get checkCode(): string {
-    return checkCodeOf(this.id)
+    return checkCodeOf(this.id, this.result)
   }
 
   get certified(): CertifiedState | null {

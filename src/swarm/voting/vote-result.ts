@@ -1,12 +1,14 @@
 // The result of a vote, and the file that proves it. The first part of the file is for people; the second, from which the first
 // follows, for verification.
 
+import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
+import { toHex, utf8Encode } from '../../core/bytes.ts'
 import { decode, encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { BallotBox } from './ballot-box.ts'
-import { type Election, electionIdOf, type Voter } from './election.ts'
+import { type Election, electionIdOf, type Voter, voter as voterSchema } from './election.ts'
 import { ballotBoxIn, problemWith, type RecordProblem, type VoteRecord, voteRecord } from './result-certificate.ts'
 
 export interface VoterChoice {
@@ -29,11 +31,17 @@ export function resultOf(box: BallotBox, state: ReturnType<typeof ballotBoxIn>):
   return { counts, choices }
 }
 
-/** A short code that all voters see. Another roll with the same code would take 2^64 attempts. */
-export const checkCodeOf = (electionId: string): string =>
-  electionId.slice(0, 16).toUpperCase().match(/.{4}/g)!.join(' ')
+/** 128 bits: a chair can vary both the true result and a forged one, and would need 2^64 attempts for a collision. */
+const checkCodeDigits = 32
 
-const format = 'Tabswarm vote, version 1'
+/** The code that people compare: a hash of the election, of all voters with their keys, and of what each has chosen. */
+export function checkCodeOf(electionId: string, { choices }: VoteResult): string {
+  const lines = choices.map(({ voter, choice }) => `${toHex(encode(voterSchema, voter))} ${choice}`)
+  const hash = sha256Hex(utf8Encode([electionId, ...lines].join('\n')))
+  return hash.slice(0, checkCodeDigits).toUpperCase().match(/.{4}/g)!.join(' ')
+}
+
+const format = 'Tabswarm vote, version 2'
 /** Thirty voters need a tenth of it. */
 export const resultFileBytesMax = 524_288
 
@@ -41,7 +49,8 @@ export const resultFileBytesMax = 524_288
 function summaryOf({ signed, certified }: VoteRecord): Readonly<Record<string, unknown>> {
   const { election } = signed
   const { question, options, isSecret, startedMs, chair, traitors } = election
-  const { counts, choices } = resultOf(new BallotBox(election), ballotBoxIn(certified))
+  const result = resultOf(new BallotBox(election), ballotBoxIn(certified))
+  const { counts, choices } = result
   const nameOf = (id: PeerId) => election.voters.find(voter => voter.id === id)!.name
   return {
     format,
@@ -55,7 +64,7 @@ function summaryOf({ signed, certified }: VoteRecord): Readonly<Record<string, u
     started: new Date(startedMs).toISOString(),
     startedBy: nameOf(chair),
     traitorsForPractice: traitors.map(nameOf),
-    checkCode: checkCodeOf(electionIdOf(election)),
+    checkCode: checkCodeOf(electionIdOf(election), result),
   }
 }
 
@@ -91,7 +100,8 @@ export function checkResultFile(text: string): CheckedFile {
     field => JSON.stringify(summary[field]) !== JSON.stringify(fields[field]),
   )
   if (changed !== undefined) return rejected({ type: 'changed', field: changed })
-  return { type: 'genuine', election, result: resultOf(box, state), checkCode: checkCodeOf(electionIdOf(election)) }
+  const result = resultOf(box, state)
+  return { type: 'genuine', election, result, checkCode: checkCodeOf(box.electionId, result) }
 }
 
 function parseFile(text: string): { readonly record: VoteRecord; readonly fields: Record<string, unknown> } | null {

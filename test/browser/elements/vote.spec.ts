@@ -133,6 +133,8 @@ test('an element with its own room asks for a name, and keeps secret ballots clo
   await expect(voteOn(ben)).toContainText('1 of 2 have voted.')
   await cast(ben, 'Sea')
   for (const page of [ann, ben]) await expect(voteOn(page)).toContainText('A tie between Zoo and Sea')
+  const [checkCode] = (await voteOn(ann).getByText('Check code:').innerText()).split('\n') as [string]
+  await expect(voteOn(ben)).toContainText(checkCode)
 
   await voteOn(ann).getByRole('button', { name: 'Another vote' }).press('Enter')
   await voteOn(ann).getByRole('button', { name: 'Start the vote' }).press('Enter')
@@ -140,6 +142,7 @@ test('an element with its own room asks for a name, and keeps secret ballots clo
   const previous = voteOn(ben).locator('.previous')
   await previous.getByText('Zoo or sea?').click()
   await expect(previous).toContainText('A tie between Zoo and Sea')
+  await expect(previous).toContainText(checkCode)
 
   // A selection does not carry over to a vote with which the chair replaces this one.
   await voteOn(ben).getByRole('radio', { name: 'Zoo' }).press('Space')
