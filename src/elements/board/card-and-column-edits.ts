@@ -7,6 +7,7 @@ import { deletePlainText, plainTextOf } from '../document/plain-text.ts'
 import { type Card, cardsMapName, columnsMapName, readBoard } from './document-reader.ts'
 import { evenFractionalIndices, fractionalIndexBetween } from './fractional-index.ts'
 import { cardLengthMax, columnsMax, columnTitleLengthMax } from './limits.ts'
+import { changeBetween } from './text-change.ts'
 
 const idBytes = 8
 
@@ -55,7 +56,9 @@ export class BoardEdits {
     const before = encodeStateVector(fork)
     return typed => {
       const text = cardTextOf(fork, id)
-      if (text === null) return
+      const current = cardTextOf(this.#doc, id)
+      if (text === null || current === null) return
+      if (plainTextOf(current) === typed) return // another member made the same edit, which a merge would double
       replaceChangedPart(text, typed.slice(0, cardLengthMax))
       applyUpdate(this.#doc, encodeStateAsUpdate(fork, before), this)
     }
@@ -142,24 +145,10 @@ function cardTextOf(doc: Doc, id: string): Text | null {
   return text instanceof Text ? text : null
 }
 
-/** Writes the smallest edit, so that concurrent edits merge well. */
 function replaceChangedPart(text: Text, typed: string): void {
-  const before = plainTextOf(text)
-  let start = 0
-  while (start < Math.min(before.length, typed.length) && before[start] === typed[start]) start++
-  if (splitsSurrogatePair(before, start)) start--
-  let end = 0
-  while (
-    end < Math.min(before.length, typed.length) - start &&
-    before[before.length - 1 - end] === typed[typed.length - 1 - end]
-  )
-    end++
-  if (splitsSurrogatePair(before, before.length - end)) end--
+  const { from, to, insert } = changeBetween(plainTextOf(text), typed)
   text.doc!.transact(() => {
-    deletePlainText(text, start, before.length - end - start)
-    text.insert(start, typed.slice(start, typed.length - end))
+    deletePlainText(text, from, to - from)
+    text.insert(from, insert)
   })
 }
-
-/** yjs replaces both halves of an emoji that is split. */
-const splitsSurrogatePair = (text: string, index: number): boolean => (text.codePointAt(index - 1) ?? 0) > 0xffff

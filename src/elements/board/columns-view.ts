@@ -10,11 +10,12 @@ import type { Board, Card, Column } from './document-reader.ts'
 import { renderInlineEditForm } from './inline-edit-form.ts'
 import { cardLengthMax, columnTitleLengthMax } from './limits.ts'
 
-/** Which text is being edited inline. */
+/** Which text is being edited inline. The form starts with `original`, and ignores what others write meanwhile. */
 export type InlineEdit =
   | { readonly type: 'nothing' | 'newColumn' }
-  | { readonly type: 'card'; readonly card: string }
-  | { readonly type: 'newCard' | 'title'; readonly column: string }
+  | { readonly type: 'card'; readonly card: string; readonly original: string }
+  | { readonly type: 'title'; readonly column: string; readonly original: string }
+  | { readonly type: 'newCard'; readonly column: string }
 
 export interface BoardViewOptions {
   readonly board: Board
@@ -64,7 +65,7 @@ function renderColumn(column: Column, view: BoardViewOptions): TemplateResult {
   const before = isTarget ? still[draggedCard.dropPosition.index]?.id : undefined
   const cardOf = (card: Card) =>
     inlineEdit.type === 'card' && inlineEdit.card === card.id
-      ? html`<li class="card" data-card=${card.id}>${renderInlineEdit(texts.cardText, card.text, cardLengthMax, view)}</li>`
+      ? html`<li class="card" data-card=${card.id}>${renderInlineEdit(texts.cardText, inlineEdit.original, cardLengthMax, view)}</li>`
       : renderCard({
           card,
           column,
@@ -98,7 +99,7 @@ function renderColumnTitle(column: Column, view: BoardViewOptions): TemplateResu
   const { board, isReadOnly, texts, inlineEdit, actions } = view
   const title = columnTitleOf(column, texts)
   if (inlineEdit.type === 'title' && inlineEdit.column === column.id)
-    return renderInlineEdit(texts.columnTitle, title, columnTitleLengthMax, view)
+    return renderInlineEdit(texts.columnTitle, inlineEdit.original, columnTitleLengthMax, view)
   const count = html`<span class="number quiet" aria-hidden="true">${column.cards.length}</span>`
   if (isReadOnly) return html`<header><strong class="column-title">${title}</strong>${count}</header>`
   const canGo = column.cards.length === 0 && board.columns.length > 1
@@ -108,7 +109,7 @@ function renderColumnTitle(column: Column, view: BoardViewOptions): TemplateResu
       class="column-title"
       aria-label=${texts.rename(title)}
       title=${texts.rename(title)}
-      @click=${() => actions.startInlineEdit({ type: 'title', column: column.id })}
+      @click=${() => actions.startInlineEdit({ type: 'title', column: column.id, original: title })}
     >${title}</button>${count}
     ${
       canGo

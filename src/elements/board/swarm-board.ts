@@ -18,7 +18,9 @@ import { CardDragController } from './card-drag-controller.ts'
 import { accessibleCardName } from './card-view.ts'
 import { type BoardActions, columnTitleOf, type InlineEdit, renderBoard } from './columns-view.ts'
 import type { Card, Column } from './document-reader.ts'
+import { DraftController } from './draft-controller.ts'
 import { boardStyles } from './styles.ts'
+import { mergeTexts } from './text-change.ts'
 
 const yjsBundle = new Lazy(() => import('./yjs-bundle.ts'))
 
@@ -41,6 +43,7 @@ export class SwarmBoard extends DocumentElement {
   #commitCardText: ((typed: string) => void) | null = null
   /** Selector of the element to focus after the next update. */
   #focusAfterUpdate: string | null = null
+  readonly #draft = new DraftController(this)
   readonly #cardDrag = new CardDragController(this, {
     onDrop: (id, position) => this.#moveCard(this.#cardOf(id), position),
     onCancel: id => this.#announce(this.#cardOf(id), (text, texts) => texts.moveCancelled(text)),
@@ -49,7 +52,7 @@ export class SwarmBoard extends DocumentElement {
     startInlineEdit: edit => this.#startInlineEdit(edit),
     finishInlineEdit: typed => this.#finishInlineEdit(typed),
     removeColumn: ({ id }) => this.#edits?.removeColumn(id),
-    edit: ({ id }) => this.#startInlineEdit({ type: 'card', card: id }),
+    edit: ({ id, text }) => this.#startInlineEdit({ type: 'card', card: id, original: text }),
     remove: card => this.#removeCard(card),
     move: (card, position) => this.#moveCard(card, position),
     toggleMenu: ({ id }) => {
@@ -150,6 +153,7 @@ export class SwarmBoard extends DocumentElement {
 
   #startInlineEdit(edit: InlineEdit): void {
     this.#commitCardText = edit.type === 'card' ? (this.#edits?.startCardTextEdit(edit.card) ?? null) : null
+    this.#draft.discard()
     this.inlineEdit = edit
     this.openMenuCard = null
     this.#focusAfterUpdate = edit.type === 'nothing' ? null : 'textarea'
@@ -170,7 +174,7 @@ export class SwarmBoard extends DocumentElement {
 
   #applyNewText(edit: InlineEdit, typed: string): void {
     if (edit.type === 'newColumn') this.#edits?.addColumn(typed)
-    else if (edit.type === 'title') this.#edits?.renameColumn(edit.column, typed)
+    else if (edit.type === 'title') this.#renameColumn(edit, typed)
     else if (edit.type === 'newCard') {
       const { column } = edit
       const count = this.#columns.find(({ id }) => id === column)?.cards.length ?? 0
@@ -178,6 +182,12 @@ export class SwarmBoard extends DocumentElement {
       this.#announce(this.#cardOf(id ?? ''), (text, texts) => texts.added(text))
       this.#startInlineEdit(edit) // to type the next card
     }
+  }
+
+  #renameColumn({ column: id, original }: Extract<InlineEdit, { type: 'title' }>, typed: string): void {
+    const column = this.#columns.find(column => column.id === id)
+    if (column === undefined) return // removed concurrently
+    this.#edits?.renameColumn(id, mergeTexts({ original, current: columnTitleOf(column, this.language.texts), typed }))
   }
 
   #moveCard(card: Card | null, position: CardPosition): void {

@@ -167,6 +167,38 @@ test("a card that two tabs move at once is in one place, and undo takes back onl
   await expect(cardIn(ann, 'bread')).toBeVisible()
 })
 
+test('a draft keeps its text, caret and focus while another tab edits and moves, and both edits are saved', async ({
+  context,
+}) => {
+  const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
+  const save = async (text: string) => {
+    await boardIn(bob).locator('textarea').fill(text)
+    await bob.keyboard.press('Enter')
+  }
+  await add(ann, 'todo', 'milk', 'bread')
+  await cardIn(ann, 'milk').click()
+  await ann.keyboard.press('Home')
+  await ann.keyboard.type('buy ')
+  await cardIn(bob, 'milk').click()
+  await save('milk today')
+  await cardIn(bob, 'milk today').press('Alt+ArrowDown')
+  await expect(columnIn(ann, 'todo').locator('.card').last().locator('textarea')).toHaveValue('buy milk')
+  await ann.keyboard.type('fresh ')
+  await cardIn(bob, 'milk today').press('Alt+ArrowRight')
+  await expect(columnIn(ann, 'doing').locator('textarea')).toHaveValue('buy fresh milk')
+  await ann.keyboard.type('oat \n')
+  for (const page of [ann, bob]) await expectBoard(page, { todo: ['bread'], doing: ['buy fresh oat milk today'] })
+
+  await boardIn(ann).getByRole('button', { name: 'Rename “Done”' }).click()
+  await ann.keyboard.press('Home')
+  await ann.keyboard.type('Well')
+  await boardIn(bob).getByRole('button', { name: 'Rename “Done”' }).click()
+  await save('Done today')
+  await expect(columnIn(ann, 'done')).toHaveAccessibleName(/Done today/)
+  await ann.keyboard.type(' \n')
+  await expect(columnIn(bob, 'done').locator('.column-title')).toHaveText('Well Done today')
+})
+
 test('columns are added, named and removed, and a version brings all of it back', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const columns = (page: Page) => boardIn(page).locator('.columns .column-title')

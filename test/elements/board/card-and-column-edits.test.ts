@@ -5,6 +5,7 @@ import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateVector, Map as Shared
 import { BoardEdits } from '../../../src/elements/board/card-and-column-edits.ts'
 import { readBoard } from '../../../src/elements/board/document-reader.ts'
 import { cardsMax, defaultColumns } from '../../../src/elements/board/limits.ts'
+import { mergeTexts } from '../../../src/elements/board/text-change.ts'
 
 function replicas(count: number): { readonly doc: Doc; readonly edits: BoardEdits }[] {
   return Array.from({ length: count }, () => {
@@ -57,6 +58,29 @@ test('concurrent edits of a card text are merged', () => {
   fromAnn('please buy milk')
   exchange([ann!, bob!])
   expect(shown(bob!.doc).todo).toEqual(['please buy milk today'])
+})
+
+test('an edit that another member has already saved is not doubled', () => {
+  const [ann, bob] = replicas(2)
+  const id = ann!.edits.addCard('mlk', { column: 'todo', index: 0 })
+  exchange([ann!, bob!])
+  const fromAnn = ann!.edits.startCardTextEdit(id)
+  bob!.edits.startCardTextEdit(id)('milk')
+  exchange([ann!, bob!])
+  fromAnn('milk')
+  expect(shown(ann!.doc).todo).toEqual(['milk'])
+})
+
+test.each([
+  ['To do', 'Ideas', 'Ideas'],
+  ['Ideas', 'To do', 'Ideas'],
+  ['To do!', 'To do!', 'To do!'],
+  ['To do now', 'Not To do', 'Not To do now'],
+  ['Not To do', 'To do now', 'Not To do now'],
+  ['To do now', 'To do!', 'To do now!'],
+  ['Ideas', 'Later', 'Later'],
+])('the title "To do", renamed to "%s" while "%s" is typed, becomes "%s"', (current, typed, merged) => {
+  expect(mergeTexts({ original: 'To do', current, typed })).toBe(merged)
 })
 
 test('undo reverts one edit of its own replica: a move, a text edit, a deletion', () => {
