@@ -1,6 +1,7 @@
 // The element <swarm-wallet>: mining and paying in a live cluster. Shows how much of the work each participant does.
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import { repeat } from 'lit/directives/repeat.js'
 import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
 import type { Account, Wallet } from '../../algorithms/blockchain/wallet.ts'
 import type { PeerId } from '../../core/ids.ts'
@@ -48,6 +49,8 @@ export class SwarmWallet extends LitElement {
   declare mayMine: boolean
   declare private payments: readonly SentPayment[]
   readonly #language = new LocalizeController(this, en, loadWalletTexts)
+  /** The value of the list of payees; null until it is shown. */
+  #payee: string | null = null
   #redrawTimer: ReturnType<typeof setInterval> | undefined
   #hashes = { atMs: performance.now(), tried: pageMiner.triedNonces, perSecond: 0 }
 
@@ -70,7 +73,17 @@ export class SwarmWallet extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues): void {
-    if (changed.has('cluster')) this.payments = []
+    if (!changed.has('cluster')) return
+    this.payments = []
+    this.#payee = null
+  }
+
+  /** If the payee has left, nobody is selected: the browser would select the first of the others. */
+  protected override updated(): void {
+    const select = this.renderRoot.querySelector('select')
+    if (select === null) return
+    this.#payee ??= select.value
+    if (select.value !== this.#payee) select.value = this.#payee
   }
 
   #measureAndRedraw(): void {
@@ -131,9 +144,16 @@ export class SwarmWallet extends LitElement {
     const { texts } = this.#language
     const payees = cluster.members.filter(node => node !== self)
     if (payees.length === 0) return nothing
+    const choose = (event: Event) => {
+      this.#payee = (event.target as HTMLSelectElement).value
+    }
     return html`<form class="row" @submit=${(event: SubmitEvent) => this.#pay(event, { cluster, wallet, self })}>
       <label>${texts.payee}
-        <select name="payee" required>${payees.map(node => html`<option value=${node}>${this.#nameOf(node)}</option>`)}</select></label>
+        <select name="payee" required @change=${choose}>${repeat(
+          payees,
+          node => node,
+          node => html`<option value=${node}>${this.#nameOf(node)}</option>`,
+        )}</select></label>
       <label>${texts.amount}
         <input name="amount" type="number" min="1" step="1" value="10" required /></label>
       <button type="submit" class="primary">${texts.pay}</button>

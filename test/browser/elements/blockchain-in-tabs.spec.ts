@@ -127,6 +127,24 @@ test('three miners agree, write two histories while they are partitioned, and ag
   }
 })
 
+test('the payee stays selected while other nodes come and go, and nobody takes the place of one who leaves', async ({
+  context,
+}) => {
+  const page = await joinAs('Ann', context)
+  await clickAll([page], 'Stop mining')
+  const payee = page.locator('swarm-wallet').getByLabel('Pay to')
+  const change = async (type: 'join' | 'leave', node: string) => {
+    await injectFault(page, { type, node })
+    await expect(payee.locator(`[value=${node}]`)).toHaveCount(type === 'join' ? 1 : 0)
+  }
+  for (const node of ['n7', 'n8', 'n9']) await change('join', node)
+  await payee.selectOption('n8')
+  await change('leave', 'n7')
+  await expect(payee).toHaveValue('n8')
+  await change('leave', 'n8')
+  await expect(payee.and(page.locator(':invalid'))).toHaveValue('')
+})
+
 test('the wallet is accessible in three languages', async ({ context }) => {
   const page = await joinAs('Ann', context)
   const title = { en: 'Your miner and your coins', es: 'Tu minero y tus monedas', pt: 'Seu minerador e suas moedas' }
