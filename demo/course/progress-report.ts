@@ -17,6 +17,7 @@ export interface RecordStore {
   readonly activity: string | null
 }
 
+/** Never quotes the value: the page shows the message, and anybody can write a link. */
 export class LaunchError extends Error {
   override readonly name = 'LaunchError'
 }
@@ -51,7 +52,7 @@ export function recordStoreFrom(parameters: URLSearchParams): RecordStore | null
 function parseEndpoint(text: string): URL {
   const address = text.endsWith('/') ? text : `${text}/`
   if (/^https:/.test(address) && URL.canParse(address)) return new URL(address)
-  throw new LaunchError(`endpoint: expected an https address, got ${text}`)
+  throw new LaunchError('endpoint: expected an https address')
 }
 
 function parseActor(text: string): object {
@@ -59,7 +60,7 @@ function parseActor(text: string): object {
     const actor: unknown = JSON.parse(text)
     if (typeof actor === 'object' && actor !== null) return actor
   } catch {}
-  throw new LaunchError(`actor: expected a JSON object, got ${text}`)
+  throw new LaunchError('actor: expected a JSON object')
 }
 
 const verbs = { answered: 'answered', solved: 'completed' } as const

@@ -154,7 +154,9 @@ test.describe('opened by a course platform', () => {
 
 test('a course platform that names no learner gets an error', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/index.html?endpoint=https://platform.example&actor=ann`)
-  await expect(page.getByRole('alert')).toContainText('actor: expected a JSON object, got ann')
+  await expect(page.getByRole('alert')).toContainText(/actor: expected a JSON object\W*$/)
+  await page.goto(`${pages.origin}demo/course/en/index.html?endpoint=Sign in again at evil.example`)
+  await expect(page.getByRole('alert')).toContainText(/endpoint: expected an https address\W*$/)
 })
 
 test('a chapter is printed with all of its pictures and answers', async ({ page }) => {
