@@ -17,7 +17,7 @@ import { RateLimiter } from '../../src/swarm/limits/rate-limiter.ts'
 import { adapterPeersMax, type NetworkAdapter } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
 import { GuessLimit } from '../../src/swarm/password/guess-limit.ts'
-import { passwordAdapter, requestsMax } from '../../src/swarm/password/password-adapter.ts'
+import { exchangeTimeoutMs, passwordAdapter, requestsMax } from '../../src/swarm/password/password-adapter.ts'
 
 const honestNetwork = '192.0.2.1'
 const hostileNetwork = '198.51.100.1'
@@ -154,6 +154,35 @@ describe('[R7] in a room with a password', () => {
     await vi.advanceTimersByTimeAsync(100)
     expect(heard).toEqual([['bob'], ['ann']])
     expect(metrics.get('messages_dropped_total')).toBe(0)
+  })
+})
+
+describe('a key exchange whose messages are dropped', () => {
+  it.each(['ann', 'zzz'])('is repeated for %s when the flood of a stranger at its address has ended', async name => {
+    const { adapterOf } = relayInMemory()
+    const [zoe, eve] = [withPassword(adapterOf('zoe', honestNetwork)), adapterOf('eve', honestNetwork)]
+    for (const adapter of [zoe, eve]) open(adapter)
+    await vi.advanceTimersByTimeAsync(100)
+    const send = () => void eve.send(zoe.self, new Uint8Array(0))
+    for (let count = 0; count < 600; count++) send()
+    const flood = setInterval(send, 20)
+    open(withPassword(adapterOf(name, honestNetwork)))
+    await vi.advanceTimersByTimeAsync(25_000)
+    clearInterval(flood)
+    await vi.advanceTimersByTimeAsync(40_000)
+    expect(zoe.peers()).toEqual([name])
+  })
+
+  it('is repeated soon if only its last message is lost', async () => {
+    const { adapterOf } = relayInMemory()
+    const [ann, relay] = [withPassword(adapterOf('ann', honestNetwork)), adapterOf('bob', honestNetwork)]
+    const send = vi.fn(relay.send)
+    const accept = vi.fn(relay.accept).mockImplementationOnce(() => void send.mockReturnValueOnce(undefined))
+    for (const adapter of [ann, withPassword({ ...relay, accept, send })]) open(adapter)
+    await vi.advanceTimersByTimeAsync(1000)
+    expect(ann.peers()).toEqual([])
+    await vi.advanceTimersByTimeAsync(2 * exchangeTimeoutMs)
+    expect(ann.peers()).toEqual(['bob'])
   })
 })
 

@@ -174,7 +174,7 @@ export class ConnectionManager {
     else void connector.connect()
   }
 
-  /** Without a free slot, the connection lasts for `connectionLifetimeMsMin`, like one that the peer has dialled. */
+  /** Without a free slot, the connection is soon closed again, like one that the peer has dialled. */
   #dialRequested(peer: PeerId): void {
     if (this.keepConnected(peer, false) || this.#knownPeers().includes(peer)) void this.#connectorFor(peer)?.connect()
   }

@@ -21,7 +21,10 @@ import { type ExchangedKeys, PasswordExchange, sessionBytes } from './password-e
 /** An exchange that takes longer has lost a message or a page: the responder then asks for another one. */
 export const exchangeTimeoutMs = 3000
 export const requestsMax = 5
-/** A failed exchange with a peer that has proven the password before is repeated so often: others can send in its name. */
+/**
+ * An unanswered request is repeated so often after the first ones, which a flood may have crowded out. So is a failed exchange with a
+ * peer that has proven the password before: others can send in its name.
+ */
 const retryIntervalMs = 30_000
 /** Message type, length, number, and the Poly1305 tag. */
 const encryptionOverheadBytesMax = 48
@@ -133,6 +136,7 @@ class PasswordSession {
     for (const [peer, state] of this.#states) {
       const hasFailed = state.type === 'wrongPassword' || ('sinceMs' in state && isOverdue(state))
       if (hasFailed && this.#options.guessLimit.hasProven(peer)) this.#beginExchange(peer)
+      else if (hasFailed && state.type === 'requested') this.#request(peer, requestsMax)
     }
   }
 
@@ -149,6 +153,7 @@ class PasswordSession {
 
   #repeatRequests(): void {
     for (const [peer, state] of this.#states) {
+      if (state.type === 'confirmed' && isOverdue(state)) this.#beginExchange(peer)
       if (state.type !== 'requested' && state.type !== 'replied') continue
       const requestCount = state.type === 'requested' ? state.requestCount : 0
       if (isOverdue(state) && requestCount < requestsMax) this.#request(peer, requestCount + 1)
