@@ -30,3 +30,9 @@ it('a connection in use stays, and the one that was idle for the longest time is
   expect(connections.use(bob, true, replaceableIdleMs + 5)).toBe(true)
   expect(['peer0', 'peer1', 'peer2'].map(name => connections.has(peerId(name)))).toEqual([true, false, true])
 })
+
+it('an own connection stays one when messages arrive over it', () => {
+  const connections = fullOf(true)
+  connections.use(peerId('peer0'), false, 100)
+  expect(connections.use(bob, true, 100)).toBe(false)
+})
