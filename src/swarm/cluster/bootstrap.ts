@@ -190,7 +190,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
   async #startAlone(): Promise<void> {
     const stored = this.#stored.latest
     const { hasNodePerParticipant = false, permissions } = this.#options.clusterOptions
-    if (stored !== null && (hasNodePerParticipant ? stored.disks.size > 0 : hasAllDisks(stored)))
+    if (stored !== null && stored.disks.size > 0 && (hasNodePerParticipant || hasAllDisks(stored)))
       this.#resumeStored(stored, hasNodePerParticipant)
     else if (permissions?.isFounder === false) throw new ClusterError('nobody is in this run')
     else await this.#startEpoch(stored?.epoch.generation ?? 0, this.#options.clusterOptions)
@@ -203,7 +203,8 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
   #resumeStored(stored: StoredCluster, hasNodePerParticipant: boolean): void {
     const ageMs = Math.max(0, Date.now() - stored.epoch.startedMs)
     const clock = new SynchronizedClock(performance.now() - ageMs)
-    const members = new MemberList(hasNodePerParticipant ? stored.disks.keys() : stored.members, stored.members)
+    const initial = hasNodePerParticipant ? [] : stored.members.filter(node => stored.disks.has(node))
+    const members = new MemberList(new Set([...initial, ...stored.disks.keys()]), stored.members)
     const replica = this.#createReplica({ ...stored, members }, clock)
     this.#switchReplica(replica)
     for (const [node, disk] of stored.disks)
@@ -245,6 +246,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
       callbacks: {
         forwardMessage: (from, to, bytes, cause) => router.forwardMessage(from, to, bytes, cause),
         eventMerged,
+        nodeLeft: router.handleNodeLeft,
         reportProblem,
         sendLogNow: () => router.sendLog(replica),
         otherWriters: () => router.otherWriters(),
@@ -269,4 +271,5 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
   }
 }
 
-const hasAllDisks = ({ members, disks }: StoredCluster): boolean => members.every(node => disks.has(node))
+const hasAllDisks = ({ members, formerMembers = [], disks }: StoredCluster): boolean =>
+  members.every(node => disks.has(node) || formerMembers.includes(node))

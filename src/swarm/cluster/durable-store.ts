@@ -17,6 +17,8 @@ export interface StoredCluster {
   readonly disks: ReadonlyMap<PeerId, Uint8Array | null>
   /** Those whose disk was last saved for a migration: another page may have continued from it. */
   readonly offeredNodes?: ReadonlySet<PeerId>
+  /** Those of `members` that have left: the cluster can resume without their disks. */
+  readonly formerMembers?: readonly PeerId[]
 }
 
 export interface ClusterStore {
@@ -37,6 +39,8 @@ export interface ClusterStore {
   ): Promise<void> | null
   /** The node moved to another page. */
   deleteDisk(name: string, epochId: string, node: PeerId): Promise<void>
+  /** Takes effect before a later `deleteDisk`. */
+  saveFormerMembers(name: string, epochId: string, formerMembers: readonly PeerId[]): Promise<void>
 }
 
 export function memoryClusterStore(): ClusterStore {
@@ -64,6 +68,10 @@ export function memoryClusterStore(): ClusterStore {
       return null
     },
     deleteDisk: async (name, epochId, node) => void clusterOf(name, epochId)?.disks.delete(node),
+    async saveFormerMembers(name, epochId, formerMembers) {
+      const cluster = clusterOf(name, epochId)
+      if (cluster !== undefined) clusters.set(name, { ...cluster, formerMembers })
+    },
   }
 }
 
@@ -96,6 +104,11 @@ export function browserClusterStore(scope: string): ClusterStore {
         database => database.delete('disks', [scope, name, epochId, node]),
         () => memory.deleteDisk(name, epochId, node),
       ),
+    saveFormerMembers: (name, epochId, formerMembers) =>
+      inDatabase(
+        database => putFormerMembers(database, [scope, name], epochId, formerMembers),
+        () => memory.saveFormerMembers(name, epochId, formerMembers),
+      ),
   }
 }
 
@@ -103,6 +116,7 @@ interface StoredClusterRecord {
   readonly epoch: unknown
   readonly config: unknown
   readonly members: unknown
+  readonly formerMembers?: unknown
 }
 
 type Database = Exclude<Awaited<ReturnType<typeof openDatabase>>, null>
@@ -142,6 +156,7 @@ async function loadCluster(database: Database, scope: string, name: string): Pro
       epoch,
       config: String(cluster.config),
       members: (cluster.members as string[]).map(peerId),
+      formerMembers: ((cluster.formerMembers ?? []) as string[]).map(peerId),
       disks: new Map(disks.map(([node, record]) => [node, isOfferedDisk(record) ? record.offered : record])),
       offeredNodes: new Set(disks.flatMap(([node, record]) => (isOfferedDisk(record) ? [node] : []))),
     }
@@ -171,6 +186,21 @@ async function resetCluster(
   await clusterStore.put({ ...cluster, sinceMs: Date.now() }, [scope, name])
   for (const [node, disk] of disks)
     await diskStore.put(offeredNodes?.has(node) ? { offered: disk } : disk, [scope, name, cluster.epoch.id, node])
+  await transaction.done
+}
+
+/** The transaction includes the disks, so that later changes of them wait for it. */
+async function putFormerMembers(
+  database: Database,
+  key: [scope: string, name: string],
+  epochId: string,
+  formerMembers: readonly PeerId[],
+): Promise<void> {
+  const transaction = database.transaction(['clusters', 'disks'], 'readwrite')
+  const clusterStore = transaction.objectStore('clusters')
+  const cluster = await clusterStore.get(key)
+  if (cluster !== undefined && clusterEpoch.check(cluster.epoch, 'epoch').id === epochId)
+    await clusterStore.put({ ...cluster, formerMembers }, key)
   await transaction.done
 }
 

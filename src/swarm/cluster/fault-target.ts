@@ -14,13 +14,15 @@ export function faultTargetOf(
   fault: Fault,
   replica: LocalReplica<any, any>,
   placement: NodePlacement,
-  isMoving: (node: PeerId) => boolean,
+  receiverOf: (node: PeerId) => PeerId | undefined,
 ): FaultTarget {
   if (!replica.mergedLog.hasPlaceFor(fault)) return nowhere('log', 'it is full') // the other pages could not be told
   if (!('node' in fault)) return here
   const { type, node } = fault
+  const receiver = receiverOf(node)
+  if (type === 'leave' && receiver !== undefined && placement.statusOf(receiver) === undefined) return here // it may never return
   // After a restart during its migration, or a second join, a node would run on two pages.
-  if (isMoving(node)) return nowhere(node, 'it is migrating')
+  if (receiver !== undefined) return nowhere(node, 'it is migrating')
   if (type === 'join') return replica.members.indexOf(node) < 0 ? here : nowhere(node, 'it is a member')
   if (replica.environment.hosts.has(node)) return here
   const participant = placement.participantHosting(node)

@@ -37,6 +37,7 @@ export interface LocalReplicaCallbacks<V extends Vocabulary> {
     cause: Pick<ClusterLogCause, 'index' | 'writtenUpTo'>,
   ): boolean
   eventMerged(event: TraceEvent<V>, entry: MergedLogEntry): void
+  nodeLeft(node: PeerId): void
   reportProblem(subject: string, reason: string): void
   /** Entries were written that the other pages should get without delay. */
   sendLogNow(): void
@@ -273,12 +274,22 @@ export class LocalReplica<V extends Vocabulary, Node> {
     switch (fault.type) {
       case 'join':
         if (this.#members.all.length >= clusterNodesMax) return
-        this.#members = this.#members.with(fault.node)
+        this.#setMembers(this.#members.with(fault.node))
         return this.#membersChanges.receive('members', cause)
       case 'leave':
-        this.#members = this.#members.without(fault.node)
+        this.#setMembers(this.#members.without(fault.node))
+        this.options.callbacks.nodeLeft(fault.node)
         if (this.environment.hosts.has(fault.node)) this.removeNode(fault.node)
         return this.#membersChanges.receive('members', cause)
     }
+  }
+
+  #setMembers(members: MemberList): void {
+    const { store, name, epoch, callbacks } = this.options
+    const isChanged = members.all.length !== this.#members.all.length
+    this.#members = members
+    if (!isChanged) return
+    const formerMembers = members.initial.filter(node => members.indexOf(node) < 0)
+    store.saveFormerMembers(name, epoch.id, formerMembers).catch(error => callbacks.reportProblem(name, error.message))
   }
 }

@@ -98,6 +98,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
   }
 
   readonly isHostedBy = (node: PeerId, writer: string): boolean => this.#migrator.isHostedBy(node, writer)
+  readonly handleNodeLeft = (node: PeerId): void => this.#migrator.cancelMove(node)
 
   /** Log writers of the other participants. */
   otherWriters(): readonly string[] {
@@ -211,7 +212,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
   }
 
   injectFault(replica: LocalReplica<V, Node>, fault: Fault): void {
-    const target = faultTargetOf(fault, replica, this.#placement, node => this.#migrator.isMoving(node))
+    const target = faultTargetOf(fault, replica, this.#placement, node => this.#migrator.receiverOf(node))
     if (target.type === 'here') replica.inject(fault)
     else if (target.type === 'nowhere')
       this.#options.reportProblem(target.subject, `${target.reason}: the fault was not injected`)

@@ -94,6 +94,15 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     return this.#moves.has(node)
   }
 
+  receiverOf(node: PeerId): PeerId | undefined {
+    return this.#moves.get(node)?.to
+  }
+
+  /** The node has left the cluster: it is neither offered again nor restarted. */
+  cancelMove(node: PeerId): void {
+    this.#moves.delete(node)
+  }
+
   /** Whether to believe a participant that claims the node. While an answer is missing, the node may have moved on. */
   mayHaveMovedTo(node: PeerId, participant: PeerId): boolean {
     const move = this.#moves.get(node)
@@ -192,7 +201,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   }
 
   #settle(replica: LocalReplica<V, Node>, move: NodeMove, isAccepted: boolean): void {
-    if (this.#moves.get(move.node) !== move) return // another epoch began, or the other page reported the node before
+    if (this.#moves.get(move.node) !== move) return // another epoch began, the node left, or its new page reported it
     this.#moves.delete(move.node)
     if (isAccepted) return this.removeNode(replica, move.node)
     const count = (this.#declinedOffers.get(move.to)?.count ?? 0) + 1

@@ -16,13 +16,14 @@ export function isDiskOutdated(
   const holder = mergedLog.holderOf(node)
   if (holder === undefined || isOwn(holder)) return false
   if (options.callbacks.isHostedBy(node, holder)) return true
-  if (!offeredNodes.has(node)) return false // the log of a page that was cut off can end before the node returned here
   if (isOwn(mergedLog.writerOf(node))) return false // the offer may not have been accepted
-  // Nor is that known if the log ends before the node came here.
-  return mergedLog.events.some((event, index) => {
+  const latestHere = mergedLog.events.findLast((event, index) => {
     const entry = mergedLog.entries[index]!
     if (event.type === 'step') return event.node === node && isOwn(entry.writer)
     const isCrash = event.type === 'fault' && event.fault.type === 'crash' && event.fault.node === node
     return isCrash && isOwn(decodeLogEntry(entry.text).offeredTo)
   })
+  if (latestHere === undefined) return false // the log ends before the node came here
+  if (latestHere.type === 'fault') return true // it was offered to this page, but has continued on another one
+  return offeredNodes.has(node) // the log of a page that was cut off can end before the node returned here
 }
