@@ -4,12 +4,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import type { Lab } from '../../../src/lab/define-lab.ts'
-import { LiveRun } from '../../../src/lab/live-run.ts'
+import { LiveRun, type LiveRunOptions } from '../../../src/lab/live-run.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
 import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
 import { effectsProtocol } from '../../host/effects-on-request-protocol.ts'
 import { advanceTimeUntilSettled as settled } from '../simulated-time.ts'
-import { type ClusterPage, InMemoryPages, lateLog } from './in-memory-pages.ts'
+import { type ClusterPage, InMemoryPages, lateLog, slowClusterStore } from './in-memory-pages.ts'
 
 type Page = ClusterPage<any, any>
 
@@ -38,9 +38,9 @@ async function keep({ cluster }: Page, node = n1, amount = 1, waitMs = 500): Pro
   await vi.advanceTimersByTimeAsync(waitMs)
 }
 
-function verdictOf({ cluster }: Page): string {
+function verdictOf({ cluster }: Page, options: Partial<LiveRunOptions<any, any>> = {}): string {
   const parameters = { scenario: ping.scenarios[0]!.name, mutant: null, options: {} }
-  const run = new LiveRun({ lab, protocol: effectsProtocol, parameters, cluster, backend: () => 'tabs' })
+  const run = new LiveRun({ lab, protocol: effectsProtocol, parameters, cluster, backend: () => 'tabs', ...options })
   return run.ruleVerdicts.reportsAt(run.history.length)[0]!.verdict.type
 }
 
@@ -56,6 +56,37 @@ it('a violation is shown after migrations, reloads and faults of clocks and disk
   ann.cluster.injectFault({ type: 'restart', node: n1 })
   await keep(ann, n1, 99)
   expect(verdictOf(ann)).toBe('broken')
+})
+
+it('a violation is shown after a crash that has prevented a save', async () => {
+  const ann = await open('ann', slowClusterStore(50))
+  await keep(ann)
+  await keep(ann, n1, 2, 10)
+  ann.cluster.injectFault({ type: 'crash', node: n1, disk: 'synced' })
+  ann.cluster.injectFault({ type: 'restart', node: n1 })
+  await vi.advanceTimersByTimeAsync(500)
+  expect(ann.cluster.node(n1).total).toBe(1)
+  await keep(ann, n1, 99)
+  expect(verdictOf(ann)).toBe('broken')
+})
+
+it('a violation is shown on a node whose clock has fallen behind by drift', async () => {
+  const ann = await open('ann')
+  ann.cluster.injectFault({ type: 'drift', node: n1, perMillion: -500_000 })
+  await vi.advanceTimersByTimeAsync(5000)
+  await keep(ann, n1, 99)
+  expect(verdictOf(ann)).toBe('broken')
+})
+
+it('the error of a rule is reported if the recording has no gap', async () => {
+  const ann = await open('ann')
+  const fail = () => {
+    throw new Error('a mistake in the rule')
+  }
+  const rules: Lab['rules'] = [{ id: 'R1', says: '', type: 'always', memory: () => ({}), check: fail }]
+  const errors: string[] = []
+  verdictOf(ann, { lab: { ...lab, rules }, onRuleError: error => errors.push(error.message) })
+  expect(errors).toEqual([expect.stringContaining('a mistake in the rule')])
 })
 
 it('a rule is undecided after a message whose sender is missing from the recording', async () => {
