@@ -117,7 +117,10 @@ test('the types of a link are checked only once the reader has edited its code',
   })
   await page.clock.install()
   await runFromLink(page, `const wrong: number = 'text'\n${starter}`)
-  await page.locator('.cm-line').first().hover({ position: { x: 70, y: 8 } })
+  await page
+    .locator('.cm-line')
+    .first()
+    .hover({ position: { x: 70, y: 8 } })
   await page.clock.runFor(2_000)
   await expect(page.locator('body')).toHaveAttribute('data-calls', 'compile ')
   await page.getByRole('textbox').focus()
