@@ -2,6 +2,7 @@
 // for the network that sent it, since its receiver has not asked for it. Above the limit, the network with the most loses the messages
 // that it has queued, and then its largest clients.
 
+import { groupBy } from '../core/group-by.ts'
 import type { FairQueue } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
 
@@ -15,6 +16,7 @@ export interface BufferingClient {
 
 /** Bytes that count for a network, and can be freed together. */
 interface Allocation {
+  readonly network: string
   readonly client: BufferingClient
   readonly bytes: number
   /** Whether they wait for the client in its queue. */
@@ -32,7 +34,8 @@ export class MemoryLimit {
   /** To be called periodically. */
   enforce(): void {
     for (let excessBytes = this.#excessBytes(); excessBytes > 0; excessBytes = this.#excessBytes()) {
-      const [network, allocations] = largestBy([...this.#allocationsByNetwork()], ([, all]) => sumOfBytes(all))
+      const byNetwork = groupBy([...this.clients].flatMap(allocationsOf), ({ network }) => network)
+      const [network, allocations] = largestBy([...byNetwork], ([, all]) => sumOfBytes(all))
       const queued = allocations.filter(({ isQueued }) => isQueued)
       if (queued.length > 0) dropQueued(network, queued, excessBytes)
       else this.#disconnect(largestBy(allocations, ({ bytes }) => bytes).client)
@@ -43,27 +46,21 @@ export class MemoryLimit {
     return [...this.clients].reduce((sum, { bufferedBytes }) => sum + bufferedBytes, -this.#limits.bufferedBytesMax)
   }
 
-  #allocationsByNetwork(): Map<string, Allocation[]> {
-    const byNetwork = new Map<string, Allocation[]>()
-    const add = (network: string, allocation: Allocation) => {
-      if (!byNetwork.has(network)) byNetwork.set(network, [])
-      byNetwork.get(network)!.push(allocation)
-    }
-    for (const client of this.clients) {
-      let ownBytes = client.bufferedBytes
-      for (const [network, bytes] of client.unsent.droppableBytes()) {
-        add(network, { client, bytes, isQueued: true })
-        ownBytes -= bytes
-      }
-      add(client.network, { client, bytes: ownBytes, isQueued: false })
-    }
-    return byNetwork
-  }
-
   #disconnect(client: BufferingClient): void {
     this.clients.delete(client)
     client.disconnect('the relay has no memory left')
   }
+}
+
+function allocationsOf(client: BufferingClient): Allocation[] {
+  const queued = [...client.unsent.droppableBytes()].map(([network, bytes]) => ({
+    network,
+    client,
+    bytes,
+    isQueued: true,
+  }))
+  const ownBytes = client.bufferedBytes - sumOfBytes(queued)
+  return [...queued, { network: client.network, client, bytes: ownBytes, isQueued: false }]
 }
 
 /** The longest queues first, so that what a class sends to somebody who does not read is lost before what it sends to its members. */
