@@ -96,7 +96,7 @@ export function browserClusterStore(scope: string): ClusterStore {
       ),
     saveDisk: (name, epochId, node, disk, isOffered) =>
       inDatabase(
-        database => putDisk(database, [scope, name, epochId, node], isOffered ? { offered: disk } : disk),
+        database => putDisk(database, [scope, name, epochId, node], diskRecordOf(disk, isOffered)),
         async () => void memory.saveDisk(name, epochId, node, disk, isOffered),
       ),
     deleteDisk: (name, epochId, node) =>
@@ -124,6 +124,7 @@ type Database = Exclude<Awaited<ReturnType<typeof openDatabase>>, null>
 type DiskRecord = Uint8Array | null | OfferedDisk
 type OfferedDisk = { readonly offered: Uint8Array | null }
 
+const diskRecordOf = (disk: Uint8Array | null, isOffered = false): DiskRecord => (isOffered ? { offered: disk } : disk)
 const isOfferedDisk = (record: DiskRecord): record is OfferedDisk => record !== null && 'offered' in record
 
 type DiskKey = [scope: string, name: string, epochId: string, node: string]
@@ -185,7 +186,7 @@ async function resetCluster(
   for (const { key } of byAge.slice(0, Math.max(0, byAge.length - storedClustersMax + 1))) await remove(key)
   await clusterStore.put({ ...cluster, sinceMs: Date.now() }, [scope, name])
   for (const [node, disk] of disks)
-    await diskStore.put(offeredNodes?.has(node) ? { offered: disk } : disk, [scope, name, cluster.epoch.id, node])
+    await diskStore.put(diskRecordOf(disk, offeredNodes?.has(node)), [scope, name, cluster.epoch.id, node])
   await transaction.done
 }
 

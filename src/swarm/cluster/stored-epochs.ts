@@ -51,18 +51,20 @@ export class StoredEpochs {
     this.#latest = cluster
   }
 
-  /** In the slot of the same epoch, or one without disks, or that of the epoch that started first. */
   async #saveEarlier(cluster: StoredCluster): Promise<void> {
-    const ranks = this.#earlier.map(stored =>
-      stored?.epoch.id === cluster.epoch.id
-        ? -2
-        : stored === null || stored.disks.size === 0
-          ? -1
-          : stored.epoch.startedMs,
-    )
-    const slot = ranks.indexOf(Math.min(...ranks))
+    const slot = this.#slotFor(cluster)
     await this.#options.store.reset(this.#nameOf(slot), cluster)
     this.#earlier[slot] = cluster
+  }
+
+  /** That of the same epoch, or one without disks, or that of the epoch that started first. */
+  #slotFor({ epoch }: StoredCluster): number {
+    const same = this.#earlier.findIndex(stored => stored?.epoch.id === epoch.id)
+    if (same >= 0) return same
+    const empty = this.#earlier.findIndex(stored => stored === null || stored.disks.size === 0)
+    if (empty >= 0) return empty
+    const startsMs = this.#earlier.map(stored => stored!.epoch.startedMs)
+    return startsMs.indexOf(Math.min(...startsMs))
   }
 
   #nameOf(slot: number): string {
