@@ -48,11 +48,15 @@ export function renderUndecidedRules(
   texts: LabPanelsTexts,
 ): TemplateResult | typeof nothing {
   const afterGap = rulesUndecidedAfterGap(ruleReports)
-  const rules = afterGap.length === 0 && brokenRuleCount === 0 ? rulesFailingAtEnd(run, position) : afterGap
-  if (rules.length === 0) return nothing
+  if (afterGap.length > 0) return renderRulesWithReason(afterGap, texts.undecidedAfterGap, labTexts)
+  const failingAtEnd = brokenRuleCount === 0 ? rulesFailingAtEnd(run, position) : []
+  return failingAtEnd.length > 0 ? renderRulesWithReason(failingAtEnd, texts.decidedAtEnd, labTexts) : nothing
+}
+
+function renderRulesWithReason(rules: readonly string[], reason: string, labTexts: LabTexts): TemplateResult {
   return html`<ul class="broken-rules">${rules.map(
     rule => html`<li class="verdict unknown"><div><p>${labTexts.rules[rule]}</p>
-      <small class="quiet">${rules === afterGap ? texts.undecidedAfterGap : texts.decidedAtEnd}</small></div></li>`,
+      <small class="quiet">${reason}</small></div></li>`,
   )}</ul>`
 }
 
