@@ -102,8 +102,8 @@ export class ConnectionManager {
   keepConnected(peer: PeerId, isSending: boolean): boolean {
     const [isNew, isNeighbour] = [!this.#onDemand.has(peer), this.#neighbours.has(peer)]
     if (isNew && !isNeighbour && !this.#knownPeers().includes(peer)) return false
-    const isOwn = isSending && !this.connectors.get(peer)?.route // an answer does not make it so
-    if (!this.#onDemand.use(peer, isOwn, performance.now())) return isNeighbour
+    const isLocallyInitiated = isSending && !this.connectors.get(peer)?.route // an answer does not make it so
+    if (!this.#onDemand.use(peer, isLocallyInitiated, performance.now())) return isNeighbour
     if (isNew) this.#connectOrRequestDial(peer)
     return true
   }

@@ -13,7 +13,7 @@ export const replaceableIdleMs = 10_000
 interface OnDemandConnection {
   readonly usedMs: number
   /** This peer has opened it, or asked for it. */
-  readonly isOwn: boolean
+  readonly isLocallyInitiated: boolean
 }
 
 export class OnDemandConnections {
@@ -28,10 +28,13 @@ export class OnDemandConnections {
   }
 
   /** To be called with each message; false when there is no slot. */
-  use(peer: PeerId, isOwn: boolean, nowMs: number): boolean {
+  use(peer: PeerId, isLocallyInitiated: boolean, nowMs: number): boolean {
     const known = this.#connections.get(peer)
-    if (known === undefined && !this.#findSlot(isOwn, nowMs)) return false
-    this.#connections.set(peer, { usedMs: nowMs, isOwn: isOwn || known?.isOwn === true })
+    if (known === undefined && !this.#findSlot(isLocallyInitiated, nowMs)) return false
+    this.#connections.set(peer, {
+      usedMs: nowMs,
+      isLocallyInitiated: isLocallyInitiated || known?.isLocallyInitiated === true,
+    })
     return true
   }
 
@@ -44,10 +47,12 @@ export class OnDemandConnections {
       if (nowMs - usedMs >= onDemandIdleTimeoutMs) this.#connections.delete(peer)
   }
 
-  #findSlot(isOwn: boolean, nowMs: number): boolean {
+  #findSlot(isLocallyInitiated: boolean, nowMs: number): boolean {
     if (this.#connections.size < onDemandConnectionsMax) return true
     const [replaceable] = [...this.#connections]
-      .filter(([, other]) => nowMs - other.usedMs >= replaceableIdleMs || (isOwn && !other.isOwn))
+      .filter(
+        ([, other]) => nowMs - other.usedMs >= replaceableIdleMs || (isLocallyInitiated && !other.isLocallyInitiated),
+      )
       .sort(([, left], [, right]) => left.usedMs - right.usedMs)
     return replaceable !== undefined && this.#connections.delete(replaceable[0])
   }

@@ -21,7 +21,7 @@ export const defaultLimits = {
 export type RoomLimits = { readonly [name in keyof typeof defaultLimits]: number }
 
 /** A neighbour forwards the broadcasts of all members, so rates that were lowered for one member do not apply to its gossip. */
-export function forwardingLimits(limits: RoomLimits): RoomLimits {
+export function gossipLimits(limits: RoomLimits): RoomLimits {
   const names = Object.keys(defaultLimits) as (keyof RoomLimits)[]
   return Object.fromEntries(names.map(name => [name, Math.max(limits[name], defaultLimits[name])])) as RoomLimits
 }

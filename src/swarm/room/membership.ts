@@ -17,7 +17,7 @@ import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { adapterPeersMax, type NetworkAdapter } from '../network-adapters/network-adapter.ts'
 import type { PeerRoute } from '../network-adapters/peer-route.ts'
 import { EclipseProtection, unheardCheckIntervalMs } from './eclipse-protection.ts'
-import { forwardingLimits, MemberRates, messageCountOf, type RoomLimits } from './limits.ts'
+import { gossipLimits, MemberRates, messageCountOf, type RoomLimits } from './limits.ts'
 import { MemberSession } from './member-session.ts'
 
 /**
@@ -85,7 +85,7 @@ export class RoomMembership {
       direct: new MemberRates(limits),
       forwarded: new MemberRates(limits),
       repeated: new MemberRates(limits),
-      gossip: new MemberRates(forwardingLimits(limits)),
+      gossip: new MemberRates(gossipLimits(limits)),
     }
     this.#broadcaster = new Broadcaster({
       self: adapter.self,

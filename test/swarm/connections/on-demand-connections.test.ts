@@ -8,10 +8,10 @@ import {
   replaceableIdleMs,
 } from '../../../src/swarm/connections/on-demand-connections.ts'
 
-function fullOf(isOwn: boolean): OnDemandConnections {
+function fullOf(isLocallyInitiated: boolean): OnDemandConnections {
   const connections = new OnDemandConnections()
   for (let number = 0; number < onDemandConnectionsMax; number++)
-    expect(connections.use(peerId(`peer${number}`), isOwn, number)).toBe(true)
+    expect(connections.use(peerId(`peer${number}`), isLocallyInitiated, number)).toBe(true)
   return connections
 }
 const bob = peerId('bob')
@@ -31,7 +31,7 @@ it('a connection in use stays, and the one that was idle for the longest time is
   expect(['peer0', 'peer1', 'peer2'].map(name => connections.has(peerId(name)))).toEqual([true, false, true])
 })
 
-it('an own connection stays one when messages arrive over it', () => {
+it('a locally initiated connection stays one when messages arrive over it', () => {
   const connections = fullOf(true)
   connections.use(peerId('peer0'), false, 100)
   expect(connections.use(bob, true, 100)).toBe(false)
