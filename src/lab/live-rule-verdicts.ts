@@ -1,5 +1,6 @@
 // Rule verdicts of a run on real peers, whose recording can have gaps: a page that was cut off delivers its events late or never,
-// and one that reloads alone has disks but no log. Rules expect every event at its time, so a violation after a gap is undecided.
+// and one that reloads alone has disks but no log. Most rules expect every event at its time, so their violation after a gap is
+// undecided.
 
 import type { RuleReport } from '../checkers/rules/rule-monitor.ts'
 import { unknown } from '../checkers/verdict.ts'
@@ -14,6 +15,7 @@ const shiftMsMax = 1000
 
 export class LiveRuleVerdicts extends RuleVerdicts {
   readonly #gaps: GapDetector
+  readonly #tolerantRuleIds: ReadonlySet<string>
 
   constructor(options: RuleVerdictsOptions) {
     const gaps = new GapDetector()
@@ -24,6 +26,9 @@ export class LiveRuleVerdicts extends RuleVerdicts {
     }
     super({ ...options, onRuleError })
     this.#gaps = gaps
+    this.#tolerantRuleIds = new Set(
+      options.lab.rules.filter(rule => rule.type === 'always' && rule.toleratesGaps).map(({ id }) => id),
+    )
   }
 
   override observe(event: TraceEvent): void {
@@ -34,9 +39,9 @@ export class LiveRuleVerdicts extends RuleVerdicts {
   override reportsAt(position: number): readonly RuleReport[] {
     const { firstIndex } = this.#gaps
     return super.reportsAt(position).map(report => {
-      const { verdict } = report
+      const { id, verdict } = report
       const isAfterGap = firstIndex !== null && verdict.type === 'broken' && (verdict.at ?? position) >= firstIndex
-      return isAfterGap ? { ...report, verdict: unknown(gapReason) } : report
+      return isAfterGap && !this.#tolerantRuleIds.has(id) ? { ...report, verdict: unknown(gapReason) } : report
     })
   }
 }

@@ -49,6 +49,11 @@ export interface AlwaysRule<
 > extends RuleBase<Memory, Options>,
     StateSelection<Node, Selected> {
   readonly type: 'always'
+  /**
+   * A violation consists of steps that contradict each other, in any order and whatever else has happened: two leaders of one
+   * term. So it also counts in a recording of real peers that lacks some events, or has them late.
+   */
+  readonly toleratesGaps?: boolean
   check(memory: Memory, checked: Checked, cluster: ClusterView<Node>, before?: Selected): Finding
   /**
    * For what only a whole run can show, such as a history that is not linearizable. In slices, as that may take long.

@@ -63,6 +63,7 @@ interface ExecutedMemory {
 /** For an `alwaysAfterStep` rule. */
 export const sameRequests = {
   says: 'No two honest replicas execute different requests at one sequence number.',
+  toleratesGaps: true,
   memory: (): ExecutedMemory => ({ executed: new Map() }),
   check({ executed }: ExecutedMemory, { peer, effects }: Pick<Step, 'peer' | 'effects'>): Finding {
     for (const { sequenceNumber, request } of executedIn(effects)) {
@@ -79,6 +80,7 @@ export const sameRequests = {
 /** For an `alwaysAfterStep` rule. */
 export const sameStates = {
   says: 'All honest replicas have the same state after the same number of requests.',
+  toleratesGaps: true,
   memory: (): { outcomes: OutcomesByIndex } => ({ outcomes: new Map() }),
   before: ({ lastExecuted }: ReplicaNode): number => lastExecuted,
   check: (

@@ -46,6 +46,7 @@ type StepOf<Node> = Pick<CompletedStep<any, Node>, 'peer' | 'node'>
 /** For an `alwaysAfterStep` rule. Simulated clients write unique tokens, such as `c1.36;`. */
 export const commandsTakeEffectOnce = {
   says: 'A command takes effect only once, however often the client sends it.',
+  toleratesGaps: true,
   memory: (): MachinesMemory => ({ machines: new Map() }),
   check({ machines }: MachinesMemory, { peer, node }: StepOf<{ readonly machine: WireValue }>): Finding {
     const before = machines.get(peer)

@@ -15,7 +15,7 @@ import {
 } from '../../protocol-families/replicated-logs/rules.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { acceptorCount, isProposer, type PaxosNode, type PaxosOptions, proposers } from './node-state.ts'
-import { acceptedIn, chosenFor, countVotes, noVotes } from './rules/votes.ts'
+import { acceptedIn, chosenFor, countVotes, noVotes, shown } from './rules/votes.ts'
 import type { AcceptedProposal, Paxos } from './schemas.ts'
 
 const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Paxos, PaxosNode, PaxosOptions>()
@@ -25,6 +25,7 @@ export const rules = [
     id: 'R1',
     says: 'Only one value is chosen: two majorities never accept different ones.',
     source: 'consistency, §2.1',
+    toleratesGaps: true,
     memory: noVotes,
     check({ votes }, step) {
       countVotes(votes, step)
@@ -41,6 +42,7 @@ export const rules = [
     id: 'R2',
     says: 'All proposals with the same number have the same value.',
     source: '§2.2',
+    toleratesGaps: true,
     memory: noVotes,
     check({ votes }, step) {
       countVotes(votes, step)
@@ -98,6 +100,7 @@ export const rules = [
     id: 'R6',
     says: 'All who have applied the same part of the log have the same data.',
     source: '§3',
+    toleratesGaps: true,
     memory: (): { outcomes: OutcomesByIndex } => ({ outcomes: new Map() }),
     before: node => (node.role === 'replica' ? node.appliedUpTo : 0),
     check: ({ outcomes }, { peer, node }, _cluster, before = 0) =>
@@ -295,6 +298,3 @@ const patienceMs = 2_500
 
 const waitingAt = (node: PaxosNode): readonly { readonly ticket: Ticket }[] =>
   node.role === 'proposer' ? node.waiting : node.role === 'replica' ? node.tickets : []
-
-/** A value as a reader knows it. */
-const shown = (value: WireValue): string => (typeof value === 'string' ? value : JSON.stringify(value))

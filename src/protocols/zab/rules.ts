@@ -32,6 +32,7 @@ export const rules = [
     id: 'R1',
     says: 'Each epoch has at most one leader that takes commands.',
     source: 'phase 1',
+    toleratesGaps: true,
     memory: () => ({ leaders: new Map<number, PeerId>() }),
     check({ leaders }, { peer, effects }) {
       for (const { epoch } of emitted(effects, 'established')) {
@@ -65,6 +66,7 @@ export const rules = [
     id: 'R3',
     says: 'All servers apply the same entries in the same order, and so reach the same state.',
     source: 'total order',
+    toleratesGaps: true,
     memory: (): { outcomes: OutcomesByIndex } => ({ outcomes: new Map() }),
     before: ({ commitIndex }) => commitIndex,
     check({ outcomes }, { peer, node }, _cluster, before = 0) {

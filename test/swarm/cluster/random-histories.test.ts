@@ -15,8 +15,12 @@ type Page = ClusterPage<any, any>
 const seeds = historySeeds(isSoak ? 100 : 4)
 
 it.each(seeds)('pages agree after the history of seed %i', longSimulation, async seed => {
-  const options = { protocol: effectsProtocol, request: { type: 'keep', amount: 1 }, changesMembers: true }
-  const { pages, story } = await runHistory(seed, options)
+  const { pages, story } = await runHistory(seed, {
+    protocol: effectsProtocol,
+    nodeCount: 5,
+    request: (cluster, node) => cluster.ask(node, { type: 'keep', amount: 1 }),
+    changesMembers: true,
+  })
   const views = pages.map(viewOf)
   expect(views, story).toEqual(pages.map(() => views[0]))
   const { members, participantsByNode } = pages[0]!.cluster

@@ -1,28 +1,26 @@
 // Random history of four honest pages: joins, reloads, closes, cuts between pages, faults and requests, in simulated time.
 
 import { onTestFinished, vi } from 'vitest'
-import { memberIds } from '../../../src/core/ids.ts'
+import { memberIds, type PeerId } from '../../../src/core/ids.ts'
 import type { AnyProtocol } from '../../../src/core/protocol.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import type { Fault } from '../../../src/faults/fault.ts'
+import type { RoomCluster } from '../../../src/swarm/cluster/cluster.ts'
 import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
-import type { Workload } from '../../../src/trace/workload.ts'
 import { advanceTimeUntilSettled as settled } from '../simulated-time.ts'
 import { type ClusterPage, InMemoryPages, lateLog } from './in-memory-pages.ts'
 
 export interface RandomHistoryOptions {
   readonly protocol: AnyProtocol
-  readonly request: { readonly type: string; readonly [field: string]: unknown }
-  /** Its clients run for a moment with each request. */
-  readonly workload?: Workload<any>
+  readonly nodeCount: number
+  /** Sends requests from a page; `node` is a random one. */
+  readonly request: (cluster: RoomCluster, node: PeerId) => void
   readonly changesMembers: boolean
 }
 
 const names = ['ann', 'bob', 'cyd', 'dan']
-const nodes = memberIds(5)
 const eventCount = 16
 const pausesMs = [0, 10, 50, 200, 1000, 5000]
-const loadMs = 3000
 /** Longer than a restart waits for its cause. */
 const quietMs = 40_000
 
@@ -62,6 +60,7 @@ class RandomHistory {
   /** Also those that have left. */
   readonly allPages: ClusterPage<any, any>[] = []
   readonly #options: RandomHistoryOptions
+  readonly #nodes: readonly PeerId[]
   readonly events: string[] = []
   readonly #random: SeededRandom
   readonly #pages = new InMemoryPages()
@@ -73,6 +72,7 @@ class RandomHistory {
   constructor(random: SeededRandom, options: RandomHistoryOptions) {
     this.#random = random
     this.#options = options
+    this.#nodes = memberIds(options.nodeCount)
   }
 
   /** In the end, all pages are present and connected, and the network of the nodes is healed. */
@@ -105,16 +105,10 @@ class RandomHistory {
       return page.cluster.injectFault(fault)
     }
     this.events.push(`${name} ${action}s`)
-    if (action === 'request') return this.#request(page)
+    if (action === 'request') return this.#options.request(page.cluster, this.#random.pick(this.#nodes))
     if (action === 'close') await settled(page.cluster.close())
     await this.#leave(name)
     if (action === 'reload') await this.#open(name)
-  }
-
-  #request({ cluster }: ClusterPage<any, any>): void {
-    const { request, workload } = this.#options
-    cluster.ask(this.#random.pick(nodes), request)
-    if (workload !== undefined) setTimeout(cluster.startLoad(workload), loadMs)
   }
 
   async #leave(name: string): Promise<void> {
@@ -129,7 +123,7 @@ class RandomHistory {
     let page: ClusterPage<any, any> | null = null
     const isGone = () => page !== null && this.#present.get(name) !== page
     const store = storeOfPage(memory, this.#random.pick([0, 5, 50]), isGone)
-    const options = { nodes, protocol: () => this.#options.protocol, store }
+    const options = { nodes: this.#nodes, protocol: () => this.#options.protocol, store }
     page = await settled(this.#pages.open(name, options, lateLog(this.#random.pick([0, 30]))))
     this.#present.set(name, page)
     this.allPages.push(page)
@@ -150,9 +144,9 @@ class RandomHistory {
   }
 
   #drawFault(): Fault {
-    const node = this.#random.pick(nodes)
+    const node = this.#random.pick(this.#nodes)
     const faults: readonly Fault[] = [
-      { type: 'partition', groups: [[node], nodes.filter(other => other !== node)] },
+      { type: 'partition', groups: [[node], this.#nodes.filter(other => other !== node)] },
       { type: 'heal' },
       { type: 'crash', node, disk: 'synced' },
       { type: 'restart', node },
@@ -163,7 +157,7 @@ class RandomHistory {
     const memberFaults: readonly Fault[] = [
       { type: this.#wasCut ? 'join' : 'leave', node },
       { type: 'join', node },
-      { type: 'join', node: this.#random.pick(memberIds(7).slice(5)) },
+      { type: 'join', node: this.#random.pick(memberIds(this.#nodes.length + 2).slice(-2)) },
     ]
     return this.#random.pick(this.#options.changesMembers && !this.#isCut ? [...faults, ...memberFaults] : faults)
   }

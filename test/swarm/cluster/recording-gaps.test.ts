@@ -1,11 +1,13 @@
-// Goal: a violation is shown unless the recording has a gap before it. Method: a rule that is broken by a request of 99, and
-// simulated time.
+// Goal: a violation is shown unless the recording has a gap before it, which its rule does not tolerate. Method: a rule that is
+// broken by a request of 99, and simulated time.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
-import type { Lab } from '../../../src/lab/define-lab.ts'
+import { type Lab, protocolOf } from '../../../src/lab/define-lab.ts'
+import { findMutant, protocolOptionsOf } from '../../../src/lab/experiment.ts'
 import { LiveRun, type LiveRunOptions } from '../../../src/lab/live-run.ts'
 import ping from '../../../src/protocols/ping/lab.ts'
+import raft from '../../../src/protocols/raft/lab.ts'
 import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
 import { effectsProtocol } from '../../host/effects-on-request-protocol.ts'
 import { advanceTimeUntilSettled as settled } from '../simulated-time.ts'
@@ -118,4 +120,18 @@ it('a rule is undecided on a page that has resumed alone, with disks but without
   const ann = await open('ann', first.store)
   await keep(ann, n1, 99)
   expect(verdictOf(ann)).toBe('unknown')
+})
+
+it('a mutant of Raft that elects a leader without a majority is caught after its page has resumed alone', async () => {
+  const parameters = { scenario: raft.baseScenario, mutant: 'acceptsHalfAsMajority', options: {} }
+  const protocol = protocolOf(raft, protocolOptionsOf(raft, parameters), findMutant(raft, parameters.mutant))
+  const options = { nodes: 3, protocol: () => protocol, store: memoryClusterStore() }
+  const first = await settled(pages.open('ann', options))
+  await vi.advanceTimersByTimeAsync(1000)
+  await settled(first.room.leave())
+  const ann = await settled(pages.open('ann', options))
+  await vi.advanceTimersByTimeAsync(1000)
+  const withoutTolerance: Lab = { ...raft, rules: raft.rules.map(rule => ({ ...rule, toleratesGaps: false })) }
+  expect(verdictOf(ann, { lab: raft, protocol, parameters })).toBe('broken')
+  expect(verdictOf(ann, { lab: withoutTolerance, protocol, parameters })).toBe('unknown')
 })

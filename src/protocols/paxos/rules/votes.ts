@@ -36,3 +36,6 @@ export function countVotes(votes: VotesBySlot, step: CompletedStep<Paxos, PaxosN
 
 export const chosenFor = (votes: VotesBySlot, slot: number): readonly Votes[] =>
   [...(votes.get(slot)?.values() ?? [])].filter(({ acceptors }) => acceptors.size >= majority(acceptorCount))
+
+/** A value as a reader knows it. */
+export const shown = (value: WireValue): string => (typeof value === 'string' ? value : JSON.stringify(value))

@@ -18,6 +18,7 @@ export const commitmentRules = [
     id: 'R6',
     says: 'All servers apply the same entries in the same order, and so reach the same state.',
     source: 'State Machine Safety, §5.4.3',
+    toleratesGaps: true,
     memory: (): { outcomes: OutcomesByIndex } => ({ outcomes: new Map() }),
     before: ({ commitIndex }) => commitIndex,
     check({ outcomes }, { peer, node }, _cluster, before = 0) {
@@ -30,6 +31,7 @@ export const commitmentRules = [
     id: 'R7',
     says: 'A leader commits an entry of an earlier leader only together with one of its own.',
     source: '§5.4.2',
+    toleratesGaps: true,
     before: ({ commitIndex }) => commitIndex,
     check(_memory, { peer, node }, _cluster, before) {
       const { role, term, commitIndex } = node

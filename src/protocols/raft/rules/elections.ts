@@ -1,7 +1,7 @@
 // Rules on terms, votes, elections and leadership transfer (§5.1, §5.2, §5.4; thesis §3.10, §4.2.3, §9.6).
 
 import { hasJointQuorum } from '../../../algorithms/quorum.ts'
-import { type CompletedStep, emitted, expiredTimer } from '../../../checkers/rules/completed-step.ts'
+import { type CompletedStep, emitted, expiredTimer, received } from '../../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../../checkers/rules/evict-oldest.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Message } from '../../../core/protocol.ts'
@@ -15,19 +15,24 @@ export const electionRules = [
     id: 'R1',
     says: 'Each term has at most one leader, elected by a majority.',
     source: 'Election Safety, §5.2',
-    memory: () => ({ leaders: new Map<number, PeerId>(), votes: new Map<number, Map<PeerId, PeerId>>() }),
-    check({ leaders, votes }, { peer, node, effects }) {
-      const { term, votedFor, configuration } = node
-      if (votedFor !== null) {
-        votes.set(term, (votes.get(term) ?? new Map<PeerId, PeerId>()).set(peer, votedFor))
-        evictOldest(votes, 256)
+    toleratesGaps: true,
+    /** `voters`: whose votes a candidate has received, by candidate and term. */
+    memory: () => ({ leaders: new Map<number, PeerId>(), voters: new Map<string, Set<PeerId>>() }),
+    check({ leaders, voters }, { peer, node, input, effects }) {
+      const { term, configuration } = node
+      const vote = received(input, 'vote')
+      if (vote?.message.voteGranted) {
+        const key = `${peer} ${vote.message.term}`
+        voters.set(key, (voters.get(key) ?? new Set<PeerId>()).add(vote.from))
+        evictOldest(voters)
       }
       if (emitted(effects, 'becameLeader').length === 0) return true
       const other = leaders.get(term) ?? peer
       leaders.set(term, other)
       evictOldest(leaders)
       if (other !== peer) return `${other} and ${peer} were both elected in term ${term}`
-      const isElected = hasJointQuorum(configuration, voter => votes.get(term)?.get(voter) === peer)
+      const ownVoters = new Set(voters.get(`${peer} ${term}`)).add(peer)
+      const isElected = hasJointQuorum(configuration, voter => ownVoters.has(voter))
       return isElected || `${peer} was elected in term ${term} without the votes of a majority`
     },
   }),

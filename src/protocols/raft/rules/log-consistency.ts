@@ -28,6 +28,7 @@ export const logConsistencyRules = [
     id: 'R4',
     says: 'If two logs have an entry of the same term in the same place, they are the same up to there.',
     source: 'Log Matching, §5.3',
+    toleratesGaps: true,
     memory: () => ({
       logs: new Map<PeerId, RaftLog>(),
       /** For each index and term: the previous entry's term and the content. If all links are equal, the logs are. */
@@ -84,6 +85,7 @@ export const logConsistencyRules = [
     id: 'R10',
     says: 'A follower commits an entry only if it knows that its leader has the same one.',
     source: '§5.3',
+    toleratesGaps: true,
     before: ({ commitIndex }) => commitIndex,
     check(_memory, { peer, node, input }, _cluster, before) {
       if (before === node.commitIndex || input.type !== 'message' || input.message.type !== 'appendEntries') return true
