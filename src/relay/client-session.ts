@@ -23,8 +23,8 @@ import type { RelayLimits } from './limits.ts'
 import type { BufferingClient, MemoryLimit } from './memory-limit.ts'
 import type { Metrics } from './metrics.ts'
 import type { RoomMember, RoomRegistry } from './room-registry.ts'
-import { StrangerLimit } from './stranger-limit.ts'
 import type { TrafficLimit } from './traffic-limit.ts'
+import { UnauthenticatedLimit } from './unauthenticated-limit.ts'
 
 export interface ClientSessionOptions {
   readonly stream: Stream
@@ -57,7 +57,7 @@ export class ClientSession implements RoomMember, BufferingClient {
   #pauseTimeout: ReturnType<typeof setTimeout> | undefined
   #isSending = false
   /** Null unless the client requires acceptance. */
-  #strangerLimit: StrangerLimit | null = null
+  #unauthenticatedLimit: UnauthenticatedLimit | null = null
   readonly #joinTimeout: ReturnType<typeof setTimeout>
 
   constructor(options: ClientSessionOptions) {
@@ -85,7 +85,7 @@ export class ClientSession implements RoomMember, BufferingClient {
     if (stream.writeStatus !== 'writable') return // it is leaving
     if (
       message.type === 'message' &&
-      this.#strangerLimit?.take(from, message.bytes.length, performance.now()) === false
+      this.#unauthenticatedLimit?.take(from, message.bytes.length, performance.now()) === false
     )
       return metrics.increment('messages_dropped_total')
     if (this.unsent.senderCount >= limits.queuedSendersPerMemberMax) return this.#disconnectSlowReader()
@@ -162,8 +162,8 @@ export class ClientSession implements RoomMember, BufferingClient {
       return this.disconnect('malformed message')
     }
     if (message.type === 'join') this.#handleJoin(message.roomId)
-    else if (message.type === 'requireAcceptance' && this.#strangerLimit === null)
-      this.#strangerLimit = new StrangerLimit(this.#options.limits)
+    else if (message.type === 'requireAcceptance' && this.#unauthenticatedLimit === null)
+      this.#unauthenticatedLimit = new UnauthenticatedLimit(this.#options.limits)
     else if (this.#roomId === null || message.type === 'requireAcceptance')
       this.disconnect('it is in no room, or repeats itself') // new streams have no rate
     else if (message.type === 'accept') this.#handleAccept(this.#roomId, message.peer)
@@ -184,7 +184,7 @@ export class ClientSession implements RoomMember, BufferingClient {
 
   #handleAccept(roomId: string, peer: PeerId): void {
     const member = this.#options.rooms.memberOf(roomId, peer)
-    if (member !== null) this.#strangerLimit?.accept(member)
+    if (member !== null) this.#unauthenticatedLimit?.accept(member)
   }
 
   #forward(roomId: string, { to, bytes }: Extract<RelayClientMessage, { type: 'message' }>): void {

@@ -45,8 +45,8 @@ export const relayLimits = {
    * To one member of a room with a password, from all in one network that it has not accepted. A key exchange takes about 300 bytes,
    * so the burst suffices for a full room, or for sixty slow pages that repeat their requests.
    */
-  strangerBytesPerSecondMax: 2048,
-  strangerByteBurstMax: 49_152,
+  unauthenticatedBytesPerSecondMax: 2048,
+  unauthenticatedByteBurstMax: 49_152,
   /** A connection that is in no room for that long is closed. */
   joinTimeoutMs: 10_000,
   /** A download of which nothing was read for that long is ended. */

@@ -11,8 +11,8 @@ import { type RelayLimits, relayLimits } from '../../src/relay/limits.ts'
 import { MemoryLimit } from '../../src/relay/memory-limit.ts'
 import { Metrics } from '../../src/relay/metrics.ts'
 import { RoomRegistry } from '../../src/relay/room-registry.ts'
-import { forwardingOverheadBytes } from '../../src/relay/stranger-limit.ts'
 import { TrafficLimit } from '../../src/relay/traffic-limit.ts'
+import { forwardingOverheadBytes } from '../../src/relay/unauthenticated-limit.ts'
 import { RateLimiter } from '../../src/swarm/limits/rate-limiter.ts'
 import { adapterPeersMax, type NetworkAdapter } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
@@ -21,7 +21,7 @@ import { exchangeTimeoutMs, passwordAdapter, requestsMax } from '../../src/swarm
 
 const honestNetwork = '192.0.2.1'
 const hostileNetwork = '198.51.100.1'
-const { strangerByteBurstMax } = relayLimits
+const { unauthenticatedByteBurstMax } = relayLimits
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -104,7 +104,7 @@ describe('[R7] in a room with a password', () => {
   ])(
     '$kind messages of many ids hardly load the link of a member, nor keep a newcomer out',
     async ({ bytes, count }) => {
-      const { adapterOf, streams } = relayInMemory({ strangerBytesPerSecondMax: 0 })
+      const { adapterOf, streams } = relayInMemory({ unauthenticatedBytesPerSecondMax: 0 })
       const heard = open(withPassword(adapterOf('zoe', honestNetwork)))
       const eves = Array.from({ length: 20 }, (_, number) => adapterOf(`${number}`.padEnd(52, 'e'), hostileNetwork))
       for (const eve of eves) open(eve)
@@ -113,7 +113,7 @@ describe('[R7] in a room with a password', () => {
       for (const eve of eves)
         for (let sent = 0; sent < count; sent++) void eve.send(peerId('zoe'), new Uint8Array(bytes))
       await vi.advanceTimersByTimeAsync(100)
-      expect(link.receivedBytes).toBeLessThan(strangerByteBurstMax)
+      expect(link.receivedBytes).toBeLessThan(unauthenticatedByteBurstMax)
       open(withPassword(adapterOf('ann', honestNetwork)), new Uint8Array(1))
       await vi.advanceTimersByTimeAsync(100)
       expect(heard).toEqual(['ann'])
@@ -126,14 +126,14 @@ describe('[R7] in a room with a password', () => {
     const eve = adapterOf(name, hostileNetwork)
     open(withPassword(eve, 'wrong'))
     await vi.advanceTimersByTimeAsync(100)
-    void eve.send(peerId('bob'), new Uint8Array(strangerByteBurstMax))
+    void eve.send(peerId('bob'), new Uint8Array(unauthenticatedByteBurstMax))
     await vi.advanceTimersByTimeAsync(100)
     expect(streams.get('bob')!.receivedBytes).toBeLessThan(1000)
   })
 
   it('the first messages after an exchange arrive in both directions, however large, also after a reconnection', async () => {
     const { adapterOf, streams } = relayInMemory()
-    const greeting = new Uint8Array(2 * strangerByteBurstMax)
+    const greeting = new Uint8Array(2 * unauthenticatedByteBurstMax)
     const heard = ['ann', 'bob'].map(name => open(withPassword(adapterOf(name, honestNetwork)), greeting))
     await vi.advanceTimersByTimeAsync(1000)
     for (const name of ['ann', 'bob']) {
@@ -148,8 +148,11 @@ describe('[R7] in a room with a password', () => {
     { room: 'a full room', members: adapterPeersMax, repeatedRequests: 0 },
     { room: 'sixty slow pages', members: 60, repeatedRequests: requestsMax - 1 },
   ])('the exchanges of $room behind one address need not wait', async ({ members, repeatedRequests }) => {
-    const share = strangerByteBurstMax / members - repeatedRequests * (1 + forwardingOverheadBytes)
-    const { adapterOf, metrics } = relayInMemory({ strangerBytesPerSecondMax: 0, strangerByteBurstMax: share })
+    const share = unauthenticatedByteBurstMax / members - repeatedRequests * (1 + forwardingOverheadBytes)
+    const { adapterOf, metrics } = relayInMemory({
+      unauthenticatedBytesPerSecondMax: 0,
+      unauthenticatedByteBurstMax: share,
+    })
     const heard = ['ann', 'bob'].map(name => open(withPassword(adapterOf(name, honestNetwork)), new Uint8Array(4000)))
     await vi.advanceTimersByTimeAsync(100)
     expect(heard).toEqual([['bob'], ['ann']])
@@ -158,7 +161,7 @@ describe('[R7] in a room with a password', () => {
 })
 
 describe('a key exchange whose messages are dropped', () => {
-  it.each(['ann', 'zzz'])('is repeated for %s when the flood of a stranger at its address has ended', async name => {
+  it.each(['ann', 'zzz'])('is repeated for %s when the flood from its address has ended', async name => {
     const { adapterOf } = relayInMemory()
     const [zoe, eve] = [withPassword(adapterOf('zoe', honestNetwork)), adapterOf('eve', honestNetwork)]
     for (const adapter of [zoe, eve]) open(adapter)

@@ -8,13 +8,13 @@ import type { RelayLimits } from './limits.ts'
 /** The id of the sender, and the headers of yamux, noise and the WebSocket. */
 export const forwardingOverheadBytes = 90
 
-export class StrangerLimit {
+export class UnauthenticatedLimit {
   /** Sessions, not ids: a peer that joins again has to be accepted again, and one that has left is forgotten. */
   readonly #accepted = new WeakSet<Sender>()
   readonly #rate: RateLimiter<string>
 
-  constructor({ strangerBytesPerSecondMax, strangerByteBurstMax }: RelayLimits) {
-    this.#rate = new RateLimiter({ perSecond: strangerBytesPerSecondMax, capacity: strangerByteBurstMax })
+  constructor({ unauthenticatedBytesPerSecondMax, unauthenticatedByteBurstMax }: RelayLimits) {
+    this.#rate = new RateLimiter({ perSecond: unauthenticatedBytesPerSecondMax, capacity: unauthenticatedByteBurstMax })
   }
 
   accept(sender: Sender): void {
