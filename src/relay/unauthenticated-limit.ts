@@ -1,7 +1,11 @@
-// Limit of what one member of a room with a password gets from those that it has not accepted: enough for key exchanges, and
-// too little to fill its link. It is counted for each network, since new ids cost nothing.
+// Limit of what one member of a room with a password gets from unauthenticated peers, those that it has not accepted: enough for key
+// exchanges, and too little to fill its link. It is counted for each network, since new ids cost nothing, and for each id, so that
+// a few cannot use up what the newcomers at their address need.
 
-import { RateLimiter } from '../swarm/limits/rate-limiter.ts'
+import type { PeerId } from '../core/ids.ts'
+import { setAsLatest } from '../swarm/limits/least-recently-used.ts'
+import { limitedSendersMax, RateLimiter } from '../swarm/limits/rate-limiter.ts'
+import { type Rate, TokenBucket } from '../swarm/limits/token-bucket.ts'
 import type { Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
 
@@ -11,18 +15,31 @@ export const forwardingOverheadBytes = 90
 export class UnauthenticatedLimit {
   /** Sessions, not ids: a peer that joins again has to be accepted again, and one that has left is forgotten. */
   readonly #accepted = new WeakSet<Sender>()
-  readonly #rate: RateLimiter<string>
+  readonly #networkRate: RateLimiter<string>
+  readonly #peerRate: Rate
+  /** Ids, not sessions: joining again does not fill a bucket. */
+  readonly #peerBuckets = new Map<PeerId, TokenBucket>()
 
-  constructor({ unauthenticatedBytesPerSecondMax, unauthenticatedByteBurstMax }: RelayLimits) {
-    this.#rate = new RateLimiter({ perSecond: unauthenticatedBytesPerSecondMax, capacity: unauthenticatedByteBurstMax })
+  constructor(limits: RelayLimits) {
+    const { unauthenticatedBytesPerSecondMax: perSecond, unauthenticatedByteBurstMax: capacity } = limits
+    this.#networkRate = new RateLimiter({ perSecond, capacity })
+    this.#peerRate = {
+      perSecond: limits.unauthenticatedPeerBytesPerSecondMax,
+      capacity: limits.unauthenticatedPeerByteBurstMax,
+    }
   }
 
   accept(sender: Sender): void {
     this.#accepted.add(sender)
+    this.#peerBuckets.delete(sender.peer) // a member with a bad link needs an exchange for each reconnection
   }
 
-  /** Counts a message; false, without counting it, when that is too much. */
+  /** Counts a message; false when that is too much. What an id sends above its own rate does not count for its network. */
   take(sender: Sender, bytes: number, nowMs: number): boolean {
-    return this.#accepted.has(sender) || this.#rate.take(sender.network, bytes + forwardingOverheadBytes, nowMs)
+    if (this.#accepted.has(sender)) return true
+    const bucket = this.#peerBuckets.get(sender.peer) ?? new TokenBucket({ ...this.#peerRate, nowMs })
+    setAsLatest(this.#peerBuckets, sender.peer, bucket, limitedSendersMax)
+    const forwardedBytes = bytes + forwardingOverheadBytes
+    return bucket.take(forwardedBytes, nowMs) && this.#networkRate.take(sender.network, forwardedBytes, nowMs)
   }
 }

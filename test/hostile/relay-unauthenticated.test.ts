@@ -100,13 +100,14 @@ function open(adapter: NetworkAdapter, greeting?: Uint8Array): PeerId[] {
 describe('[R7] in a room with a password', () => {
   it.each([
     { kind: 'large', bytes: 20_000, count: 10 },
-    { kind: 'empty', bytes: 0, count: 200 },
+    { kind: 'small', bytes: 900, count: 10 },
+    { kind: 'empty', bytes: 0, count: 40 },
   ])(
     '$kind messages of many ids hardly load the link of a member, nor keep a newcomer out',
     async ({ bytes, count }) => {
       const { adapterOf, streams } = relayInMemory({ unauthenticatedBytesPerSecondMax: 0 })
       const heard = open(withPassword(adapterOf('zoe', honestNetwork)))
-      const eves = Array.from({ length: 20 }, (_, number) => adapterOf(`${number}`.padEnd(52, 'e'), hostileNetwork))
+      const eves = Array.from({ length: 60 }, (_, number) => adapterOf(`${number}`.padEnd(52, 'e'), hostileNetwork))
       for (const eve of eves) open(eve)
       await vi.advanceTimersByTimeAsync(100)
       const link = Object.assign(streams.get('zoe')!, { receivedBytes: 0 })
@@ -119,6 +120,51 @@ describe('[R7] in a room with a password', () => {
       expect(heard).toEqual(['ann'])
     },
   )
+
+  it.each(['ann', 'zzz'])('a flood of eight ids at its own address does not delay %s', async name => {
+    const { adapterOf } = relayInMemory()
+    const zoe = withPassword(adapterOf('zoe', honestNetwork))
+    const eves = Array.from({ length: 8 }, (_, number) => adapterOf(`eve${number}`, honestNetwork))
+    for (const adapter of [zoe, ...eves]) open(adapter)
+    const flood = () => {
+      for (const eve of eves)
+        for (const bytes of [20_000, 2000, 200, 0, 0, 0]) void eve.send(zoe.self, new Uint8Array(bytes))
+    }
+    for (let count = 0; count < 100; count++) {
+      await vi.advanceTimersByTimeAsync(500)
+      flood()
+    }
+    open(withPassword(adapterOf(name, honestNetwork)))
+    await vi.advanceTimersByTimeAsync(100)
+    expect(zoe.peers()).toEqual([name])
+  })
+
+  it('an id that joins again and again does not delay a newcomer at its address', async () => {
+    const { adapterOf } = relayInMemory({ unauthenticatedBytesPerSecondMax: 0 })
+    const [zoe, eve] = [withPassword(adapterOf('zoe', honestNetwork)), adapterOf('eve', honestNetwork)]
+    open(zoe)
+    for (let visit = 0; visit < 30; visit++) {
+      const leave = eve.open({ receive() {}, peersChanged() {} })
+      await vi.advanceTimersByTimeAsync(10)
+      for (let count = 0; count < 25; count++) void eve.send(zoe.self, new Uint8Array(0))
+      await vi.advanceTimersByTimeAsync(10)
+      leave()
+    }
+    open(withPassword(adapterOf('ann', honestNetwork)))
+    await vi.advanceTimersByTimeAsync(100)
+    expect(zoe.peers()).toEqual(['ann'])
+  })
+
+  it('a member that loses its connection again and again need not wait', async () => {
+    const { adapterOf, streams, metrics } = relayInMemory({ unauthenticatedPeerByteBurstMax: 500 })
+    const heard = ['ann', 'bob'].map(name => open(withPassword(adapterOf(name, honestNetwork)), new Uint8Array(1)))
+    for (let count = 0; count < 4; count++) {
+      await vi.advanceTimersByTimeAsync(200)
+      streams.get('ann')!.abort()
+    }
+    expect(heard.map(({ length }) => length)).toEqual([4, 4])
+    expect(metrics.get('messages_dropped_total')).toBe(0)
+  })
 
   it.each(['ann', 'zoe'])('a wrong guess of %s lifts no limit', async name => {
     const { adapterOf, streams } = relayInMemory()
@@ -162,7 +208,10 @@ describe('[R7] in a room with a password', () => {
 
 describe('a key exchange whose messages are dropped', () => {
   it.each(['ann', 'zzz'])('is repeated for %s when the flood from its address has ended', async name => {
-    const { adapterOf } = relayInMemory()
+    const { adapterOf } = relayInMemory({
+      unauthenticatedPeerBytesPerSecondMax: 1e6,
+      unauthenticatedPeerByteBurstMax: 1e6,
+    }) // as many ids
     const [zoe, eve] = [withPassword(adapterOf('zoe', honestNetwork)), adapterOf('eve', honestNetwork)]
     for (const adapter of [zoe, eve]) open(adapter)
     await vi.advanceTimersByTimeAsync(100)
