@@ -51,7 +51,7 @@ export async function dispatchCommand(typed: readonly string[], io: ProcessIo): 
       io.writeOutput(formatHelp(command))
       return 0
     }
-    return await command.run(args, command === runRelay ? io : escapingControls(io)) // the relay colours its QR code
+    return await command.run(args, escapingControls(io))
   } catch (error) {
     if (!(error instanceof BadArgument)) throw error
     escapingControls(io).writeError(error.message)

@@ -5,6 +5,8 @@ import { availableParallelism } from 'node:os'
 export interface ProcessIo {
   /** Standard output, for results. */
   writeOutput(text: string): void
+  /** Standard output, for text with colour codes, which are not escaped: it must contain nothing that others wrote. */
+  writeColoured(text: string): void
   /** Standard error, for everything else. */
   writeError(text: string): void
   /** Overwrites the progress line; null if the output is not a terminal. */
@@ -17,8 +19,10 @@ export interface ProcessIo {
 
 /** Handles SIGINT only while somebody is subscribed; otherwise it ends the process as usual. */
 export function processIo(): ProcessIo {
+  const writeOutput = (text: string) => void process.stdout.write(`${text}\n`)
   return {
-    writeOutput: text => void process.stdout.write(`${text}\n`),
+    writeOutput,
+    writeColoured: writeOutput,
     writeError: text => void process.stderr.write(`${text}\n`),
     rewriteProgress: process.stderr.isTTY ? text => void process.stderr.write(`\r\x1b[K${text}`) : null,
     workersMax: availableParallelism(),

@@ -23,6 +23,7 @@ export async function runCommandWith(io: Partial<ProcessIo>, ...typed: readonly 
   const err: string[] = []
   const code = await dispatchCommand(typed, {
     writeOutput: text => void out.push(`${text}\n`),
+    writeColoured: text => void out.push(`${text}\n`),
     writeError: text => void err.push(`${text}\n`),
     rewriteProgress: null,
     workersMax: 1,

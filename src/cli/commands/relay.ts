@@ -66,7 +66,7 @@ function printStartup(
   const addresses = reachableAddresses(host, networkInterfaces())
   const ready: StartedRelay = { id, port, prefix, isTls: tls !== null, pages, identityFile, addresses }
   const isColoured = process.stdout.isTTY === true && process.env.NO_COLOR === undefined
-  if (!isJson) return io.writeOutput(formatStartupBanner(ready, { isColoured }))
+  if (!isJson) return io.writeColoured(formatStartupBanner(ready, { isColoured }))
   const best = bestSharedAddress(ready)
   writeLogLine(io, {
     event: 'open',
