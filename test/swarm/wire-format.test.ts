@@ -11,6 +11,7 @@ import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { filesMessage } from '../../src/swarm/file-transfer/messages.ts'
 import { roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { relayClientMessage, relayServerMessage } from '../../src/swarm/network-adapters/relay-protocol.ts'
+import { passwordMessage } from '../../src/swarm/password/password-messages.ts'
 import { signalingMessage } from '../../src/swarm/webrtc/signaling-messages.ts'
 
 const schemas: Readonly<Record<string, Schema<unknown>>> = {
@@ -22,6 +23,7 @@ const schemas: Readonly<Record<string, Schema<unknown>>> = {
   clusterMessage,
   clusterAsk,
   clusterAnswer,
+  passwordMessage,
 }
 
 test.each(Object.entries(schemas))('%s keeps its encoding', (_name, schema) => {

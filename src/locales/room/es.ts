@@ -59,6 +59,8 @@ export const es: RoomTexts = {
     declined: 'El otro dispositivo desistió. Se volverá a intentar. Si sigue fallando, recarguen ambas páginas.',
     forged: 'Los datos de conexión se modificaron por el camino. Usa otra red.',
     otherPassword: 'Alguien usa otra contraseña para esta sala. Comparen sus contraseñas.',
+    guessLimit:
+      'Se probaron demasiadas contraseñas para esta sala, así que los dispositivos nuevos deben esperar. Mantén esta página abierta: puede tardar unos minutos.',
     other: 'El intento falló y se repetirá. Si sigue fallando, recarguen ambas páginas.',
   },
   manualHint: 'Los dispositivos sin un servidor común pueden conectarse con una invitación que envías tú.',

@@ -23,6 +23,7 @@ export type DirectConnectionErrorKey =
   | 'declined'
   | 'forged'
   | 'otherPassword'
+  | 'guessLimit'
   | 'other'
 
 export interface RoomTexts {

@@ -4,19 +4,21 @@
 
 import { equalBytes } from '@noble/ciphers/utils.js'
 import type { PeerId } from '../../core/ids.ts'
-import { bytesOf, type Infer, uint, variantOf } from '../../core/schema.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import {
-  adapterMessageBytesMax,
+  adapterPeersMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
 } from '../network-adapters/network-adapter.ts'
 import { sessionAdapter } from '../network-adapters/session-adapter.ts'
-import { shareBytes, tagBytes } from './cpace.ts'
+import type { ExchangeState } from './exchange-state.ts'
 import type { GuessLimit } from './guess-limit.ts'
 import { PairwiseCipher } from './pairwise-cipher.ts'
 import { type ExchangedKeys, PasswordExchange, sessionBytes } from './password-exchange.ts'
+import { type PasswordMessage, type PasswordMessageOf, passwordMessage } from './password-messages.ts'
+import { RateLimitedQueue } from './rate-limited-queue.ts'
 
 /** An exchange that takes longer has lost a message or a page: the responder then asks for another one. */
 export const exchangeTimeoutMs = 3000
@@ -26,25 +28,12 @@ export const requestsMax = 5
  * peer that has proven the password before: others can send in its name.
  */
 const retryIntervalMs = 30_000
+/** `start` allows no guess, but takes 2 ms to compute: a full room at once, and then 6 % of a processor. */
+export const startRate = { perSecond: 32, capacity: adapterPeersMax }
+/** Of the `delayed` messages of one peer that are reported. Honest ones send one in `retryIntervalMs`. */
+const noticeRate = { perSecond: 0.1, capacity: 1 }
 /** Message type, length, number, and the Poly1305 tag. */
 const encryptionOverheadBytesMax = 48
-
-/**
- * The peer with the lower id is the initiator. `request` asks it to start, `start` and `reply` exchange the shares, and
- * each side accepts messages after the other's tag. `unchanged` carries a message that is encrypted end to end already.
- * Over an adapter that has `accept`, the initiator also waits for `accepted`: what it sent before could be dropped.
- */
-const passwordMessage = variantOf({
-  request: {},
-  start: { session: bytesOf(sessionBytes), share: bytesOf(shareBytes) },
-  reply: { session: bytesOf(sessionBytes), share: bytesOf(shareBytes), tag: bytesOf(tagBytes) },
-  confirm: { session: bytesOf(sessionBytes), tag: bytesOf(tagBytes) },
-  encrypted: { number: uint, bytes: bytesOf(adapterMessageBytesMax) },
-  unchanged: { bytes: bytesOf(adapterMessageBytesMax) },
-  accepted: {},
-})
-type PasswordMessage = Infer<typeof passwordMessage>
-type MessageOf<Type extends PasswordMessage['type']> = Extract<PasswordMessage, { type: Type }>
 
 export interface PasswordAdapterOptions {
   readonly adapter: NetworkAdapter
@@ -55,6 +44,8 @@ export interface PasswordAdapterOptions {
   /** Whether the layer above has encrypted this message end to end. */
   readonly isEncrypted?: (bytes: Uint8Array) => boolean
   readonly onWrongPassword?: (peer: PeerId) => void
+  /** The exchange waits for the limit of guesses of either side. Repeated while it does. */
+  readonly onDelay?: (peer: PeerId) => void
 }
 
 export function passwordAdapter(options: PasswordAdapterOptions): NetworkAdapter {
@@ -63,27 +54,15 @@ export function passwordAdapter(options: PasswordAdapterOptions): NetworkAdapter
   return sessionAdapter(adapter.self, messageBytesMax, listener => new PasswordSession(options, listener))
 }
 
-type PeerState =
-  /** The exchange waits for its turn. `start` is the message of the remote side, if that is the initiator. */
-  | { readonly type: 'waiting'; readonly start: MessageOf<'start'> | null; readonly exchange: () => void }
-  /** This side has sent `request`. */
-  | { readonly type: 'requested'; readonly sinceMs: number; readonly requestCount: number }
-  /** This side has sent `start`. */
-  | { readonly type: 'started'; readonly sinceMs: number; readonly exchange: PasswordExchange }
-  /** This side has sent `reply`. */
-  | { readonly type: 'replied'; readonly sinceMs: number; readonly session: Uint8Array; readonly keys: ExchangedKeys }
-  /** This side has sent `confirm`, and waits for `accepted`. */
-  | { readonly type: 'confirmed'; readonly sinceMs: number; readonly cipher: PairwiseCipher }
-  | { readonly type: 'authenticated'; readonly cipher: PairwiseCipher }
-  | { readonly type: 'wrongPassword' }
-
 class PasswordSession {
   readonly #options: PasswordAdapterOptions
   readonly #adapter: NetworkAdapter
   readonly #listener: NetworkAdapterListener
-  readonly #states = new Map<PeerId, PeerState>()
+  readonly #states = new Map<PeerId, ExchangeState>()
+  readonly #starts = new RateLimitedQueue(startRate)
+  readonly #notices = new RateLimiter<PeerId>(noticeRate)
   readonly #closeAdapter: () => void
-  readonly #stopRequesting: () => void
+  readonly #stopTimeouts: () => void
   readonly #stopRetrying: () => void
 
   constructor(options: PasswordAdapterOptions, listener: NetworkAdapterListener) {
@@ -95,7 +74,7 @@ class PasswordSession {
       peersChanged: peers => this.#peersChanged(peers),
       requiresAcceptance: true,
     })
-    this.#stopRequesting = startInterval(exchangeTimeoutMs, () => this.#repeatRequests())
+    this.#stopTimeouts = startInterval(exchangeTimeoutMs, () => this.#handleTimeouts())
     this.#stopRetrying = startInterval(retryIntervalMs, () => this.#retryFailedExchanges())
   }
 
@@ -111,7 +90,7 @@ class PasswordSession {
   }
 
   close(): void {
-    this.#stopRequesting()
+    this.#stopTimeouts()
     this.#stopRetrying()
     this.#closeAdapter()
     for (const peer of this.#states.keys()) this.#forget(peer)
@@ -128,7 +107,7 @@ class PasswordSession {
   }
 
   #beginExchange(peer: PeerId): void {
-    if (this.#adapter.self < peer) this.#exchangeInTurn(peer, null)
+    if (this.#adapter.self < peer) this.#startInTurn(peer)
     else this.#request(peer, 1)
   }
 
@@ -136,28 +115,37 @@ class PasswordSession {
     for (const [peer, state] of this.#states) {
       const hasFailed = state.type === 'wrongPassword' || ('sinceMs' in state && isOverdue(state))
       if (hasFailed && this.#options.guessLimit.hasProven(peer)) this.#beginExchange(peer)
-      else if (hasFailed && state.type === 'requested') this.#request(peer, requestsMax)
+      else if (hasFailed && 'requestCount' in state) this.#request(peer, requestsMax)
     }
   }
 
   #forget(peer: PeerId): void {
     const state = this.#states.get(peer)
     this.#states.delete(peer)
-    if (state?.type === 'waiting') this.#options.guessLimit.cancel(state.exchange)
+    if (state?.type === 'starting') this.#starts.cancel(state.task)
+    if (state?.type === 'waiting') this.#options.guessLimit.cancel(state.task)
   }
 
   #request(peer: PeerId, requestCount: number): void {
-    this.#states.set(peer, { type: 'requested', sinceMs: performance.now(), requestCount })
+    const state = this.#states.get(peer)
+    const kept = state?.type === 'replied' ? state : ({ type: 'requested' } as const)
+    this.#states.set(peer, { ...kept, sinceMs: performance.now(), requestCount })
     this.#send(peer, { type: 'request' })
   }
 
-  #repeatRequests(): void {
+  #handleTimeouts(): void {
     for (const [peer, state] of this.#states) {
       if (state.type === 'confirmed' && isOverdue(state)) this.#beginExchange(peer)
-      if (state.type !== 'requested' && state.type !== 'replied') continue
-      const requestCount = state.type === 'requested' ? state.requestCount : 0
-      if (isOverdue(state) && requestCount < requestsMax) this.#request(peer, requestCount + 1)
+      if (state.type === 'waiting' && performance.now() >= state.nextNoticeMs) this.#announceDelay(peer, state)
+      if ('requestCount' in state && isOverdue(state) && state.requestCount < requestsMax)
+        this.#request(peer, state.requestCount + 1)
     }
+  }
+
+  #announceDelay(peer: PeerId, state: Extract<ExchangeState, { type: 'waiting' }>): void {
+    this.#states.set(peer, { ...state, nextNoticeMs: performance.now() + retryIntervalMs })
+    this.#send(peer, { type: 'delayed' })
+    this.#options.onDelay?.(peer)
   }
 
   #receive(from: PeerId, bytes: Uint8Array): void {
@@ -169,21 +157,26 @@ class PasswordSession {
     else if (message.type === 'start') this.#handleStart(from, message)
     else if (message.type === 'reply') this.#handleReply(from, message)
     else if (message.type === 'confirm') this.#handleConfirm(from, message)
+    else if (message.type === 'delayed') this.#handleDelayed(from)
     else this.#handleAccepted(from)
   }
 
-  /** Every exchange costs computing time, and may be a guess. */
-  #exchangeInTurn(peer: PeerId, start: MessageOf<'start'> | null): void {
+  #startInTurn(peer: PeerId): void {
+    const task = () => this.#start(peer)
+    this.#setState(peer, { type: 'starting', task })
+    this.#starts.add(task)
+  }
+
+  /** Nothing may depend on a share of the peer before its turn: it may be a guess. A later share takes the place of an earlier one. */
+  #answerInTurn(peer: PeerId, answer: () => void): void {
     const state = this.#states.get(peer)
-    if (state?.type === 'waiting') return void this.#states.set(peer, { ...state, start })
-    const exchange = () => {
+    if (state?.type === 'waiting') return void this.#states.set(peer, { ...state, answer })
+    const task = () => {
       const current = this.#states.get(peer)
-      if (current?.type !== 'waiting') return
-      if (current.start === null) this.#start(peer)
-      else this.#reply(peer, current.start)
+      if (current?.type === 'waiting') current.answer()
     }
-    this.#setState(peer, { type: 'waiting', start, exchange })
-    this.#options.guessLimit.start(peer, exchange)
+    this.#setState(peer, { type: 'waiting', task, answer, nextNoticeMs: performance.now() + exchangeTimeoutMs })
+    this.#options.guessLimit.start(peer, task)
   }
 
   #start(peer: PeerId): void {
@@ -201,35 +194,40 @@ class PasswordSession {
 
   #handleRequest(from: PeerId): void {
     const state = this.#states.get(from)
-    if (this.#adapter.self > from || (state?.type === 'started' && !isOverdue(state))) return // a reply may be in transit
-    this.#exchangeInTurn(from, null)
+    if (this.#adapter.self > from || state?.type === 'starting' || state?.type === 'waiting') return
+    if (state?.type === 'started' && !isOverdue(state)) return // a reply may be in transit
+    this.#startInTurn(from)
   }
 
-  #handleStart(from: PeerId, message: MessageOf<'start'>): void {
-    if (this.#adapter.self > from) this.#exchangeInTurn(from, message) // otherwise this side is the initiator
+  #handleStart(from: PeerId, message: PasswordMessageOf<'start'>): void {
+    if (this.#adapter.self > from) this.#answerInTurn(from, () => this.#reply(from, message)) // otherwise this side is the initiator
   }
 
-  #reply(to: PeerId, { session, share }: MessageOf<'start'>): void {
+  #reply(to: PeerId, { session, share }: PasswordMessageOf<'start'>): void {
     const exchange = this.#createExchange(to, 'responder', session)
     const keys = exchange.keysWith(share)
     if (keys === null) return this.#setState(to, { type: 'wrongPassword' }) // an invalid share
-    this.#setState(to, { type: 'replied', sinceMs: performance.now(), session, keys })
+    this.#setState(to, { type: 'replied', sinceMs: performance.now(), requestCount: 0, session, keys })
     this.#send(to, { type: 'reply', session, share: exchange.share, tag: keys.ownTag })
   }
 
-  #handleReply(from: PeerId, { session, share, tag }: MessageOf<'reply'>): void {
+  #handleReply(from: PeerId, message: PasswordMessageOf<'reply'>): void {
     const state = this.#states.get(from)
-    if (state?.type !== 'started' || !equalBytes(session, state.exchange.session)) return // of an earlier exchange
-    const keys = state.exchange.keysWith(share)
-    if (keys === null) return this.#setState(from, { type: 'wrongPassword' }) // an invalid share
-    const cipher = this.#verify(from, keys, tag)
-    this.#send(from, { type: 'confirm', session, tag: keys.ownTag })
-    if (cipher === null) this.#reject(from)
-    else if (this.#adapter.accept) this.#setState(from, { type: 'confirmed', sinceMs: performance.now(), cipher })
-    else this.#setState(from, { type: 'authenticated', cipher })
+    if (state?.type !== 'started' || !equalBytes(message.session, state.exchange.session)) return // of an earlier exchange
+    this.#answerInTurn(from, () => this.#confirm(from, state.exchange, message))
   }
 
-  #handleConfirm(from: PeerId, { session, tag }: MessageOf<'confirm'>): void {
+  #confirm(to: PeerId, exchange: PasswordExchange, { session, share, tag }: PasswordMessageOf<'reply'>): void {
+    const keys = exchange.keysWith(share)
+    if (keys === null) return this.#setState(to, { type: 'wrongPassword' }) // an invalid share
+    const cipher = this.#verify(to, keys, tag)
+    this.#send(to, { type: 'confirm', session, tag: keys.ownTag })
+    if (cipher === null) this.#reject(to)
+    else if (this.#adapter.accept) this.#setState(to, { type: 'confirmed', sinceMs: performance.now(), cipher })
+    else this.#setState(to, { type: 'authenticated', cipher })
+  }
+
+  #handleConfirm(from: PeerId, { session, tag }: PasswordMessageOf<'confirm'>): void {
     const state = this.#states.get(from)
     if (state?.type !== 'replied' || !equalBytes(session, state.session)) return // of an earlier exchange
     const cipher = this.#verify(from, state.keys, tag)
@@ -241,6 +239,12 @@ class PasswordSession {
   #handleAccepted(from: PeerId): void {
     const state = this.#states.get(from)
     if (state?.type === 'confirmed') this.#setState(from, { type: 'authenticated', cipher: state.cipher })
+  }
+
+  #handleDelayed(from: PeerId): void {
+    const type = this.#states.get(from)?.type
+    if (type !== 'started' && type !== 'replied') return // this side waits for no answer
+    if (this.#notices.take(from, 1, performance.now())) this.#options.onDelay?.(from)
   }
 
   /** Accepts a peer whose tag proves the password; otherwise returns null. */
@@ -257,13 +261,13 @@ class PasswordSession {
   }
 
   /** Reports a peer that was authenticated as absent until it is again: it has lost its state. */
-  #setState(peer: PeerId, state: PeerState): void {
+  #setState(peer: PeerId, state: ExchangeState): void {
     const wasAuthenticated = this.#states.get(peer)?.type === 'authenticated'
     this.#states.set(peer, state)
     if (wasAuthenticated || state.type === 'authenticated') this.#listener.peersChanged(this.peers())
   }
 
-  #handleContent(from: PeerId, message: MessageOf<'encrypted' | 'unchanged'>): void {
+  #handleContent(from: PeerId, message: PasswordMessageOf<'encrypted' | 'unchanged'>): void {
     const state = this.#states.get(from)
     if (state?.type !== 'authenticated') return
     if (message.type === 'encrypted') {

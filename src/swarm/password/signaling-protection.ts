@@ -13,6 +13,8 @@ export interface SignalingProtectionOptions {
   /** Whether any signaling passes through a server. */
   readonly hasServers: boolean
   readonly onWrongPassword: (peer: PeerId) => void
+  /** The key exchange with this peer waits, because of wrong guesses of others. */
+  readonly onDelay?: (peer: PeerId) => void
 }
 
 export interface SignalingProtection {
@@ -26,7 +28,7 @@ export async function signalingProtection({
   privateKey,
   passwordKey,
   hasServers,
-  onWrongPassword,
+  ...listeners
 }: SignalingProtectionOptions): Promise<SignalingProtection> {
   const unchanged = (adapter: NetworkAdapter) => adapter
   if (passwordKey !== null) {
@@ -36,7 +38,7 @@ export async function signalingProtection({
     ])
     const guessLimit = new GuessLimit()
     const protect = (adapter: NetworkAdapter) =>
-      passwordAdapter({ adapter, password: passwordKey, guessLimit, isEncrypted: isTunnelData, onWrongPassword })
+      passwordAdapter({ adapter, password: passwordKey, guessLimit, isEncrypted: isTunnelData, ...listeners })
     return { local: protect, throughServer: protect }
   }
   if (!hasServers) return { local: unchanged, throughServer: unchanged }

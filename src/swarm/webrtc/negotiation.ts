@@ -33,6 +33,7 @@ export type DirectConnectionFailure =
   | 'declined'
   | 'forged'
   | 'otherPassword'
+  | 'guessLimit'
   | 'other'
 
 export class NegotiationError extends Error {

@@ -15,6 +15,7 @@ import { exchangeTimeoutMs, passwordAdapter } from '../../../src/swarm/password/
 import { PasswordExchange, sessionBytes } from '../../../src/swarm/password/password-exchange.ts'
 import { eventually } from '../eventually.ts'
 import { adapterAcceptance } from '../network-adapters/network-adapter.acceptance.ts'
+import { openGuesser } from './guesser.ts'
 
 const password = new TextEncoder().encode('correct horse')
 const wrongPassword = new TextEncoder().encode('battery staple')
@@ -138,13 +139,12 @@ describe('the password adapter', () => {
     const network = new InMemoryNetwork()
     const member = listen(protect(network.adapter(ann)))
     const returning = listen(protect(network.adapter(bob)))
-    await vi.advanceTimersByTimeAsync(1)
+    await vi.advanceTimersByTimeAsync(5)
     expect(member.adapter.peers()).toEqual([bob])
     returning.close()
     for (let number = 0; number <= guessesAtOnceMax; number++) {
-      const guest = network.adapter(peerId(`guest${number}`)) // it learns whether its guess is wrong, and leaves
-      const leave = guest.open({ receive: () => {}, peersChanged: () => {} })
-      await vi.advanceTimersByTimeAsync(1)
+      const leave = openGuesser(network.adapter(peerId(`guest${number}`)), ann).close
+      await vi.advanceTimersByTimeAsync(5)
       leave()
     }
     listen(protect(network.adapter(bob)))
