@@ -24,25 +24,22 @@ export interface LineProblem {
 
 interface CodeEditorOptions {
   readonly root: ShadowRoot
-  readonly compiler: Compiler
   readonly text: string
   readonly label: string
-  /** False for code of a stranger: checking some types takes gigabytes, and ends all tabs that share the process. */
-  readonly mayCheckTypes: () => boolean
+  /** Null for code of a stranger: checking some types takes gigabytes, and ends all tabs that share the process. */
+  readonly typeChecker: () => Compiler | null
   readonly onChange: () => void
   readonly onRun: () => void
 }
 
 export class CodeEditor {
   readonly #view: EditorView
-  readonly #compiler: Compiler
-  readonly #mayCheckTypes: () => boolean
+  readonly #typeChecker: () => Compiler | null
   /** What happened when the code ran, until it changes. */
   #problem: LineProblem | null = null
 
-  constructor({ root, compiler, text, label, mayCheckTypes, onChange, onRun }: CodeEditorOptions) {
-    this.#compiler = compiler
-    this.#mayCheckTypes = mayCheckTypes
+  constructor({ root, text, label, typeChecker, onChange, onRun }: CodeEditorOptions) {
+    this.#typeChecker = typeChecker
     const run = (): boolean => {
       onRun()
       return true
@@ -114,7 +111,7 @@ export class CodeEditor {
   }
 
   async #findErrors({ state: { doc } }: EditorView): Promise<readonly Diagnostic[]> {
-    const errors = this.#mayCheckTypes() ? await this.#compiler.call('findErrors', doc.toString()) : []
+    const errors = (await this.#typeChecker()?.call('findErrors', doc.toString())) ?? []
     const found = errors.map((error): Diagnostic => ({ ...error, severity: 'error' }))
     if (this.#problem === null || this.#problem.line > doc.lines) return found
     const { from, to } = doc.line(this.#problem.line)
@@ -124,23 +121,23 @@ export class CodeEditor {
   async #complete(context: CompletionContext): Promise<CompletionResult | null> {
     const word = context.matchBefore(/[\w$]*/)!
     const isAfterDot = context.state.sliceDoc(word.from - 1, word.from) === '.'
-    if (!this.#mayCheckTypes() || (!context.explicit && !isAfterDot && word.text === '')) return null
+    if (!context.explicit && !isAfterDot && word.text === '') return null
     const text = context.state.doc.toString()
-    const found = await this.#compiler.call('complete', text, context.pos)
+    const found = (await this.#typeChecker()?.call('complete', text, context.pos)) ?? []
     const options = found.map(({ label, kind }) => ({
       label,
       type: kind,
       info: async () => {
-        const description = await this.#compiler.call('describeCompletion', text, context.pos, label)
-        return description === null ? null : textElement(description)
+        const description = await this.#typeChecker()?.call('describeCompletion', text, context.pos, label)
+        return description == null ? null : textElement(description)
       },
     }))
     return { from: word.from, options, validFor: /^[\w$]*$/ }
   }
 
   async #describe({ state }: EditorView, position: number): Promise<Tooltip | null> {
-    const found = this.#mayCheckTypes() ? await this.#compiler.call('describe', state.doc.toString(), position) : null
-    if (found === null) return null
+    const found = await this.#typeChecker()?.call('describe', state.doc.toString(), position)
+    if (found == null) return null
     const { from, to, type, documentation } = found
     return {
       pos: from,

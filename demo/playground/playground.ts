@@ -74,10 +74,9 @@ export class Playground extends LitElement {
     }
     this.#editor = new CodeEditor({
       root: this.renderRoot as ShadowRoot,
-      compiler: this.#compiler,
       text,
       label: this.#texts.code,
-      mayCheckTypes: () => !this.#isFromLink,
+      typeChecker: () => (this.#isFromLink ? null : this.#compiler),
       onChange: () => this.#onChange(),
       onRun: () => void this.#start('check'),
     })
