@@ -1,6 +1,7 @@
 // Localized formatter: writes identifiers and plain data in the reader's language, such as `vote request (term 2)`.
 
 import { toHex } from '../core/bytes.ts'
+import { ellipsize } from '../core/ellipsize.ts'
 import { isRecord } from '../core/schema.ts'
 import { commonDisplayNames } from './common-display-names.ts'
 import { languageCodes } from './texts.ts'
@@ -91,6 +92,6 @@ function listed<T>(items: readonly T[], textOf: (item: T) => string): string {
 
 /** Quotes tell texts with spaces or signs from the words around them. A time of day needs none. */
 function quoted(text: string): string {
-  const short = text.length > textLengthMax ? `${text.slice(0, textLengthMax)}…` : text
+  const short = ellipsize(text, textLengthMax)
   return /^[\p{L}\p{N}_][\p{L}\p{N}_.:-]*$/u.test(short) ? short : `“${short}”`
 }

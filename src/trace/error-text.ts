@@ -1,9 +1,8 @@
 // Makes text from a file safe to show in an error message.
 
+import { ellipsize } from '../core/ellipsize.ts'
+
 const lengthMax = 200
 
 /** Names and values from a file may be very long, or contain line breaks and the escape sequences of terminals. */
-export function onOneLine(text: string): string {
-  const line = text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' ')
-  return line.length <= lengthMax ? line : `${line.slice(0, lengthMax)}…`
-}
+export const onOneLine = (text: string): string => ellipsize(text.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}]/gu, ' '), lengthMax)

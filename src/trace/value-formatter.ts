@@ -51,7 +51,7 @@ function formatItems<T>(items: readonly T[], show: (item: T) => string): string 
   return parts.join(', ')
 }
 
-/** Omits the quotes of plain identifiers. */
+/** Omits the quotes of plain identifiers. JSON escapes a cut surrogate pair, so the first load of a lab needs no `ellipsize`. */
 function formatText(text: string): string {
   const short = text.length > textLengthMax ? `${text.slice(0, textLengthMax)}…` : text
   return /^[\p{L}_][\p{L}\p{N}_.-]*$/u.test(short) ? short : JSON.stringify(short)

@@ -1,6 +1,7 @@
 // One card of the board: text, avatars of those who edit it, and its actions by pointer, touch and keyboard.
 
 import { html, nothing, type TemplateResult } from 'lit'
+import { ellipsize } from '../../core/ellipsize.ts'
 import type { BoardTexts } from '../../locales/board/texts.ts'
 import { renderAvatar } from '../document/collaborator-list.ts'
 import { type Collaborator, displayNameOf } from '../document/collaborators.ts'
@@ -32,7 +33,7 @@ const accessibleCardNameLengthMax = 40
 
 /** Shortened for announcements and labels. */
 export const accessibleCardName = ({ text }: Card, texts: BoardTexts): string =>
-  text.length > accessibleCardNameLengthMax ? `${text.slice(0, accessibleCardNameLengthMax)}…` : text || texts.emptyCard
+  ellipsize(text, accessibleCardNameLengthMax) || texts.emptyCard
 
 export function renderCard(view: CardViewOptions): TemplateResult {
   const { card, collaborators, isDragged, isReadOnly, texts, actions } = view

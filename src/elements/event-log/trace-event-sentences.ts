@@ -1,6 +1,7 @@
 // Describes a trace event in sentences: first the events that the node emitted, then its input and its effects.
 
 import { unreachable } from '../../core/assert.ts'
+import { ellipsize } from '../../core/ellipsize.ts'
 import type { Effect, Input } from '../../core/protocol.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { LocalizedFormatter } from '../../lab/localized-formatter.ts'
@@ -50,10 +51,8 @@ export function traceEventSentences(event: TraceEvent, context: SentenceContext)
 const partitionLengthMax = 800
 
 export function faultSentence(fault: Fault, texts: EventLogTexts): string {
-  if (fault.type === 'partition') {
-    const sentence = texts.fault.partition({ groups: fault.groups.map(group => group.join(', ')) })
-    return sentence.length > partitionLengthMax ? `${sentence.slice(0, partitionLengthMax)}…` : sentence
-  }
+  if (fault.type === 'partition')
+    return ellipsize(texts.fault.partition({ groups: fault.groups.map(group => group.join(', ')) }), partitionLengthMax)
   const sentenceOf = texts.fault[fault.type] as (fault: Fault) => string
   return sentenceOf(fault)
 }

@@ -1,6 +1,7 @@
 // SVG shape of one event in the space-time diagram: the shape shows its type, the label what the node emitted.
 
 import { nothing, svg, type TemplateResult } from 'lit'
+import { ellipsize } from '../../core/ellipsize.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { faultSentence } from '../event-log/trace-event-sentences.ts'
 import { selectionOf } from '../lab-view/selection.ts'
@@ -84,4 +85,4 @@ function eventLabelOf(event: TraceEvent, { formatter, faultTexts }: TimelineView
 }
 
 const truncated = (label: string, lettersMax: number): string =>
-  label.length <= lettersMax ? label : `${label.slice(0, lettersMax - 1)}…`
+  label.length <= lettersMax ? label : ellipsize(label, lettersMax - 1)

@@ -1,5 +1,6 @@
 // Error of a history that cannot be read, with its line, its field and the value found.
 
+import { ellipsize } from '../../core/ellipsize.ts'
 import { onOneLine } from '../error-text.ts'
 
 const shownLengthMax = 60
@@ -21,8 +22,7 @@ export class MalformedHistoryError extends Error {
 }
 
 function formatFoundValue(value: unknown): string {
-  const shown = value === undefined ? 'nothing' : toJsonText(value)
-  return shown.length <= shownLengthMax ? shown : `${shown.slice(0, shownLengthMax)}…`
+  return value === undefined ? 'nothing' : ellipsize(toJsonText(value), shownLengthMax)
 }
 
 /** Values from a file may be nested too deeply for `JSON.stringify`. */

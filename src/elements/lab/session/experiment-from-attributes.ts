@@ -2,6 +2,8 @@
 // invalid one throws an error that names the attribute.
 
 import { MalformedError } from '../../../core/byte-reader-writer.ts'
+import { ellipsize } from '../../../core/ellipsize.ts'
+import { isRecord } from '../../../core/schema.ts'
 import { defaultSeed, demonstrationOf, type Lab, type Mutant, openingScenarioOf } from '../../../lab/define-lab.ts'
 import type { Experiment } from '../../../lab/experiment.ts'
 import { worstFaultScheduleOf } from '../../../lab/full-lab.ts'
@@ -40,6 +42,8 @@ export function attributesForMutant(lab: Lab, mutant: Mutant): Required<LabAttri
 
 export const simulatedNodesMax = 1_000
 export const optionsLengthMax = 10_000
+/** Of an invalid value in an error message. */
+const shownLengthMax = 40
 
 /**
  * How the key moments of a scenario happen as it was written, to tell which of them a run still has that the reader changed.
@@ -86,7 +90,7 @@ function findNamed<T extends { readonly name: string }>(
   if (found !== undefined) return found
   throw new InvalidAttributeError(
     attribute,
-    `expected one of ${items.map(({ name }) => name).join(', ')}, got '${truncated(text)}'`,
+    `expected one of ${items.map(({ name }) => name).join(', ')}, got '${ellipsize(text, shownLengthMax)}'`,
   )
 }
 
@@ -99,7 +103,10 @@ function parseWholeNumber(
   if (!text) return null
   const number = /^\d{1,16}$/.test(text.trim()) ? Number(text) : Number.NaN
   if (number >= low && number <= high) return number
-  throw new InvalidAttributeError(attribute, `expected a whole number from ${low} to ${high}, got '${truncated(text)}'`)
+  throw new InvalidAttributeError(
+    attribute,
+    `expected a whole number from ${low} to ${high}, got '${ellipsize(text, shownLengthMax)}'`,
+  )
 }
 
 function parseOptions(lab: Lab, text: string | null | undefined): Readonly<Record<string, unknown>> {
@@ -107,9 +114,7 @@ function parseOptions(lab: Lab, text: string | null | undefined): Readonly<Recor
   if (text.length > optionsLengthMax)
     throw new InvalidAttributeError('options', `expected at most ${optionsLengthMax} characters`)
   const typed = parseJson(text)
-  if (typeof typed !== 'object' || typed === null || Array.isArray(typed)) {
-    throw new InvalidAttributeError('options', 'expected a record of options in JSON')
-  }
+  if (!isRecord(typed)) throw new InvalidAttributeError('options', 'expected a record of options in JSON')
   return Object.fromEntries(Object.entries(typed).map(([name, value]) => [name, parseOption(lab, name, value)]))
 }
 
@@ -117,7 +122,7 @@ function parseOptions(lab: Lab, text: string | null | undefined): Readonly<Recor
 export function parseOption(lab: Lab, name: string, value: unknown): unknown {
   if (!Object.hasOwn(lab.optionSchemas, name)) {
     throw new InvalidAttributeError(
-      `options.${truncated(name)}`,
+      `options.${ellipsize(name, shownLengthMax)}`,
       `expected one of ${Object.keys(lab.optionSchemas).join(', ')}`,
     )
   }
@@ -136,5 +141,3 @@ function parseJson(text: string): unknown {
     throw new InvalidAttributeError('options', 'expected JSON')
   }
 }
-
-const truncated = (text: string): string => (text.length > 40 ? `${text.slice(0, 40)}…` : text)
