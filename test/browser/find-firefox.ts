@@ -15,8 +15,10 @@ export function findFirefox(): string | null {
   return candidates.find(path => isExecutable(path)) ?? null
 }
 
-/** Gives 127.0.0.1 as an ICE candidate, where there is no other interface. */
-const loopbackPreferences = {
+const preferences = {
+  'media.autoplay.default': 0, // allowed
+  'media.cubeb.force_mock_context': true, // without a sound card, Web Audio would stay suspended
+  // Gives 127.0.0.1 as an ICE candidate, where there is no other interface.
   'media.peerconnection.ice.loopback': true,
   'media.peerconnection.ice.obfuscate_host_addresses': false,
 }
@@ -24,7 +26,7 @@ const loopbackPreferences = {
 /** Null if it is too old for Playwright, as Firefox 140 is: it lacks a command of WebDriver BiDi. */
 export async function launchFirefox(executablePath: string): Promise<Browser | null> {
   try {
-    return await firefox.launch({ channel: 'moz-firefox', executablePath, firefoxUserPrefs: loopbackPreferences })
+    return await firefox.launch({ channel: 'moz-firefox', executablePath, firefoxUserPrefs: preferences })
   } catch (error) {
     if ((error as Error).message.includes('unknown command')) return null
     throw error

@@ -1,19 +1,26 @@
 // Goal: nobody receives a camera after its owner has stopped sharing it, and no offer blocks a page. Method: peer connections that
-// only record whether they are open, and a member whose answers the test gives.
+// only record whether they are open and what they parse, and a member whose answers the test gives.
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
-import { limitDescription, lineLimits } from '../../src/swarm/media/description-limits.ts'
+import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { inviteIntervalMs, MediaConnections } from '../../src/swarm/media/media-connections.ts'
+import { expandAnswer, type MediaOffer, mediaOffer } from '../../src/swarm/media/media-description.ts'
+import { AskError } from '../../src/swarm/messaging/request-response.ts'
 
 const openConnections = vi.hoisted(() => new Set<object>())
+/** Remote descriptions and candidates that the browser was given. */
+const parsed = vi.hoisted((): string[] => [])
 vi.mock('../../src/swarm/invitations/manual-signaling.ts', () => ({ iceGatheringCompleted: async () => {} }))
 vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
   PreparedPeerConnection: class {
     channel = { close: () => {} }
     connection = {
-      localDescription: { sdp: '' },
-      setRemoteDescription: async () => {},
+      localDescription: {
+        sdp: 'v=0\nm=application\na=ice-ufrag:abcd\na=ice-pwd:abcd\na=fingerprint:00\na=setup:active',
+      },
+      setRemoteDescription: async ({ sdp }: { sdp: string }) => parsed.push(sdp),
+      addIceCandidate: async ({ candidate }: { candidate: string }) => parsed.push(candidate),
       createAnswer: async () => {},
       close: () => openConnections.delete(this),
     }
@@ -21,7 +28,10 @@ vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
     setLocalDescription = async () => {}
   },
 }))
-afterEach(() => void vi.useRealTimers())
+afterEach(() => {
+  vi.useRealTimers()
+  parsed.length = 0
+})
 
 it('a member that leaves, returns and refuses its earlier offer keeps no connection', async () => {
   vi.useFakeTimers()
@@ -31,12 +41,12 @@ it('a member that leaves, returns and refuses its earlier offer keeps no connect
     listeners.set(name, listener)
     return () => {}
   }
-  const questions: { type: string; resolve: (answer: string) => void; reject: (error: Error) => void }[] = []
+  const questions: { type: string; resolve: (answer: Uint8Array) => void; reject: (error: Error) => void }[] = []
   const ask = (_: unknown, { type }: { type: string }) =>
     new Promise((resolve, reject) => questions.push({ type, resolve, reject }))
   const room = { peers: new Map([[eve.id, eve]]), on, onLeave: () => {} }
   const acceptInvitations = async () => {
-    for (const { type, resolve } of questions) if (type === 'invite') resolve('')
+    for (const { type, resolve } of questions) if (type === 'invite') resolve(new Uint8Array())
     await vi.advanceTimersByTimeAsync(0)
   }
   const stop = new MediaConnections({ room } as never, { ask } as never).share({ getTracks: () => [] } as never)
@@ -51,41 +61,44 @@ it('a member that leaves, returns and refuses its earlier offer keeps no connect
   expect(openConnections.size).toBe(0)
 })
 
-function offer(description: string, { isMember = true } = {}): Promise<string> {
+const session = {
+  usernameFragment: 'aB3+',
+  icePassword: 'abcdefghijklmnopqrstuv',
+  fingerprint: new Uint8Array(32),
+  setup: 'actpass',
+} as const
+const video = { kind: 'video', payloadType: 96, ssrc: 7, sequenceExtensionId: 4 } as const
+const candidate = 'candidate:1 1 udp 1 192.0.2.1 9 typ host'
+
+function offer(changes: Partial<MediaOffer>, { isMember = true } = {}): Promise<Uint8Array> {
   const eve = peerId('eve')
   const room = { peers: new Map(isMember ? [[eve, {}]] : []), on: () => {}, onLeave: () => {} }
+  const description = encodeWithSchema(mediaOffer, { session, candidates: [], tracks: [video], ...changes })
   return new MediaConnections({ room } as never, {} as never).accept(eve, 1, description)
 }
 
-it.each([
-  { name: 'tracks', line: 'm=audio 9 UDP/TLS/RTP/SAVPF 0\r\n', countMax: lineLimits.tracks.countMax },
-  { name: 'videos', line: 'm=video 9 UDP/TLS/RTP/SAVPF 96\r\n', countMax: lineLimits.videos.countMax },
-  {
-    name: 'candidates',
-    line: 'a=candidate:1 1 udp 1 192.0.2.1 9 typ host\r\n',
-    countMax: lineLimits.candidates.countMax,
-  },
-  { name: 'streams', line: 'a=msid:stream track\r\n', countMax: lineLimits.streams.countMax },
-])('an offer with very many $name does not reach the browser', async ({ name, line, countMax }) => {
-  await expect(offer(line.repeat(countMax))).resolves.toBe('')
-  await expect(offer(line.repeat(countMax + 1))).rejects.toThrow(`too many ${name}`)
+it.each<{ name: string; changes: Partial<MediaOffer> }>([
+  { name: 'hundreds of tracks', changes: { tracks: Array(500).fill(video) } },
+  { name: 'two videos', changes: { tracks: [video, { ...video, ssrc: 8 }] } },
+  { name: 'hundreds of candidates', changes: { candidates: Array(300).fill(candidate) } },
+  { name: 'lines in its password', changes: { session: { ...session, icePassword: 'abcd\r\na=fmtp:96 a' } } },
+])('an offer with $name does not reach the browser', async ({ changes }) => {
+  await expect(offer(changes)).rejects.toThrow(AskError)
+  expect(parsed).toEqual([])
+})
+
+it('lines in a candidate do not reach the browser', async () => {
+  await offer({ candidates: [`${candidate}\r\na=fmtp:96 a`, candidate] })
+  expect(parsed).toEqual([expect.stringContaining('a=rtpmap:96 VP8/90000'), candidate])
+})
+
+it('a page that shares is told that its viewer only receives, whatever that answers', () => {
+  const sdp = expandAnswer({ session, candidates: [] }, { session, candidates: [], tracks: [video] })
+  expect(sdp.match(/^a=(send|recv|ssrc).*/gm)).toEqual(['a=recvonly'])
 })
 
 it('the offer of a member that has left meanwhile opens no connection, which nothing would close', async () => {
-  await expect(offer('', { isMember: false })).rejects.toThrow('has left')
-})
-
-it('kinds of feedback that no browser uses, and repeated ones, are left out of a description', () => {
-  const honest = 'm=video 9 UDP/TLS/RTP/SAVPF 96\r\na=rtcp-fb:96 nack pli\r\na=rtcp-mux\r\n'
-  expect(
-    limitDescription(`${honest}a=rtcp-fb:* x1\r\na=rtcp-fb:96 x2\na=rtcp-fb:96 nack x3\r\na=rtcp-fb:96 nack pli\r\n`),
-  ).toBe(honest)
-})
-
-it('each codec of a track keeps one short line of parameters', () => {
-  const track = 'm=audio 9 UDP/TLS/RTP/SAVPF 96 97\r\na=fmtp:96 profile-id=0\r\na=fmtp:97 apt=96\r\n'
-  const unusual = `a=fmtp:96 again\r\na=fmtp:096 again\r\na=fmtp:98 ${'a=1;'.repeat(100)}\r\n`
-  expect(limitDescription(track + unusual + track)).toBe(track + track)
+  await expect(offer({}, { isMember: false })).rejects.toThrow('has left')
 })
 
 it('a stream with two videos, which all members would refuse, is not shared', () => {

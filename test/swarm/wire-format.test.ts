@@ -9,6 +9,7 @@ import { digest } from '../../src/core/state-digest.ts'
 import { clusterAnswer, clusterAsk, clusterMessage } from '../../src/swarm/cluster/messages.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { filesMessage } from '../../src/swarm/file-transfer/messages.ts'
+import { mediaOffer } from '../../src/swarm/media/media-description.ts'
 import { roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { relayClientMessage, relayServerMessage } from '../../src/swarm/network-adapters/relay-protocol.ts'
 import { passwordMessage } from '../../src/swarm/password/password-messages.ts'
@@ -24,6 +25,7 @@ const schemas: Readonly<Record<string, Schema<unknown>>> = {
   clusterAsk,
   clusterAnswer,
   passwordMessage,
+  mediaOffer,
 }
 
 test.each(Object.entries(schemas))('%s keeps its encoding', (_name, schema) => {

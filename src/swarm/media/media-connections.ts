@@ -3,6 +3,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
+import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { iceGatheringCompleted } from '../invitations/manual-signaling.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
@@ -10,7 +11,19 @@ import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
 import { PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
-import { limitDescription } from './description-limits.ts'
+import {
+  compactAnswer,
+  compactOffer,
+  decodeAnswer,
+  decodeOffer,
+  expandAnswer,
+  expandOffer,
+  hasDistinctKinds,
+  type MediaAnswer,
+  type MediaOffer,
+  mediaAnswer,
+  mediaOffer,
+} from './media-description.ts'
 import type { MediaAsk, SharedMediaOptions } from './shared-media.ts'
 
 /** A camera and a screen. */
@@ -22,12 +35,12 @@ export const inviteIntervalMs = 3000
 
 export class MediaConnections {
   readonly #options: SharedMediaOptions
-  readonly #channel: Channel<MediaAsk, string>
+  readonly #channel: Channel<MediaAsk, Uint8Array>
   /** By sender and share. */
   readonly #incoming = new Map<string, MediaConnection>()
   readonly #offerRate = new RateLimiter<PeerId>(offerRate)
 
-  constructor(options: SharedMediaOptions, channel: Channel<MediaAsk, string>) {
+  constructor(options: SharedMediaOptions, channel: Channel<MediaAsk, Uint8Array>) {
     this.#options = options
     this.#channel = channel
     const { room } = options
@@ -37,8 +50,7 @@ export class MediaConnections {
 
   /** Shows the stream to all members until the returned function is called, or all its tracks have ended. */
   share(stream: MediaStream): () => void {
-    const kinds = stream.getTracks().map(({ kind }) => kind)
-    if (new Set(kinds).size < kinds.length)
+    if (!hasDistinctKinds(stream.getTracks()))
       throw new RangeError(
         'stream: expected at most one track of video and one of audio; share further ones separately',
       )
@@ -56,8 +68,10 @@ export class MediaConnections {
         if (!isSharing) return
         connection = new MediaConnection(this.#options.ice, () => connections.delete(peer))
         connections.set(peer, connection)
-        const description = await connection.offer(stream)
-        await connection.acceptAnswer(await this.#channel.ask(peer, { type: 'offer', share, description }))
+        const offer = await connection.offer(stream)
+        const description = encodeWithSchema(mediaOffer, offer)
+        const answer = await this.#channel.ask(peer, { type: 'offer', share, description })
+        await connection.acceptAnswer(decodeAnswer(answer), offer)
       } catch {
         // It is invited again. If this connection was closed before, the entry belongs to a later attempt.
         if (connection === null) connections.delete(peer)
@@ -87,8 +101,9 @@ export class MediaConnections {
   }
 
   /** Returns the answer to an offer. */
-  async accept(from: PeerId, share: number, description: string): Promise<string> {
+  async accept(from: PeerId, share: number, description: Uint8Array): Promise<Uint8Array> {
     if (!this.#options.room.peers.has(from)) throw new AskError('refused', 'its sender has left') // while this module loaded
+    const offer = decodeOffer(description)
     const key = `${from} ${share}`
     this.#incoming.get(key)?.close() // its sender has lost it
     const count = [...this.#incoming.keys()].filter(other => other.startsWith(`${from} `)).length
@@ -101,9 +116,8 @@ export class MediaConnections {
     })
     this.#incoming.set(key, connection)
     try {
-      return await connection.answer(description, stream =>
-        this.#options.received({ from, stream, ended: ended.signal }),
-      )
+      const received = (stream: MediaStream) => this.#options.received({ from, stream, ended: ended.signal })
+      return encodeWithSchema(mediaAnswer, await connection.answer(offer, received))
     } catch (error) {
       connection.close()
       throw error
@@ -132,23 +146,23 @@ class MediaConnection {
     }
   }
 
-  async offer(stream: MediaStream): Promise<string> {
-    for (const track of stream.getTracks()) this.#prepared.connection.addTrack(track, stream)
-    return await this.#describe(await this.#prepared.offer())
+  async offer(stream: MediaStream): Promise<MediaOffer> {
+    for (const track of stream.getTracks()) this.#prepared.connection.addTransceiver(track, { direction: 'sendonly' })
+    return compactOffer(await this.#describe(await this.#prepared.offer()))
   }
 
   /** Passes on the stream when the connection is open. */
-  async answer(offer: string, received: (stream: MediaStream) => void): Promise<string> {
+  async answer(offer: MediaOffer, received: (stream: MediaStream) => void): Promise<MediaAnswer> {
     const { connection, channel } = this.#prepared
     connection.ontrack = ({ streams: [stream] }) => {
       if (stream !== undefined) channel.onopen = () => received(stream) // all tracks belong to one stream
     }
-    await connection.setRemoteDescription({ type: 'offer', sdp: limitDescription(offer) })
-    return await this.#describe(await connection.createAnswer())
+    await this.#setRemote({ type: 'offer', sdp: expandOffer(offer) }, offer.candidates)
+    return compactAnswer(await this.#describe(await connection.createAnswer()))
   }
 
-  async acceptAnswer(answer: string): Promise<void> {
-    await this.#prepared.connection.setRemoteDescription({ type: 'answer', sdp: limitDescription(answer) })
+  async acceptAnswer(answer: MediaAnswer, offer: MediaOffer): Promise<void> {
+    await this.#setRemote({ type: 'answer', sdp: expandAnswer(answer, offer) }, answer.candidates)
   }
 
   close(): void {
@@ -156,6 +170,13 @@ class MediaConnection {
     this.#isClosed = true
     closePeerConnection(this.#prepared.connection, this.#prepared.channel)
     this.#closed()
+  }
+
+  async #setRemote(description: RTCSessionDescriptionInit, candidates: readonly string[]): Promise<void> {
+    const { connection } = this.#prepared
+    await connection.setRemoteDescription(description)
+    // A candidate type that this browser does not know is not an error.
+    for (const candidate of candidates) connection.addIceCandidate({ candidate, sdpMLineIndex: 0 }).catch(() => {})
   }
 
   async #describe(own: RTCSessionDescriptionInit): Promise<string> {

@@ -1,7 +1,7 @@
 // Cameras, microphones and screens that members share with the room. The implementation is loaded when one is shared.
 
 import type { PeerId } from '../../core/ids.ts'
-import { type Infer, type Schema, textOf, uint, variantOf } from '../../core/schema.ts'
+import { bytesOf, type Infer, type Schema, uint, variantOf } from '../../core/schema.ts'
 import { loadOnce } from '../async/load-once.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
@@ -17,7 +17,8 @@ export interface IncomingMedia {
   readonly ended: AbortSignal
 }
 
-const description = textOf(65_536)
+/** Decoded by `media-description.ts`, which most pages never load. */
+const description = bytesOf(16_384)
 const mediaAsk = variantOf({
   /** Refused by a page that shows no media, before a connection is made. */
   invite: { share: uint },
@@ -30,7 +31,7 @@ export interface MediaRoom {
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
   on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
   onLeave(handler: () => void): void
-  channel(name: string, schemas: { ask: Schema<MediaAsk>; answer: Schema<string> }): Channel<MediaAsk, string>
+  channel(name: string, schemas: { ask: Schema<MediaAsk>; answer: Schema<Uint8Array> }): Channel<MediaAsk, Uint8Array>
 }
 
 export interface SharedMediaOptions {
@@ -51,7 +52,9 @@ export class SharedMedia {
     })
     channel.answer(async (ask, { from }) => {
       if (!options.hasListener()) throw new AskError('refused', 'the page has no listener for media')
-      return ask.type === 'invite' ? '' : await (await this.#open()).accept(from, ask.share, ask.description)
+      return ask.type === 'invite'
+        ? new Uint8Array()
+        : await (await this.#open()).accept(from, ask.share, ask.description)
     })
   }
 

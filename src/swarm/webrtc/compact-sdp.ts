@@ -49,24 +49,33 @@ export function compactSdp(sdp: string): SessionDescription {
   return { usernameFragment: line('ice-ufrag'), icePassword: line('ice-pwd'), fingerprint, setup }
 }
 
-export function expandSdp({ usernameFragment, icePassword, fingerprint, setup }: SessionDescription): string {
+/** `tracks`: sections for media, each beginning with its `m=` line. They share the transport of the data channel, which comes last. */
+export function expandSdp(
+  { usernameFragment, icePassword, fingerprint, setup }: SessionDescription,
+  tracks: readonly (readonly string[])[] = [],
+): string {
   const fingerprintText = (toHex(fingerprint).toUpperCase().match(/../g) ?? []).join(':')
+  const sections = [
+    ...tracks,
+    ['m=application 9 UDP/DTLS/SCTP webrtc-datachannel', 'a=sctp-port:5000', 'a=max-message-size:262144'],
+  ]
   return [
     'v=0',
     'o=- 1 1 IN IP4 127.0.0.1',
     's=-',
     't=0 0',
-    'a=group:BUNDLE 0',
-    'm=application 9 UDP/DTLS/SCTP webrtc-datachannel',
-    'c=IN IP4 0.0.0.0',
-    'a=mid:0',
-    'a=ice-options:trickle',
-    `a=ice-ufrag:${usernameFragment}`,
-    `a=ice-pwd:${icePassword}`,
-    `a=fingerprint:sha-256 ${fingerprintText}`,
-    `a=setup:${setup}`,
-    'a=sctp-port:5000',
-    'a=max-message-size:262144',
+    `a=group:BUNDLE ${[...sections.keys()].join(' ')}`,
+    ...sections.flatMap(([media, ...attributes], id) => [
+      media,
+      'c=IN IP4 0.0.0.0',
+      `a=mid:${id}`,
+      'a=ice-options:trickle',
+      `a=ice-ufrag:${usernameFragment}`,
+      `a=ice-pwd:${icePassword}`,
+      `a=fingerprint:sha-256 ${fingerprintText}`,
+      `a=setup:${setup}`,
+      ...attributes,
+    ]),
     '',
   ].join('\r\n')
 }

@@ -11,7 +11,7 @@ import type { PreparedPeerConnection } from './prepared-peer-connection.ts'
 import type { SignalingMessage } from './signaling-messages.ts'
 
 /** A computer with VPNs and containers has about a dozen; more is an attack. */
-const negotiatedCandidatesMax = 32
+export const negotiatedCandidatesMax = 32
 
 export interface NegotiationOptions {
   readonly self: PeerId

@@ -5,6 +5,7 @@ import { type Relay, startRelay } from '../../../src/relay/server.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import { findFirefox, launchFirefox } from '../find-firefox.ts'
 import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
+import { mediaShownBy, sharePictureAndTone, showMedia } from './shared-media.ts'
 import { loopbackPermissions } from './test-page-server.ts'
 
 test.use({ permissions: [] }) // Firefox has none of them
@@ -84,6 +85,19 @@ test('Firefox and Chromium connect directly through a relay, and run one Raft cl
     expect({ divergence, broken, clients }).toEqual({ divergence: null, broken: [], clients: 4 })
   }
   for (const page of pages) expect(await page.evaluate(() => window.clusterTroubles)).toEqual([])
+  await chrome.close()
+  await contexts[0]!.close()
+})
+
+test('Firefox and Chromium play the media of each other', async () => {
+  const chrome = await chromium.launch()
+  const contexts = [await fox.newContext(), await chrome.newContext({ permissions: [...loopbackPermissions] })]
+  const options = { room: 'media', relays: [`ws://127.0.0.1:${relay.port}/relay`] }
+  const tabs = await Promise.all(contexts.map(context => openRoomTab(context, url('room'), options)))
+  for (const tab of tabs) await showMedia(tab)
+  for (const tab of tabs) await sharePictureAndTone(tab)
+  const shown = () => Promise.all(tabs.map(mediaShownBy))
+  await expect.poll(shown, { timeout: 30_000 }).toEqual(tabs.toReversed().map(({ id }) => [`${id} playing`]))
   await chrome.close()
   await contexts[0]!.close()
 })
