@@ -97,7 +97,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       otherWriters: () => callbacks.otherWriters(),
       isHostedBy: (node, writer) => callbacks.isHostedBy(node, writer),
       ownWriter: this.writer,
-      isLed: permissions !== undefined,
+      hasPermissions: permissions !== undefined,
       mayLogFault: (writer, fault) => mayLogFault(permissions, writer, fault),
       faultReceived: (position, fault, offeredTo) => this.#applyReceivedFault(position, fault, offeredTo),
       eventMerged: (event, entry) => {

@@ -20,8 +20,8 @@ import { NodeWriters, type NodeWritersOptions } from './node-writers.ts'
 export interface MergedLogOptions<V extends Vocabulary, Node> extends LogMergerOptions, NodeWritersOptions {
   readonly protocol: Protocol<V, Node>
   readonly members: MemberList
-  /** Somebody leads the cluster: clients run only on pages that host nodes. */
-  readonly isLed?: boolean
+  /** Then clients run only on pages that host nodes. */
+  readonly hasPermissions?: boolean
   readonly mayLogFault?: (writer: string, fault: Fault) => boolean
   readonly eventMerged: (event: TraceEvent<V>, entry: MergedLogEntry) => void
 }
@@ -208,7 +208,7 @@ export class MergedLog<V extends Vocabulary, Node> {
       if (event.type === 'step') return this.#replayAndVerify(event, entry, writer, own)
       if (event.type === 'fault') return this.#applyFault(event.fault, writer, entry.offeredTo) ? event : null
       if (event.type === 'synced') return this.#writers.runningOf(event.node) === writer ? event : null
-      return this.#options.isLed && !this.#writers.hasHosted(writer) ? null : event
+      return this.#options.hasPermissions && !this.#writers.hasHosted(writer) ? null : event
     } catch (error) {
       this.#merger.rejectWriter(writer, (error as Error).message)
       this.#writers.stopAllOf(writer)
