@@ -24,28 +24,42 @@ export interface CurrentVoteViewOptions {
 
 export function renderCurrentVote(options: CurrentVoteViewOptions): TemplateResult {
   const { vote, texts, language } = options
-  const { election, phase, provenTraitors } = vote
-  const names = (ids: readonly PeerId[]) => new Intl.ListFormat(language).format(ids.map(id => nameOf(vote, id)))
+  const { election, phase } = vote
+  const names = (ids: readonly PeerId[]) => namesOf(vote, ids, language)
   return html`<h2 id="title">${election.question}</h2>
     ${renderPracticeNote(election, { texts, language })}
-    ${provenTraitors.length === 0 ? nothing : html`<p class="warning" role="alert">${texts.contradiction(names(provenTraitors))}</p>`}
+    ${renderContradiction(options)}
     ${options.isImpersonated ? html`<p class="warning" role="alert">${texts.impersonated}</p>` : nothing}
     ${phase === 'closed' ? renderClosed(options) : renderOpen(options, names)}`
 }
 
 /** The result before the current vote. */
 export function renderPreviousVote({
-  vote: { election, result, checkCode },
+  vote,
   texts,
   language,
   save,
 }: Pick<CurrentVoteViewOptions, 'vote' | 'texts' | 'language' | 'save'>): TemplateResult {
-  return html`<details class="previous" part="previous"><summary>${election.question}</summary>
+  const { election, result, checkCode } = vote
+  return html`<details class="previous" part="previous" ?open=${vote.provenTraitors.length > 0}><summary>${election.question}</summary>
+    ${renderContradiction({ vote, texts, language })}
     ${renderResult({ election, result, texts, language })}
     <p class="small">${texts.checkCode(checkCode)}</p>
     <button type="button" part="button" @click=${save}>${texts.save}</button>
   </details>`
 }
+
+function renderContradiction({
+  vote,
+  texts,
+  language,
+}: Pick<CurrentVoteViewOptions, 'vote' | 'texts' | 'language'>): TemplateResult | typeof nothing {
+  if (vote.provenTraitors.length === 0) return nothing
+  return html`<p class="warning" role="alert">${texts.contradiction(namesOf(vote, vote.provenTraitors, language))}</p>`
+}
+
+const namesOf = (vote: CurrentVote, ids: readonly PeerId[], language: string): string =>
+  new Intl.ListFormat(language).format(ids.map(id => nameOf(vote, id)))
 
 const nameOf = ({ voters }: CurrentVote, id: PeerId): string => voters.find(voter => voter.id === id)?.name ?? id
 

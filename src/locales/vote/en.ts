@@ -60,7 +60,7 @@ export const en: VoteTexts = {
   impersonated:
     'You are on the list of voters, but this page does not have your key. Either it was lost, or somebody else can vote in your name. Tell the others.',
   contradiction: names =>
-    `There are two results, and both are signed. ${names} signed both: too many laptops lie. Do not trust this vote.`,
+    `There are two conflicting versions of this vote, and both are signed. ${names} signed both: too many laptops lie. Do not trust this vote.`,
   save: 'Save the result',
   fileName: 'vote',
   checkCode: code => `Check code: ${code}`,

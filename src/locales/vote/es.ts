@@ -61,7 +61,7 @@ export const es: VoteTexts = {
   impersonated:
     'Estás en la lista de votantes, pero esta página no tiene tu clave. O se perdió, o alguien más puede votar en tu nombre. Avisa a los demás.',
   contradiction: names =>
-    `Hay dos resultados, y ambos están firmados. ${names} firmó los dos: mienten demasiados portátiles. No confíes en esta votación.`,
+    `Hay dos versiones contradictorias de esta votación, y ambas están firmadas. ${names} firmó las dos: mienten demasiados portátiles. No confíes en esta votación.`,
   save: 'Guardar el resultado',
   fileName: 'votacion',
   checkCode: code => `Código de control: ${code}`,

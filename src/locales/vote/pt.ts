@@ -61,7 +61,7 @@ export const pt: VoteTexts = {
   impersonated:
     'Você está na lista de votantes, mas esta página não tem a sua chave. Ou ela se perdeu, ou outra pessoa pode votar em seu nome. Avise os outros.',
   contradiction: names =>
-    `Há dois resultados, e ambos estão assinados. ${names} assinou os dois: notebooks demais mentem. Não confie nesta votação.`,
+    `Há duas versões contraditórias desta votação, e ambas estão assinadas. ${names} assinou as duas: notebooks demais mentem. Não confie nesta votação.`,
   save: 'Salvar o resultado',
   fileName: 'votacao',
   checkCode: code => `Código de verificação: ${code}`,

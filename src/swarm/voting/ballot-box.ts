@@ -8,6 +8,7 @@ import { concatBytes, utf8Encode } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf, enumOf, type Infer, intBetween, list, nullable, peer, record, variantOf } from '../../core/schema.ts'
+import { deepEqual } from '../../core/state-value.ts'
 import {
   cachedSignatureCheck,
   type Election,
@@ -96,6 +97,21 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
     }
     if (ballots.length < this.votersIn(state).length && !hasEnded('voting')) return 'voting'
     return ballots.every(({ opening }) => opening !== null) || hasEnded('opening') ? 'closed' : 'opening'
+  }
+
+  /** Commands only append, and open ballots. After the voting they add no voter and no ballot, and after the opening nothing. */
+  canFollow({ earlier, later }: { readonly earlier: BallotBoxState; readonly later: BallotBoxState }): boolean {
+    const phase = this.phaseOf(earlier)
+    if (phase === 'closed') return deepEqual(earlier, later)
+    const ballots = later.ballots.map((ballot, index) =>
+      earlier.ballots[index]?.opening === null ? { ...ballot, opening: null } : ballot,
+    )
+    const keeps = phase === 'voting' ? isPrefix : deepEqual
+    return (
+      keeps(earlier.admissions, later.admissions) &&
+      keeps(earlier.ballots, ballots) &&
+      isPrefix(earlier.endings, later.endings)
+    )
   }
 
   /** Names the voter whose part of the state is not genuine; null if there is none. */
@@ -193,6 +209,9 @@ function accept(state: BallotBoxState, command: VoteCommand): BallotBoxState {
     }
   }
 }
+
+const isPrefix = (prefix: readonly unknown[], items: readonly unknown[]): boolean =>
+  deepEqual(prefix, items.slice(0, prefix.length))
 
 const commitmentTo = (electionId: string, voter: PeerId, { choice, salt }: Opening): string =>
   sha256Hex(concatBytes(utf8Encode(`${electionId} ${voter} ${choice} `), salt))

@@ -6,7 +6,14 @@ import { faultyMax } from '../../protocol-families/byzantine-replicas/decision-f
 import { pbftDecisions } from '../../protocols/pbft/server/decision-functions.ts'
 import { type Ballot, type BallotBoxState, type Phase, type VoteCommand, VoterCommands } from './ballot-box.ts'
 import { type Election, electionIdOf, type OwnVoter, type SignedElection, type Voter } from './election.ts'
-import { ballotBoxIn, type CertifiedState, StateVerifier, type VoteRecord } from './result-certificate.ts'
+import {
+  type AcceptedState,
+  ballotBoxIn,
+  type CertifiedState,
+  StateVerifier,
+  sequenceNumberOf,
+  type VoteRecord,
+} from './result-certificate.ts'
 import { checkCodeOf, resultOf, type VoteResult } from './vote-result.ts'
 
 export interface CurrentVoteOptions {
@@ -16,19 +23,22 @@ export interface CurrentVoteOptions {
   /** Resolves when the committee has executed the command, or rejects if that is not known. */
   readonly execute: (command: VoteCommand) => Promise<unknown>
   readonly changed: () => void
+  /** What the page has saved before a reload. */
+  readonly accepted?: AcceptedState | undefined
+  readonly save?: (accepted: AcceptedState) => Promise<void>
 }
 
 export class CurrentVote {
   readonly id: string
   readonly signed: SignedElection
-  /** They have signed two different results: more traitors than the committee can bear. */
-  provenTraitors: readonly PeerId[] = []
   readonly #options: CurrentVoteOptions
   readonly #verifier: StateVerifier
-  #certified: CertifiedState | null = null
-  #state: BallotBoxState = ballotBoxIn(null)
+  #accepted: AcceptedState | null
+  #saving: Promise<void> | undefined
   /** It can vote if it is in the roll, or once the chair has admitted it. */
   #ownVoter: OwnVoter | null
+  /** The chair may have got the request all the same, so the page keeps its key. */
+  #hasRequestFailed = false
   #isSending = false
   #isOpening = false
 
@@ -38,6 +48,7 @@ export class CurrentVote {
     this.#options = options
     this.#verifier = new StateVerifier(options.signed)
     this.#ownVoter = options.ownVoter
+    this.#accepted = options.accepted ?? null
   }
 
   get election(): Election {
@@ -63,8 +74,17 @@ export class CurrentVote {
     return checkCodeOf(this.id, this.result)
   }
 
+  get accepted(): AcceptedState | null {
+    return this.#accepted
+  }
+
   get certified(): CertifiedState | null {
-    return this.#certified
+    return this.#accepted?.certified ?? null
+  }
+
+  /** They have signed two states that contradict each other: more traitors than the committee can bear. */
+  get provenTraitors(): readonly PeerId[] {
+    return this.#accepted?.provenTraitors ?? []
   }
 
   get phase(): Phase {
@@ -81,8 +101,12 @@ export class CurrentVote {
 
   /** Null until the voting is over. */
   get record(): VoteRecord | null {
-    if (this.#certified === null || this.phase !== 'closed') return null
-    return { signed: this.signed, certified: this.#certified }
+    const { signed, certified } = this
+    return certified === null || this.phase !== 'closed' ? null : { signed, certified }
+  }
+
+  get ownVoter(): OwnVoter | null {
+    return this.#ownVoter
   }
 
   get isChair(): boolean {
@@ -106,12 +130,12 @@ export class CurrentVote {
 
   /** This page has asked the chair to admit it. */
   get isLatecomer(): boolean {
-    return this.#ownVoter !== null && this.#commands === null
+    return this.#ownVoter !== null && !this.#hasRequestFailed && !this.isVoter
   }
 
   /** This page has a key that it may still need, and would lose by following another vote. */
   get isParticipating(): boolean {
-    return this.#ownVoter !== null && this.phase !== 'closed'
+    return (this.isVoter || this.isLatecomer) && this.phase !== 'closed'
   }
 
   async vote(choice: number): Promise<void> {
@@ -139,11 +163,13 @@ export class CurrentVote {
   /** The page participates while it waits for the answer of the chair, and afterwards unless that fails. */
   async becomeLatecomer(latecomer: OwnVoter, answered: Promise<unknown>): Promise<void> {
     this.#ownVoter = latecomer
+    this.#hasRequestFailed = false
     this.#options.changed()
     try {
       await answered
     } catch (error) {
-      this.#ownVoter = null
+      if (this.isVoter) return // the chair has admitted it, and cannot take that back
+      this.#hasRequestFailed = true
       this.#options.changed()
       throw error
     }
@@ -159,22 +185,20 @@ export class CurrentVote {
     return this.#verifier.box.apply(this.#state, command).answer === 'accepted'
   }
 
-  /** From the own replica, or from a member that may lie. */
+  /** From the own replica, or from a member that may lie. A state that contradicts the accepted one never replaces it. */
   handleCertifiedState(certified: CertifiedState, isTrusted: boolean): void {
-    const known = this.#certified
-    const { sequenceNumber, digest } = certified.stable.checkpoint
-    if (digest === known?.stable.checkpoint.digest) return
+    const { certified: known, provenTraitors } = this
+    if (certified.stable.checkpoint.digest === known?.stable.checkpoint.digest) return
     if (!isTrusted && !this.#verifier.isCertified(certified)) return
     if (this.#verifier.box.forgedPartOf(ballotBoxIn(certified)) !== null) return // too many traitors have signed it
-    if (known !== null && this.#contradicts(known, certified)) {
+    if (known !== null && this.#verifier.areContradictory(known, certified)) {
+      if (provenTraitors.length > 0) return // the first proof stands: misled replicas may sign what follows it
       const signers = new Set(known.stable.endorsements.map(({ by }) => by))
-      this.provenTraitors = certified.stable.endorsements.flatMap(({ by }) => (signers.has(by) ? [by] : []))
-    } else if (sequenceNumber > (known?.stable.checkpoint.sequenceNumber ?? 0)) {
-      this.#certified = certified
-      this.#state = ballotBoxIn(certified)
-      void this.openOwnBallot()
+      const signersOfBoth = certified.stable.endorsements.flatMap(({ by }) => (signers.has(by) ? [by] : []))
+      this.#accept({ certified: known, provenTraitors: signersOfBoth })
+    } else if (known === null || sequenceNumberOf(certified) > sequenceNumberOf(known)) {
+      this.#accept({ certified, provenTraitors })
     }
-    this.#options.changed()
   }
 
   /** Called again while others may have missed it. */
@@ -182,8 +206,20 @@ export class CurrentVote {
     const ballot = this.#ownBallot
     if (this.phase !== 'opening' || ballot?.opening !== null || this.#isOpening) return
     this.#isOpening = true
+    await this.#saving // or a reload would forget that the voting was over when the choice became known
     await this.#execute(commands => commands.open(ballot)).catch(() => {}) // tried again later
     this.#isOpening = false
+  }
+
+  #accept(accepted: AcceptedState): void {
+    this.#accepted = accepted
+    this.#saving = this.#options.save?.(accepted).catch(() => {}) // the browser denies access to its storage
+    void this.openOwnBallot()
+    this.#options.changed()
+  }
+
+  get #state(): BallotBoxState {
+    return ballotBoxIn(this.certified)
   }
 
   get #ownBallot(): Ballot | undefined {
@@ -200,12 +236,5 @@ export class CurrentVote {
   async #execute(commandOf: (commands: VoterCommands) => VoteCommand): Promise<void> {
     const commands = this.#commands
     if (commands !== null) await this.#options.execute(commandOf(commands))
-  }
-
-  /** An honest replica has one state after so many requests, and one final result. */
-  #contradicts(left: CertifiedState, right: CertifiedState): boolean {
-    const isSameAge = left.stable.checkpoint.sequenceNumber === right.stable.checkpoint.sequenceNumber
-    const areFinal = [left, right].every(state => this.#verifier.box.phaseOf(ballotBoxIn(state)) === 'closed')
-    return isSameAge || (areFinal && !deepEqual(ballotBoxIn(left), ballotBoxIn(right)))
   }
 }

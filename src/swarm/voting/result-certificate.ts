@@ -4,7 +4,7 @@ import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import type { SignatureScheme } from '../../algorithms/crypto/signature-scheme.ts'
 import { accepts, encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { type Infer, record } from '../../core/schema.ts'
+import { type Infer, list, peer, record } from '../../core/schema.ts'
 import { isEndorsed, replicatedState } from '../../protocol-families/byzantine-replicas/signed-requests.ts'
 import { stableCheckpoint } from '../../protocols/pbft/schemas.ts'
 import { pbftDecisions } from '../../protocols/pbft/server/decision-functions.ts'
@@ -12,6 +12,7 @@ import { createSigner } from '../../protocols/pbft/server/signatures.ts'
 import { BallotBox, type BallotBoxState, emptyBallotBox } from './ballot-box.ts'
 import {
   cachedSignatureCheck,
+  committeeMax,
   committeeOf,
   type Election,
   electionIdOf,
@@ -24,6 +25,10 @@ import {
 /** A state of the ballot box that a quorum of the committee has signed. */
 export const certifiedState = record({ stable: stableCheckpoint, state: replicatedState })
 export type CertifiedState = Infer<typeof certifiedState>
+
+/** The latest state that a page has accepted, and who has signed two states that contradict each other. */
+export const acceptedState = record({ certified: certifiedState, provenTraitors: list(peer, committeeMax) })
+export type AcceptedState = Infer<typeof acceptedState>
 
 export const voteRecord = record({ signed: signedElection, certified: certifiedState })
 export type VoteRecord = Infer<typeof voteRecord>
@@ -49,6 +54,13 @@ export class StateVerifier {
       isEndorsed(this.#signer, 'checkpoint', checkpoint, endorsements, this.committee, needed)
     )
   }
+
+  /** Whether no honest committee signs both of these different states, in whichever order they arrive. */
+  areContradictory(left: CertifiedState, right: CertifiedState): boolean {
+    if (sequenceNumberOf(left) === sequenceNumberOf(right)) return true
+    const [earlier, later] = sequenceNumberOf(left) < sequenceNumberOf(right) ? [left, right] : [right, left]
+    return !this.box.canFollow({ earlier: ballotBoxIn(earlier), later: ballotBoxIn(later) })
+  }
 }
 
 /** The signatures of PBFT, by the voters' keys. `secretKey` is that of this page. */
@@ -62,6 +74,8 @@ export function agreementSignatures(election: Election, secretKey: Uint8Array | 
     verify: (by, message, signature) => isSignedBy(keys.get(by) ?? Uint8Array.of(), statement(message), signature),
   }
 }
+
+export const sequenceNumberOf = ({ stable }: CertifiedState): number => stable.checkpoint.sequenceNumber
 
 export const ballotBoxIn = (certified: CertifiedState | null): BallotBoxState =>
   certified === null ? emptyBallotBox : (certified.state.machine as BallotBoxState)

@@ -67,19 +67,18 @@ export class VoteReplica implements Replica {
       seed: randomInteger(32),
       firstTicket: 1,
       members: () => members,
-      appendToLog: event => {
-        if (event.type === 'step' && event.effects.some(effect => effect.type === 'save')) this.#reportCertifiedState()
-      },
+      appendToLog: () => {},
       forwardMessage: (_self, to, message) => {
         send(to, message)
         return true
       },
-      saveDisk: (_self, saved) => (saved === undefined ? null : save(saved)),
+      saveDisk: (_self, saved) =>
+        saved === undefined ? null : save(saved).then(() => this.#reportCertifiedState(saved)),
       failed: (_self, error) => globalThis.reportError?.(error), // missing in Node 20
       callbackFailed: error => globalThis.reportError?.(error),
     })
     this.#environment.startNode(self, durable, null)
-    this.#reportCertifiedState()
+    if (durable !== undefined) this.#reportCertifiedState(durable)
   }
 
   /** Requests are executed one after the other: a voter that hands over hundreds of ballots would delay that of this page. */
@@ -107,10 +106,9 @@ export class VoteReplica implements Replica {
     this.#environment.removeNode(this.#options.self)
   }
 
-  #reportCertifiedState(): void {
-    const durable = this.#environment.hosts.get(this.#options.self)?.node?.durable
-    if (durable !== undefined && durable.stable.checkpoint.sequenceNumber > 0)
-      this.#options.certified({ stable: durable.stable, state: durable.state })
+  /** Only what is saved: a committee of one that reloads before would sign another state, and be named as a traitor. */
+  #reportCertifiedState({ stable, state }: Durable<Pbft>): void {
+    if (stable.checkpoint.sequenceNumber > 0) this.#options.certified({ stable, state })
   }
 }
 

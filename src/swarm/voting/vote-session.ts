@@ -3,15 +3,15 @@
 
 import { unreachable } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { Durable, Message } from '../../core/protocol.ts'
+import type { Durable } from '../../core/protocol.ts'
 import { faultyMax } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { browserClusterStore, type ClusterStore, memoryClusterStore } from '../cluster/durable-store.ts'
-import { randomInteger } from '../identity/random-id.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Room } from '../room/room.ts'
 import type { VoteCommand } from './ballot-box.ts'
+import { createReplica } from './create-replica.ts'
 import { CurrentVote } from './current-vote.ts'
 import {
   cleanText,
@@ -24,8 +24,8 @@ import {
   questionBytesMax,
   type SignedElection,
   type Voter,
-  votersMax,
 } from './election.ts'
+import { Latecomers } from './latecomers.ts'
 import { VoteMessageLimiter } from './message-limiter.ts'
 import {
   answerBytesMax,
@@ -36,11 +36,12 @@ import {
   voteChannelName,
   voteChannelSchemas,
 } from './messages.ts'
-import type { CertifiedState } from './result-certificate.ts'
+import type { AcceptedState } from './result-certificate.ts'
 import { RollCall, type VoteDraft } from './roll-call.ts'
-import { SavedVote } from './saved-vote.ts'
+import { type LoadedVote, SavedVote } from './saved-vote.ts'
 import { TwoFacedReplica } from './two-faced-replica.ts'
-import { type Replica, VoteReplica } from './vote-replica.ts'
+import { VoteFollower } from './vote-follower.ts'
+import type { Replica } from './vote-replica.ts'
 
 const followIntervalMs = 1_000
 /** Nobody who only watches follows a vote that begins later, or it would hide all votes until then. */
@@ -57,11 +58,12 @@ export class VoteSession {
   readonly #room: Room
   readonly #options: VoteSessionOptions
   readonly #saved: SavedVote
+  readonly #savedPrevious: SavedVote
   readonly #channel: VoteChannel
   readonly #rollCall: RollCall
   readonly #limiter = new VoteMessageLimiter()
   readonly #stopListening: readonly (() => void)[]
-  readonly #latecomers = new Map<PeerId, Voter>()
+  readonly #latecomers = new Latecomers(id => this.#room.peers.has(id))
   /** The latest result to which this page has contributed: anybody can begin another vote before people have read it. */
   previousVote: CurrentVote | null = null
   #vote: CurrentVote | null = null
@@ -79,6 +81,7 @@ export class VoteSession {
     const name = voteChannelName(question)
     const store = options.store ?? (id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`))
     this.#saved = new SavedVote(store, name, self)
+    this.#savedPrevious = new SavedVote(store, `${name} previous`, self)
     this.#channel = room.channel(name, voteChannelSchemas)
     this.#rollCall = new RollCall({
       self,
@@ -88,10 +91,16 @@ export class VoteSession {
       isFree: chair => this.#isFree(chair),
       isAcceptable: election => question === '' || election.question === question,
     })
+    const follower = new VoteFollower({
+      room,
+      channel: this.#channel,
+      isClosed: () => this.#isClosed,
+      begin: signed => this.#begin(signed),
+    })
     this.#stopListening = [
       this.#channel.answer((question, { from }) => this.#answer(from, question)),
       this.#channel.onMessage((from, message) => this.#receive(from, message)),
-      startInterval(followIntervalMs, () => void this.#follow()),
+      startInterval(followIntervalMs, () => follower.follow(this.#vote, this.previousVote)),
     ]
     void this.#resume()
   }
@@ -108,7 +117,7 @@ export class VoteSession {
 
   /** They ask the chair to admit them. */
   get latecomers(): readonly Voter[] {
-    return [...this.#latecomers.values()].filter(({ id }) => !this.#vote?.voters.some(voter => voter.id === id))
+    return this.#latecomers.notAmong(this.#vote?.voters ?? [])
   }
 
   /** They have refused the latest `start`. The chair can try again, or leave them out. */
@@ -129,10 +138,19 @@ export class VoteSession {
   async join(): Promise<void> {
     const vote = this.#vote
     if (vote === null) return
-    const latecomer = createVoter(this.#room.self, this.#ownName())
-    const asked = this.#channel.ask(vote.election.chair, { type: 'join', voter: latecomer.voter }, { answerBytesMax })
-    await vote.becomeLatecomer(latecomer, asked)
-    if (vote === this.#vote) await this.#saved.save({ signed: vote.signed, own: latecomer })
+    const latecomer = vote.ownVoter ?? createVoter(this.#room.self, this.#ownName())
+    const save = async (own: OwnVoter | null) => {
+      if (vote !== this.#vote || this.#isClosed) return
+      await this.#saved.save({ signed: vote.signed, own }, vote.accepted).catch(() => {}) // as in `abandon`
+    }
+    const ask = () =>
+      this.#channel.ask(vote.election.chair, { type: 'join', voter: latecomer.voter }, { answerBytesMax })
+    try {
+      await vote.becomeLatecomer(latecomer, save(latecomer).then(ask)) // the chair may admit a page that is reloading
+    } catch (error) {
+      await save(null)
+      throw error
+    }
   }
 
   /** Stops following a vote that cannot be finished. */
@@ -164,10 +182,13 @@ export class VoteSession {
 
   /** Continues the vote that this page has followed before a reload. */
   async #resume(): Promise<void> {
-    const saved = await this.#saved.load().catch(() => null) // the browser denies access to its storage
+    const load = (vote: SavedVote) => vote.load().catch(() => null) // the browser denies access to its storage
+    const [saved, previous] = await Promise.all([load(this.#saved), load(this.#savedPrevious)])
     this.#hasResumed = true
-    if (saved !== null && this.#vote === null && !this.#isClosed)
-      this.#enter(saved.signed, saved.own, saved.replica, Promise.resolve())
+    if (this.#isClosed) return
+    if (previous !== null) this.previousVote ??= this.#createVote(previous, Promise.resolve())
+    if (saved !== null && this.#vote === null) this.#enter(saved, Promise.resolve())
+    else this.#options.changed()
   }
 
   #begin(signed: SignedElection): void {
@@ -179,45 +200,49 @@ export class VoteSession {
     const isLatest = vote === null || (!vote.isVoter && !vote.isParticipating && startedMs > vote.election.startedMs)
     const mayWatch = this.#hasResumed && isLatest && startedMs < Date.now() + clockErrorMsMax
     const mayEnter = own === null ? mayWatch : this.#isFree(signed.election.chair)
-    if (id === vote?.id || id === this.#abandonedId || !mayEnter) return
-    if (!isSignedElection(signed)) return
+    const isKnown = [vote?.id, this.previousVote?.id, this.#abandonedId].includes(id)
+    if (isKnown || !mayEnter || !isSignedElection(signed)) return
     if (own !== null) this.#rollCall.finish()
-    this.#enter(signed, own, undefined, this.#saved.save({ signed, own }))
+    if (vote?.record != null && vote.ownChoice !== null) {
+      this.previousVote = vote
+      this.#savedPrevious.save({ signed: vote.signed, own: null }, vote.accepted).catch(() => {}) // as in `abandon`
+    }
+    this.#enter({ signed, own }, this.#saved.save({ signed, own }))
   }
 
-  #enter(signed: SignedElection, own: OwnVoter | null, durable: Durable<Pbft> | undefined, saved: Promise<void>): void {
+  #enter(loaded: LoadedVote, saved: Promise<void>): void {
+    const { signed, own, replica: durable } = loaded
     const { self } = this.#room
-    const { changed } = this.#options
     this.#replica?.close()
     this.#replica = null
     this.#latecomers.clear()
-    if (this.#vote?.record != null && this.#vote.ownChoice !== null) this.previousVote = this.#vote
-    const vote = new CurrentVote({ signed, ownVoter: own, execute: command => this.#execute(command), changed })
+    const vote = this.#createVote(loaded, saved)
     this.#vote = vote
     if (own !== null && signed.election.voters.some(({ id }) => id === self)) {
-      const electionId = vote.id
-      const options = {
-        signed,
-        self,
-        secretKey: own.secretKey,
-        durable,
-        save: async (state: Durable<Pbft>) => {
-          await saved
-          await this.#saved.saveReplica(signed, state)
-        },
-        send: (to: PeerId, message: Message<Pbft>) =>
-          void this.#channel.send(to, { type: 'agreement', electionId, message }),
-        certified: (certified: CertifiedState) => vote.handleCertifiedState(certified, true),
+      const save = async (state: Durable<Pbft>) => {
+        await saved
+        await this.#saved.saveReplica(signed, state)
       }
-      this.#replica = signed.election.traitors.includes(self)
-        ? new TwoFacedReplica({
-            ...options,
-            conspire: (to, face, message) =>
-              void this.#channel.send(to, { type: 'conspiracy', electionId, face, message }),
-          })
-        : new VoteReplica(options)
+      this.#replica = createReplica({ vote, self, secretKey: own.secretKey, channel: this.#channel, durable, save })
     }
-    changed()
+    this.#options.changed()
+  }
+
+  #createVote({ signed, own, accepted }: LoadedVote, saved: Promise<void>): CurrentVote {
+    const execute = (command: VoteCommand) => this.#execute(command)
+    const save = async (state: AcceptedState) => {
+      await saved
+      await (vote === this.previousVote ? this.#savedPrevious : this.#saved).saveAccepted(signed, state)
+    }
+    const vote: CurrentVote = new CurrentVote({
+      signed,
+      ownVoter: own,
+      execute,
+      changed: this.#options.changed,
+      accepted,
+      save,
+    })
+    return vote
   }
 
   async #execute(command: VoteCommand): Promise<void> {
@@ -248,9 +273,8 @@ export class VoteSession {
         return { type: 'news', signed, certified: isKnown ? null : certified }
       }
       case 'join':
-        if (vote?.isChair !== true || !isVoterOf(question.voter, from) || !this.#hasPlaceForLatecomer())
+        if (vote?.isChair !== true || !isVoterOf(question.voter, from) || !this.#latecomers.add(question.voter))
           throw new AskError('refused', 'this page cannot admit anybody')
-        this.#latecomers.set(from, question.voter)
         this.#options.changed()
         return { type: 'done' }
       case 'execute':
@@ -263,13 +287,6 @@ export class VoteSession {
     }
   }
 
-  /** Those who have left make room. */
-  #hasPlaceForLatecomer(): boolean {
-    if (this.#latecomers.size < votersMax) return true
-    const left = [...this.#latecomers.keys()].find(id => !this.#room.peers.has(id))
-    return left !== undefined && this.#latecomers.delete(left)
-  }
-
   #receive(from: PeerId, message: VoteMessage): void {
     const voters = this.#vote?.election.voters ?? []
     if (!this.#limiter.takeMessage(from, message, voters, performance.now())) return // as if it was lost: PBFT asks for it again
@@ -278,23 +295,5 @@ export class VoteSession {
     else if (message.type === 'agreement') this.#replica?.receive(from, message.message)
     else if (this.#replica instanceof TwoFacedReplica)
       this.#replica.receiveFromTraitor(from, message.face, message.message)
-  }
-
-  /** Asks another member for what this page has missed, and whether it has seen another result. */
-  async #follow(): Promise<void> {
-    const vote = this.#vote
-    const { peers } = this.#room
-    const voters = vote?.election.voters.map(({ id }) => id).filter(id => peers.has(id)) ?? []
-    const members = voters.length > 0 ? voters : [...peers.keys()]
-    const member = members[randomInteger(16) % members.length]
-    if (member === undefined) return
-    const digest = vote?.certified?.stable.checkpoint.digest ?? null
-    const question = { type: 'follow', electionId: vote?.id ?? null, digest } as const
-    const asked = this.#channel.ask(member, question, { answerBytesMax })
-    const news = await asked.catch(() => null) // it does not show the vote
-    if (news?.type !== 'news' || this.#isClosed) return
-    if (news.certified !== null) vote?.handleCertifiedState(news.certified, false)
-    if (news.signed !== null) this.#begin(news.signed)
-    void vote?.openOwnBallot()
   }
 }

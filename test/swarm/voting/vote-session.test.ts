@@ -21,8 +21,11 @@ const start = ({ session, room }: VotingPage, draft = zooOrSea): Promise<boolean
 
 const vote = ({ session }: VotingPage, choice: number): Promise<void> => session.vote!.vote(choice)
 
+/** And no warning. */
 const expectResult = (pages: readonly VotingPage[], counts: readonly number[]) =>
-  eventually(() => pages.map(page => [phaseOn(page), countsOn(page)])).toEqual(pages.map(() => ['closed', counts]))
+  eventually(() => pages.map(page => [phaseOn(page), countsOn(page), page.session.vote?.provenTraitors])).toEqual(
+    pages.map(() => ['closed', counts, []]),
+  )
 
 describe('a vote among four pages', () => {
   it('ends with one result on all pages, and a file that proves it, once everybody has voted', async () => {
