@@ -43,6 +43,6 @@ it('a newcomer connects with a member to whom thirty strangers open as many conn
   ann.onLeave(() => clearInterval(timer))
   await new Promise(resolve => setTimeout(resolve, 100)) // they come before the newcomer
   const { room: bob, adapter } = await enter(dialling!)
-  await eventually(() => adapter.keepConnected(ann.self, true)).toBe(true)
+  await eventually(() => adapter.keepConnected(ann.self)).toBe(true)
   await eventually(() => bob.peers.size).toBe(1)
 })

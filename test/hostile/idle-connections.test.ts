@@ -4,24 +4,27 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import type { PeerId } from '../../src/core/ids.ts'
-import { maintenanceIntervalMs } from '../../src/swarm/connections/connection-manager.ts'
+import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../src/swarm/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
-import { onDemandConnectionsMax } from '../../src/swarm/connections/on-demand-connections.ts'
 import { PeerConnector, peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
+import { largeRoomNeighboursMax } from '../../src/swarm/connections/topology.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../src/swarm/connections/unused-connections.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { frameHeaderBytes, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { BufferedPortListener, type Port, type PortListener } from '../../src/swarm/message-ports/message-port.ts'
+import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { directRoute } from '../../src/swarm/network-adapters/peer-route.ts'
 
 const newPeer = async () => peerIdOfKey(await generateKeyPair())
 const [bob, eve] = [await newPeer(), await newPeer()]
+const crowd = await Promise.all(Array.from({ length: adapterPeersMax }, newPeer))
 
 let leave: () => void
 afterEach(() => {
   leave()
   vi.useRealTimers()
+  vi.restoreAllMocks()
 })
 
 class DirectPort implements Port {
@@ -122,28 +125,52 @@ it('a peer that was banned without a connection cannot open one, also after the 
   expect([(await dial(eve)).isOpen, (await dial(bob)).isOpen]).toEqual([false, true])
 })
 
-async function joinRoomOfAnsweredStrangers() {
+/** This page has written to all of the crowd, and is connected with them. */
+async function joinFullRoom() {
   const room = await joinRoom()
-  const { adapter, dial } = room
-  for (let count = 0; count < onDemandConnectionsMax; count++) {
-    const stranger = await newPeer()
-    await dial(stranger, peerStreamProtocol)
-    expect(adapter.keepConnected(stranger, true)).toBe(true)
+  const discovered = vi.spyOn(room.node.dialer, 'peers').mockReturnValue([...crowd, bob])
+  const ports = []
+  for (const peer of crowd) {
+    expect(room.adapter.keepConnected(peer)).toBe(true)
+    ports.push(await room.dial(peer, peerStreamProtocol))
   }
-  vi.spyOn(room.node.dialer, 'peers').mockReturnValue([bob])
-  return room
+  return { ...room, discovered, ports }
 }
 
-it('peers that connect and are answered do not keep a page from connecting with others', async () => {
-  const { adapter } = await joinRoomOfAnsweredStrangers()
-  expect(adapter.keepConnected(bob, true)).toBe(true)
+it('peers that have made a page write to them do not keep it from connecting with another one', async () => {
+  const { adapter, dial, ports } = await joinFullRoom()
+  expect(adapter.keepConnected(bob)).toBe(true)
+  await dial(bob, peerStreamProtocol)
+  expect(adapter.peers()).toContain(bob)
+  expect(openCount(ports)).toBe(crowd.length)
 })
 
 it('nor from dialling a discovered peer that asks for it', async () => {
-  const { requestDial } = await joinRoomOfAnsweredStrangers()
+  const { requestDial } = await joinFullRoom()
   const connect = vi.spyOn(PeerConnector.prototype, 'connect')
   requestDial(eve)
   expect(connect).not.toHaveBeenCalled()
   requestDial(bob)
-  expect(connect).toHaveBeenCalledOnce()
+  expect(connect).toHaveBeenCalled()
+})
+
+it('peers that stay connected without being discovered give way to a discovered one, and to no other', async () => {
+  const { adapter, dial, discovered, ports } = await joinFullRoom()
+  discovered.mockReturnValue([crowd.at(-1)!, bob])
+  expect((await dial(eve, peerStreamProtocol)).isOpen).toBe(false)
+  await dial(bob, peerStreamProtocol)
+  await vi.advanceTimersByTimeAsync(maintenanceIntervalMs)
+  expect(adapter.peers()).toEqual([...crowd.toSpliced(-2, 1), bob])
+  expect(openCount(ports)).toBe(crowd.length - 1)
+})
+
+it('a lecturer keeps the connections of a full class while it writes, and only her neighbours afterwards', async () => {
+  const { adapter, discovered } = await joinFullRoom()
+  discovered.mockReturnValue(crowd)
+  await vi.advanceTimersByTimeAsync(onDemandIdleTimeoutMs / 2)
+  for (const peer of crowd) adapter.keepConnected(peer)
+  await vi.advanceTimersByTimeAsync(onDemandIdleTimeoutMs - 1)
+  expect(adapter.peers()).toEqual(crowd)
+  await vi.advanceTimersByTimeAsync(maintenanceIntervalMs + 1)
+  expect(adapter.peers().length).toBeLessThanOrEqual(largeRoomNeighboursMax)
 })

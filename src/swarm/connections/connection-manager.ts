@@ -11,7 +11,6 @@ import { addAsLatest } from '../limits/least-recently-used.ts'
 import { adapterPeersMax, type NetworkAdapterListener } from '../network-adapters/network-adapter.ts'
 import { directRoute } from '../network-adapters/peer-route.ts'
 import { NeighbourSelection } from './neighbour-selection.ts'
-import { OnDemandConnections } from './on-demand-connections.ts'
 import { ConnectError, PeerConnector, peerStreamProtocol } from './peer-connector.ts'
 import { fullMeshNeighboursMax } from './topology.ts'
 import { UnusedConnections } from './unused-connections.ts'
@@ -25,6 +24,8 @@ export const connectionLifetimeMsMin = 10_000
 export const immediateDialsMax = 6
 export const joinBurstDelayMs = 1000
 export const maintenanceIntervalMs = 2500
+/** A connection that only messages need is closed after this time without one. */
+export const onDemandIdleTimeoutMs = 60_000
 
 /** Peers that were discovered; the one that has been absent for the longest time is forgotten when there are more. */
 const metPeersMax = 8 * adapterPeersMax
@@ -38,7 +39,8 @@ export class ConnectionManager {
   readonly #stopMaintenance: () => void
   readonly #bannedPeers: ReadonlySet<PeerId>
   readonly #metPeers = new Set<PeerId>()
-  readonly #onDemand = new OnDemandConnections()
+  /** Peers that are connected on demand, with the time of their last message. */
+  readonly #onDemand = new Map<PeerId, number>()
   readonly #unused = new UnusedConnections()
   readonly #connectedSinceMs = new Map<PeerId, number>()
   readonly #selection = new NeighbourSelection()
@@ -95,15 +97,11 @@ export class ConnectionManager {
     return this.#metPeers.has(peer)
   }
 
-  /**
-   * Connects with the peer for as long as messages are exchanged with it. False when no route exists or the limit is
-   * reached, which is lower for connections that only the peer wants.
-   */
-  keepConnected(peer: PeerId, isSending: boolean): boolean {
-    const [isNew, isNeighbour] = [!this.#onDemand.has(peer), this.#neighbours.has(peer)]
-    if (isNew && !isNeighbour && !this.#knownPeers().includes(peer)) return false
-    const isLocallyInitiated = isSending && !this.connectors.get(peer)?.route // an answer does not make it so
-    if (!this.#onDemand.use(peer, isLocallyInitiated, performance.now())) return isNeighbour
+  /** Connects with the peer for as long as messages are exchanged with it. False when no route exists. */
+  keepConnected(peer: PeerId): boolean {
+    const isNew = !this.#onDemand.has(peer)
+    if (!this.#isNeeded(peer) && !this.#knownPeers().includes(peer)) return false
+    this.#onDemand.set(peer, performance.now())
     if (isNew) this.#connectOrRequestDial(peer)
     return true
   }
@@ -174,18 +172,18 @@ export class ConnectionManager {
     else void connector.connect()
   }
 
-  /** Without a free slot, the connection is soon closed again, like one that the peer has dialled. */
   #dialRequested(peer: PeerId): void {
-    if (this.keepConnected(peer, false) || this.#knownPeers().includes(peer)) void this.#connectorFor(peer)?.connect()
+    if (this.keepConnected(peer)) void this.#connectorFor(peer)?.connect()
   }
 
   /** Repeats unanswered dial requests, and closes connections that are no longer needed. */
   #maintain(): void {
-    this.#onDemand.deleteIdle(performance.now())
+    for (const [peer, usedMs] of this.#onDemand)
+      if (performance.now() - usedMs >= onDemandIdleTimeoutMs) this.#onDemand.delete(peer)
     this.#closeUnusedConnections()
     if (this.#knownPeers().length <= fullMeshNeighboursMax) return // a full mesh needs every connection
     this.#selectNeighbours()
-    for (const peer of [...this.#neighbours, ...this.#onDemand.peers]) this.#connectOrRequestDial(peer)
+    for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
   }
 
   /** The dialer limits tunnels, of which a replaced one may need long to deliver its rest. */
@@ -226,7 +224,7 @@ export class ConnectionManager {
   #connectorFor(peer: PeerId): PeerConnector | null {
     const known = this.connectors.get(peer)
     if (known !== undefined) return known
-    if (!this.#isOpen || this.#bannedPeers.has(peer) || this.connectors.size === adapterPeersMax) return null
+    if (!this.#isOpen || this.#bannedPeers.has(peer) || !this.#findSlotFor(peer)) return null
     const connector: PeerConnector = new PeerConnector(this.#node, peer, {
       received: bytes => this.#isOpen && this.#listener.receive(peer, bytes),
       routeChanged: route => this.#routeChanged(peer, route),
@@ -234,6 +232,20 @@ export class ConnectionManager {
     })
     this.connectors.set(peer, connector)
     return connector
+  }
+
+  /**
+   * A discovered peer always has a slot: others could take all of any smaller number, and the signaling adapters limit how many
+   * they report. In a full room it replaces the latest peer that has stayed connected without being discovered. The listener
+   * learns that with the new connection, or at the next maintenance.
+   */
+  #findSlotFor(peer: PeerId): boolean {
+    if (this.connectors.size < adapterPeersMax) return true
+    const discovered = this.#node.dialer.peers()
+    if (!discovered.includes(peer)) return false
+    const replaced = [...this.connectors].findLast(([other]) => !discovered.includes(other))
+    if (replaced !== undefined) this.#disconnect(...replaced)
+    return true
   }
 
   #routeChanged(peer: PeerId, route: string | null): void {

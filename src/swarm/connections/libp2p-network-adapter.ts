@@ -28,7 +28,7 @@ export interface Libp2pNetworkAdapter extends NetworkAdapter {
   /** Whether the peer was ever discovered. */
   hasMet(peer: PeerId): boolean
   /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
-  keepConnected(peer: PeerId, isSending: boolean): boolean
+  keepConnected(peer: PeerId): boolean
   /** Closes all connections until `resume`. */
   suspend(): void
   resume(): void
@@ -65,7 +65,7 @@ export function libp2pNetworkAdapter({
     retryNow: () => manager?.retryNow(),
     unconnectedPeers: () => manager?.unconnectedPeers() ?? [],
     hasMet: peer => manager?.hasMet(peer) ?? false,
-    keepConnected: (peer, isSending) => manager?.keepConnected(peer, isSending) ?? false,
+    keepConnected: peer => manager?.keepConnected(peer) ?? false,
     routeTo: peer => manager?.connectors.get(peer)?.route ?? null,
     send(to, bytes) {
       assertMessageFits(bytes)

@@ -21,7 +21,7 @@ export interface MemberSessionOptions {
   readonly route: () => PeerRoute
   readonly send: (bytes: Uint8Array) => Promise<void> | undefined
   /** Opens a connection and keeps it while messages are exchanged; false where that is impossible. */
-  readonly keepConnected: (isSending: boolean) => boolean
+  readonly keepConnected: () => boolean
   /** Messages queued for a connection were dropped. */
   readonly sendFailed: (reason: string) => void
   readonly askHandlerOf: (channel: string) => AskHandler | undefined
@@ -63,11 +63,11 @@ export class MemberSession {
 
   /** Sends a message to this member only; without a connection it is queued until there is one. */
   send(message: RoomMessage): Promise<void> | undefined {
-    const canConnect = this.#options.keepConnected(true)
+    const canConnect = this.#options.keepConnected()
     const bytes = encodeWithSchema(roomMessage, message)
     if (this.isConnected) return this.#options.send(bytes)
     const queued = this.#outbox.enqueue(bytes)
-    if (!canConnect) queueMicrotask(() => this.#outbox.fail('no route, or too many connections'))
+    if (!canConnect) queueMicrotask(() => this.#outbox.fail('no route'))
     return queued
   }
 
@@ -130,7 +130,7 @@ export class MemberSession {
     if (message.type === 'ping') this.#sendNow({ type: 'pong', number: message.number })
     else if (message.type === 'pong') return this.#handlePong(message.number)
     else {
-      this.#options.keepConnected(false) // traffic keeps the connection
+      this.#options.keepConnected() // traffic keeps the connection
       this.requests.receive(message)
       this.streams.receive(message)
     }

@@ -36,7 +36,7 @@ export interface RoomNetworkAdapter extends NetworkAdapter {
   /** Whether the peer was ever discovered or connected. */
   hasMet?(peer: PeerId): boolean
   /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
-  keepConnected?(peer: PeerId, isSending: boolean): boolean
+  keepConnected?(peer: PeerId): boolean
 }
 
 export interface RoomMembershipOptions {
@@ -108,7 +108,7 @@ export class RoomMembership {
       isHeard: peer => Boolean(this.#members.get(peer)?.peer),
       keepConnected: peer => {
         if (this.#members.get(peer)?.isConnected) void this.#members.get(peer)!.send({ type: 'keepAlive' })
-        return adapter.keepConnected?.(peer, true) ?? false
+        return adapter.keepConnected?.(peer) ?? false
       },
     })
     this.#stopTimers = [
@@ -182,7 +182,7 @@ export class RoomMembership {
       now,
       route: () => adapter.routeTo?.(id) ?? 'link',
       send: bytes => adapter.send(id, bytes),
-      keepConnected: isSending => adapter.keepConnected?.(id, isSending) ?? true,
+      keepConnected: () => adapter.keepConnected?.(id) ?? true,
       sendFailed: reason => failed(id, reason),
       askHandlerOf: channel => askHandlerOf(id, channel),
       streamOpened: stream => streamOpened(id, stream),

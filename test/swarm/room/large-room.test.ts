@@ -148,8 +148,5 @@ it('a connection is kept for a member that only sends messages over it', async (
   await bob.send(ann.self, Uint8Array.of(1))
   await bob.channel('votes').send(ann.self, 1)
   await vi.advanceTimersByTimeAsync(1)
-  expect(keepConnected.mock.calls).toEqual([
-    [bob.self, false],
-    [bob.self, false],
-  ])
+  expect(keepConnected.mock.calls).toEqual([[bob.self], [bob.self]])
 })
