@@ -3,7 +3,7 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
-import type { PeerId } from '../../src/core/ids.ts'
+import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../src/swarm/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
 import { PeerConnector, peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
@@ -13,6 +13,7 @@ import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-k
 import { frameHeaderBytes, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { BufferedPortListener, type Port, type PortListener } from '../../src/swarm/message-ports/message-port.ts'
+import { connectTimeoutMs } from '../../src/swarm/messaging/outbox.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { directRoute } from '../../src/swarm/network-adapters/peer-route.ts'
 
@@ -152,6 +153,19 @@ it('nor from dialling a discovered peer that asks for it', async () => {
   expect(connect).not.toHaveBeenCalled()
   requestDial(bob)
   expect(connect).toHaveBeenCalled()
+})
+
+it('peers that ask to be dialled and stay silent do not make a message to another one time out', async () => {
+  const { adapter, node, requestDial } = await joinRoom()
+  const silent = Array.from({ length: 30 }, (_, number) => peerId(`silent${number}`))
+  const honest = peerId('honest') // above the id of this page, which therefore dials
+  vi.spyOn(node.dialer, 'peers').mockReturnValue([...silent, honest])
+  vi.spyOn(node.dialer, 'routesTo').mockReturnValue([directRoute, 'relay'])
+  const dialRoute = vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
+  for (const peer of silent) requestDial(peer)
+  adapter.keepConnected(honest)
+  await vi.advanceTimersByTimeAsync(connectTimeoutMs / 2)
+  expect(dialRoute.mock.calls.filter(([peer]) => peer === honest).map(([, route]) => route)).toEqual(['relay'])
 })
 
 it('peers that stay connected without being discovered give way to a discovered one, and to no other', async () => {

@@ -19,6 +19,8 @@ export const peerStreamProtocol = '/tabswarm/link/1.0.0'
  */
 export const directHeadStartMs = 1000
 export const queuedDirectHeadStartMs = 4000
+/** Silent peers can fill the queue of dials, and a message waits ten seconds. After this time there, a tunnel goes first. */
+const queuedTunnelDelayMs = 5000
 export const tunnelDialTimeoutMs = 8000
 /** A replaced stream that is idle for this long has lost its connection: no more data will arrive on it. */
 export const replacedStreamIdleTimeoutMs = 2000
@@ -114,7 +116,9 @@ export class PeerConnector {
 
   /** Acquires a permit of the dial semaphore, and releases it early when the dial is slow. */
   async #dialWhenPermitted(): Promise<void> {
+    const cancelTunnel = startTimeout(queuedTunnelDelayMs, () => void this.#dialTunnel().catch(() => {})) // retried below
     const release = await this.#node.dialSemaphore.acquire()
+    cancelTunnel()
     const cancelTimeout = startTimeout(this.#directHeadStartMs, release)
     try {
       await this.#dialRoutes()
@@ -132,18 +136,13 @@ export class PeerConnector {
   /** Dials the direct route first, and the tunnels when its head start has elapsed or it has failed. */
   async #dialRoutes(): Promise<void> {
     if (!this.#isBetterRouteAvailable()) return // the remote peer connected while this dial was queued
-    const routes = this.#node.dialer.routesTo(this.#peer)
-    const tunnelRoutes = routes.filter(route => route !== directRoute)
     const attempts: Promise<void>[] = []
-    if (routes.includes(directRoute)) {
+    if (this.#node.dialer.routesTo(this.#peer).includes(directRoute)) {
       const directAttempt = this.#dial(directRoute, directDialTimeoutMs)
       attempts.push(directAttempt)
       if (this.#stream === null) await this.#waitForHeadStart(directAttempt)
     }
-    if (this.#stream === null && tunnelRoutes.length > 0 && !this.#abortController.signal.aborted) {
-      attempts.push(this.#dialFirstReachable(tunnelRoutes))
-    }
-    const results = await Promise.allSettled(attempts)
+    const results = await Promise.allSettled([...attempts, this.#dialTunnel()])
     const failures = results.filter(result => result.status === 'rejected')
     if (failures.length > 0 && this.#isBetterRouteAvailable())
       throw new ConnectError(
@@ -165,7 +164,9 @@ export class PeerConnector {
     cancelTimeout()
   }
 
-  async #dialFirstReachable(tunnelRoutes: readonly PeerRoute[]): Promise<void> {
+  async #dialTunnel(): Promise<void> {
+    const tunnelRoutes = this.#node.dialer.routesTo(this.#peer).filter(route => route !== directRoute)
+    if (this.#stream !== null || tunnelRoutes.length === 0 || this.#abortController.signal.aborted) return
     const failures: string[] = []
     for (const route of tunnelRoutes) {
       try {
