@@ -19,6 +19,7 @@ export interface PlaygroundTexts {
   readonly fromLink: string
   readonly brokenLink: string
   readonly wrongSyntax: string
+  readonly compilerStopped: string
   readonly checking: string
   readonly searching: (runs: string) => string
   readonly shown: string
@@ -49,6 +50,8 @@ const en: PlaygroundTexts = {
   fromLink: 'This protocol came with the link. It runs only when you say so, and apart from this site.',
   brokenLink: 'The link is incomplete, so its protocol cannot be shown.',
   wrongSyntax: 'Something is written wrongly. Correct the marked line first.',
+  compilerStopped:
+    'The compiler failed or took more than half a minute, and was stopped. Simplify the code, or run it again. If it keeps failing, reload the page.',
   checking: 'The protocol runs in all of its scenarios…',
   searching: runs => `Runs with random faults so far: ${runs}`,
   shown: 'It runs. Change the code, or break it.',
@@ -86,6 +89,8 @@ const es: PlaygroundTexts = {
   fromLink: 'Este protocolo ha llegado con el enlace. Solo se ejecuta si tú lo dices, y separado de este sitio.',
   brokenLink: 'El enlace está incompleto, y su protocolo no se puede mostrar.',
   wrongSyntax: 'Algo está mal escrito. Corrige primero la línea marcada.',
+  compilerStopped:
+    'El compilador falló o tardó más de medio minuto, y se ha detenido. Simplifica el código, o ejecútalo de nuevo. Si sigue fallando, recarga la página.',
   checking: 'El protocolo se ejecuta en todos sus escenarios…',
   searching: runs => `Ejecuciones con fallos aleatorios hasta ahora: ${runs}`,
   shown: 'Funciona. Cambia el código, o rómpelo.',
@@ -123,6 +128,8 @@ const pt: PlaygroundTexts = {
   fromLink: 'Este protocolo veio com o link. Ele só é executado quando você mandar, e separado deste site.',
   brokenLink: 'O link está incompleto, e seu protocolo não pode ser mostrado.',
   wrongSyntax: 'Algo está escrito errado. Corrija primeiro a linha marcada.',
+  compilerStopped:
+    'O compilador falhou ou levou mais de meio minuto, e foi parado. Simplifique o código, ou execute-o de novo. Se continuar falhando, recarregue a página.',
   checking: 'O protocolo está rodando em todos os seus cenários…',
   searching: runs => `Execuções com falhas aleatórias até agora: ${runs}`,
   shown: 'Funciona. Mude o código, ou quebre-o.',

@@ -4,15 +4,14 @@ import { type Declarations, ProtocolProject } from './protocol-project.ts'
 
 /** A method of the project, with its arguments. The first message has the declarations. */
 export interface CompilerRequest {
-  readonly id: number
   readonly method: ProjectMethod
   readonly args: readonly unknown[]
 }
 
 export type ProjectMethod = keyof ProtocolProject
 
+/** One for each message, in their order. That for the declarations says that the compiler is loaded. */
 export interface CompilerResponse {
-  readonly id: number
   readonly result: unknown
 }
 
@@ -21,9 +20,10 @@ let project: ProtocolProject | null = null
 addEventListener('message', ({ data }: MessageEvent<Declarations | CompilerRequest>) => {
   if (project === null) {
     project = new ProtocolProject(data as Declarations)
+    postMessage({ result: null } satisfies CompilerResponse)
     return
   }
-  const { id, method, args } = data as CompilerRequest
+  const { method, args } = data as CompilerRequest
   const call = project[method] as (...args: unknown[]) => unknown
-  postMessage({ id, result: call.apply(project, [...args]) } satisfies CompilerResponse)
+  postMessage({ result: call.apply(project, [...args]) } satisfies CompilerResponse)
 })
