@@ -5,6 +5,7 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { fileOf } from '../../src/protocols/files/hash-tree.ts'
+import { Semaphore } from '../../src/swarm/async/semaphore.ts'
 import { type FileDescription, noFileStore } from '../../src/swarm/file-transfer/file-store.ts'
 import {
   bitfieldOf,
@@ -54,6 +55,19 @@ it('who offers a private file publicly before its sender does cannot get it from
   await download
   await expect(eve.ask(bob, { ...key, number: 1 })).rejects.toThrow('this file is not here')
   await eventually(() => saved.at(-1)?.readers).toEqual([ann]) // for the time after a reload
+})
+
+it('nor by a request that has waited for its turn since before the file became private', async () => {
+  const { network, eve, download } = await downloadOffered()
+  const acquire = vi.spyOn(Semaphore.prototype, 'acquire').mockImplementationOnce(async () => {
+    await download
+    return () => {}
+  })
+  onTestFinished(() => acquire.mockRestore())
+  const refusal = expect(eve.ask(bob, { ...key, number: 1 })).rejects.toThrow('this file is not here')
+  await eventually(() => acquire.mock.calls.length).toBe(1)
+  await join(network, ann).files.share(file, { to: bob })
+  await refusal
 })
 
 it('a private piece of a public file does not keep a member from passing it on', async () => {

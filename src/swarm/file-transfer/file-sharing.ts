@@ -77,11 +77,13 @@ export class FileSharing {
     const { room } = options
     this.#channel = room.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
     this.#channel.onMessage((from, message) => this.#receive(from, message))
-    this.#channel.answer(async ({ number, ...key }, context) => {
-      const file = this.#fileFor(context.from, key)
-      if (file === undefined) throw new AskError('refused', 'this file is not here')
-      return await this.#reads.run(context, () => file.answer(context.from, number))
-    })
+    this.#channel.answer(({ number, ...key }, context) =>
+      this.#reads.run(context, () => {
+        const file = this.#fileFor(context.from, key) // not earlier: it can become private while the request waits
+        if (file === undefined) throw new AskError('refused', 'this file is not here')
+        return file.answer(context.from, number)
+      }),
+    )
     room.on('peer', () => this.greetPeers())
     room.on('changed', () => this.greetPeers())
     room.on('left', ({ id }) => {
