@@ -229,8 +229,8 @@ describe('a key exchange whose messages are dropped', () => {
     const { adapterOf } = relayInMemory()
     const [ann, relay] = [withPassword(adapterOf('ann', honestNetwork)), adapterOf('bob', honestNetwork)]
     const send = vi.fn(relay.send)
-    const accept = vi.fn(relay.accept).mockImplementationOnce(() => void send.mockReturnValueOnce(undefined))
-    for (const adapter of [ann, withPassword({ ...relay, accept, send })]) open(adapter)
+    const acceptPeer = vi.fn(relay.acceptPeer).mockImplementationOnce(() => void send.mockReturnValueOnce(undefined))
+    for (const adapter of [ann, withPassword({ ...relay, acceptPeer, send })]) open(adapter)
     await vi.advanceTimersByTimeAsync(1000)
     expect(ann.peers()).toEqual([])
     await vi.advanceTimersByTimeAsync(2 * exchangeTimeoutMs)

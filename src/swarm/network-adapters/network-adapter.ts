@@ -35,7 +35,7 @@ export interface NetworkAdapter {
   /** A returned promise asks the caller to wait before sending more to this peer. */
   send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined
   /** See `requiresAcceptance`. It takes effect before what is sent next arrives, and lasts while the peer is listed. */
-  accept?(peer: PeerId): void
+  acceptPeer?(peer: PeerId): void
   /** Starts to send and receive; the returned function closes the adapter. An adapter is open once at a time. */
   open(listener: NetworkAdapterListener): () => void
 }

@@ -40,7 +40,7 @@ export interface RelayAdapterOptions {
 
 export function relayAdapter(options: RelayAdapterOptions): NetworkAdapter {
   const adapter = sessionAdapter(options.self, adapterMessageBytesMax, listener => new RelaySession(options, listener))
-  return { ...adapter, accept: peer => adapter.session()?.accept(peer) }
+  return { ...adapter, acceptPeer: peer => adapter.session()?.accept(peer) }
 }
 
 /** One open adapter, with its reconnection loop. */

@@ -223,7 +223,7 @@ class PasswordSession {
     const cipher = this.#verify(to, keys, tag)
     this.#send(to, { type: 'confirm', session, tag: keys.ownTag })
     if (cipher === null) this.#reject(to)
-    else if (this.#adapter.accept) this.#setState(to, { type: 'confirmed', sinceMs: performance.now(), cipher })
+    else if (this.#adapter.acceptPeer) this.#setState(to, { type: 'confirmed', sinceMs: performance.now(), cipher })
     else this.#setState(to, { type: 'authenticated', cipher })
   }
 
@@ -232,7 +232,7 @@ class PasswordSession {
     if (state?.type !== 'replied' || !equalBytes(session, state.session)) return // of an earlier exchange
     const cipher = this.#verify(from, state.keys, tag)
     if (cipher === null) return this.#reject(from)
-    if (this.#adapter.accept) this.#send(from, { type: 'accepted' })
+    if (this.#adapter.acceptPeer) this.#send(from, { type: 'accepted' })
     this.#setState(from, { type: 'authenticated', cipher })
   }
 
@@ -251,7 +251,7 @@ class PasswordSession {
   #verify(peer: PeerId, keys: ExchangedKeys, tag: Uint8Array): PairwiseCipher | null {
     if (!equalBytes(tag, keys.expectedTag)) return null
     this.#options.guessLimit.proven(peer)
-    this.#adapter.accept?.(peer)
+    this.#adapter.acceptPeer?.(peer)
     return new PairwiseCipher(keys)
   }
 

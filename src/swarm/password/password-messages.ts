@@ -8,7 +8,7 @@ import { sessionBytes } from './password-exchange.ts'
 /**
  * The peer with the lower id is the initiator. `request` asks it to start, `start` and `reply` exchange the shares, and
  * each side accepts messages after the other's tag. `unchanged` carries a message that is encrypted end to end already.
- * Over an adapter that has `accept`, the initiator also waits for `accepted`: what it sent before could be dropped.
+ * Over an adapter that has `acceptPeer`, the initiator also waits for `accepted`: what it sent before could be dropped.
  */
 export const passwordMessage = variantOf({
   request: {},

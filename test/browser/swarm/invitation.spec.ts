@@ -79,10 +79,13 @@ test('two guests of one host connect with each other, and stay connected when th
 test('an invitation does not replace the password of a room', async () => {
   const passwords = ['correct horse', 'correct horse', 'battery staple']
   const [host, ann, eve] = (await openLaptops(3, passwords)) as [RoomTab, RoomTab, RoomTab]
+  const errors: Error[] = []
+  for (const { page } of [host, ann]) page.on('pageerror', error => errors.push(error))
   await meet(host, eve)
   await meet(host, ann)
   await expectPeers(host, [ann], 'direct')
   await expectPeers(ann, [host], 'direct')
+  expect(errors).toEqual([])
   expect(await connectionsOf(eve)).toEqual({})
   await closeAll([host, ann, eve])
 })
