@@ -16,6 +16,7 @@ import { signPage } from '../../src/swarm/nostr/page-signature.ts'
 import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
 
 const rendezvousId = 'ab'.repeat(32)
+const [relay, otherRelay] = ['wss://relay.example', 'wss://other.example']
 
 let close = () => {}
 afterEach(() => {
@@ -34,14 +35,14 @@ async function joinOverRelay() {
   const batchNumbers: number[] = []
   let ownPage = ''
   const listeners = new Map<string, (event: { data: unknown }) => void>()
-  const socket: WebSocketLike = {
+  const openWebSocket = (url: string): WebSocketLike => ({
     binaryType: '',
     readyState: 1,
     bufferedAmount: 0,
     send(text) {
       const [type, event] = JSON.parse(text as string)
-      if (type !== 'EVENT') return
-      const envelope = codec.decode(event.content)!
+      if (type !== 'EVENT' || url !== relay) return
+      const envelope = codec.decode(event)!
       published.push(envelope.type)
       if (envelope.type === 'messages') addressedPages.push(envelope.page)
       if (envelope.type === 'messages') batchNumbers.push(envelope.number)
@@ -49,28 +50,28 @@ async function joinOverRelay() {
     },
     close: () => {},
     addEventListener: (type: string, listener: (event: { data: unknown }) => void) =>
-      void listeners.set(type, listener),
-  }
+      void listeners.set(`${url} ${type}`, listener),
+  })
   const privateKey = await generateKeyPair()
   const adapter = nostrAdapter({
     self: peerIdOfKey(privateKey),
     privateKey,
     rendezvousId,
-    relays: ['wss://relay.example'],
-    openWebSocket: () => socket,
+    relays: [relay, otherRelay],
+    openWebSocket,
     clockOffsetMs: Promise.resolve(0),
     onStatus: () => {},
   })
   close = adapter.open({ receive: (from, bytes) => received.push(`${from} ${bytes}`), peersChanged: () => {} })
-  await vi.waitFor(() => expect(listeners.has('open')).toBe(true))
-  listeners.get('open')!({ data: null })
-  const receiveText = (data: string) => listeners.get('message')!({ data })
-  const receive = (event: NostrEvent) => receiveText(JSON.stringify(['EVENT', 'room', event]))
+  await vi.waitFor(() => expect(listeners.has(`${relay} open`)).toBe(true))
+  listeners.get(`${relay} open`)!({ data: null })
+  const receiveText = (data: string, url = relay) => listeners.get(`${url} message`)!({ data })
+  const receive = (event: NostrEvent, url = relay) => receiveText(JSON.stringify(['EVENT', 'room', event]), url)
 
   const [author, key] = [new EventAuthor(), await generateKeyPair()]
   const signature = await signPage({ rendezvousId, publicKey: author.publicKey }, key)
   const from = peerIdOfKey(key)
-  const content = codec.encode({ type: 'announcement', from, signature, isAnswer: false })
+  const content = codec.encode({ type: 'announcement', from, signature, isAnswer: false }, author.publicKey)
   const announcement = author.create({ topic: codec.topic, content, createdAtMs: 0 })
   const announce = (number = 0) => {
     const repeated = { ...announcement, created_at: number }
@@ -118,13 +119,13 @@ it('a peer that writes is remembered although more invented ones announce themse
   for (let number = 0; number < 2 * adapterPeersMax; number++) {
     const [pubkey, key] = [`${number}`.padStart(64, '0'), await generateKeyPair()]
     const signature = await signPage({ rendezvousId, publicKey: pubkey }, key)
-    const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true })
+    const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true }, pubkey)
     const invented = { ...announcement, pubkey, content }
     receive({ ...invented, id: eventIdOf(invented) })
     latest = peerIdOfKey(key)
     if (number === adapterPeersMax) {
       const batch = { page: ownPage(), number: 0, messages: [Uint8Array.of(1)] }
-      const content = codec.encode({ type: 'messages', from, signature: new Uint8Array(0), ...batch })
+      const content = codec.encode({ type: 'messages', from, signature: new Uint8Array(0), ...batch }, author.publicKey)
       receive(author.create({ topic: codec.topic, content, createdAtMs: 0 }))
       await vi.waitFor(() => expect(received).toEqual([`${from} 1`]))
     }
@@ -147,12 +148,15 @@ it('a page that invented ones have displaced does not get numbers again that it 
   await announceAndWrite(0)
   for (let number = 0; number < 2 * adapterPeersMax; number++) {
     const invented = { ...announcement, pubkey: `${number}`.padStart(64, '0') }
-    invented.content = codec.encode({
-      type: 'announcement',
-      from: peerId('eve'),
-      signature: new Uint8Array(0),
-      isAnswer: true,
-    })
+    invented.content = codec.encode(
+      {
+        type: 'announcement',
+        from: peerId('eve'),
+        signature: new Uint8Array(0),
+        isAnswer: true,
+      },
+      invented.pubkey,
+    )
     receive({ ...invented, id: eventIdOf(invented) })
   }
   await vi.advanceTimersByTimeAsync(0)
@@ -168,7 +172,7 @@ it('a repeated announcement of a page that was closed does not divert the messag
   const reloaded = new EventAuthor()
   const signature = await signPage({ rendezvousId, publicKey: reloaded.publicKey }, key)
   const batch = { page: ownPage(), number: 0, messages: [Uint8Array.of(1)] }
-  const content = codec.encode({ type: 'messages', from, signature, ...batch })
+  const content = codec.encode({ type: 'messages', from, signature, ...batch }, reloaded.publicKey)
   receive(reloaded.create({ topic: codec.topic, content, createdAtMs: 5000 }))
   await vi.waitFor(() => expect(received).toEqual([`${from} 1`]))
   announce(1_000_000)
@@ -181,7 +185,7 @@ it('a relay cannot say in the name of another page that it leaves', async () => 
   const { adapter, codec, author, from, receive, announce } = await joinOverRelay()
   announce()
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
-  const content = codec.encode({ type: 'leaving', from })
+  const content = codec.encode({ type: 'leaving', from }, author.publicKey)
   const forged = new EventAuthor().create({ topic: codec.topic, content, createdAtMs: 0 })
   receive({ ...forged, pubkey: author.publicKey })
   await vi.advanceTimersByTimeAsync(1000)
@@ -193,7 +197,7 @@ it('a relay that delivers changed copies of events first does not hide those tha
   receive({ ...announcement, content: '' })
   receive(announcement)
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
-  const content = codec.encode({ type: 'leaving', from })
+  const content = codec.encode({ type: 'leaving', from }, author.publicKey)
   const leaving = author.create({ topic: codec.topic, content, createdAtMs: 0 })
   receive({ ...leaving, sig: announcement.sig })
   receive(leaving)
@@ -204,7 +208,10 @@ it('a relay cannot claim the Nostr key of a page for an id of its own', async ()
   const { adapter, codec, from, receive, announcement } = await joinOverRelay()
   const key = await generateKeyPair()
   const signature = await signPage({ rendezvousId, publicKey: announcement.pubkey }, key)
-  const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true })
+  const content = codec.encode(
+    { type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true },
+    announcement.pubkey,
+  )
   const forged = { ...announcement, content }
   receive({ ...forged, id: eventIdOf(forged) })
   receive(announcement)
@@ -254,7 +261,7 @@ it('a flood of events does not keep a page busy with their signatures', async ()
   await vi.advanceTimersByTimeAsync(1000) // the announcement no longer counts
   const isSignedByAuthor = vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(false)
   const flood = (envelope: Envelope) => {
-    const forged = { ...announcement, content: codec.encode(envelope) }
+    const forged = { ...announcement, content: codec.encode(envelope, announcement.pubkey) }
     const id = eventIdOf(forged)
     for (let number = 0; number < 1000; number++) receive({ ...forged, id, sig: `${number}` })
   }
@@ -262,4 +269,21 @@ it('a flood of events does not keep a page busy with their signatures', async ()
   expect(isSignedByAuthor).not.toHaveBeenCalled()
   flood({ type: 'leaving', from })
   expect(isSignedByAuthor).toHaveBeenCalledTimes(verificationRate.capacity)
+})
+
+it('a relay that has used up its verifications does not hide the events that it delivers first', async () => {
+  const { adapter, from, receive, announcement } = await joinOverRelay()
+  for (let number = 0; number < verificationRate.capacity; number++) receive({ ...announcement, sig: `${number}` })
+  receive(announcement)
+  receive(announcement, otherRelay)
+  await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
+})
+
+it('a subscriber that does not know the name of the room causes no verification with the content of others', async () => {
+  const { codec, receive, announcement } = await joinOverRelay()
+  const isSignedByAuthor = vi.spyOn(events, 'isSignedByAuthor')
+  receive(new EventAuthor().create({ topic: codec.topic, content: announcement.content, createdAtMs: 0 }))
+  expect(isSignedByAuthor).not.toHaveBeenCalled()
+  receive(announcement)
+  expect(isSignedByAuthor).toHaveBeenCalledOnce()
 })

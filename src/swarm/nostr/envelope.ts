@@ -7,6 +7,7 @@ import { concatBytes, fromHex, utf8Encode } from '../../core/bytes.ts'
 import { bool, bytesOf, type Infer, list, peer, textOf, uint, variantOf } from '../../core/schema.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import type { NostrEvent } from './events.ts'
 import { signatureBytes } from './page-signature.ts'
 
 /** A signed offer has 300 bytes, and a candidate 100. */
@@ -41,18 +42,21 @@ export class EnvelopeCodec {
     this.#key = hkdfSha256({ secret: fromHex(rendezvousId), purpose: utf8Encode('tabswarm nostr content 1') })
   }
 
-  encode(content: Envelope): string {
+  /** Bound to the key of its event: or any subscriber could publish copies, whose signatures all members would verify. */
+  encode(content: Envelope, pubkey: string): string {
     const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes))
-    const encrypted = xchacha20poly1305(this.#key, nonce).encrypt(encodeWithSchema(envelope, content))
+    const encrypted = xchacha20poly1305(this.#key, nonce, utf8Encode(pubkey)).encrypt(
+      encodeWithSchema(envelope, content),
+    )
     return toBase64Url(concatBytes(nonce, encrypted))
   }
 
   /** Null for events of others on the same topic. */
-  decode(text: string): Envelope | null {
-    const bytes = fromBase64Url(text)
+  decode({ content, pubkey }: Pick<NostrEvent, 'content' | 'pubkey'>): Envelope | null {
+    const bytes = fromBase64Url(content)
     if (bytes.length <= nonceBytes) return null
     try {
-      const cipher = xchacha20poly1305(this.#key, bytes.subarray(0, nonceBytes))
+      const cipher = xchacha20poly1305(this.#key, bytes.subarray(0, nonceBytes), utf8Encode(pubkey))
       return decodeOrNull(envelope, cipher.decrypt(bytes.subarray(nonceBytes)), 'nostr')
     } catch {
       return null

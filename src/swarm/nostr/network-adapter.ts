@@ -5,7 +5,7 @@ import type { PeerId } from '../../core/ids.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
-import { TokenBucket } from '../limits/token-bucket.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import {
   adapterPeersMax,
   type NetworkAdapter,
@@ -67,7 +67,7 @@ class NostrSession {
   readonly #author = new EventAuthor()
   readonly #announcementRate = perMinute(announcementsPerMinuteMax)
   readonly #messageRate = perMinute(messageEventsPerMinuteMax)
-  readonly #verificationRate = new TokenBucket({ ...verificationRate, nowMs: 0 })
+  readonly #verificationRate = new RateLimiter<string>(verificationRate)
   /** By public key, the latest heard last. */
   readonly #pages = new Map<string, RemotePage>()
   /** Public keys of pages that left. Their announcements can arrive later, as relays reorder events. */
@@ -167,7 +167,7 @@ class NostrSession {
       topic: this.#codec.topic,
       openWebSocket,
       onStatus,
-      received: event => void this.#receive(event),
+      received: (event, url) => this.#receive(event, url),
       opened: () =>
         this.#scheduleAnnouncement(Math.max(0, this.#announcedMs + announcementDelaysMs[1] - performance.now())),
     })
@@ -205,23 +205,27 @@ class NostrSession {
     this.#publish({ type: 'announcement', from: this.#options.self, signature: this.#signature, isAnswer })
   }
 
-  #publish(content: Envelope): void {
-    const rate = content.type === 'messages' ? this.#messageRate : this.#announcementRate
+  #publish(envelope: Envelope): void {
+    const rate = envelope.type === 'messages' ? this.#messageRate : this.#announcementRate
     if (this.#pool === null || !rate.take(1, performance.now())) return
     const createdAtMs = Date.now() + this.#clockOffsetMs
-    this.#pool.publish(
-      this.#author.create({ topic: this.#codec.topic, content: this.#codec.encode(content), createdAtMs }),
-    )
+    const content = this.#codec.encode(envelope, this.#author.publicKey)
+    this.#pool.publish(this.#author.create({ topic: this.#codec.topic, content, createdAtMs }))
   }
 
-  async #receive(event: NostrEvent): Promise<void> {
+  /** False if the relay has used up its verifications. */
+  #receive(event: NostrEvent, url: string): boolean {
+    const message = this.#codec.decode(event)
+    if (message === null || message.from === this.#options.self) return true
+    if (message.type === 'messages' && message.page !== this.#author.publicKey) return true
+    const isRepeatedAnnouncement = message.type === 'announcement' && this.#pages.has(event.pubkey)
+    if (!isRepeatedAnnouncement && !this.#verificationRate.take(url, 1, performance.now())) return false
+    if (isRepeatedAnnouncement || isSignedByAuthor(event)) void this.#handle(event, message)
+    return true
+  }
+
+  async #handle(event: NostrEvent, message: Envelope): Promise<void> {
     const { pubkey } = event
-    const message = this.#codec.decode(event.content)
-    if (message === null || message.from === this.#options.self) return
-    if (message.type === 'messages' && message.page !== this.#author.publicKey) return
-    const isRepeatedAnnouncement = message.type === 'announcement' && this.#pages.has(pubkey)
-    if (!isRepeatedAnnouncement && !(this.#verificationRate.take(1, performance.now()) && isSignedByAuthor(event)))
-      return
     if (message.type === 'leaving') return this.#pageLeft(pubkey)
     if (!this.#pages.has(pubkey) && !(await isPageOf(message.from, this.#pageWith(pubkey), message.signature))) return
     if (this.#pool === null || this.#leftPages.has(pubkey)) return // possibly since the signature was checked

@@ -18,8 +18,8 @@ export interface RelayPoolOptions {
   readonly urls: readonly string[]
   readonly topic: string
   readonly openWebSocket: WebSocketFactory
-  /** An event that no other relay has delivered before. */
-  readonly received: (event: NostrEvent) => void
+  /** An event that no other relay has delivered before. False if this relay sends too much: a copy from another one then counts. */
+  readonly received: (event: NostrEvent, url: string) => boolean
   /** A relay can be used: events published before did not reach it. */
   readonly opened: () => void
   /** Null when the relay can be used; otherwise why not. */
@@ -32,7 +32,6 @@ export class RelayPool {
   readonly #connections = new Map<string, RelayConnection>()
   /** Retired relays, with the cancellation of their return. */
   readonly #retired = new Map<string, () => void>()
-  /** By id and signature: a relay could send an event with a false one first. */
   readonly #seen = new Set<string>()
 
   constructor(options: RelayPoolOptions) {
@@ -42,7 +41,7 @@ export class RelayPool {
   }
 
   publish(event: NostrEvent): void {
-    this.#addIfNew(event) // relays send it back
+    addAsLatest(this.#seen, keyOf(event), seenEventsMax) // relays send it back
     for (const connection of this.#connections.values()) connection.publish(event)
   }
 
@@ -61,7 +60,7 @@ export class RelayPool {
           onStatus(url, null)
           opened()
         },
-        received: (event: NostrEvent) => this.#receive(event),
+        received: (event: NostrEvent) => this.#receive(event, url),
         ended: (reason: string) => this.#retire(url, reason),
       }
       this.#connections.set(url, new RelayConnection({ url, topic, openWebSocket, listener }))
@@ -81,14 +80,11 @@ export class RelayPool {
     this.#connect()
   }
 
-  #receive(event: NostrEvent): void {
-    if (this.#addIfNew(event)) this.#options.received(event)
-  }
-
-  #addIfNew({ id, sig }: NostrEvent): boolean {
-    const key = id + sig
-    if (this.#seen.has(key)) return false
-    addAsLatest(this.#seen, key, seenEventsMax)
-    return true
+  #receive(event: NostrEvent, url: string): void {
+    const key = keyOf(event)
+    if (!this.#seen.has(key) && this.#options.received(event, url)) addAsLatest(this.#seen, key, seenEventsMax)
   }
 }
+
+/** With the signature: a relay could send an event with a false one first. */
+const keyOf = ({ id, sig }: NostrEvent): string => id + sig

@@ -116,16 +116,16 @@ describe('the Nostr adapter', () => {
     const room = newRoom()
     const codec = new EnvelopeCodec(room)
     const isLate = ({ pubkey, content }: NostrEvent) =>
-      codec.decode(content)?.type === 'announcement' &&
+      codec.decode({ pubkey, content })?.type === 'announcement' &&
       relay!.events.filter(event => event.pubkey === pubkey).length > 1
     const [relay] = await start({ delaysMs: event => [isLate(event) ? 300 : 0] })
     const ann = join('ann', [relay!], room)
     const bob = create('bob', [relay!], room)
     const close = bob.open({ receive: () => {}, peersChanged: () => {} })
     await eventually(() => peersOf(ann)).toEqual(['bob'])
-    await eventually(() =>
-      relay!.events.some(event => codec.decode(event.content)?.from === bob.self && isLate(event)),
-    ).toBe(true)
+    await eventually(() => relay!.events.some(event => codec.decode(event)?.from === bob.self && isLate(event))).toBe(
+      true,
+    )
     close()
     await eventually(() => peersOf(ann)).toEqual([])
     await new Promise(resolve => setTimeout(resolve, 400)) // its announcement arrives meanwhile
