@@ -18,6 +18,7 @@ import {
   variantOf,
 } from '../../core/schema.ts'
 import { type Fault, fault } from '../../faults/fault.ts'
+import { longTextOf } from '../encoding/value-schemas.ts'
 import { randomId } from '../identity/random-id.ts'
 import { channelPayloadBytesMax } from '../messaging/messages.ts'
 import { multipartBytesMax } from '../messaging/multipart-payload.ts'
@@ -76,7 +77,7 @@ export interface ClusterLogCause extends ClusterLogPosition {
 }
 
 const logBatch = {
-  entries: list(textOf(logEntryBytesMax)),
+  entries: list(longTextOf(logEntryBytesMax)),
   /** All entries before this time of the run are in this batch or earlier ones; 0 when more batches follow. */
   watermarkUs: uint,
 }
@@ -160,7 +161,7 @@ export const clusterAnswer = variantOf({
     /** The members when the log began, and those with which the cluster started. */
     members: list(peer, clusterNodesMax),
     initialMembers: list(peer, clusterNodesMax),
-    entries: list(record({ writer: textOf(writerNameBytesMax), index: uint, text: textOf(logEntryBytesMax) })),
+    entries: list(record({ writer: textOf(writerNameBytesMax), index: uint, text: longTextOf(logEntryBytesMax) })),
     isLastPage: bool,
   },
   logEntries: logBatch,

@@ -1,7 +1,7 @@
-// Which of two clusters wins when their participants meet.
+// Which of two clusters wins when their participants meet, and how long entries of the log are encoded.
 
-import { expect, it } from 'vitest'
-import { clusterEpoch, compareEpochs, nextGeneration } from '../../../src/swarm/cluster/messages.ts'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { clusterAnswer, clusterEpoch, compareEpochs, nextGeneration } from '../../../src/swarm/cluster/messages.ts'
 import { decodeOrNull, encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
 
 it.each([0, 7, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1])(
@@ -18,4 +18,15 @@ it.each([0, 7, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1])(
 it('of two generations that are half of all numbers apart, only one wins', () => {
   const [low, high] = [7, 7 + 2 ** 31].map(generation => ({ generation, startedMs: 0, id: 'run' }))
   expect(Math.sign(compareEpochs(low!, high!))).toBe(-Math.sign(compareEpochs(high!, low!)))
+})
+
+it('an entry of the log is decoded at once, not character by character, and only from valid UTF-8', () => {
+  const answer = { type: 'logEntries' as const, entries: ['\ufeffñandú 🐝'], watermarkUs: 0 }
+  const bytes = encodeWithSchema(clusterAnswer, answer)
+  const fromCodePoint = vi.spyOn(String, 'fromCodePoint')
+  onTestFinished(() => fromCodePoint.mockRestore())
+  expect(decodeOrNull(clusterAnswer, bytes, 'answer')).toEqual(answer)
+  expect(fromCodePoint).not.toHaveBeenCalled()
+  bytes[bytes.length - 2] = 0xff
+  expect(decodeOrNull(clusterAnswer, bytes, 'answer')).toBeNull()
 })
