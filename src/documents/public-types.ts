@@ -59,6 +59,8 @@ export type DocumentTrouble =
   | { readonly is: 'incompatible'; readonly peer: PeerId }
   /** With the edits of this peer, the document would be too large: some of them are missing. */
   | { readonly is: 'tooLarge'; readonly peer: PeerId }
+  /** An edit in this tab is larger than a document may be. It is kept and stored here; peers may refuse it and later ones. */
+  | { readonly is: 'editTooLarge' }
   /** A peer without write permission sent an edit, which was rejected. */
   | { readonly is: 'reader'; readonly peer: PeerId }
   /** `doc` was edited in this tab, which has no write permission: the edit is not shared. */

@@ -32,6 +32,10 @@ it.each([
     'JSON nested deeper than the call stack',
     bytesOf(1, 1, 7, 0, 5, 1, 'x', '['.repeat(20_000) + ']'.repeat(20_000), 0),
   ],
+  ...['1e20', '-1E+20', '0.1e21', '1e-6'].map((number): [string, Uint8Array] => [
+    `${number} in JSON, which yjs would write with more digits,`,
+    bytesOf(1, 1, 7, 0, 5, 1, 'x', `["\\\\",${number}]`, 0),
+  ]),
 ])('an edit with %s is refused and reported once, and newcomers get the document', async (_, edit) => {
   const { member, send, join } = await attackStoredDocument()
   const before = encodedStateOf(member.document.doc)

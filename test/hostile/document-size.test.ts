@@ -144,6 +144,25 @@ it.each<[string, (client: number) => Uint8Array]>([
       ),
   ],
   ['objects in JSON', client => bytesOf(1, 1, client, 0, 5, 1, 'x', JSON.stringify(Array(3840).fill({})), 0)],
+  [
+    'keys in a value',
+    client =>
+      bytesOf(
+        1,
+        1,
+        client,
+        0,
+        8,
+        1,
+        'x',
+        1,
+        118,
+        2130,
+        times(2130, i => [`k${i}`, 126]),
+        0,
+      ),
+  ],
+  ['keys in JSON', client => bytesOf(1, 1, client, 0, 5, 1, 'x', JSON.stringify({ ...Array(2130).fill(0) }), 0)],
 ])('a peer cannot add too many %s, and others write on', async (_, updateOf) => {
   const { member, eve, send, join } = await attackStoredDocument()
   await send('update', updateOf(1))
@@ -181,6 +200,20 @@ it('a member is not disconnected for a document that is too large for a transfer
   await vi.advanceTimersByTimeAsync(100)
   const bob = await join('bob')
   expect(bob.troubles).toEqual([{ is: 'tooLarge', peer: 'ann' }])
+})
+
+it('a member whose edit repeats a large format of another writer is told, keeps it, and is not disconnected', async () => {
+  const { member, join, reload } = await attackStoredDocument()
+  const [bob, writer] = [await join('bob'), await join('mallory')]
+  writer.document.doc.getText('text').format(0, 8, { x: 'a'.repeat(100_000) })
+  await vi.advanceTimersByTimeAsync(100)
+  const runs = Array.from({ length: 8 }, () => ({ insert: '-' }))
+  member.document.doc.getText('text').applyDelta([{ retain: 3 }, ...runs])
+  await vi.advanceTimersByTimeAsync(100)
+  expect(bob.troubles).toEqual([{ is: 'tooLarge', peer: 'ann' }])
+  expect(bob.room.peers.has(member.room.self)).toBe(true)
+  expect(member.troubles).toEqual([{ is: 'editTooLarge' }])
+  expect(textOf(await reload())).toBe('pre--------cious')
 })
 
 it('a state vector longer than that of any document is not collected', async () => {

@@ -6,12 +6,7 @@ import { Doc, encodeStateAsUpdate } from 'yjs'
 import { ByteWriter } from '../../src/core/byte-reader-writer.ts'
 import { fromHex } from '../../src/core/bytes.ts'
 import { peerId } from '../../src/core/ids.ts'
-import {
-  syncRequestRate,
-  syncResponseTimeoutMs,
-  syncTransferTimeoutMs,
-  transferBytesMax,
-} from '../../src/documents/limits.ts'
+import { syncRequestRate, syncResponseTimeoutMs, syncTransferTimeoutMs } from '../../src/documents/limits.ts'
 import { syncMessages } from '../../src/documents/network/chunking.ts'
 import { documentsChannelName } from '../../src/documents/network/document-mux.ts'
 import { type DocumentMessage, muxedMessage } from '../../src/documents/network/messages.ts'
@@ -55,11 +50,6 @@ describe('a peer is disconnected, and the document stays unchanged, when it send
     return expectDisconnected({ type: 'awareness', bytes: bytes.finish() }, /expected one client, got 2/)
   })
   const chunk = { type: 'chunk', transfer: 1, step: 'update' } as const
-  it('the first chunk of an update above the size limit', () =>
-    expectDisconnected(
-      { ...chunk, at: 0, size: transferBytesMax + 1, bytes: new Uint8Array(9) },
-      /^chunk.size: expected at most/,
-    ))
   it('chunks that are empty or exceed the announced size', async () => {
     await expectDisconnected(
       { ...chunk, at: 0, size: 5, bytes: new Uint8Array(10) },

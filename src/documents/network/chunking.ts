@@ -1,7 +1,6 @@
 // Splits updates that are too large for one message into chunks, and reassembles and validates the chunks of a peer.
 
 import { arrayOverheadBytes } from '../../swarm/limits/memory-budget.ts'
-import { transferBytesMax } from '../limits.ts'
 import { chunkBytesMax, type DocumentMessage, type SyncStep, updateBytesMax } from './messages.ts'
 
 export type ChunkMessage = Extract<DocumentMessage, { readonly type: 'chunk' }>
@@ -39,7 +38,7 @@ interface PartialTransfer {
 
 /**
  * The transfers of one peer. Memory is allocated for received chunks only, not for the announced size. When a connection was
- * lost in between, chunks are missing: the transfer is dropped, and what it contained is requested again.
+ * lost in between, chunks are missing: the transfer is dropped, and what it contained is requested again. The caller limits the size.
  */
 export class ChunkReassembler {
   readonly #transfers = new Map<number, PartialTransfer>()
@@ -57,7 +56,6 @@ export class ChunkReassembler {
   }
 
   add({ transfer: transferNumber, step, at, size, bytes }: ChunkMessage): ReassemblyResult {
-    if (size > transferBytesMax) return malformed(`size: expected at most ${transferBytesMax} bytes, got ${size}`)
     if (at === 0) this.#begin(transferNumber, { step, size, chunks: [], receivedBytes: 0 })
     const transfer = this.#transfers.get(transferNumber)
     if (transfer?.step !== step || transfer.size !== size || transfer.receivedBytes !== at) {

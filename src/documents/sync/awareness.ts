@@ -16,7 +16,6 @@ import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
 import { nestingDepthMax, presenceIntervalMs } from '../limits.ts'
 import { awarenessBytesMax, type DocumentMessage } from '../network/messages.ts'
-import { isDeeperThan } from './update-scanner.ts'
 
 export interface AwarenessSyncOptions {
   readonly doc: Doc
@@ -141,3 +140,8 @@ function readClientId(bytes: Uint8Array): number {
   from.expectEnd()
   return client
 }
+
+const isDeeperThan = (depth: number, value: unknown): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (depth === 0 || Object.values(value).some(part => isDeeperThan(depth - 1, part)))

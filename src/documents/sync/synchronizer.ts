@@ -8,6 +8,7 @@ import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { largestAbove } from '../../swarm/limits/memory-budget.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
+  documentBytesMax,
   documentHeartbeatIntervalMs,
   missedHeartbeatsMax,
   stateVectorBytesMax,
@@ -215,10 +216,9 @@ export class DocumentSynchronizer {
 
   #handleChunk(peerState: PeerSyncState, chunk: ChunkMessage): void {
     if (chunk.step !== 'stateVector' && !peerState.mayWrite) return this.#denyWrite(peerState)
-    // Neither is hostile: the size of the sender's document depends on others.
+    // Neither is hostile: the size of the sender's document depends on others, and its edits can repeat their values.
     if (chunk.step === 'stateVector' && chunk.size > stateVectorBytesMax) return
-    if (chunk.step === 'missing' && chunk.size > transferBytesMax)
-      return this.#ignoreUnmergeable(peerState.id, 'tooLarge')
+    if (chunk.size > transferBytesMax) return this.#ignoreUnmergeable(peerState.id, 'tooLarge')
     const result = peerState.chunkReassembler.add(chunk)
     if (result.type === 'malformed') return this.#options.onHostilePeer(peerState.id, result.reason)
     const reassemblers = [...this.peerStates.values()].map(({ chunkReassembler }) => chunkReassembler)
@@ -280,6 +280,7 @@ export class DocumentSynchronizer {
   #onLocalUpdate(update: Uint8Array): void {
     this.#onUpdate(update)
     if (!this.#options.canWrite) return this.#options.onTrouble({ is: 'unshared' })
+    if (update.length > documentBytesMax) this.#options.onTrouble({ is: 'editTooLarge' })
     // Peers request imported edits of others after the next heartbeat: new edits must be of their sender.
     const isOwn = [...parseUpdateMeta(update).to.keys()].every(client => client === this.#doc.clientID)
     if (isOwn) this.#batcher.push(update)

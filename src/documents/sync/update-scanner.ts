@@ -1,6 +1,5 @@
 // Reads the numbers, texts and values of a yjs update without keeping them, and counts the objects that yjs would create.
 
-import { utf8Decode } from '../../core/bytes.ts'
 import { documentObjectsMax, nestingDepthMax, sizeFactors } from '../limits.ts'
 
 /** yjs cannot have written these bytes. */
@@ -25,6 +24,11 @@ const anyBytesTag = 116
 /** The memory of values, as a share of that of an item. */
 const objectsPerValue = 1 / 8
 const objectsPerContainer = 1 / 2
+/** Measured: six million different keys took 1.3 GB, and blocked a page for half a minute. */
+const objectsPerKey = 1
+
+/** That of lib0. `utf8Decode` takes 20 bytes of memory or more for each character. */
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 export class UpdateScanner {
   /** Never more than the bytes that were read. */
@@ -103,13 +107,11 @@ export class UpdateScanner {
     const text = this.decodedText('json')
     this.countObjects(objectsOfJson(text))
     if (mayBeUndefined && text === 'undefined') return
-    let value: unknown
     try {
-      value = JSON.parse(text)
+      JSON.parse(text)
     } catch {
       this.fail('json', 'text')
     }
-    if (isDeeperThan(nestingDepthMax, value)) throw tooDeep('json')
   }
 
   array(field: string, read: () => void): number {
@@ -139,6 +141,7 @@ export class UpdateScanner {
 
   /** lib0 would make a byte array the prototype of the object, take the object for one, and fail to encode it. */
   #entry(depth: number): void {
+    this.countObjects(objectsPerKey)
     const keyOffset = this.#offset
     this.text('any')
     if (this.#bytes[this.#offset] === anyBytesTag) {
@@ -157,27 +160,52 @@ export class UpdateScanner {
 
   #decodeFrom(field: string, start: number): string {
     try {
-      return utf8Decode(this.#bytes.subarray(start, this.#offset))
+      return decoder.decode(this.#bytes.subarray(start, this.#offset))
     } catch {
       return this.fail(field, 'invalid UTF-8')
     }
   }
 }
 
-/** An upper estimate, made before the text is parsed. */
+/**
+ * An upper estimate, made before the text is parsed. Throws for what yjs could not write again as it is: `JSON.stringify` does not
+ * write any depth, and makes 21 digits of `1e20`, so that a document would have four times the size that was checked.
+ */
 function objectsOfJson(text: string): number {
   let objects = objectsPerValue
+  let depth = 0
   for (let at = 0; at < text.length; at++) {
-    if (text[at] === ',') objects += objectsPerValue
-    else if (text[at] === '{' || text[at] === '[') objects += objectsPerContainer
+    const character = text[at]!
+    if (character === '"') at = closingQuoteOf(text, at)
+    else if (character === ',') objects += objectsPerValue
+    else if (character === ':') objects += objectsPerKey
+    else if (character === '}' || character === ']') depth--
+    else if (character === '{' || character === '[') {
+      objects += objectsPerContainer
+      if (++depth > nestingDepthMax) throw tooDeep('json')
+    } else if (isDigit(character)) at = endOfNumber(text, at) - 1
   }
   return objects
 }
 
-const tooDeep = (field: string) => new UnsupportedUpdate(`update.${field}: nesting deeper than ${nestingDepthMax}`)
+function closingQuoteOf(text: string, openingQuote: number): number {
+  let at = openingQuote + 1
+  while (at < text.length && text[at] !== '"') at += text[at] === '\\' ? 2 : 1
+  return at
+}
 
-/** `JSON.parse` reads any depth, but `JSON.stringify` does not write it: the document could never be encoded again. */
-export const isDeeperThan = (depth: number, value: unknown): boolean =>
-  typeof value === 'object' &&
-  value !== null &&
-  (depth === 0 || Object.values(value).some(part => isDeeperThan(depth - 1, part)))
+/** Throws if the number would be longer when it is written again. Without an exponent it can only gain a digit by rounding. */
+function endOfNumber(text: string, start: number): number {
+  let end = start
+  while (isDigit(text[end]) || text[end] === '.') end++
+  if (text[end] !== 'e' && text[end] !== 'E') return end
+  do end++
+  while (isDigit(text[end]) || text[end] === '+' || text[end] === '-')
+  if (String(Number(text.slice(start, end))).length > end - start)
+    throw new UnsupportedUpdate('update.json: a number in a shorter form than yjs writes')
+  return end
+}
+
+const isDigit = (character = ''): boolean => character >= '0' && character <= '9'
+
+const tooDeep = (field: string) => new UnsupportedUpdate(`update.${field}: nesting deeper than ${nestingDepthMax}`)

@@ -238,5 +238,6 @@ function troubleText(trouble: DocumentTrouble, texts: DocumentTexts): string {
   if (trouble.is === 'hostile') return texts.maliciousPeer
   if (trouble.is === 'incompatible') return texts.incompatiblePeer
   if (trouble.is === 'tooLarge') return texts.documentTooLarge
+  if (trouble.is === 'editTooLarge') return texts.editTooLarge
   return trouble.is === 'reader' ? texts.unauthorizedEdit : texts.notShared
 }

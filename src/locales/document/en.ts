@@ -26,6 +26,8 @@ export const en: DocumentTexts = {
   notShared: 'You do not have write permission: your changes are not shared.',
   incompatiblePeer: 'A peer uses a newer version of this page, and its edits cannot be read here. Reload the page.',
   documentTooLarge: 'The document has reached its maximum size: some edits of others could not be added.',
+  editTooLarge:
+    'Your edit is too large to be shared. Undo it and reload the page, so that others get your edits again.',
   maliciousPeer: 'A peer sent invalid data and was disconnected. The document was not changed.',
   readOnly: 'Read only',
   noWritePermission: 'Read only: the owner has not given you write permission',

@@ -28,6 +28,8 @@ export const es: DocumentTexts = {
     'Un par usa una versión más nueva de esta página, y aquí no se pueden leer sus cambios. Recarga la página.',
   documentTooLarge:
     'El documento ha alcanzado su tamaño máximo: no se pudieron añadir algunos cambios de otras personas.',
+  editTooLarge:
+    'Tu cambio es demasiado grande para compartirlo. Deshazlo y recarga la página para que los demás vuelvan a recibir tus cambios.',
   maliciousPeer: 'Un par envió datos no válidos y fue desconectado. El documento no ha cambiado.',
   readOnly: 'Solo lectura',
   noWritePermission: 'Solo lectura: el propietario no te ha dado permiso de escritura',

@@ -28,6 +28,8 @@ export const pt: DocumentTexts = {
     'Um par usa uma versão mais nova desta página, e aqui não é possível ler as edições dele. Recarregue a página.',
   documentTooLarge:
     'O documento atingiu o tamanho máximo: não foi possível adicionar algumas alterações de outras pessoas.',
+  editTooLarge:
+    'Sua alteração é grande demais para ser compartilhada. Desfaça-a e recarregue a página para que as outras pessoas voltem a receber suas alterações.',
   maliciousPeer: 'Um par enviou dados inválidos e foi desconectado. O documento não foi alterado.',
   readOnly: 'Somente leitura',
   noWritePermission: 'Somente leitura: o proprietário não deu permissão de escrita a você',

@@ -21,6 +21,7 @@ export interface DocumentTexts {
   readonly notShared: string
   readonly incompatiblePeer: string
   readonly documentTooLarge: string
+  readonly editTooLarge: string
   readonly maliciousPeer: string
   readonly readOnly: string
   readonly noWritePermission: string

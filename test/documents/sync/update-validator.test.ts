@@ -1,6 +1,6 @@
 // Validator of yjs updates: it accepts what yjs writes, and no corrupted update that yjs cannot apply.
 
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   applyUpdate,
   Doc,
@@ -51,6 +51,18 @@ describe('the validator', () => {
     const withGap = mergeUpdates([updatesOfTyping('abc')[0]!, updatesOfTyping('abc')[2]!])
     expect(() => validateUpdate(withGap)).not.toThrow()
   })
+  it('accepts all numbers as yjs writes them in JSON, and counts nothing within strings', () => {
+    const numbers = Array.from({ length: 630 }, (_, index) => [1, -1.2345].map(digits => digits * 10 ** (index - 322)))
+    expect(() => validateUpdate(updateWithEmbed({ numbers, others: [true, false, null] }))).not.toThrow()
+    const objectsWith = (text: string) => validateUpdate(updateWithEmbed({ text })).objects
+    expect(objectsWith(`\\" 1e20, ${'[{'.repeat(300)}\\`)).toBe(objectsWith(''))
+  })
+  it('decodes an image of megabytes at once, and not character by character', () => {
+    const update = updateWithEmbed({ alt: 'ñandú', image: `data:image/png;base64,${'1e20'.repeat(1_000_000)}` })
+    const fromCodePoint = vi.spyOn(String, 'fromCodePoint').mockImplementation(() => expect.unreachable())
+    onTestFinished(() => fromCodePoint.mockRestore())
+    expect(validateUpdate(update).bytes).toBeGreaterThan(4_000_000)
+  })
   it.each([
     ['too large', [...Array(7).fill(0xff), 0x7f]],
     ['with so many zeros that its factor overflows', [...Array(200).fill(0x80), 0]],
@@ -89,6 +101,12 @@ describe('the validator', () => {
     expect(slowestMs).toBeLessThan(1000)
   })
 })
+
+function updateWithEmbed(embed: object): Uint8Array {
+  const doc = new Doc()
+  doc.getText('text').insertEmbed(0, embed)
+  return encodeStateAsUpdate(doc)
+}
 
 function updatesOfAllKinds(): { readonly doc: Doc; readonly updates: readonly Uint8Array[] } {
   const doc = new Doc()
