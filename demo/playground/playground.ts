@@ -29,9 +29,7 @@ export class Playground extends LitElement {
   declare private isCopied: boolean
   readonly #texts = playgroundTexts[language]
   readonly #numbers = new Intl.NumberFormat(language)
-  readonly #compiler = new Compiler(() => {
-    this.status = { type: 'compilerStopped' }
-  })
+  readonly #compiler = new Compiler()
   readonly #sandbox = new Sandbox(report => this.#receive(report))
   #editor: CodeEditor | null = null
   /** Code of a link is not kept for the next visit, when it would run at once, until the reader edits it. */
@@ -108,8 +106,8 @@ export class Playground extends LitElement {
     this.#editor!.showProblem(null)
     const [code] = await Promise.all([this.#compiler.call('compile', text), this.#save()])
     if (text !== this.#editor!.text) return // changed meanwhile
-    if (code === undefined) return // the compiler has reported its failure
-    if (code === null) this.status = { type: 'wrongSyntax' }
+    if (code === undefined) this.status = { type: 'compilerStopped' }
+    else if (code === null) this.status = { type: 'wrongSyntax' }
     else this.#sandbox.send({ type: task, code, language })
   }
 

@@ -24,19 +24,18 @@ async function openCompiler() {
     }
   }
   vi.stubGlobal('Worker', ManualWorker)
-  const onFailure = vi.fn()
-  const compiler = new Compiler(onFailure)
+  const compiler = new Compiler()
   await vi.dynamicImportSettled()
   vi.useFakeTimers()
   const answer = async (result: unknown) => {
     workers.at(-1)!.onmessage({ data: { result } })
     await vi.advanceTimersByTimeAsync(0)
   }
-  return { compiler, workers, onFailure, answer }
+  return { compiler, workers, answer }
 }
 
 it.each(['does not finish', 'fails'])('a compiler that %s is ended, and another one takes the next call', async how => {
-  const { compiler, workers, onFailure, answer } = await openCompiler()
+  const { compiler, workers, answer } = await openCompiler()
   const calls = [compiler.call('compile', 'hostile'), compiler.call('findErrors', 'hostile')]
   await answer(null)
   if (how === 'fails') workers[0]!.onerror()
@@ -50,19 +49,17 @@ it.each(['does not finish', 'fails'])('a compiler that %s is ended, and another 
   workers[0]!.onerror()
   await answer('compiled')
   expect([await next, workers.length]).toEqual(['compiled', 2])
-  expect(onFailure).toHaveBeenCalledOnce()
 })
 
 it('a compiler that cannot be loaded ends the calls that wait for it, and is not loaded again without a call', async () => {
-  const { compiler, workers, onFailure } = await openCompiler()
+  const { compiler, workers } = await openCompiler()
   const call = compiler.call('compile', 'honest')
   workers[0]!.onerror()
   expect([await call, workers.length]).toEqual([undefined, 1])
-  expect(onFailure).toHaveBeenCalledOnce()
 })
 
 it('the time to load the compiler, that of earlier calls and that without a call do not count', async () => {
-  const { compiler, onFailure, answer } = await openCompiler()
+  const { compiler, workers, answer } = await openCompiler()
   const calls = [compiler.call('compile', 'first'), compiler.call('compile', 'second')]
   await vi.advanceTimersByTimeAsync(10 * callTimeoutMs)
   await answer(null)
@@ -72,5 +69,5 @@ it('the time to load the compiler, that of earlier calls and that without a call
   }
   await vi.advanceTimersByTimeAsync(10 * callTimeoutMs)
   expect(await Promise.all(calls)).toEqual(['first', 'second'])
-  expect(onFailure).not.toHaveBeenCalled()
+  expect(workers[0]!.terminate).not.toHaveBeenCalled()
 })

@@ -8,15 +8,13 @@ import type { CompilerRequest, CompilerResponse, ProjectMethod } from './worker.
 export const callTimeoutMs = 30_000
 
 export class Compiler {
-  readonly #onFailure: () => void
   /** Of the unanswered messages, in the order in which the worker answers them. */
   readonly #pending: ((result?: any) => void)[] = []
   #worker: Worker | null = null
   #ready: Promise<unknown> = Promise.resolve()
   #timer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(onFailure: () => void) {
-    this.#onFailure = onFailure
+  constructor() {
     this.#start()
   }
 
@@ -62,6 +60,5 @@ export class Compiler {
     this.#worker = null
     clearTimeout(this.#timer)
     for (const resolve of this.#pending.splice(0)) resolve()
-    this.#onFailure()
   }
 }
