@@ -38,8 +38,11 @@ export type MediaOffer = Infer<typeof mediaOffer>
 
 /** From the SDP of this browser, once it has its candidates. All tracks use those of the first section (RFC 9143). */
 export function compactAnswer(sdp: string): MediaAnswer {
-  const candidates = [...sectionsOf(sdp)[0]!.matchAll(/^a=(candidate:.*)/gm)].map(([, candidate]) => candidate!)
-  return { session: compactSdp(sdp), candidates: candidates.filter(isValidCandidate).slice(0, negotiatedCandidatesMax) }
+  const candidates = [...sectionsOf(sdp)[0]!.matchAll(/^a=(candidate:\S+ 1 .*)/gm)] // component 2 is for RTCP alone
+    .map(([, candidate]) => candidate!)
+    .filter(isValidCandidate)
+    .sort((left, right) => isLocal(left) - isLocal(right)) // many addresses must not crowd out those of TURN servers
+  return { session: compactSdp(sdp), candidates: candidates.slice(0, negotiatedCandidatesMax) }
 }
 
 export function compactOffer(sdp: string): MediaOffer {
@@ -62,7 +65,11 @@ export const hasDistinctKinds = (tracks: readonly { readonly kind: string }[]): 
 
 export function expandOffer({ session, tracks }: MediaOffer): string {
   const stream = randomId()
-  const sent = ({ ssrc }: TrackDescription) => ['a=sendonly', `a=msid:${stream}`, `a=ssrc:${ssrc} cname:${stream}`]
+  const sent = ({ kind, ssrc }: TrackDescription) => [
+    'a=sendonly',
+    `a=msid:${stream} ${stream}-${kind}`, // Safari requires the id of the track
+    `a=ssrc:${ssrc} cname:${stream}`,
+  ]
   return expandSdp(
     session,
     tracks.map(track => [...expandTrack(track), ...sent(track)]),
@@ -76,6 +83,8 @@ export const expandAnswer = ({ session }: MediaAnswer, { tracks }: MediaOffer): 
   )
 
 const sectionsOf = (sdp: string): string[] => sdp.split(/^(?=m=)/m).slice(1)
+
+const isLocal = (candidate: string): number => Number(candidate.includes(' typ host'))
 
 function compactTrack(section: string): TrackDescription {
   const kind = section.startsWith('m=audio') ? 'audio' : 'video'
