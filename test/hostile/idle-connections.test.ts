@@ -168,6 +168,18 @@ it('peers that ask to be dialled and stay silent do not make a message to anothe
   expect(dialRoute.mock.calls.filter(([peer]) => peer === honest).map(([, route]) => route)).toEqual(['relay'])
 })
 
+it('a dial that gets its turn while its tunnel is opening opens no second one', async () => {
+  const { adapter, node } = await joinRoom()
+  const peers = Array.from({ length: 12 }, (_, number) => peerId(`silent${number}`))
+  vi.spyOn(node.dialer, 'peers').mockReturnValue(peers)
+  vi.spyOn(node.dialer, 'routesTo').mockReturnValue([directRoute, 'relay'])
+  const dialRoute = vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
+  for (const peer of peers) adapter.keepConnected(peer)
+  await vi.advanceTimersByTimeAsync(2 * connectTimeoutMs)
+  const routesTo = (peer: PeerId) => dialRoute.mock.calls.flatMap(([to, route]) => (to === peer ? [route] : []))
+  expect(routesTo(peers.at(-1)!)).toEqual(['relay', directRoute])
+})
+
 it('peers that stay connected without being discovered give way to a discovered one, and to no other', async () => {
   const { adapter, dial, discovered, ports } = await joinFullRoom()
   discovered.mockReturnValue([crowd.at(-1)!, bob])

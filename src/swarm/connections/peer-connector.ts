@@ -14,9 +14,7 @@ import { PeerStream } from './peer-stream.ts'
 
 export const peerStreamProtocol = '/tabswarm/link/1.0.0'
 
-/**
- * Direct dials get this head start over tunnels. Six tabs that open at once on two cores are a direct mesh within it.
- */
+/** Direct dials get this head start over tunnels. Six tabs that open at once on two cores are a direct mesh within it. */
 export const directHeadStartMs = 1000
 export const queuedDirectHeadStartMs = 4000
 /** Silent peers can fill the queue of dials, and a message waits ten seconds. After this time there, a tunnel goes first. */
@@ -59,6 +57,7 @@ export class PeerConnector {
   #replacedStreams = new Set<PeerStream>()
   /** Settles when all streams that are being opened are open or have failed. */
   #opening: Promise<unknown> = Promise.resolve()
+  #tunnelDial: Promise<void> | null = null
   #isConnecting = false
   #skipRetryDelay: (() => void) | null = null
 
@@ -128,7 +127,7 @@ export class PeerConnector {
     }
   }
 
-  /** Longer while other dials are queued: tunnelling in addition would slow all of them down. */
+  /** Longer while other dials are queued, or many connections would be tunnelled that are direct a moment later. */
   get #directHeadStartMs(): number {
     return this.#node.dialSemaphore.waitingCount > 0 ? queuedDirectHeadStartMs : directHeadStartMs
   }
@@ -151,10 +150,6 @@ export class PeerConnector {
       )
   }
 
-  /**
-   * The head start is extended while other dials are queued. Ending it for each peer separately would tunnel many
-   * connections that are direct a moment later.
-   */
   async #waitForHeadStart(directAttempt: Promise<void>): Promise<void> {
     let cancelTimeout = () => {}
     const over = new Promise<void>(resolve => {
@@ -164,7 +159,13 @@ export class PeerConnector {
     cancelTimeout()
   }
 
-  async #dialTunnel(): Promise<void> {
+  /** One at a time. */
+  #dialTunnel(): Promise<void> {
+    this.#tunnelDial ??= this.#dialFirstReachableTunnel().finally(() => (this.#tunnelDial = null))
+    return this.#tunnelDial
+  }
+
+  async #dialFirstReachableTunnel(): Promise<void> {
     const tunnelRoutes = this.#node.dialer.routesTo(this.#peer).filter(route => route !== directRoute)
     if (this.#stream !== null || tunnelRoutes.length === 0 || this.#abortController.signal.aborted) return
     const failures: string[] = []
