@@ -43,7 +43,7 @@ interface MachinesMemory {
 
 type StepOf<Node> = Pick<CompletedStep<any, Node>, 'peer' | 'node'>
 
-/** For an `alwaysAfterStep` rule. Simulated clients write unique tokens, such as `c1.36;`. */
+/** For an `alwaysAfterStep` rule. Generated clients write unique tokens: `c1.36;`, or on real peers `5d72-1.36;`. */
 export const commandsTakeEffectOnce = {
   says: 'A command takes effect only once, however often the client sends it.',
   toleratesGaps: true,
@@ -82,7 +82,7 @@ const isKeyValueState = (machine: WireValue | undefined): machine is KeyValueSta
   typeof machine === 'object' && machine !== null && 'pairs' in machine
 
 function repeatedToken(value: string): string | undefined {
-  const tokens: readonly string[] = value.match(/\bc\d+\.\d+;/g) ?? []
+  const tokens: readonly string[] = value.match(/\b(?:c|[\da-f]{4}-)\d+\.\d+;/g) ?? []
   return new Set(tokens).size === tokens.length
     ? undefined
     : tokens.find((token, place) => tokens.indexOf(token) < place)
