@@ -66,8 +66,8 @@ it('a chair that answers a latecomer late does not replace the saved key of its 
   await advanceTimeUntil(() => ben.session.vote?.isVoter === true)
   answer()
   await joined
-  const saved = await new SavedVote(bensStore, voteChannelName(''), ben.room.self).load()
-  expect(saved!.signed.election.chair).toBe('ann')
+  const saved = await new SavedVote(bensStore, voteChannelName('')).load()
+  expect(saved!.current!.signed.election.chair).toBe('ann')
 })
 
 it('a voter outside the committee gets the result, also if the committee is in the next vote by then', async () => {

@@ -198,6 +198,14 @@ it('the result before the current vote survives a reload, and its vote is not sh
   expect([session.previousVote!.result.counts, session.previousVote!.provenTraitors]).toEqual([[0, 1], ['eve']])
 })
 
+it('the next vote takes no second record, which would evict the key of another tab', async () => {
+  const { store, pages, takePart, beginNextVote } = await openRoom()
+  const reset = vi.spyOn(store, 'reset')
+  await takePart(pages[0], 1)
+  await beginNextVote(pages[0])
+  expect(new Set(reset.mock.calls.map(([name]) => name)).size).toBe(1)
+})
+
 it('an honest chair that counts alone is not named when it is reloaded before it has saved a state', async () => {
   const network = new InMemoryNetwork()
   const store = memoryClusterStore()

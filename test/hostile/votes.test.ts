@@ -196,11 +196,11 @@ it('a voter that hands a page many ballots at once does not make the ballot of t
 
 it('the time that a chair claims decides neither that a vote is continued for ever, nor that it is lost in a reload', async () => {
   vi.useFakeTimers({ toFake: ['Date'] })
-  const saved = new SavedVote(memoryClusterStore(), 'vote', eve)
-  await saved.save({ signed: electionOf(1, 8_640_000_000_000_000), own: hers })
+  const saved = new SavedVote(memoryClusterStore(), 'vote')
+  await saved.save({ signed: electionOf(1, 8_640_000_000_000_000), own: hers }, null)
   vi.advanceTimersByTime(24 * 3_600_000)
   expect(await saved.load()).toBe(null)
-  await saved.save({ signed: electionOf(1, 0), own: hers })
+  await saved.save({ signed: electionOf(1, 0), own: hers }, null)
   expect(await saved.load()).not.toBe(null)
 })
 

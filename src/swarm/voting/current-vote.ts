@@ -24,7 +24,7 @@ export interface CurrentVoteOptions {
   readonly execute: (command: VoteCommand) => Promise<unknown>
   readonly changed: () => void
   /** What the page has saved before a reload. */
-  readonly accepted?: AcceptedState | undefined
+  readonly accepted?: AcceptedState | null | undefined
   readonly save?: (accepted: AcceptedState) => Promise<void>
 }
 

@@ -1,4 +1,5 @@
-// The latest vote of a page, saved so that a reloaded page is the same voter and replica, and knows what it has accepted.
+// The current and the previous vote of a page, saved so that a reloaded page is the same voter and replica, and knows what it has
+// accepted. They share one record, since all tabs of a browser together can keep only a few.
 
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { decode, encode } from '../../core/codec.ts'
@@ -6,7 +7,7 @@ import { type PeerId, peerId } from '../../core/ids.ts'
 import type { Durable } from '../../core/protocol.ts'
 import { type Infer, nullable, record } from '../../core/schema.ts'
 import { type Pbft, vocabulary } from '../../protocols/pbft/schemas.ts'
-import type { ClusterStore } from '../cluster/durable-store.ts'
+import type { ClusterStore, StoredCluster } from '../cluster/durable-store.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { electionIdOf, ownVoter, type SignedElection, signedElection } from './election.ts'
 import { type AcceptedState, acceptedState } from './result-certificate.ts'
@@ -14,61 +15,61 @@ import { type AcceptedState, acceptedState } from './result-certificate.ts'
 /** A vote of yesterday is not continued. By the clock of this page, since a chair can claim any time. */
 const lifetimeMs = 12 * 3_600_000
 const savedBytesMax = 1_048_576
-/** The disk beside that of the replica. */
-const acceptedDisk = peerId('accepted state')
+/** The same for all votes: each has disks of its own, which a late save of another one cannot change. */
+const epochId = 'votes'
 
 const votePart = record({ signed: signedElection, own: nullable(ownVoter) })
-/** `own` is null if the page only watches. */
-type VotePart = Infer<typeof votePart>
+const voteParts = record({ current: nullable(votePart), previous: nullable(votePart) })
 
-export interface LoadedVote extends VotePart {
+/** `own` is null if the page only watches, or no longer needs its key. */
+export interface StoredVote extends Infer<typeof votePart> {
+  readonly accepted?: AcceptedState | null | undefined
+}
+
+export interface LoadedVote extends StoredVote {
   readonly replica?: Durable<Pbft> | undefined
-  readonly accepted?: AcceptedState | undefined
 }
 
 export class SavedVote {
   readonly #store: ClusterStore
   readonly #name: string
-  readonly #self: PeerId
 
-  constructor(store: ClusterStore, name: string, self: PeerId) {
+  constructor(store: ClusterStore, name: string) {
     this.#store = store
     this.#name = name
-    this.#self = self
   }
 
-  /** Replaces the vote before. */
-  async save({ signed, own }: VotePart, accepted: AcceptedState | null = null): Promise<void> {
+  /** Replaces all that was saved. */
+  async save(current: StoredVote | null, previous: Omit<StoredVote, 'own'> | null): Promise<void> {
+    const parts = {
+      current: current && { signed: current.signed, own: current.own },
+      previous: previous && { signed: previous.signed, own: null },
+    }
+    const disks = new Map<PeerId, Uint8Array>()
+    for (const vote of [current, previous])
+      if (vote?.accepted) disks.set(diskOf(vote.signed, 'accepted'), encode(acceptedState, vote.accepted))
     await this.#store.reset(this.#name, {
-      epoch: { generation: 0, startedMs: Date.now(), id: epochIdOf(signed) },
-      config: toBase64Url(encode(votePart, { signed, own })),
+      epoch: { generation: 0, startedMs: Date.now(), id: epochId },
+      config: toBase64Url(encode(voteParts, parts)),
       members: [],
-      disks: new Map(accepted === null ? [] : [[acceptedDisk, encode(acceptedState, accepted)]]),
+      disks,
     })
   }
 
-  async clear(): Promise<void> {
-    const epoch = { generation: 0, startedMs: 0, id: '' } // long expired
-    await this.#store.reset(this.#name, { epoch, config: '', members: [], disks: new Map() })
-  }
-
   async saveReplica(signed: SignedElection, state: Durable<Pbft>): Promise<void> {
-    await this.#store.saveDisk(this.#name, epochIdOf(signed), this.#self, encode(vocabulary.durable, state))
+    await this.#store.saveDisk(this.#name, epochId, diskOf(signed, 'replica'), encode(vocabulary.durable, state))
   }
 
   async saveAccepted(signed: SignedElection, accepted: AcceptedState): Promise<void> {
-    await this.#store.saveDisk(this.#name, epochIdOf(signed), acceptedDisk, encode(acceptedState, accepted))
+    await this.#store.saveDisk(this.#name, epochId, diskOf(signed, 'accepted'), encode(acceptedState, accepted))
   }
 
-  async load(): Promise<LoadedVote | null> {
+  async load(): Promise<{ readonly current: LoadedVote | null; readonly previous: LoadedVote | null } | null> {
     const stored = await this.#store.load(this.#name)
-    if (stored === null || Date.now() - stored.epoch.startedMs > lifetimeMs) return null
+    if (stored?.epoch.id !== epochId || Date.now() - stored.epoch.startedMs > lifetimeMs) return null
     try {
-      const disk = stored.disks.get(this.#self)
-      const replica = disk ? decode(vocabulary.durable, disk, 'replica', savedBytesMax) : undefined
-      const bytes = stored.disks.get(acceptedDisk)
-      const accepted = bytes ? decode(acceptedState, bytes, 'accepted', savedBytesMax) : undefined
-      return { ...decode(votePart, fromBase64Url(stored.config), 'vote', savedBytesMax), replica, accepted }
+      const { current, previous } = decode(voteParts, fromBase64Url(stored.config), 'votes', savedBytesMax)
+      return { current: current && withDisks(current, stored), previous: previous && withDisks(previous, stored) }
     } catch (error) {
       if (error instanceof MalformedError) return null // an incompatible version has written it
       throw error
@@ -76,5 +77,15 @@ export class SavedVote {
   }
 }
 
-/** As long as the storage allows. */
-const epochIdOf = ({ election }: SignedElection): string => electionIdOf(election).slice(0, 32)
+function withDisks(vote: StoredVote, { disks }: StoredCluster): LoadedVote {
+  const replica = disks.get(diskOf(vote.signed, 'replica'))
+  const accepted = disks.get(diskOf(vote.signed, 'accepted'))
+  return {
+    ...vote,
+    replica: replica ? decode(vocabulary.durable, replica, 'replica', savedBytesMax) : undefined,
+    accepted: accepted ? decode(acceptedState, accepted, 'accepted', savedBytesMax) : undefined,
+  }
+}
+
+const diskOf = ({ election }: SignedElection, content: 'replica' | 'accepted'): PeerId =>
+  peerId(`${content} ${electionIdOf(election).slice(0, 32)}`)

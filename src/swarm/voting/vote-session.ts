@@ -58,7 +58,6 @@ export class VoteSession {
   readonly #room: Room
   readonly #options: VoteSessionOptions
   readonly #saved: SavedVote
-  readonly #savedPrevious: SavedVote
   readonly #channel: VoteChannel
   readonly #rollCall: RollCall
   readonly #limiter = new VoteMessageLimiter()
@@ -80,8 +79,7 @@ export class VoteSession {
     const question = cleanText(options.question, questionBytesMax)
     const name = voteChannelName(question)
     const store = options.store ?? (id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`))
-    this.#saved = new SavedVote(store, name, self)
-    this.#savedPrevious = new SavedVote(store, `${name} previous`, self)
+    this.#saved = new SavedVote(store, name)
     this.#channel = room.channel(name, voteChannelSchemas)
     this.#rollCall = new RollCall({
       self,
@@ -141,7 +139,7 @@ export class VoteSession {
     const latecomer = vote.ownVoter ?? createVoter(this.#room.self, this.#ownName())
     const save = async (own: OwnVoter | null) => {
       if (vote !== this.#vote || this.#isClosed) return
-      await this.#saved.save({ signed: vote.signed, own }, vote.accepted).catch(() => {}) // as in `abandon`
+      await this.#saved.save({ signed: vote.signed, own, accepted: vote.accepted }, this.previousVote).catch(() => {}) // as in `abandon`
     }
     const ask = () =>
       this.#channel.ask(vote.election.chair, { type: 'join', voter: latecomer.voter }, { answerBytesMax })
@@ -158,7 +156,7 @@ export class VoteSession {
     this.#abandonedId = this.#vote?.id ?? null
     this.#replica?.close()
     this.#replica = this.#vote = null
-    this.#saved.clear().catch(() => {}) // the browser denies access to its storage
+    this.#saved.save(null, this.previousVote).catch(() => {}) // the browser denies access to its storage
     this.#options.changed()
   }
 
@@ -182,12 +180,11 @@ export class VoteSession {
 
   /** Continues the vote that this page has followed before a reload. */
   async #resume(): Promise<void> {
-    const load = (vote: SavedVote) => vote.load().catch(() => null) // the browser denies access to its storage
-    const [saved, previous] = await Promise.all([load(this.#saved), load(this.#savedPrevious)])
+    const saved = await this.#saved.load().catch(() => null) // the browser denies access to its storage
     this.#hasResumed = true
     if (this.#isClosed) return
-    if (previous !== null) this.previousVote ??= this.#createVote(previous, Promise.resolve())
-    if (saved !== null && this.#vote === null) this.#enter(saved, Promise.resolve())
+    if (saved?.previous) this.previousVote ??= this.#createVote(saved.previous, Promise.resolve())
+    if (saved?.current && this.#vote === null) this.#enter(saved.current, Promise.resolve())
     else this.#options.changed()
   }
 
@@ -203,11 +200,8 @@ export class VoteSession {
     const isKnown = [vote?.id, this.previousVote?.id, this.#abandonedId].includes(id)
     if (isKnown || !mayEnter || !isSignedElection(signed)) return
     if (own !== null) this.#rollCall.finish()
-    if (vote?.record != null && vote.ownChoice !== null) {
-      this.previousVote = vote
-      this.#savedPrevious.save({ signed: vote.signed, own: null }, vote.accepted).catch(() => {}) // as in `abandon`
-    }
-    this.#enter({ signed, own }, this.#saved.save({ signed, own }))
+    if (vote?.record != null && vote.ownChoice !== null) this.previousVote = vote
+    this.#enter({ signed, own }, this.#saved.save({ signed, own }, this.previousVote))
   }
 
   #enter(loaded: LoadedVote, saved: Promise<void>): void {
@@ -232,17 +226,9 @@ export class VoteSession {
     const execute = (command: VoteCommand) => this.#execute(command)
     const save = async (state: AcceptedState) => {
       await saved
-      await (vote === this.previousVote ? this.#savedPrevious : this.#saved).saveAccepted(signed, state)
+      await this.#saved.saveAccepted(signed, state)
     }
-    const vote: CurrentVote = new CurrentVote({
-      signed,
-      ownVoter: own,
-      execute,
-      changed: this.#options.changed,
-      accepted,
-      save,
-    })
-    return vote
+    return new CurrentVote({ signed, ownVoter: own, execute, changed: this.#options.changed, accepted, save })
   }
 
   async #execute(command: VoteCommand): Promise<void> {
