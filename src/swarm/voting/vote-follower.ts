@@ -1,7 +1,9 @@
-// The questions that a page repeats: for what it has missed of a vote, and whether others have been shown another result.
+// The questions of a page: for what it has missed of a vote, and whether others have been shown another result. A question opens a
+// connection, so those about a closed vote are repeated only to members that have one.
 
 import type { PeerId } from '../../core/ids.ts'
 import { randomInteger } from '../identity/random-id.ts'
+import { viaOtherPeers } from '../network-adapters/peer-route.ts'
 import type { Room } from '../room/room.ts'
 import type { CurrentVote } from './current-vote.ts'
 import type { SignedElection } from './election.ts'
@@ -15,11 +17,18 @@ export interface VoteFollowerOptions {
   readonly begin: (signed: SignedElection) => void
 }
 
+/** The comparison of one result with the states of other members. */
+interface Round {
+  readonly result: string
+  /** Who was present a second ago. */
+  readonly members: ReadonlySet<PeerId>
+  /** In the order of their turns: who joins, or asks again, cannot delay the others. */
+  readonly unasked: Set<PeerId>
+}
+
 export class VoteFollower {
   readonly #options: VoteFollowerOptions
-  /** Whom the current round of comparisons has not asked yet. Who joins waits for the next round, and so cannot prolong it. */
-  readonly #rounds = new WeakMap<CurrentVote, PeerId[]>()
-  #previousVote: CurrentVote | null = null
+  readonly #rounds = new WeakMap<CurrentVote, Round>()
 
   constructor(options: VoteFollowerOptions) {
     this.#options = options
@@ -27,45 +36,69 @@ export class VoteFollower {
 
   follow(vote: CurrentVote | null, previousVote: CurrentVote | null): void {
     void this.#catchUp(vote)
-    if (vote !== null && vote.phase !== 'voting') {
-      if (!this.#rounds.get(vote)?.length) this.#beginRound(vote)
-      this.#compare(vote)
-    }
-    if (previousVote === null) return
-    // One last round, or the chair could prevent the comparison by beginning the next vote at once.
-    if (previousVote !== this.#previousVote) this.#beginRound(previousVote)
-    this.#previousVote = previousVote
-    this.#compare(previousVote)
+    if (vote !== null) this.#compare(vote, 'current')
+    if (previousVote !== null) this.#compare(previousVote, 'previous')
   }
 
-  /** The first voters have the latest state. */
+  /** A member has asked with the digest of another state. It is asked in return, so that a contradiction warns both. */
+  handleOtherState(member: PeerId, vote: CurrentVote): void {
+    if (vote.provenTraitors.length === 0) this.#roundOf(vote).unasked.add(member)
+  }
+
   async #catchUp(vote: CurrentVote | null): Promise<void> {
-    const { peers } = this.#options.room
-    const voters = vote?.election.voters.map(({ id }) => id).filter(id => peers.has(id)) ?? []
-    const signed = await this.#askOneOf(voters.length > 0 ? voters : [...peers.keys()], vote)
+    const members = this.#sourcesOf(vote)
+    if (members.length === 0) return
+    const signed = await this.#ask(members[randomInteger(16) % members.length]!, vote)
     if (signed !== null) this.#options.begin(signed)
   }
 
-  /** All members, since a lying committee can show each latecomer a roll without the others. */
-  #beginRound(vote: CurrentVote): void {
-    this.#rounds.set(vote, [...this.#options.room.peers.keys()])
+  /** Until a vote is closed, its first voters have the latest state. */
+  #sourcesOf(vote: CurrentVote | null): readonly PeerId[] {
+    const { peers } = this.#options.room
+    if (vote?.phase === 'closed') return [...peers.keys()].filter(id => peers.get(id)!.route !== viaOtherPeers)
+    const voters = vote?.election.voters.map(({ id }) => id).filter(id => peers.has(id)) ?? []
+    return voters.length > 0 ? voters : [...peers.keys()]
   }
 
-  #compare(vote: CurrentVote): void {
-    void this.#askOneOf(this.#rounds.get(vote) ?? [], vote)
+  /**
+   * A voter asks all members once for each result, since a lying committee can show each latecomer a roll without the others.
+   * It does so again when the next vote has begun, or the chair could prevent the comparison by beginning that at once.
+   */
+  #compare(vote: CurrentVote, place: 'current' | 'previous'): void {
+    const { self, peers } = this.#options.room
+    const result = `${place} ${vote.phase} ${vote.checkCode}`
+    const latest = this.#roundOf(vote)
+    const known = latest.result === result ? latest.members : new Set()
+    const hasTakenPart = place === 'previous' || vote.isVoter
+    const added = hasTakenPart ? [...peers.keys()].filter(id => !known.has(id)) : []
+    const unasked = new Set([...latest.unasked, ...inRingOrder(added, self)].filter(id => peers.has(id)))
+    this.#rounds.set(vote, { result, members: new Set(peers.keys()), unasked })
+    const [member] = unasked
+    if (member === undefined || vote.phase === 'voting') return
+    unasked.delete(member)
+    void this.#ask(member, vote)
   }
 
-  /** Removes a random member from the list, and hands its state to the vote. Returns its election, if that is another one. */
-  async #askOneOf(members: PeerId[], vote: CurrentVote | null): Promise<SignedElection | null> {
-    if (members.length === 0) return null
-    const [member] = members.splice(randomInteger(16) % members.length, 1)
+  #roundOf(vote: CurrentVote): Round {
+    if (!this.#rounds.has(vote)) this.#rounds.set(vote, { result: '', members: new Set(), unasked: new Set() })
+    return this.#rounds.get(vote)!
+  }
+
+  /** Hands the state of the member to the vote. Returns its election, if that is another one. */
+  async #ask(member: PeerId, vote: CurrentVote | null): Promise<SignedElection | null> {
     const digest = vote?.certified?.stable.checkpoint.digest ?? null
     const question = { type: 'follow', electionId: vote?.id ?? null, digest } as const
-    const asked = this.#options.channel.ask(member!, question, { answerBytesMax })
+    const asked = this.#options.channel.ask(member, question, { answerBytesMax })
     const news = await asked.catch(() => null) // it does not show the vote
     if (news?.type !== 'news' || this.#options.isClosed()) return null
     if (news.certified !== null) vote?.handleCertifiedState(news.certified, false)
     void vote?.openOwnBallot()
     return news.signed
   }
+}
+
+/** Each page begins after its own id, so that not all voters dial one member at once. */
+function inRingOrder(members: readonly PeerId[], self: PeerId): PeerId[] {
+  const sorted = members.toSorted()
+  return [...sorted.filter(id => id > self), ...sorted.filter(id => id < self)]
 }

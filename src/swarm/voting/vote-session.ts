@@ -60,6 +60,7 @@ export class VoteSession {
   readonly #saved: SavedVote
   readonly #channel: VoteChannel
   readonly #rollCall: RollCall
+  readonly #follower: VoteFollower
   readonly #limiter = new VoteMessageLimiter()
   readonly #stopListening: readonly (() => void)[]
   readonly #latecomers = new Latecomers(id => this.#room.peers.has(id))
@@ -89,7 +90,7 @@ export class VoteSession {
       isFree: chair => this.#isFree(chair),
       isAcceptable: election => question === '' || election.question === question,
     })
-    const follower = new VoteFollower({
+    this.#follower = new VoteFollower({
       room,
       channel: this.#channel,
       isClosed: () => this.#isClosed,
@@ -98,7 +99,7 @@ export class VoteSession {
     this.#stopListening = [
       this.#channel.answer((question, { from }) => this.#answer(from, question)),
       this.#channel.onMessage((from, message) => this.#receive(from, message)),
-      startInterval(followIntervalMs, () => follower.follow(this.#vote, this.previousVote)),
+      startInterval(followIntervalMs, () => this.#follower.follow(this.#vote, this.previousVote)),
     ]
     void this.#resume()
   }
@@ -253,9 +254,11 @@ export class VoteSession {
         return { type: 'signed', acceptance: this.#rollCall.sign(from, question.election) }
       case 'follow': {
         // The next vote can begin before a voter outside the committee has asked for the result.
-        const certified = [vote, this.previousVote].find(known => known?.id === question.electionId)?.certified ?? null
+        const asked = [vote, this.previousVote].find(known => known?.id === question.electionId)
+        const certified = asked?.certified ?? null
         const signed = question.electionId === vote?.id ? null : (vote?.signed ?? null)
         const isKnown = question.digest === certified?.stable.checkpoint.digest
+        if (asked && !isKnown && question.digest !== null) this.#follower.handleOtherState(from, asked)
         return { type: 'news', signed, certified: isKnown ? null : certified }
       }
       case 'join':
