@@ -85,7 +85,7 @@ export class ClientSession implements RoomMember, BufferingClient {
     if (stream.writeStatus !== 'writable') return // it is leaving
     if (
       message.type === 'message' &&
-      this.#unauthenticatedLimit?.take(from, message.bytes.length, performance.now()) === false
+      this.#unauthenticatedLimit?.take(from, message.bytes, performance.now()) === false
     )
       return metrics.increment('messages_dropped_total')
     if (this.unsent.senderCount >= limits.queuedSendersPerMemberMax) return this.#disconnectSlowReader()

@@ -47,7 +47,10 @@ export const relayLimits = {
    */
   unauthenticatedBytesPerSecondMax: 2048,
   unauthenticatedByteBurstMax: 49_152,
-  /** The same from one id: six exchanges at once, and then one in five seconds. It takes 32 ids to use up the rate of their network. */
+  /**
+   * The same from one id: six exchanges at once, and then one in five seconds. Other messages are dropped, and do not count. It takes
+   * 32 ids to use up the rate of their network.
+   */
   unauthenticatedPeerBytesPerSecondMax: 64,
   unauthenticatedPeerByteBurstMax: 2048,
   /** A connection that is in no room for that long is closed. */

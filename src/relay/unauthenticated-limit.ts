@@ -6,6 +6,7 @@ import type { PeerId } from '../core/ids.ts'
 import { setAsLatest } from '../swarm/limits/least-recently-used.ts'
 import { limitedSendersMax, RateLimiter } from '../swarm/limits/rate-limiter.ts'
 import { type Rate, TokenBucket } from '../swarm/limits/token-bucket.ts'
+import { isContent } from '../swarm/password/password-messages.ts'
 import type { Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
 
@@ -35,11 +36,12 @@ export class UnauthenticatedLimit {
   }
 
   /** Counts a message; false when that is too much. What an id sends above its own rate does not count for its network. */
-  take(sender: Sender, bytes: number, nowMs: number): boolean {
+  take(sender: Sender, bytes: Uint8Array, nowMs: number): boolean {
     if (this.#accepted.has(sender)) return true
+    if (isContent(bytes)) return false // it was under way when one of the two joined again, and must not crowd out their key exchange
     const bucket = this.#peerBuckets.get(sender.peer) ?? new TokenBucket({ ...this.#peerRate, nowMs })
     setAsLatest(this.#peerBuckets, sender.peer, bucket, limitedSendersMax)
-    const forwardedBytes = bytes + forwardingOverheadBytes
+    const forwardedBytes = bytes.length + forwardingOverheadBytes
     return bucket.take(forwardedBytes, nowMs) && this.#networkRate.take(sender.network, forwardedBytes, nowMs)
   }
 }

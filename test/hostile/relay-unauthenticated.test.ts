@@ -18,6 +18,7 @@ import { adapterPeersMax, type NetworkAdapter } from '../../src/swarm/network-ad
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
 import { GuessLimit } from '../../src/swarm/password/guess-limit.ts'
 import { exchangeTimeoutMs, passwordAdapter, requestsMax } from '../../src/swarm/password/password-adapter.ts'
+import { MemoryStream } from './memory-stream.ts'
 
 const honestNetwork = '192.0.2.1'
 const hostileNetwork = '198.51.100.1'
@@ -25,32 +26,6 @@ const { unauthenticatedByteBurstMax } = relayLimits
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
-
-/** One end of a stream. */
-class MemoryStream extends EventTarget {
-  status = 'open'
-  writeStatus = 'writable'
-  readBufferLength = 0
-  writeBufferLength = 0
-  writableNeedsDrain = false
-  receivedBytes = 0
-  remote!: MemoryStream
-
-  send(data: Uint8Array): boolean {
-    this.remote.receivedBytes += data.length
-    queueMicrotask(() => this.remote.dispatchEvent(Object.assign(new Event('message'), { data })))
-    return true
-  }
-
-  abort(): void {
-    for (const end of [this, this.remote])
-      Object.assign(end, { status: 'aborted', writeStatus: 'closed' }).dispatchEvent(new Event('close'))
-  }
-
-  async close(): Promise<void> {
-    this.abort()
-  }
-}
 
 function relayInMemory(changedLimits: Partial<RelayLimits> = {}) {
   const limits = { ...relayLimits, ...changedLimits }
@@ -165,6 +140,34 @@ describe('[R7] in a room with a password', () => {
     expect(heard.map(({ length }) => length)).toEqual([4, 4])
     expect(metrics.get('messages_dropped_total')).toBe(0)
   })
+
+  it.each([
+    { name: 'ann', isEncrypted: true },
+    { name: 'zoe', isEncrypted: false },
+  ])(
+    'what $name has sent before it learnt of a reload does not delay the key exchange',
+    async ({ name, isEncrypted }) => {
+      const { adapterOf, streams } = relayInMemory()
+      const sender = passwordAdapter({
+        adapter: adapterOf(name, honestNetwork),
+        password: utf8Encode('correct horse'),
+        guessLimit: new GuessLimit(),
+        isEncrypted: () => isEncrypted,
+      })
+      open(sender)
+      const leave = withPassword(adapterOf('bob', honestNetwork)).open({ receive() {}, peersChanged() {} })
+      await vi.advanceTimersByTimeAsync(100)
+      const uplink = streams.get(name)!
+      const send = uplink.send.bind(uplink)
+      uplink.send = data => Boolean(setTimeout(send, 300, data))
+      for (let count = 0; count < 40; count++) void sender.send(peerId('bob'), new Uint8Array(10))
+      leave()
+      const reloaded = withPassword(adapterOf('bob', honestNetwork))
+      open(reloaded)
+      await vi.advanceTimersByTimeAsync(1000)
+      expect([sender.peers(), reloaded.peers()]).toEqual([['bob'], [name]])
+    },
+  )
 
   it.each(['ann', 'zoe'])('a wrong guess of %s lifts no limit', async name => {
     const { adapterOf, streams } = relayInMemory()

@@ -1,6 +1,7 @@
 // Wire schema of the messages between two peers of a room with a password.
 
 import { bytesOf, type Infer, uint, variantOf } from '../../core/schema.ts'
+import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
 import { shareBytes, tagBytes } from './cpace.ts'
 import { sessionBytes } from './password-exchange.ts'
@@ -23,3 +24,11 @@ export const passwordMessage = variantOf({
 })
 export type PasswordMessage = Infer<typeof passwordMessage>
 export type PasswordMessageOf<Type extends PasswordMessage['type']> = Extract<PasswordMessage, { type: Type }>
+
+/** Whether the message is for a peer that has finished the key exchange. Any other one ignores it. */
+export const isContent = (bytes: Uint8Array): boolean => contentTags.includes(bytes[0])
+
+const contentTags = [
+  encodeWithSchema(passwordMessage, { type: 'encrypted', number: 0, bytes: new Uint8Array(0) })[0],
+  encodeWithSchema(passwordMessage, { type: 'unchanged', bytes: new Uint8Array(0) })[0],
+]
