@@ -34,6 +34,11 @@ export class TokenBucket {
     return Math.max(0, (-this.#tokens / this.#perSecond) * 1000)
   }
 
+  /** Returns tokens that were taken. */
+  refund(amount: number): void {
+    this.#tokens = Math.min(this.#capacity, this.#tokens + amount)
+  }
+
   #refill(nowMs: number): void {
     const tokens = (Math.max(0, nowMs - this.#refilledMs) / 1000) * this.#perSecond
     this.#tokens = Math.min(this.#capacity, this.#tokens + tokens)

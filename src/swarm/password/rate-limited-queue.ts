@@ -26,7 +26,7 @@ export class RateLimitedQueue {
 
   /** One task that has run does not count. */
   refund(): void {
-    this.#bucket.take(-1, performance.now())
+    this.#bucket.refund(1)
   }
 
   /** Each task computes for some milliseconds, so the page does other things between them. */
