@@ -147,7 +147,7 @@ async function openRoom({
     passwordKey,
     hasServers: relays.length > 0 || meet === 'anywhere',
     onWrongPassword: peer => room?.reportConnectionProblem(peer, 'it uses another password', 'otherPassword'),
-    onDelay: peer => room?.reportConnectionProblem(peer, 'too many password guesses', 'guessLimit'),
+    onDelay: peer => room?.reportConnectionProblem(peer, 'too many unproven passwords', 'guessLimit'),
   })
   const { local, throughServer } = protection
   const onRelayStatus = (url: string, error: string | null) => room?.relayChanged(url, error)

@@ -109,3 +109,23 @@ it('a flood of forged notices is reported once', async () => {
   await vi.advanceTimersByTimeAsync(100)
   expect(member.delays).toEqual(['eve'])
 })
+
+it.each([
+  { hasAcceptance: true, delayMs: 2700 },
+  { hasAcceptance: false, delayMs: 4000 },
+])('two members stay connected when a message takes $delayMs ms', async ({ hasAcceptance, delayMs }) => {
+  const network = new InMemoryNetwork()
+  const peersChanged = vi.fn()
+  const members = [peerId('ben'), max].map(self => {
+    const fast = network.adapter(self)
+    const send = (to: PeerId, bytes: Uint8Array) => void setTimeout(() => fast.send(to, bytes), delayMs)
+    const adapter = { ...fast, send, ...(hasAcceptance && { acceptPeer() {} }) }
+    return passwordAdapter({ adapter, password: utf8Encode('correct horse'), guessLimit: new GuessLimit() })
+  })
+  for (const member of members) onTestFinished(member.open({ receive() {}, peersChanged }))
+  await vi.advanceTimersByTimeAsync(60_000)
+  peersChanged.mockClear()
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect(peersChanged).not.toHaveBeenCalled()
+  expect(members.map(member => member.peers())).toEqual([[max], ['ben']])
+})

@@ -16,8 +16,9 @@ import { forwardingOverheadBytes } from '../../src/relay/unauthenticated-limit.t
 import { RateLimiter } from '../../src/swarm/limits/rate-limiter.ts'
 import { adapterPeersMax, type NetworkAdapter } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
+import { exchangeTimeoutMs } from '../../src/swarm/password/exchange-timeouts.ts'
 import { GuessLimit } from '../../src/swarm/password/guess-limit.ts'
-import { exchangeTimeoutMs, passwordAdapter, requestsMax } from '../../src/swarm/password/password-adapter.ts'
+import { passwordAdapter, requestsMax } from '../../src/swarm/password/password-adapter.ts'
 import { MemoryStream } from './memory-stream.ts'
 
 const honestNetwork = '192.0.2.1'

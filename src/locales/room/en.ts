@@ -57,7 +57,7 @@ export const en: RoomTexts = {
     forged: 'The connection data was changed on the way. Use another network.',
     otherPassword: 'Someone uses another password for this room. Compare your passwords.',
     guessLimit:
-      'Too many passwords were tried for this room, so new devices have to wait. Keep this page open: it can take some minutes.',
+      'Many devices are joining this room, or somebody is guessing its password, so new devices have to wait. Keep this page open: it can take some minutes.',
     other: 'The attempt failed and will be repeated. If it keeps failing, reload both pages.',
   },
   manualHint: 'Devices without a common server can connect by an invitation that you send yourself.',

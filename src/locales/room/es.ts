@@ -60,7 +60,7 @@ export const es: RoomTexts = {
     forged: 'Los datos de conexión se modificaron por el camino. Usa otra red.',
     otherPassword: 'Alguien usa otra contraseña para esta sala. Comparen sus contraseñas.',
     guessLimit:
-      'Se probaron demasiadas contraseñas para esta sala, así que los dispositivos nuevos deben esperar. Mantén esta página abierta: puede tardar unos minutos.',
+      'Muchos dispositivos están entrando en esta sala, o alguien intenta adivinar su contraseña, así que los dispositivos nuevos deben esperar. Mantén esta página abierta: puede tardar unos minutos.',
     other: 'El intento falló y se repetirá. Si sigue fallando, recarguen ambas páginas.',
   },
   manualHint: 'Los dispositivos sin un servidor común pueden conectarse con una invitación que envías tú.',

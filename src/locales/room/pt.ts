@@ -65,7 +65,7 @@ export const pt: RoomTexts = {
     forged: 'Os dados de conexão foram alterados no caminho. Use outra rede.',
     otherPassword: 'Alguém usa outra senha para esta sala. Comparem suas senhas.',
     guessLimit:
-      'Foram testadas senhas demais para esta sala, por isso os novos dispositivos precisam esperar. Mantenha esta página aberta: pode levar alguns minutos.',
+      'Muitos dispositivos estão entrando nesta sala, ou alguém está tentando adivinhar a senha, por isso os novos dispositivos precisam esperar. Mantenha esta página aberta: pode levar alguns minutos.',
     other: 'A tentativa falhou e será repetida. Se continuar falhando, recarreguem as duas páginas.',
   },
   manualHint: 'Dispositivos sem um servidor em comum podem se conectar com um convite que você mesmo envia.',

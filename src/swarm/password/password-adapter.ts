@@ -14,14 +14,13 @@ import {
 } from '../network-adapters/network-adapter.ts'
 import { sessionAdapter } from '../network-adapters/session-adapter.ts'
 import type { ExchangeState } from './exchange-state.ts'
+import { ExchangeTimeouts, exchangeTimeoutMs } from './exchange-timeouts.ts'
 import type { GuessLimit } from './guess-limit.ts'
 import { PairwiseCipher } from './pairwise-cipher.ts'
 import { type ExchangedKeys, PasswordExchange, sessionBytes } from './password-exchange.ts'
 import { type PasswordMessage, type PasswordMessageOf, passwordMessage } from './password-messages.ts'
 import { RateLimitedQueue } from './rate-limited-queue.ts'
 
-/** An exchange that takes longer has lost a message or a page: the responder then asks for another one. */
-export const exchangeTimeoutMs = 3000
 export const requestsMax = 5
 /**
  * An unanswered request is repeated so often after the first ones, which a flood may have crowded out. So is a failed exchange with a
@@ -59,6 +58,7 @@ class PasswordSession {
   readonly #adapter: NetworkAdapter
   readonly #listener: NetworkAdapterListener
   readonly #states = new Map<PeerId, ExchangeState>()
+  readonly #timeouts = new ExchangeTimeouts()
   readonly #starts = new RateLimitedQueue(startRate)
   readonly #notices = new RateLimiter<PeerId>(noticeRate)
   readonly #closeAdapter: () => void
@@ -113,7 +113,7 @@ class PasswordSession {
 
   #retryFailedExchanges(): void {
     for (const [peer, state] of this.#states) {
-      const hasFailed = state.type === 'wrongPassword' || ('sinceMs' in state && isOverdue(state))
+      const hasFailed = state.type === 'wrongPassword' || ('sinceMs' in state && this.#timeouts.isOverdue(peer, state))
       if (hasFailed && this.#options.guessLimit.hasProven(peer)) this.#beginExchange(peer)
       else if (hasFailed && 'requestCount' in state) this.#request(peer, requestsMax)
     }
@@ -122,6 +122,7 @@ class PasswordSession {
   #forget(peer: PeerId): void {
     const state = this.#states.get(peer)
     this.#states.delete(peer)
+    this.#timeouts.forget(peer)
     if (state?.type === 'starting') this.#starts.cancel(state.task)
     if (state?.type === 'waiting') this.#options.guessLimit.cancel(state.task)
   }
@@ -135,9 +136,9 @@ class PasswordSession {
 
   #handleTimeouts(): void {
     for (const [peer, state] of this.#states) {
-      if (state.type === 'confirmed' && isOverdue(state)) this.#beginExchange(peer)
+      if (state.type === 'confirmed' && this.#timeouts.isOverdue(peer, state)) this.#beginExchange(peer)
       if (state.type === 'waiting' && performance.now() >= state.nextNoticeMs) this.#announceDelay(peer, state)
-      if ('requestCount' in state && isOverdue(state) && state.requestCount < requestsMax)
+      if ('requestCount' in state && this.#timeouts.isOverdue(peer, state) && state.requestCount < requestsMax)
         this.#request(peer, state.requestCount + 1)
     }
   }
@@ -195,7 +196,7 @@ class PasswordSession {
   #handleRequest(from: PeerId): void {
     const state = this.#states.get(from)
     if (this.#adapter.self > from || state?.type === 'starting' || state?.type === 'waiting') return
-    if (state?.type === 'started' && !isOverdue(state)) return // a reply may be in transit
+    if (state?.type === 'started' && !this.#timeouts.isOverdue(from, state)) return // a reply may be in transit
     this.#startInTurn(from)
   }
 
@@ -213,7 +214,8 @@ class PasswordSession {
 
   #handleReply(from: PeerId, message: PasswordMessageOf<'reply'>): void {
     const state = this.#states.get(from)
-    if (state?.type !== 'started' || !equalBytes(message.session, state.exchange.session)) return // of an earlier exchange
+    if (state?.type !== 'started' || !equalBytes(message.session, state.exchange.session))
+      return this.#timeouts.handleLateAnswer(from)
     this.#answerInTurn(from, () => this.#confirm(from, state.exchange, message))
   }
 
@@ -229,7 +231,8 @@ class PasswordSession {
 
   #handleConfirm(from: PeerId, { session, tag }: PasswordMessageOf<'confirm'>): void {
     const state = this.#states.get(from)
-    if (state?.type !== 'replied' || !equalBytes(session, state.session)) return // of an earlier exchange
+    if (state?.type !== 'replied' || !equalBytes(session, state.session)) return this.#timeouts.handleLateAnswer(from)
+    if (state.requestCount > 0) this.#timeouts.handleLateAnswer(from)
     const cipher = this.#verify(from, state.keys, tag)
     if (cipher === null) return this.#reject(from)
     if (this.#adapter.acceptPeer) this.#send(from, { type: 'accepted' })
@@ -239,6 +242,7 @@ class PasswordSession {
   #handleAccepted(from: PeerId): void {
     const state = this.#states.get(from)
     if (state?.type === 'confirmed') this.#setState(from, { type: 'authenticated', cipher: state.cipher })
+    else this.#timeouts.handleLateAnswer(from)
   }
 
   #handleDelayed(from: PeerId): void {
@@ -276,6 +280,3 @@ class PasswordSession {
     } else if (this.#options.isEncrypted?.(message.bytes)) this.#listener.receive(from, message.bytes)
   }
 }
-
-const isOverdue = ({ sinceMs }: { readonly sinceMs: number }): boolean =>
-  performance.now() - sinceMs >= exchangeTimeoutMs

@@ -13,7 +13,7 @@ export interface SignalingProtectionOptions {
   /** Whether any signaling passes through a server. */
   readonly hasServers: boolean
   readonly onWrongPassword: (peer: PeerId) => void
-  /** The key exchange with this peer waits, because of wrong guesses of others. */
+  /** The key exchange with this peer waits, because of wrong guesses of others, or their unfinished exchanges. */
   readonly onDelay?: (peer: PeerId) => void
 }
 

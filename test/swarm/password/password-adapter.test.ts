@@ -5,13 +5,14 @@ import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import type { NetworkAdapter } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { shareBytes } from '../../../src/swarm/password/cpace.ts'
+import { exchangeTimeoutMs } from '../../../src/swarm/password/exchange-timeouts.ts'
 import {
   GuessLimit,
   guessesAtOnceMax,
   guessIntervalMs,
   unfinishedExchangesMax,
 } from '../../../src/swarm/password/guess-limit.ts'
-import { exchangeTimeoutMs, passwordAdapter } from '../../../src/swarm/password/password-adapter.ts'
+import { passwordAdapter } from '../../../src/swarm/password/password-adapter.ts'
 import { PasswordExchange, sessionBytes } from '../../../src/swarm/password/password-exchange.ts'
 import { eventually } from '../eventually.ts'
 import { adapterAcceptance } from '../network-adapters/network-adapter.acceptance.ts'
