@@ -67,11 +67,11 @@ export class VoteFollower {
   #compare(vote: CurrentVote, place: 'current' | 'previous'): void {
     const { self, peers } = this.#options.room
     const result = `${place} ${vote.phase} ${vote.checkCode}`
-    const latest = this.#roundOf(vote)
-    const known = latest.result === result ? latest.members : new Set()
     const hasTakenPart = place === 'previous' || vote.isVoter
-    const added = hasTakenPart ? [...peers.keys()].filter(id => !known.has(id)) : []
-    const unasked = new Set([...latest.unasked, ...inRingOrder(added, self)].filter(id => peers.has(id)))
+    if (hasTakenPart && this.#roundOf(vote).result !== result) this.#rounds.delete(vote)
+    const round = this.#roundOf(vote)
+    const added = hasTakenPart ? [...peers.keys()].filter(id => !round.members.has(id)) : []
+    const unasked = new Set([...round.unasked, ...inRingOrder(added, self)].filter(id => peers.has(id)))
     this.#rounds.set(vote, { result, members: new Set(peers.keys()), unasked })
     const [member] = unasked
     if (member === undefined || vote.phase === 'voting') return
