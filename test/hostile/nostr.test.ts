@@ -10,7 +10,7 @@ import { type Envelope, EnvelopeCodec } from '../../src/swarm/nostr/envelope.ts'
 import { verificationRate } from '../../src/swarm/nostr/event-rates.ts'
 import * as events from '../../src/swarm/nostr/events.ts'
 import { EventAuthor, eventIdOf, type NostrEvent } from '../../src/swarm/nostr/events.ts'
-import { answerDelayMs, nostrAdapter } from '../../src/swarm/nostr/network-adapter.ts'
+import { answerDelayMs, eventAgeMsMax, nostrAdapter } from '../../src/swarm/nostr/network-adapter.ts'
 import * as pageSignature from '../../src/swarm/nostr/page-signature.ts'
 import { signPage } from '../../src/swarm/nostr/page-signature.ts'
 import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
@@ -59,7 +59,7 @@ async function joinOverRelay() {
     rendezvousId,
     relays: [relay, otherRelay],
     openWebSocket,
-    clockOffsetMs: Promise.resolve(0),
+    clockOffsetMs: Promise.resolve(-Date.now()), // the time is 0
     onStatus: () => {},
   })
   close = adapter.open({ receive: (from, bytes) => received.push(`${from} ${bytes}`), peersChanged: () => {} })
@@ -286,4 +286,15 @@ it('a subscriber that does not know the name of the room causes no verification 
   expect(isSignedByAuthor).not.toHaveBeenCalled()
   receive(announcement)
   expect(isSignedByAuthor).toHaveBeenCalledOnce()
+})
+
+it('a relay that repeats old announcements does not make a page try peers that have left long ago', async () => {
+  const { codec, author, receive, announcement } = await joinOverRelay()
+  const isPageOf = vi.spyOn(pageSignature, 'isPageOf')
+  const announceAt = (createdAtMs: number) =>
+    receive(author.create({ topic: codec.topic, content: announcement.content, createdAtMs }))
+  announceAt(-eventAgeMsMax - 1000)
+  expect(isPageOf).not.toHaveBeenCalled()
+  announceAt(-eventAgeMsMax + 60_000)
+  expect(isPageOf).toHaveBeenCalledOnce()
 })

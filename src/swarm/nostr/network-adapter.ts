@@ -34,6 +34,8 @@ export const answerDelayMs = 300
 const pagesMax = 2 * adapterPeersMax
 /** Time for a member to connect with everybody before it leaves the relays. */
 export const lingerMs = 20_000
+/** Older events are replays. Relays accept clocks from a minute behind to 15 minutes ahead. */
+export const eventAgeMsMax = 17 * 60_000
 
 export interface NostrAdapterOptions {
   readonly self: PeerId
@@ -215,6 +217,7 @@ class NostrSession {
 
   /** False if the relay has used up its verifications. */
   #receive(event: NostrEvent, url: string): boolean {
+    if (Date.now() + this.#clockOffsetMs - event.created_at * 1000 > eventAgeMsMax) return true
     const message = this.#codec.decode(event)
     if (message === null || message.from === this.#options.self) return true
     if (message.type === 'messages' && message.page !== this.#author.publicKey) return true
