@@ -19,6 +19,7 @@ import { openIndexedDbStore } from './storage/indexeddb-store.ts'
 import { DocumentPersistence } from './storage/persistence.ts'
 import { StoredVersionHistory } from './storage/version-history.ts'
 import { AwarenessSync } from './sync/awareness.ts'
+import { withoutFormatCleanup } from './sync/format-cleanup.ts'
 import { DocumentSynchronizer } from './sync/synchronizer.ts'
 import { DocumentUpdates } from './sync/update-origins.ts'
 import { MalformedUpdate } from './sync/update-scanner.ts'
@@ -55,7 +56,7 @@ export function openDocument(
 
 class OpenDocument implements SharedDocument {
   readonly name: string
-  readonly doc = new Doc()
+  readonly doc = withoutFormatCleanup(new Doc())
   readonly loaded: Promise<void>
   readonly versions: VersionHistory
   readonly #events = new EventEmitter<DocumentEvents>()

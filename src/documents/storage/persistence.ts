@@ -4,6 +4,7 @@ import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { documentBytesMax } from '../limits.ts'
 import type { DocumentTrouble, StorageErrorReason } from '../public-types.ts'
+import { withoutFormatCleanup } from '../sync/format-cleanup.ts'
 import { mergeManyUpdates } from '../sync/merge-updates.ts'
 import type { DocumentUpdates } from '../sync/update-origins.ts'
 import { type DocumentStore, StoreError } from './document-store.ts'
@@ -225,7 +226,7 @@ export class DocumentPersistence {
 
 /** Applies the updates to a document, as that drops deleted text; `mergeUpdates` would keep it. */
 function compactUpdates(updates: readonly Uint8Array[]): Uint8Array {
-  const doc = new Doc()
+  const doc = withoutFormatCleanup(new Doc())
   for (const update of updates) applyUpdate(doc, update)
   return encodeStateAsUpdate(doc)
 }

@@ -3,6 +3,7 @@
 
 import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateVector, UndoManager } from 'yjs'
 import type { DocumentVersion, VersionHistory } from '../public-types.ts'
+import { withoutFormatCleanup } from '../sync/format-cleanup.ts'
 import type { DocumentStore } from './document-store.ts'
 
 /** When the limit is reached, the oldest `replaced` version is removed. Saved ones are never removed automatically. */
@@ -44,7 +45,7 @@ export class StoredVersionHistory implements VersionHistory {
     const store = await this.#options.store
     const update = await store.loadVersion(id)
     if (update === undefined) throw new VersionError(`id: expected the id of a stored version, got ${id}`)
-    const doc = new Doc()
+    const doc = withoutFormatCleanup(new Doc())
     applyUpdate(doc, update)
     return doc
   }

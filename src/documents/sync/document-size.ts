@@ -7,17 +7,29 @@ import {
   documentClientsMax,
   documentObjectsMax,
   documentRootsMax,
+  sizeFactors,
   subdocumentsMax,
 } from '../limits.ts'
+import { splitCountOf } from './item-splits.ts'
 import { OversizedUpdate } from './update-scanner.ts'
 import { type UpdateSummary, validateUpdate } from './update-validator.ts'
 
+/** The second part of an item has a kind, two ids of 16 bytes and a length, and half a surrogate pair becomes a character. */
+const bytesPerSplitMax = 1 + 2 * 16 + 8 + 2
+/** yjs adds deleted structs to the delete set, also if the update does not. At most every second one begins a range of 16 bytes. */
+const deletionBytesPerStructMax = 8
+/** Its id and its number of ranges in the delete set, and half a range. */
+const deletionBytesPerClientMax = 8 + 4 + 8
+
+interface Size {
+  bytes: number
+  objects: number
+}
+
 export class DocumentSize {
   readonly #doc: Doc
-  #countedBytes = 0
-  #countedObjects = 0
-  /** Each of them makes at most one object. */
-  #addedBytes = 0
+  readonly #counted: Size = { bytes: 0, objects: 0 }
+  #added: Size = { bytes: 0, objects: 0 }
 
   constructor(doc: Doc) {
     this.#doc = doc
@@ -25,16 +37,30 @@ export class DocumentSize {
 
   /** To be called with each update of the document. */
   add(update: Uint8Array): void {
-    this.#addedBytes += update.length
+    this.#added.bytes += update.length
+    this.#added.objects += update.length // each byte makes at most one
   }
 
-  /** Whether the update would take the document above a limit, multiplied by the factor. */
-  wouldExceed(update: UpdateSummary, factor: number): boolean {
+  /** Returns false if the update would take the document, as yjs encodes it afterwards, above a limit multiplied by the factor. */
+  admit(update: UpdateSummary, factor: number): boolean {
+    const splits = splitCountOf(update.boundaries, this.#doc)
+    const { bytes, objects } = growthOf(update, splits)
+    // A first response is what another page has encoded, which has made room for its growth already.
+    const isFirst = factor === sizeFactors.firstResponse
+    if (this.#wouldExceed({ ...update, objects, bytes: isFirst ? update.bytes : bytes }, factor)) return false
+    // The update that yjs reports does not show the splits.
+    this.#added.bytes += splits * bytesPerSplitMax
+    this.#added.objects += splits
+    return true
+  }
+
+  #wouldExceed(update: UpdateSummary, factor: number): boolean {
     const { store, share, subdocs } = this.#doc
     const exceeds = (present: number, added: number, limit: number) => added > 0 && present + added > factor * limit
-    const exceedsEstimate = (counted: () => number, added: number, limit: number) => {
-      if (exceeds(counted() + this.#addedBytes, added, limit) && this.#addedBytes > limit / 8) this.count()
-      return exceeds(counted() + this.#addedBytes, added, limit)
+    const exceedsEstimate = (measure: keyof Size, limit: number) => {
+      const isExceeded = () => exceeds(this.#counted[measure] + this.#added[measure], update[measure], limit)
+      if (isExceeded() && this.#added[measure] > limit / 8) this.count()
+      return isExceeded()
     }
     const newClients = update.clients.filter(client => !store.clients.has(client))
     const newRoots = [...update.roots].filter(name => !share.has(name))
@@ -42,25 +68,32 @@ export class DocumentSize {
       exceeds(store.clients.size, newClients.length, documentClientsMax) ||
       exceeds(share.size, newRoots.length, documentRootsMax) ||
       exceeds(subdocs.size, update.subdocuments, subdocumentsMax) ||
-      exceedsEstimate(() => this.#countedBytes, update.bytes, documentBytesMax) ||
-      exceedsEstimate(() => this.#countedObjects, update.objects, documentObjectsMax)
+      exceedsEstimate('bytes', documentBytesMax) ||
+      exceedsEstimate('objects', documentObjectsMax)
     )
   }
 
   /** To be called if the document has changed without an update. */
   count(): void {
-    this.#countedBytes += this.#addedBytes
-    this.#countedObjects += this.#addedBytes
-    this.#addedBytes = 0
+    this.#counted.bytes += this.#added.bytes
+    this.#counted.objects += this.#added.objects
+    this.#added = { bytes: 0, objects: 0 }
     try {
       const encoded = encodeStateAsUpdate(this.#doc)
-      this.#countedBytes = encoded.length
-      this.#countedObjects = validateUpdate(encoded).objects
+      this.#counted.bytes = encoded.length
+      const { objects, boundaries } = validateUpdate(encoded)
+      this.#counted.objects = objects + splitCountOf(boundaries) // as a newcomer counts them
     } catch (error) {
       // The page itself has added something that peers would refuse. If that is not its size, the structs stand for all objects.
-      if (!(error instanceof OversizedUpdate)) this.#countedObjects = structCountOf(this.#doc)
+      if (!(error instanceof OversizedUpdate)) this.#counted.objects = structCountOf(this.#doc)
     }
   }
+}
+
+/** An upper estimate of what the update adds to the encoding of a document in which it splits so many items. */
+export function growthOf({ bytes, objects, structs, clients }: UpdateSummary, splits: number): Size {
+  const deletionBytes = (structs + splits) * deletionBytesPerStructMax + clients.length * deletionBytesPerClientMax
+  return { bytes: bytes + splits * bytesPerSplitMax + deletionBytes, objects: objects + splits }
 }
 
 export const structCountOf = (doc: Doc): number =>

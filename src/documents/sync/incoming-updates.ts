@@ -111,7 +111,7 @@ export class IncomingUpdates {
 
   #apply({ from, update, summary }: ReceivedUpdate, sizeFactor: number = sizeFactors.edit): boolean {
     const { updates, now, onUnmergeable } = this.#options
-    if (this.#size.wouldExceed(summary, sizeFactor)) {
+    if (!this.#size.admit(summary, sizeFactor)) {
       onUnmergeable(from, 'tooLarge') // not hostile: somebody else may have filled the document
       return false
     }

@@ -20,6 +20,10 @@ export class OversizedUpdate extends MalformedUpdate {
 export const anyObjectTag = 118
 const anyArrayTag = 117
 const anyBytesTag = 116
+/** lib0 writes larger ones as floating-point numbers. */
+const anyIntegerMax = 2 ** 31 - 1
+/** A number with so many digits is not rounded. */
+const exactDigitsMax = 15
 
 /** The memory of values, as a share of that of an item. */
 const objectsPerValue = 1 / 8
@@ -130,7 +134,7 @@ export class UpdateScanner {
     else if (tag === 125) this.#varInt()
     else if (tag === 119) this.text('any')
     else if (tag === anyBytesTag) this.skip(this.varUint('any'), 'any')
-    else if (tag === 124) this.skip(4, 'any')
+    else if (tag === 124) this.#float32()
     else if (tag === 123 || tag === 122) this.skip(8, 'any')
     else if (tag < 120 || tag > 127) this.fail('any', `tag ${tag}`) // 120, 121, 126 and 127 are true, false, null and undefined
   }
@@ -154,8 +158,16 @@ export class UpdateScanner {
   /** A variable-length integer whose first byte contains a sign bit. */
   #varInt(): void {
     const first = this.byte('any')
-    const isSafe = first < 0x80 || Number.isSafeInteger((first & 0x3f) + 0x40 * this.varUint('any'))
-    if (!isSafe) this.fail('any', 'number beyond the safe integers')
+    const magnitude = first < 0x80 ? 0 : (first & 0x3f) + 0x40 * this.varUint('any')
+    if (!Number.isSafeInteger(magnitude)) this.fail('any', 'number beyond the safe integers')
+    if (magnitude > anyIntegerMax) throw tooShort('any')
+  }
+
+  /** lib0 writes NaN in eight bytes, and an integer in up to five. */
+  #float32(): void {
+    this.skip(4, 'any')
+    const value = this.#view.getFloat32(this.#offset - 4)
+    if (Number.isNaN(value) || (Number.isInteger(value) && Math.abs(value) <= anyIntegerMax)) throw tooShort('any')
   }
 
   #decodeFrom(field: string, start: number): string {
@@ -194,18 +206,19 @@ function closingQuoteOf(text: string, openingQuote: number): number {
   return at
 }
 
-/** Throws if the number would be longer when it is written again. Without an exponent it can only gain a digit by rounding. */
+/** Throws if the number would be longer when it is written again. Without an exponent it can gain a digit by rounding. */
 function endOfNumber(text: string, start: number): number {
   let end = start
   while (isDigit(text[end]) || text[end] === '.') end++
-  if (text[end] !== 'e' && text[end] !== 'E') return end
-  do end++
-  while (isDigit(text[end]) || text[end] === '+' || text[end] === '-')
-  if (String(Number(text.slice(start, end))).length > end - start)
-    throw new UnsupportedUpdate('update.json: a number in a shorter form than yjs writes')
+  if (text[end] === 'e' || text[end] === 'E') {
+    do end++
+    while (isDigit(text[end]) || text[end] === '+' || text[end] === '-')
+  } else if (end - start <= exactDigitsMax) return end
+  if (String(Number(text.slice(start, end))).length > end - start) throw tooShort('json')
   return end
 }
 
 const isDigit = (character = ''): boolean => character >= '0' && character <= '9'
 
+const tooShort = (field: string) => new UnsupportedUpdate(`update.${field}: a number in a shorter form than yjs writes`)
 const tooDeep = (field: string) => new UnsupportedUpdate(`update.${field}: nesting deeper than ${nestingDepthMax}`)

@@ -2,7 +2,8 @@
 // accepted: a few bytes of version 2 can block a tab for seconds (yjs#687). The grammar is that of UpdateDecoderV1 in yjs 13.
 // The validator creates few objects, and takes a tenth of the time of applying the update.
 
-import { documentClientsMax, documentRootsMax } from '../limits.ts'
+import { documentClientsMax, documentObjectsMax, documentRootsMax } from '../limits.ts'
+import type { ItemBoundaries } from './item-splits.ts'
 import { anyObjectTag, UnsupportedUpdate, UpdateScanner } from './update-scanner.ts'
 
 export interface UpdateSummary {
@@ -13,32 +14,44 @@ export interface UpdateSummary {
   /** The names of the top-level types that it mentions. */
   readonly roots: ReadonlySet<string>
   readonly subdocuments: number
+  readonly structs: number
+  /** Its structs and their values, without the items that it splits. */
   readonly objects: number
   readonly bytes: number
+  readonly boundaries: ItemBoundaries
 }
 
 /** Throws `MalformedUpdate`. */
 export function validateUpdate(update: Uint8Array): UpdateSummary {
   const scanner = new StructScanner(update)
-  const { contained, requiredClocks, roots } = scanner
+  const { contained, needed, requiredClocks, roots } = scanner
   let previousClient = Number.POSITIVE_INFINITY
   for (let count = scanner.varUint('clients'); count > 0; count--)
     previousClient = validateStructs(scanner, previousClient)
   const deletionEnds = new Map<number, number>()
   for (let count = scanner.varUint('deletions'); count > 0; count--) validateDeleteSet(scanner, deletionEnds)
   scanner.expectEnd()
-  for (const [client, { start, end }] of contained)
-    if ((requiredClocks.get(client) ?? 0) <= end) requiredClocks.set(client, start)
-  const { subdocuments, objects } = scanner
-  return { clients: [...contained.keys()], requiredClocks, roots, subdocuments, objects, bytes: update.length }
+  for (const [client, clocks] of contained)
+    if ((requiredClocks.get(client) ?? 0) <= clocks.at(-1)!) requiredClocks.set(client, clocks[0]!)
+  const { subdocuments, structs, objects } = scanner
+  const counts = { subdocuments, structs, objects, bytes: update.length }
+  return { clients: [...contained.keys()], requiredClocks, roots, boundaries: { contained, needed }, ...counts }
 }
 
 class StructScanner extends UpdateScanner {
-  /** Of each client, the range of its edits. */
-  readonly contained = new Map<number, { readonly start: number; readonly end: number }>()
+  readonly contained = new Map<number, number[]>()
+  readonly needed = new Map<number, number[]>()
   readonly requiredClocks = new Map<number, number>()
   readonly roots = new Set<string>()
   subdocuments = 0
+  structs = 0
+  deletions = 0
+
+  needBoundary(client: number, clock: number): void {
+    const clocks = this.needed.get(client)
+    if (clocks === undefined) this.needed.set(client, [clock])
+    else clocks.push(clock)
+  }
 
   require(client: number, clock: number): void {
     if (clock > (this.requiredClocks.get(client) ?? 0)) this.requiredClocks.set(client, clock)
@@ -51,15 +64,17 @@ function validateStructs(scanner: StructScanner, previousClient: number): number
   const count = scanner.varUint('structs')
   const client = scanner.varUint('client')
   if (client >= previousClient) scanner.fail('client', `${client} after ${previousClient}`)
-  const start = scanner.varUint('clock')
-  let clock = start
+  let clock = scanner.varUint('clock')
+  const boundaries = [clock]
   for (let struct = 0; struct < count; struct++) {
     const length = readStructLength(scanner, client, clock)
     if (length < 1 || !Number.isSafeInteger(clock + length)) scanner.fail('length', `${length} from clock ${clock}`)
     clock += length
+    boundaries.push(clock)
     scanner.countObjects(1)
   }
-  scanner.contained.set(client, { start, end: clock })
+  scanner.structs += count
+  scanner.contained.set(client, boundaries)
   scanner.limit('clients', scanner.contained.size, documentClientsMax)
   return client
 }
@@ -75,7 +90,9 @@ function validateDeleteSet(scanner: StructScanner, ends: Map<number, number>): v
       scanner.fail('deletion', `${length} from clock ${clock}`)
     ends.set(client, clock + length)
     scanner.require(client, clock + length)
-    scanner.countObjects(1) // it splits an item
+    scanner.needBoundary(client, clock)
+    scanner.needBoundary(client, clock + length)
+    scanner.limit('deletions', ++scanner.deletions, documentObjectsMax) // each covers an item of its own
   }
 }
 
@@ -105,11 +122,17 @@ function readStructLength(from: StructScanner, client: number, clock: number): n
 }
 
 /** An edit may only refer to earlier ones of its own client. */
-function validateIdPrecedes(from: StructScanner, field: string, client: number, clock: number): void {
+function validateIdPrecedes(
+  from: StructScanner,
+  field: 'origin' | 'rightOrigin' | 'parent',
+  client: number,
+  clock: number,
+): void {
   const ofClient = from.varUint(field)
   const ofClock = from.varUint(field)
   if (ofClient !== client) from.require(ofClient, ofClock + 1)
   else if (ofClock >= clock) from.fail(field, `clock ${ofClock}, which is not before ${clock}`)
+  if (field !== 'parent') from.needBoundary(ofClient, field === 'origin' ? ofClock + 1 : ofClock)
 }
 
 const ofLengthOne =
@@ -128,7 +151,8 @@ const contentReaders: readonly (((from: StructScanner) => number) | undefined)[]
   from => from.text('string'),
   ofLengthOne(from => from.json(false)),
   ofLengthOne(from => {
-    from.text('format')
+    // At the next insertion yjs would make the value the prototype of the attributes, and write two formats for each of its entries.
+    if (from.decodedText('format') === '__proto__') throw new UnsupportedUpdate('update.format: the key __proto__')
     from.json(false)
   }),
   ofLengthOne(from => {
