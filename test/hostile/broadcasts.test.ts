@@ -6,7 +6,7 @@ import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
 import { decodeOrNull, encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { failureCheckIntervalMs } from '../../src/swarm/gossip/broadcast.ts'
 import type { BroadcastContent, BroadcastMessage } from '../../src/swarm/gossip/broadcast-message.ts'
-import { sessionsPerAuthorMax } from '../../src/swarm/gossip/dedup-window.ts'
+import { dedupAuthorsMax, sessionsPerAuthorMax } from '../../src/swarm/gossip/dedup-window.ts'
 import {
   failureTimeoutMs,
   heartbeatIntervalMs,
@@ -58,7 +58,7 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
     await vi.advanceTimersByTimeAsync(heartbeatIntervalMs)
     return decodeOrNull(roomMessage, published.at(-1)!, 'heartbeat') as BroadcastMessage
   }
-  return { room, hear, forward, nextHeartbeat }
+  return { room, hear, forward, nextHeartbeat, listener }
 }
 
 it('broadcasts that somebody repeats do not count against the rate of their author', async () => {
@@ -180,4 +180,18 @@ it('the sessions that others name leave room for the largest broadcast', () => {
     bytes: new Uint8Array(payloadBytesMax),
   } as const
   expect(encodeWithSchema(roomMessage, largest).length).toBeLessThanOrEqual(adapterMessageBytesMax)
+})
+
+it('broadcasts in the names of many ids that have left neither hide nor double those of a member', async () => {
+  const { room, hear, forward, listener } = await joinLargeRoom([bob])
+  const received: number[] = []
+  room.on('broadcast', ({ bytes }) => received.push(bytes[0]!))
+  hear(bob, 0, heartbeat)
+  forward(1, 1)
+  const bytes = encodeWithSchema(roomMessage, { ...heartbeat, session: 1, number: 0, name: '', heard: [] })
+  for (const departed of memberIds(dedupAuthorsMax))
+    listener.received(departed, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
+  expect(forward(1, 1)).toBe(false)
+  forward(1, 2)
+  expect(received).toEqual([1, 2])
 })

@@ -23,10 +23,7 @@ export type OpenGossipNetwork = (listener: GossipListener) => Promise<GossipNetw
 
 /** Interval at which silent peers are detected and due heartbeats are sent. */
 export const failureCheckIntervalMs = 250
-/**
- * For this long, each broadcast proves to a newcomer that it is new; afterwards only heartbeats do, of which at least one has
- * arrived by then.
- */
+/** For this long, each broadcast proves to a newcomer that it is new; then only heartbeats do, of which one has arrived. */
 export const newcomerPeriodMs = 10_000
 /** A member that reads nothing delays a sender that waits for all by this at most. Slow uplinks need seconds for a large message. */
 export const slowestHopTimeoutMs = 10_000
@@ -56,8 +53,10 @@ export interface BroadcasterOptions {
 
 export class Broadcaster {
   readonly #options: BroadcasterOptions
-  readonly #dedupWindow = new DedupWindow()
-  readonly #proofs = new SessionProofs()
+  readonly #isPresent = (peer: PeerId): boolean =>
+    this.#connectedPeers.has(peer) || this.#unconnectedPeers.has(peer) || this.#failureDetector.has(peer)
+  readonly #dedupWindow = new DedupWindow(this.#isPresent)
+  readonly #proofs = new SessionProofs(this.#isPresent)
   readonly #failureDetector = new FailureDetector()
   readonly #heartbeat = new HeartbeatSchedule()
   readonly #connectedPeers = new Set<PeerId>()

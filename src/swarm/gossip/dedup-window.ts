@@ -18,6 +18,12 @@ export interface SequenceNumber {
 
 export class DedupWindow {
   readonly #authors = new Map<PeerId, Map<number, SessionWindow>>()
+  readonly #isPresent: (author: PeerId) => boolean
+
+  /** Authors that are present are forgotten last: the owner of ids that have left can still sign for them. */
+  constructor(isPresent: (author: PeerId) => boolean) {
+    this.#isPresent = isPresent
+  }
 
   has(author: PeerId, { session, number }: SequenceNumber): boolean {
     return this.#authors.get(author)?.get(session)?.has(number) === true
@@ -26,7 +32,7 @@ export class DedupWindow {
   /** Records the number; false when it is a duplicate. Sessions of the author that are proven are forgotten last. */
   addIfNew(author: PeerId, { session, number }: SequenceNumber, isProven?: (session: number) => boolean): boolean {
     const sessions = this.#authors.get(author) ?? new Map<number, SessionWindow>()
-    setAsLatest(this.#authors, author, sessions, dedupAuthorsMax)
+    setAsLatest(this.#authors, author, sessions, dedupAuthorsMax, this.#isPresent)
     const window = sessions.get(session) ?? new SessionWindow()
     setAsLatest(sessions, session, window, sessionsPerAuthorMax, isProven)
     return window.addIfNew(number)

@@ -20,12 +20,18 @@ export type BroadcastPath = 'direct' | 'forwarded' | 'repeated'
 
 export class SessionProofs {
   readonly #authors = new Map<PeerId, Map<number, HeardSession>>()
+  readonly #isPresent: (author: PeerId) => boolean
+
+  /** Authors that are present are forgotten last: the owner of ids that have left can still sign for them. */
+  constructor(isPresent: (author: PeerId) => boolean) {
+    this.#isPresent = isPresent
+  }
 
   /** To be called with each broadcast; `isProof` if the author must have written it since this peer joined. */
   add(author: PeerId, message: SequenceNumber, isProof: boolean, nowMs: number): void {
     const { session, number } = message
     const sessions = this.#authors.get(author) ?? new Map<number, HeardSession>()
-    setAsLatest(this.#authors, author, sessions, dedupAuthorsMax)
+    setAsLatest(this.#authors, author, sessions, dedupAuthorsMax, this.#isPresent)
     const heard = sessions.get(session) ?? { sinceMs: nowMs, newFrom: Infinity, latest: 0, latestProfile: 0 }
     setAsLatest(sessions, session, heard, sessionsPerAuthorMax, other => this.isProven(author, other))
     if (isProof) heard.newFrom = Math.min(heard.newFrom, number)

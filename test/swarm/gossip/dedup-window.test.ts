@@ -14,7 +14,7 @@ const ann = 'ann' as PeerId
 
 it('each number is accepted once, in whatever order and however often it arrives', () => {
   const random = new SeededRandom(7)
-  const numbers = new DedupWindow()
+  const numbers = new DedupWindow(() => false)
   const said = Array.from({ length: numbersPerSessionMax }, (_, number) => number)
   const arriving = [...said, ...said].map(number => ({ number, order: random.between(0, 1_000_000) }))
   arriving.sort((left, right) => left.order - right.order)
@@ -25,7 +25,7 @@ it('each number is accepted once, in whatever order and however often it arrives
 })
 
 it('a number older than those remembered counts as a duplicate', () => {
-  const numbers = new DedupWindow()
+  const numbers = new DedupWindow(() => false)
   for (let number = 1; number <= numbersPerSessionMax + 10; number++)
     expect(numbers.addIfNew(ann, { session: 1, number })).toBe(true)
   expect([0, 1, 10, 11].map(number => numbers.addIfNew(ann, { session: 1, number }))).toEqual([
@@ -38,7 +38,7 @@ it('a number older than those remembered counts as a duplicate', () => {
 })
 
 it('an old number does not make a later one acceptable again', () => {
-  const numbers = new DedupWindow()
+  const numbers = new DedupWindow(() => false)
   numbers.addIfNew(ann, { session: 1, number: 100 })
   numbers.addIfNew(ann, { session: 1, number: 5 })
   for (let number = 101; number <= numbersPerSessionMax + 99; number++) numbers.addIfNew(ann, { session: 1, number })
@@ -52,7 +52,7 @@ it('an old number does not make a later one acceptable again', () => {
 })
 
 it('the least recently active author is evicted when there are too many', () => {
-  const numbers = new DedupWindow()
+  const numbers = new DedupWindow(() => false)
   for (let author = 0; author <= dedupAuthorsMax; author++)
     numbers.addIfNew(`n${author}` as PeerId, { session: 1, number: 1 })
   expect(numbers.addIfNew(`n${dedupAuthorsMax}` as PeerId, { session: 1, number: 1 })).toBe(false)
@@ -61,7 +61,7 @@ it('the least recently active author is evicted when there are too many', () => 
 })
 
 it('a new session of an author begins with any number, and messages of the previous ones stay duplicates', () => {
-  const numbers = new DedupWindow()
+  const numbers = new DedupWindow(() => false)
   for (let session = sessionsPerAuthorMax; session > 0; session--)
     expect(numbers.addIfNew(ann, { session, number: 0 })).toBe(true)
   for (let session = sessionsPerAuthorMax; session > 0; session--)
