@@ -92,14 +92,17 @@ export class LogMerger {
     }
   }
 
-  /** Absent writers count together: a participant can leave a thousand behind, each with less than an honest one has. */
+  /**
+   * Absent writers count together: a participant can leave a thousand behind, each with less than an honest one has. The longest
+   * backlog can be honest, too, so its writer is not rejected: its entries are asked for again after its next status.
+   */
   #makeRoom(): void {
     const absent = this.#absentLogs()
     if (unmergedLengthOf(absent) > unmergedLengthMax / 2) for (const log of absent) this.#removeFrom(log, log.nextIndex)
     else {
-      const lengths = [...this.#logs.values()].map(log => ({ writer: log.writer, length: unmergedLengthOf([log]) }))
-      const { writer } = lengths.reduce((most, other) => (other.length > most.length ? other : most))
-      this.rejectWriter(writer, `more than ${unmergedLengthMax} characters wait to be merged`)
+      const lengths = [...this.#logs.values()].map(log => ({ log, length: unmergedLengthOf([log]) }))
+      const { log } = lengths.reduce((most, other) => (other.length > most.length ? other : most))
+      this.#removeFrom(log, log.nextIndex)
     }
   }
 

@@ -51,6 +51,19 @@ it('writers that a participant has left behind, each with few entries, do not ge
   expect([...merger.takeReady(true)].map(({ writer }) => writer)).toEqual(['ann'])
 })
 
+it('a writer that has the most when many ids fill the memory can send its entries again', () => {
+  const padded = (length: number) => entry({ padding: 'x'.repeat(length) })
+  const [honest, hostile] = [padded(unmergedLengthMax / 50), padded(unmergedLengthMax / 101)]
+  present = ['ann', ...Array.from({ length: 100 }, (_, number) => `eve ${number}`)]
+  for (const writer of present.slice(1)) merger.add(writer, 1, hostile, null)
+  merger.add('ann', 0, honest, null)
+  expect(merger.isMissingEntries('ann', 1)).toBe(true)
+  present = ['ann']
+  expect([...merger.takeReady(true)]).toEqual([])
+  merger.add('ann', 0, honest, null)
+  expect([...merger.takeReady(true)].map(({ writer }) => writer)).toEqual(['ann'])
+})
+
 it('reports a fault only when the entries before it are there, in their order', () => {
   merger.add('eve', 2, entry({ type: 'fault', fault: 'third' }), null)
   merger.add('eve', 1, entry({ type: 'fault', fault: 'second' }), null)
