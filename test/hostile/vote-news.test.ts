@@ -1,13 +1,21 @@
 // Goal: no member can block the pages of a vote with a state that takes long to decode. Method: rooms in memory, and simulated time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { peerId } from '../../src/core/ids.ts'
+import { peerId, peerIdBytesMax } from '../../src/core/ids.ts'
 import { pendingRequestsMax } from '../../src/protocol-families/byzantine-replicas/client-requests.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import { acceptElection, committeeMax, createVoter, votersMax } from '../../src/swarm/voting/election.ts'
+import {
+  acceptElection,
+  committeeMax,
+  createVoter,
+  optionBytesMax,
+  optionsMax,
+  questionBytesMax,
+  votersMax,
+} from '../../src/swarm/voting/election.ts'
 import { answerBytesMax, voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
-import type { CertifiedState } from '../../src/swarm/voting/result-certificate.ts'
+import { type CertifiedState, certifiedBytesMax, certifiedState } from '../../src/swarm/voting/result-certificate.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil } from '../swarm/simulated-time.ts'
 import { openPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
@@ -55,5 +63,22 @@ it('the state of the largest vote fits into an answer, whatever numbers its vote
   }
   const answers = copies(pendingRequestsMax, { sequenceNumber, answer: 'accepted' })
   const clients = copies(votersMax, { client: id, lowestOutstanding: sequenceNumber, answers })
-  expect(encodeWithSchema(voteChannelSchemas.answer, newsOf({ machine, clients })).length).toBeLessThan(answerBytesMax)
+  const { certified } = newsOf({ machine, clients })
+  expect(encodeWithSchema(certifiedState, certified).length).toBeLessThan(certifiedBytesMax)
+})
+
+it('a state that a page accepts fits into an answer beside the largest election', () => {
+  const longId = peerId('e'.repeat(peerIdBytesMax))
+  const election = {
+    question: 'q'.repeat(questionBytesMax),
+    options: copies(optionsMax, 'o'.repeat(optionBytesMax)),
+    isSecret: true,
+    chair: longId,
+    startedMs: Date.now(),
+    voters: copies(votersMax, createVoter(longId, 'e'.repeat(64)).voter),
+    traitors: copies(votersMax, longId),
+  }
+  const signed = { election, acceptances: copies(votersMax, { draw: new Uint8Array(16), signature }) }
+  const { length } = encodeWithSchema(voteChannelSchemas.answer, { type: 'news', signed, certified: null })
+  expect(length + certifiedBytesMax).toBeLessThan(answerBytesMax)
 })

@@ -15,7 +15,12 @@ import { BallotBox, type VoteCommand, VoterCommands } from '../../src/swarm/voti
 import { CurrentVote, type CurrentVoteOptions } from '../../src/swarm/voting/current-vote.ts'
 import { acceptElection, createVoter, type Election, type OwnVoter } from '../../src/swarm/voting/election.ts'
 import { voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
-import { agreementSignatures, type CertifiedState, StateVerifier } from '../../src/swarm/voting/result-certificate.ts'
+import {
+  agreementSignatures,
+  type CertifiedState,
+  certifiedBytesMax,
+  StateVerifier,
+} from '../../src/swarm/voting/result-certificate.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled } from '../swarm/simulated-time.ts'
 import { countsOn, openPage, phaseOn, type VotingPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
@@ -33,9 +38,10 @@ const vote = (voter: OwnVoter, choice = 0) => by(voter).vote(choice)
 const open = (voter: OwnVoter, choice = 0) => by(voter).open(vote(voter, choice))
 const [endVoting, endOpening] = [by(eve).end('voting'), by(eve).end('opening')]
 
-function certify(commands: readonly VoteCommand[], sequenceNumber = commands.length): CertifiedState {
+function certify(commands: readonly VoteCommand[], sequenceNumber = commands.length, padding = 0): CertifiedState {
   const machine = commands.reduce((state, command) => box.apply(state, command).state, box.initialState)
-  const state = { machine, clients: [] }
+  const answers = [{ sequenceNumber: 1, answer: new Uint8Array(padding) }]
+  const state = { machine, clients: [{ client: eve.voter.id, lowestOutstanding: 1, answers }] }
   const checkpoint = { sequenceNumber, digest: sha256Hex(encode(replicatedState, state)) }
   const { id } = eve.voter
   const signature = createSigner(agreementSignatures(election, eve.secretKey)).sign(id, 'checkpoint', checkpoint)
@@ -81,6 +87,14 @@ it('no two states of an honest vote are a contradiction, whichever arrives first
     for (const second of states) if (first !== second) expect(verifier.areContradictory(first, second)).toBe(false)
   const { certified, provenTraitors } = voteAfter([states[3]!, ...states.toReversed(), ...states])
   expect({ certified, provenTraitors }).toEqual({ certified: states.at(-1), provenTraitors: [] })
+})
+
+it.each([true, false])('a state that is too large to be compared is not accepted (own replica: %s)', isTrusted => {
+  const current = voteAfter([])
+  current.handleCertifiedState(certify(closed, 9, certifiedBytesMax), isTrusted)
+  expect(current.certified).toBeNull()
+  current.handleCertifiedState(certify(closed, 9, certifiedBytesMax / 2), isTrusted)
+  expect(current.phase).toBe('closed')
 })
 
 it('a page opens its ballot only when it has saved the end of the voting', async () => {

@@ -189,7 +189,7 @@ export class CurrentVote {
   handleCertifiedState(certified: CertifiedState, isTrusted: boolean): void {
     const { certified: known, provenTraitors } = this
     if (certified.stable.checkpoint.digest === known?.stable.checkpoint.digest) return
-    if (!isTrusted && !this.#verifier.isCertified(certified)) return
+    if (!(isTrusted ? this.#verifier.isWellFormed(certified) : this.#verifier.isCertified(certified))) return
     if (this.#verifier.box.forgedPartOf(ballotBoxIn(certified)) !== null) return // too many traitors have signed it
     if (known !== null && this.#verifier.areContradictory(known, certified)) {
       if (provenTraitors.length > 0) return // the first proof stands: misled replicas may sign what follows it

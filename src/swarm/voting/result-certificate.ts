@@ -9,6 +9,7 @@ import { isEndorsed, replicatedState } from '../../protocol-families/byzantine-r
 import { stableCheckpoint } from '../../protocols/pbft/schemas.ts'
 import { pbftDecisions } from '../../protocols/pbft/server/decision-functions.ts'
 import { createSigner } from '../../protocols/pbft/server/signatures.ts'
+import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { BallotBox, type BallotBoxState, emptyBallotBox } from './ballot-box.ts'
 import {
   cachedSignatureCheck,
@@ -25,6 +26,9 @@ import {
 /** A state of the ballot box that a quorum of the committee has signed. */
 export const certifiedState = record({ stable: stableCheckpoint, state: replicatedState })
 export type CertifiedState = Infer<typeof certifiedState>
+
+/** The largest honest one fits, and it fits into an answer beside the largest election: or others could not compare theirs with it. */
+export const certifiedBytesMax = 48_000
 
 /** The latest state that a page has accepted, and who has signed two states that contradict each other. */
 export const acceptedState = record({ certified: certifiedState, provenTraitors: list(peer, committeeMax) })
@@ -45,12 +49,19 @@ export class StateVerifier {
     this.#signer = createSigner(agreementSignatures(signed.election, null))
   }
 
-  /** Whether a quorum of the committee has signed the state. */
-  isCertified({ stable: { checkpoint, endorsements }, state }: CertifiedState): boolean {
+  /** A quorum of traitors can sign anything, and a replica takes that over. */
+  isWellFormed(certified: CertifiedState): boolean {
+    const { length } = encodeWithSchema(certifiedState, certified)
+    return length <= certifiedBytesMax && accepts(this.box.state, certified.state.machine)
+  }
+
+  /** Whether it is well-formed, and a quorum of the committee has signed it. */
+  isCertified(certified: CertifiedState): boolean {
+    const [{ checkpoint, endorsements }, state] = [certified.stable, certified.state]
     const needed = pbftDecisions.quorum(this.committee.length)
     return (
+      this.isWellFormed(certified) &&
       sha256Hex(encode(replicatedState, state)) === checkpoint.digest &&
-      accepts(this.box.state, state.machine) &&
       isEndorsed(this.#signer, 'checkpoint', checkpoint, endorsements, this.committee, needed)
     )
   }

@@ -2,7 +2,7 @@
 // accepted. They share one record, since all tabs of a browser together can keep only a few.
 
 import { MalformedError } from '../../core/byte-reader-writer.ts'
-import { decode, encode } from '../../core/codec.ts'
+import { decode, durableBytesMax, encode } from '../../core/codec.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import type { Durable } from '../../core/protocol.ts'
 import { type Infer, nullable, record } from '../../core/schema.ts'
@@ -82,7 +82,7 @@ function withDisks(vote: StoredVote, { disks }: StoredCluster): LoadedVote {
   const accepted = disks.get(diskOf(vote.signed, 'accepted'))
   return {
     ...vote,
-    replica: replica ? decode(vocabulary.durable, replica, 'replica', savedBytesMax) : undefined,
+    replica: replica ? decode(vocabulary.durable, replica, 'replica', durableBytesMax) : undefined,
     accepted: accepted ? decode(acceptedState, accepted, 'accepted', savedBytesMax) : undefined,
   }
 }
