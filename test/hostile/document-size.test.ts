@@ -216,6 +216,15 @@ it('a member whose edit repeats a large format of another writer is told, keeps 
   expect(textOf(await reload())).toBe('pre--------cious')
 })
 
+it('a member whose edit has too many objects is told, although it has few bytes', async () => {
+  const { member } = await attackStoredDocument()
+  const points = (length: number) => Array.from({ length }, () => ({ x: 0, y: 0 }))
+  member.document.doc.getArray('stroke').push(points(1000))
+  expect(member.troubles).toEqual([])
+  member.document.doc.getArray('stroke').push(points(2000))
+  expect(member.troubles).toEqual([{ is: 'editTooLarge' }])
+})
+
 it('a state vector longer than that of any document is not collected', async () => {
   const { member, send } = await attackStoredDocument()
   const add = vi.spyOn(ChunkReassembler.prototype, 'add')

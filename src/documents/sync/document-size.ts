@@ -90,6 +90,16 @@ export class DocumentSize {
   }
 }
 
+/** Whether an own update is larger than a document may be. */
+export function isTooLargeToShare(update: Uint8Array): boolean {
+  if (update.length <= documentObjectsMax) return false // each byte makes at most one object
+  try {
+    return update.length > documentBytesMax || validateUpdate(update).objects > documentObjectsMax
+  } catch (error) {
+    return error instanceof OversizedUpdate
+  }
+}
+
 /** An upper estimate of what the update adds to the encoding of a document in which it splits so many items. */
 export function growthOf({ bytes, objects, structs, clients }: UpdateSummary, splits: number): Size {
   const deletionBytes = (structs + splits) * deletionBytesPerStructMax + clients.length * deletionBytesPerClientMax

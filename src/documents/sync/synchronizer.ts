@@ -8,7 +8,6 @@ import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { largestAbove } from '../../swarm/limits/memory-budget.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
-  documentBytesMax,
   documentHeartbeatIntervalMs,
   missedHeartbeatsMax,
   stateVectorBytesMax,
@@ -21,6 +20,7 @@ import type { DocumentChannel, DocumentRoomPeers } from '../network/document-mux
 import type { DocumentMessage, SyncStep, WriterProof } from '../network/messages.ts'
 import type { DocumentTrouble } from '../public-types.ts'
 import { CatchUpScheduler } from './catch-up-scheduler.ts'
+import { isTooLargeToShare } from './document-size.ts'
 import { EncodedStateCache } from './encoded-state-cache.ts'
 import { IncomingUpdates } from './incoming-updates.ts'
 import { PeerSyncState } from './peer-state.ts'
@@ -280,7 +280,7 @@ export class DocumentSynchronizer {
   #onLocalUpdate(update: Uint8Array): void {
     this.#onUpdate(update)
     if (!this.#options.canWrite) return this.#options.onTrouble({ is: 'unshared' })
-    if (update.length > documentBytesMax) this.#options.onTrouble({ is: 'editTooLarge' })
+    if (isTooLargeToShare(update)) this.#options.onTrouble({ is: 'editTooLarge' })
     // Peers request imported edits of others after the next heartbeat: new edits must be of their sender.
     const isOwn = [...parseUpdateMeta(update).to.keys()].every(client => client === this.#doc.clientID)
     if (isOwn) this.#batcher.push(update)
