@@ -26,7 +26,7 @@ afterEach(() => {
 })
 
 /** A peer that has announced itself over a relay, which the test controls. */
-async function joinOverRelay() {
+async function joinOverRelay(clockOffsetMs: number | null = -Date.now()) {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
   const codec = new EnvelopeCodec(rendezvousId)
   const published: Envelope['type'][] = []
@@ -59,7 +59,7 @@ async function joinOverRelay() {
     rendezvousId,
     relays: [relay, otherRelay],
     openWebSocket,
-    clockOffsetMs: Promise.resolve(-Date.now()), // the time is 0
+    clockOffsetMs: Promise.resolve(clockOffsetMs), // by default, the time is 0
     onStatus: () => {},
   })
   close = adapter.open({ receive: (from, bytes) => received.push(`${from} ${bytes}`), peersChanged: () => {} })
@@ -297,4 +297,10 @@ it('a relay that repeats old announcements does not make a page try peers that h
   expect(isPageOf).not.toHaveBeenCalled()
   announceAt(-eventAgeMsMax + 60_000)
   expect(isPageOf).toHaveBeenCalledOnce()
+})
+
+it('a page that does not know the time hears one whose clock is far behind its own', async () => {
+  const { adapter, from, receive, announcement } = await joinOverRelay(null)
+  receive(announcement)
+  await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
 })

@@ -44,7 +44,8 @@ export interface NostrAdapterOptions {
   readonly rendezvousId: string
   readonly relays: readonly string[]
   readonly openWebSocket: WebSocketFactory
-  readonly clockOffsetMs: Promise<number>
+  /** Null if it is unknown. */
+  readonly clockOffsetMs: Promise<number | null>
   readonly onStatus: (url: string, error: string | null) => void
 }
 
@@ -78,7 +79,7 @@ class NostrSession {
   #firstBatchNumber = 0
   #members: readonly PeerId[] = []
   #pool: RelayPool | null = null
-  #clockOffsetMs = 0
+  #clockOffsetMs: number | null = null
   #signature: Uint8Array = new Uint8Array(0)
   #announcementCount = 0
   #announcedMs = Number.NEGATIVE_INFINITY
@@ -210,14 +211,15 @@ class NostrSession {
   #publish(envelope: Envelope): void {
     const rate = envelope.type === 'messages' ? this.#messageRate : this.#announcementRate
     if (this.#pool === null || !rate.take(1, performance.now())) return
-    const createdAtMs = Date.now() + this.#clockOffsetMs
+    const createdAtMs = Date.now() + (this.#clockOffsetMs ?? 0)
     const content = this.#codec.encode(envelope, this.#author.publicKey)
     this.#pool.publish(this.#author.create({ topic: this.#codec.topic, content, createdAtMs }))
   }
 
   /** False if the relay has used up its verifications. */
   #receive(event: NostrEvent, url: string): boolean {
-    if (Date.now() + this.#clockOffsetMs - event.created_at * 1000 > eventAgeMsMax) return true
+    const ageMs = this.#clockOffsetMs === null ? 0 : Date.now() + this.#clockOffsetMs - event.created_at * 1000
+    if (ageMs > eventAgeMsMax) return true
     const message = this.#codec.decode(event)
     if (message === null || message.from === this.#options.self) return true
     if (message.type === 'messages' && message.page !== this.#author.publicKey) return true
