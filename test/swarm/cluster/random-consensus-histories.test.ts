@@ -29,7 +29,7 @@ const protocols: readonly { lab: Lab; options: LiveRunParameters['options']; see
 for (const { lab, options, seedsWithGap } of protocols) {
   const { name: scenario, nodeCount, workload } = baseScenarioOf(lab)
   const parameters = { scenario, mutant: null, options }
-  const seeds = [...new Set([...seedsWithGap, ...historySeeds(isSoak ? 40 : 0)])]
+  const seeds = [...new Set([...seedsWithGap, ...historySeeds(isSoak ? 40 : seedsWithGap.length === 0 ? 1 : 0)])]
 
   it.each(seeds)(`no page shows a violation of ${lab.name} with seed %i`, longSimulation, async seed => {
     const { allPages, story } = await runHistory(seed, {
