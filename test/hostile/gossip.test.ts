@@ -51,6 +51,9 @@ function connect(left: Member, right: Member): void {
 }
 
 it('a neighbour that forwards forged messages is ignored soon, and the others are heard', async () => {
+  // Gossipsub keeps the score of a neighbour for a second. By the real clock, a busy machine verifies too few forgeries in it.
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now())
+  onTestFinished(() => clock.mockRestore())
   const [signed, forged] = ['x'.repeat(30), 'y'.repeat(30)]
   const ann = await join()
   const bob = await join()
@@ -60,13 +63,13 @@ it('a neighbour that forwards forged messages is ignored soon, and the others ar
   connect(ann, bob)
   connect(ann, eve)
   await eventually(() => ann.gossip.subscribers().size).toBe(2)
-  for (let number = 0; number < 50; number++) {
-    for (let count = 0; count < 10; count++) await eve.gossip.publish(Buffer.from(signed))
-    await new Promise(resolve => setTimeout(resolve, 50)) // the score of a neighbour is computed once a second
-  }
+  for (let count = 0; count < 100; count++) await eve.gossip.publish(Buffer.from(signed))
+  await eve.gossip.publish(new Uint8Array(29))
+  await eventually(() => ann.received).toEqual([`${eve.self} 29`]) // so all before it have been verified
+  clock.mockReturnValue(Date.now() + 1001)
   await eve.gossip.publish(new Uint8Array(31))
   await bob.gossip.publish(new Uint8Array(32))
-  await eventually(() => ann.received).toEqual([`${bob.self} 32`])
+  await eventually(() => ann.received).toEqual([`${eve.self} 29`, `${bob.self} 32`])
 })
 
 it('a neighbour cannot keep a page busy with tiny entries, and the others are heard', async () => {
