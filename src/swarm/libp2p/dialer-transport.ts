@@ -20,7 +20,7 @@ import type { Port } from '../message-ports/message-port.ts'
 import { directRoute, type PeerRoute } from '../network-adapters/peer-route.ts'
 import type { Dialer } from '../webrtc/dialer.ts'
 import { DataChannelMultiaddrConnection } from './data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer } from './data-channel-muxer.ts'
+import { dataChannelMuxer, streamsPerConnectionMax } from './data-channel-muxer.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
 import { upgradeWithTimeout } from './upgrade-timeout.ts'
 
@@ -48,12 +48,10 @@ export class DialerTransport implements Transport {
   readonly [Symbol.toStringTag] = 'tabswarm-dialer'
   readonly #dialer: Dialer
   readonly #components: DialerTransportComponents
-  readonly #inboundStreamsMax: number
 
-  constructor(dialer: Dialer, components: DialerTransportComponents, inboundStreamsMax: number) {
+  constructor(dialer: Dialer, components: DialerTransportComponents) {
     this.#dialer = dialer
     this.#components = components
-    this.#inboundStreamsMax = inboundStreamsMax
   }
 
   async dial(address: Multiaddr, { signal }: Pick<DialTransportOptions, 'signal'>): Promise<Connection> {
@@ -80,7 +78,7 @@ export class DialerTransport implements Transport {
   }
 
   createListener(): Listener {
-    throw new Error('the dialer does not listen on addresses')
+    throw new Error('the dialer does not listen')
   }
 
   listenFilter(): Multiaddr[] {
@@ -96,7 +94,7 @@ export class DialerTransport implements Transport {
     const init = { port, remoteAddr: multiaddrOf(peer, route), direction, log }
     if (route !== directRoute) return [new PortMultiaddrConnection(init), {}] as const
     const connection = new DataChannelMultiaddrConnection(init)
-    const muxerFactory = dataChannelMuxer(connection, this.#inboundStreamsMax)
+    const muxerFactory = dataChannelMuxer(connection, streamsPerConnectionMax)
     const remotePeer = peerIdFromString(peer)
     return [connection, { remotePeer, skipEncryption: true, skipProtection: true, muxerFactory }] as const
   }

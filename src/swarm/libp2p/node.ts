@@ -10,7 +10,6 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { Dialer, type SignalingAdapter } from '../webrtc/dialer.ts'
 import type { IceOptions, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
-import { streamsPerConnectionMax } from './data-channel-muxer.ts'
 import { DialerTransport } from './dialer-transport.ts'
 import { importNoiseAndYamux, lazyNoiseAndYamux } from './lazy-noise-and-yamux.ts'
 import { noopLogger } from './noop-logger.ts'
@@ -73,7 +72,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     privateKey,
     logger: noopLogger, // libp2p's own takes eight milliseconds of a fresh page
     transports: [
-      components => (transport = new DialerTransport(dialer, components, streamsPerConnectionMax)),
+      components => (transport = new DialerTransport(dialer, components)),
       components => new WebSocketTransport(components, openWebSocket),
     ],
     ...lazyNoiseAndYamux(),
