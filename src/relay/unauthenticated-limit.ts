@@ -3,9 +3,7 @@
 // a few cannot use up what the newcomers at their address need.
 
 import type { PeerId } from '../core/ids.ts'
-import { setAsLatest } from '../swarm/limits/least-recently-used.ts'
-import { limitedSendersMax, RateLimiter } from '../swarm/limits/rate-limiter.ts'
-import { type Rate, TokenBucket } from '../swarm/limits/token-bucket.ts'
+import { RateLimiter } from '../swarm/limits/rate-limiter.ts'
 import { isContent } from '../swarm/password/password-messages.ts'
 import type { Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
@@ -17,31 +15,31 @@ export class UnauthenticatedLimit {
   /** Sessions, not ids: a peer that joins again has to be accepted again, and one that has left is forgotten. */
   readonly #accepted = new WeakSet<Sender>()
   readonly #networkRate: RateLimiter<string>
-  readonly #peerRate: Rate
   /** Ids, not sessions: joining again does not fill a bucket. */
-  readonly #peerBuckets = new Map<PeerId, TokenBucket>()
+  readonly #peerRate: RateLimiter<PeerId>
 
   constructor(limits: RelayLimits) {
     const { unauthenticatedBytesPerSecondMax: perSecond, unauthenticatedByteBurstMax: capacity } = limits
     this.#networkRate = new RateLimiter({ perSecond, capacity })
-    this.#peerRate = {
+    this.#peerRate = new RateLimiter({
       perSecond: limits.unauthenticatedPeerBytesPerSecondMax,
       capacity: limits.unauthenticatedPeerByteBurstMax,
-    }
+    })
   }
 
   accept(sender: Sender): void {
     this.#accepted.add(sender)
-    this.#peerBuckets.delete(sender.peer) // a member with a bad link needs an exchange for each reconnection
+    this.#peerRate.reset(sender.peer) // a member with a bad link needs an exchange for each reconnection
   }
 
   /** Counts a message; false when that is too much. What an id sends above its own rate does not count for its network. */
   take(sender: Sender, bytes: Uint8Array, nowMs: number): boolean {
     if (this.#accepted.has(sender)) return true
     if (isContent(bytes)) return false // it was under way when one of the two joined again, and must not crowd out their key exchange
-    const bucket = this.#peerBuckets.get(sender.peer) ?? new TokenBucket({ ...this.#peerRate, nowMs })
-    setAsLatest(this.#peerBuckets, sender.peer, bucket, limitedSendersMax)
     const forwardedBytes = bytes.length + forwardingOverheadBytes
-    return bucket.take(forwardedBytes, nowMs) && this.#networkRate.take(sender.network, forwardedBytes, nowMs)
+    return (
+      this.#peerRate.take(sender.peer, forwardedBytes, nowMs) &&
+      this.#networkRate.take(sender.network, forwardedBytes, nowMs)
+    )
   }
 }

@@ -25,6 +25,11 @@ export class RateLimiter<Sender> {
     return this.#bucketOf(sender, nowMs).overdraw(amount, nowMs)
   }
 
+  /** Fills the bucket of the sender. */
+  reset(sender: Sender): void {
+    this.#buckets.delete(sender)
+  }
+
   #bucketOf(sender: Sender, nowMs: number): TokenBucket {
     const bucket = this.#buckets.get(sender) ?? new TokenBucket({ ...this.#rate, nowMs })
     setAsLatest(this.#buckets, sender, bucket, limitedSendersMax)
