@@ -4,9 +4,9 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
 import { decodeOrNull, encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
+import { rememberedAuthorsMax, sessionsPerAuthorMax } from '../../src/swarm/gossip/author-sessions.ts'
 import { failureCheckIntervalMs } from '../../src/swarm/gossip/broadcast.ts'
 import type { BroadcastContent, BroadcastMessage } from '../../src/swarm/gossip/broadcast-message.ts'
-import { dedupAuthorsMax, sessionsPerAuthorMax } from '../../src/swarm/gossip/dedup-window.ts'
 import {
   failureTimeoutMs,
   heartbeatIntervalMs,
@@ -189,7 +189,7 @@ it('broadcasts in the names of many ids that have left neither hide nor double t
   hear(bob, 0, heartbeat)
   forward(1, 1)
   const bytes = encodeWithSchema(roomMessage, { ...heartbeat, session: 1, number: 0, name: '', heard: [] })
-  for (const departed of memberIds(dedupAuthorsMax))
+  for (const departed of memberIds(rememberedAuthorsMax))
     listener.received(departed, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
   expect(forward(1, 1)).toBe(false)
   forward(1, 2)

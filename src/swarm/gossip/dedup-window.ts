@@ -2,14 +2,10 @@
 // once, whatever path it takes. Numbers begin anew with each session of an author, such as a page load.
 
 import type { PeerId } from '../../core/ids.ts'
-import { setAsLatest } from '../limits/least-recently-used.ts'
+import { AuthorSessions } from './author-sessions.ts'
 
 /** Numbers older than those remembered count as duplicates. */
 export const numbersPerSessionMax = 2048
-/** Earlier sessions are remembered for messages that are still on their way. */
-export const sessionsPerAuthorMax = 4
-/** Authors that left are remembered too, or a delayed copy would bring them back. */
-export const dedupAuthorsMax = 512
 
 export interface SequenceNumber {
   readonly session: number
@@ -17,24 +13,20 @@ export interface SequenceNumber {
 }
 
 export class DedupWindow {
-  readonly #authors = new Map<PeerId, Map<number, SessionWindow>>()
-  readonly #isPresent: (author: PeerId) => boolean
+  readonly #sessions: AuthorSessions<SessionWindow>
 
-  /** Authors that are present are forgotten last: the owner of ids that have left can still sign for them. */
   constructor(isPresent: (author: PeerId) => boolean) {
-    this.#isPresent = isPresent
+    this.#sessions = new AuthorSessions(isPresent)
   }
 
   has(author: PeerId, { session, number }: SequenceNumber): boolean {
-    return this.#authors.get(author)?.get(session)?.has(number) === true
+    return this.#sessions.get(author, session)?.has(number) === true
   }
 
   /** Records the number; false when it is a duplicate. Sessions of the author that are proven are forgotten last. */
   addIfNew(author: PeerId, { session, number }: SequenceNumber, isProven?: (session: number) => boolean): boolean {
-    const sessions = this.#authors.get(author) ?? new Map<number, SessionWindow>()
-    setAsLatest(this.#authors, author, sessions, dedupAuthorsMax, this.#isPresent)
-    const window = sessions.get(session) ?? new SessionWindow()
-    setAsLatest(sessions, session, window, sessionsPerAuthorMax, isProven)
+    const window = this.#sessions.get(author, session) ?? new SessionWindow()
+    this.#sessions.setAsLatest(author, session, window, isProven)
     return window.addIfNew(number)
   }
 }

@@ -3,8 +3,8 @@
 // written after the receiver joined, and later ones of the same author were, too.
 
 import type { PeerId } from '../../core/ids.ts'
-import { setAsLatest } from '../limits/least-recently-used.ts'
-import { dedupAuthorsMax, type SequenceNumber, sessionsPerAuthorMax } from './dedup-window.ts'
+import { AuthorSessions } from './author-sessions.ts'
+import type { SequenceNumber } from './dedup-window.ts'
 
 interface HeardSession {
   readonly sinceMs: number
@@ -19,21 +19,22 @@ interface HeardSession {
 export type BroadcastPath = 'direct' | 'forwarded' | 'repeated'
 
 export class SessionProofs {
-  readonly #authors = new Map<PeerId, Map<number, HeardSession>>()
-  readonly #isPresent: (author: PeerId) => boolean
+  readonly #sessions: AuthorSessions<HeardSession>
 
-  /** Authors that are present are forgotten last: the owner of ids that have left can still sign for them. */
   constructor(isPresent: (author: PeerId) => boolean) {
-    this.#isPresent = isPresent
+    this.#sessions = new AuthorSessions(isPresent)
   }
 
   /** To be called with each broadcast; `isProof` if the author must have written it since this peer joined. */
   add(author: PeerId, message: SequenceNumber, isProof: boolean, nowMs: number): void {
     const { session, number } = message
-    const sessions = this.#authors.get(author) ?? new Map<number, HeardSession>()
-    setAsLatest(this.#authors, author, sessions, dedupAuthorsMax, this.#isPresent)
-    const heard = sessions.get(session) ?? { sinceMs: nowMs, newFrom: Infinity, latest: 0, latestProfile: 0 }
-    setAsLatest(sessions, session, heard, sessionsPerAuthorMax, other => this.isProven(author, other))
+    const heard = this.#sessions.get(author, session) ?? {
+      sinceMs: nowMs,
+      newFrom: Infinity,
+      latest: 0,
+      latestProfile: 0,
+    }
+    this.#sessions.setAsLatest(author, session, heard, other => this.isProven(author, other))
     if (isProof) heard.newFrom = Math.min(heard.newFrom, number)
     heard.latest = Math.max(heard.latest, number)
     if ('presence' in message) heard.latestProfile = Math.max(heard.latestProfile, number)
@@ -41,17 +42,17 @@ export class SessionProofs {
 
   /** Whether a later broadcast has arrived before this one, which then does not show that its author is still present. */
   isOvertaken(author: PeerId, { session, number }: SequenceNumber): boolean {
-    return number < (this.#authors.get(author)?.get(session)?.latest ?? 0)
+    return number < (this.#sessions.get(author, session)?.latest ?? 0)
   }
 
   /** Whether it is a heartbeat whose name and presence a later one has replaced. */
   isOutdated(author: PeerId, message: SequenceNumber): boolean {
-    const latestProfile = this.#authors.get(author)?.get(message.session)?.latestProfile ?? 0
+    const latestProfile = this.#sessions.get(author, message.session)?.latestProfile ?? 0
     return 'presence' in message && message.number < latestProfile
   }
 
   isNew(author: PeerId, { session, number }: SequenceNumber): boolean {
-    return number >= (this.#authors.get(author)?.get(session)?.newFrom ?? Number.POSITIVE_INFINITY)
+    return number >= (this.#sessions.get(author, session)?.newFrom ?? Number.POSITIVE_INFINITY)
   }
 
   /** Whether the session has run since this peer joined. Others can be repetitions, and must not replace it. */
@@ -61,7 +62,9 @@ export class SessionProofs {
 
   /** Whether anything is known to be new of this author. */
   hasProof(author: PeerId): boolean {
-    return [...(this.#authors.get(author)?.values() ?? [])].some(({ newFrom }) => newFrom < Number.POSITIVE_INFINITY)
+    return [...(this.#sessions.byAuthor.get(author)?.values() ?? [])].some(
+      ({ newFrom }) => newFrom < Number.POSITIVE_INFINITY,
+    )
   }
 
   /**
@@ -69,7 +72,7 @@ export class SessionProofs {
    * and rather the latest of each author.
    */
   sessionsSince(sinceMs: number, countMax: number): number[] {
-    const authors = [...this.#authors.values()].map(sessions => [...sessions])
+    const authors = [...this.#sessions.byAuthor.values()].map(sessions => [...sessions])
     const all = [...authors.flatMap(sessions => sessions.slice(0, -1)), ...authors.map(sessions => sessions.at(-1)!)]
     return all.flatMap(([session, heard]) => (heard.sinceMs >= sinceMs ? [session] : [])).slice(-countMax)
   }

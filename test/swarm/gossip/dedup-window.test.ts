@@ -3,12 +3,8 @@
 import { expect, it } from 'vitest'
 import type { PeerId } from '../../../src/core/ids.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
-import {
-  DedupWindow,
-  dedupAuthorsMax,
-  numbersPerSessionMax,
-  sessionsPerAuthorMax,
-} from '../../../src/swarm/gossip/dedup-window.ts'
+import { rememberedAuthorsMax, sessionsPerAuthorMax } from '../../../src/swarm/gossip/author-sessions.ts'
+import { DedupWindow, numbersPerSessionMax } from '../../../src/swarm/gossip/dedup-window.ts'
 
 const ann = 'ann' as PeerId
 
@@ -53,9 +49,9 @@ it('an old number does not make a later one acceptable again', () => {
 
 it('the least recently active author is evicted when there are too many', () => {
   const numbers = new DedupWindow(() => false)
-  for (let author = 0; author <= dedupAuthorsMax; author++)
+  for (let author = 0; author <= rememberedAuthorsMax; author++)
     numbers.addIfNew(`n${author}` as PeerId, { session: 1, number: 1 })
-  expect(numbers.addIfNew(`n${dedupAuthorsMax}` as PeerId, { session: 1, number: 1 })).toBe(false)
+  expect(numbers.addIfNew(`n${rememberedAuthorsMax}` as PeerId, { session: 1, number: 1 })).toBe(false)
   expect(numbers.addIfNew('n1' as PeerId, { session: 1, number: 1 })).toBe(false)
   expect(numbers.addIfNew('n0' as PeerId, { session: 1, number: 1 })).toBe(true)
 })
