@@ -19,9 +19,10 @@ export interface VoteFollowerOptions {
 
 /** The comparison of one result with the states of other members. */
 interface Round {
-  readonly result: string
+  /** Null until there is one to compare. */
+  result: string | null
   /** Who was present a second ago. */
-  readonly members: ReadonlySet<PeerId>
+  members: ReadonlySet<PeerId>
   /** In the order of their turns: who joins, or asks again, cannot delay the others. */
   readonly unasked: Set<PeerId>
 }
@@ -65,22 +66,29 @@ export class VoteFollower {
    * It does so again when the next vote has begun, or the chair could prevent the comparison by beginning that at once.
    */
   #compare(vote: CurrentVote, place: 'current' | 'previous'): void {
-    const { self, peers } = this.#options.room
-    const result = `${place} ${vote.phase} ${vote.checkCode}`
-    const hasTakenPart = place === 'previous' || vote.isVoter
-    if (hasTakenPart && this.#roundOf(vote).result !== result) this.#rounds.delete(vote)
     const round = this.#roundOf(vote)
-    const added = hasTakenPart ? [...peers.keys()].filter(id => !round.members.has(id)) : []
-    const unasked = new Set([...round.unasked, ...inRingOrder(added, self)].filter(id => peers.has(id)))
-    this.#rounds.set(vote, { result, members: new Set(peers.keys()), unasked })
-    const [member] = unasked
-    if (member === undefined || vote.phase === 'voting') return
-    unasked.delete(member)
+    for (const member of round.unasked) if (!this.#options.room.peers.has(member)) round.unasked.delete(member)
+    if (vote.phase === 'voting') return
+    if (place === 'previous' || vote.isVoter) this.#queueMembers(round, `${place} ${vote.phase} ${vote.checkCode}`)
+    const [member] = round.unasked
+    if (member === undefined) return
+    round.unasked.delete(member)
     void this.#ask(member, vote)
   }
 
+  /** All members for a new result, and afterwards those that join. */
+  #queueMembers(round: Round, result: string): void {
+    const { self, peers } = this.#options.room
+    const isNewResult = round.result !== result
+    if (isNewResult) round.unasked.clear()
+    const added = [...peers.keys()].filter(member => isNewResult || !round.members.has(member))
+    for (const member of inRingOrder(added, self)) round.unasked.add(member)
+    round.result = result
+    round.members = new Set(peers.keys())
+  }
+
   #roundOf(vote: CurrentVote): Round {
-    if (!this.#rounds.has(vote)) this.#rounds.set(vote, { result: '', members: new Set(), unasked: new Set() })
+    if (!this.#rounds.has(vote)) this.#rounds.set(vote, { result: null, members: new Set(), unasked: new Set() })
     return this.#rounds.get(vote)!
   }
 
