@@ -21,6 +21,8 @@ const deletionBytesPerStructMax = 8
 /** Its id and its number of ranges in the delete set, and half a range. */
 const deletionBytesPerClientMax = 8 + 4 + 8
 
+export type UpdateKind = keyof typeof sizeFactors
+
 interface Size {
   bytes: number
   objects: number
@@ -41,13 +43,13 @@ export class DocumentSize {
     this.#added.objects += update.length // each byte makes at most one
   }
 
-  /** Returns false if the update would take the document, as yjs encodes it afterwards, above a limit multiplied by the factor. */
-  admit(update: UpdateSummary, factor: number): boolean {
+  /** Returns false if the update would take the document, as yjs encodes it afterwards, above a limit for its kind. */
+  admit(update: UpdateSummary, kind: UpdateKind): boolean {
     const splits = splitCountOf(update.boundaries, this.#doc)
     const { bytes, objects } = growthOf(update, splits)
     // A first response is what another page has encoded, which has made room for its growth already.
-    const isFirst = factor === sizeFactors.firstResponse
-    if (this.#wouldExceed({ ...update, objects, bytes: isFirst ? update.bytes : bytes }, factor)) return false
+    const growth = { ...update, objects, bytes: kind === 'firstResponse' ? update.bytes : bytes }
+    if (this.#wouldExceed(growth, sizeFactors[kind])) return false
     // The update that yjs reports does not show the splits.
     this.#added.bytes += splits * bytesPerSplitMax
     this.#added.objects += splits

@@ -7,13 +7,12 @@ import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
   comparisonsPerUpdateMax,
   conflictingUpdateCost,
-  sizeFactors,
   transitTimeoutMs,
   updateRate,
   waitingUpdatesMax,
 } from '../limits.ts'
 import type { SyncStep } from '../network/messages.ts'
-import { DocumentSize } from './document-size.ts'
+import { DocumentSize, type UpdateKind } from './document-size.ts'
 import type { DocumentUpdates } from './update-origins.ts'
 import { OversizedUpdate, UnsupportedUpdate } from './update-scanner.ts'
 import { type UpdateSummary, validateUpdate } from './update-validator.ts'
@@ -70,8 +69,8 @@ export class IncomingUpdates {
     if (summary === null) return false
     const received = { from, update, summary }
     if (step === 'missing') {
-      const factor = updates.doc.store.clients.size === 0 ? sizeFactors.firstResponse : sizeFactors.response
-      return !updates.canApply(summary) || this.#apply(received, factor)
+      const kind = updates.doc.store.clients.size === 0 ? 'firstResponse' : 'response'
+      return !updates.canApply(summary) || this.#apply(received, kind)
     }
     if (summary.clients.some(client => this.#isOfAnotherPeer(client, from))) return true
     if (!summary.clients.includes(updates.doc.clientID))
@@ -109,9 +108,9 @@ export class IncomingUpdates {
     }
   }
 
-  #apply({ from, update, summary }: ReceivedUpdate, sizeFactor: number = sizeFactors.edit): boolean {
+  #apply({ from, update, summary }: ReceivedUpdate, kind: UpdateKind = 'edit'): boolean {
     const { updates, now, onUnmergeable } = this.#options
-    if (!this.#size.admit(summary, sizeFactor)) {
+    if (!this.#size.admit(summary, kind)) {
       onUnmergeable(from, 'tooLarge') // not hostile: somebody else may have filled the document
       return false
     }
