@@ -20,12 +20,12 @@ vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
         sdp: 'v=0\nm=application\na=ice-ufrag:abcd\na=ice-pwd:abcd\na=fingerprint:00\na=setup:active',
       },
       setRemoteDescription: async ({ sdp }: { sdp: string }) => parsed.push(sdp),
-      addIceCandidate: async ({ candidate }: { candidate: string }) => parsed.push(candidate),
       createAnswer: async () => {},
       close: () => openConnections.delete(this),
     }
     offer = async () => void openConnections.add(this)
     setLocalDescription = async () => {}
+    addRemoteCandidate = (candidate: string) => parsed.push(candidate)
   },
 }))
 afterEach(() => {
@@ -67,7 +67,7 @@ const session = {
   fingerprint: new Uint8Array(32),
   setup: 'actpass',
 } as const
-const video = { kind: 'video', payloadType: 96, ssrc: 7, sequenceExtensionId: 4 } as const
+const video = { kind: 'video', payloadType: 96, ssrc: 7, transportCcExtensionId: 4 } as const
 const candidate = 'candidate:1 1 udp 1 192.0.2.1 9 typ host'
 
 function offer(changes: Partial<MediaOffer>, { isMember = true } = {}): Promise<Uint8Array> {

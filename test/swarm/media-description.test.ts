@@ -22,7 +22,7 @@ const sdp = [
 
 it('a track is the same after a round trip through SDP', () => {
   const { tracks } = compactOffer(expandOffer(compactOffer(sdp)))
-  expect(tracks).toEqual([{ kind: 'video', payloadType: 120, ssrc: 7, sequenceExtensionId: null }])
+  expect(tracks).toEqual([{ kind: 'video', payloadType: 120, ssrc: 7, transportCcExtensionId: null }])
 })
 
 it('the candidate of a TURN server is kept on a computer with many addresses', () => {

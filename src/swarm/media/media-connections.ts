@@ -173,10 +173,8 @@ class MediaConnection {
   }
 
   async #setRemote(description: RTCSessionDescriptionInit, candidates: readonly string[]): Promise<void> {
-    const { connection } = this.#prepared
-    await connection.setRemoteDescription(description)
-    // A candidate type that this browser does not know is not an error.
-    for (const candidate of candidates) connection.addIceCandidate({ candidate, sdpMLineIndex: 0 }).catch(() => {})
+    await this.#prepared.connection.setRemoteDescription(description)
+    for (const candidate of candidates) this.#prepared.addRemoteCandidate(candidate)
   }
 
   async #describe(own: RTCSessionDescriptionInit): Promise<string> {

@@ -17,15 +17,15 @@ import { negotiatedCandidatesMax } from '../webrtc/negotiation.ts'
 
 /** The codecs that every browser must have (RFC 7742 §5, RFC 7874 §3). */
 const codecs = { audio: 'opus/48000/2', video: 'VP8/90000' } as const
-/** Numbers the packets for congestion control. All browsers use it for video. */
-const sequenceExtension = 'http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01'
+/** The header extension for transport-wide congestion control. All browsers use it for video. */
+const transportCcExtension = 'http://www.ietf.org/id/draft-holmer-rmcat-transport-wide-cc-extensions-01'
 
 /** The numbers that the sender's browser has chosen for a track. */
 const track = record({
   kind: enumOf('audio', 'video'),
   payloadType: intBetween(35, 127),
   ssrc: intBetween(1, 2 ** 32 - 1),
-  sequenceExtensionId: nullable(intBetween(1, 14)),
+  transportCcExtensionId: nullable(intBetween(1, 14)),
 })
 type TrackDescription = Infer<typeof track>
 
@@ -41,7 +41,7 @@ export function compactAnswer(sdp: string): MediaAnswer {
   const candidates = [...sectionsOf(sdp)[0]!.matchAll(/^a=(candidate:\S+ 1 .*)/gm)] // component 2 is for RTCP alone
     .map(([, candidate]) => candidate!)
     .filter(isValidCandidate)
-    .sort((left, right) => isLocal(left) - isLocal(right)) // many addresses must not crowd out those of TURN servers
+    .sort((left, right) => Number(isHostCandidate(left)) - Number(isHostCandidate(right))) // many addresses must not crowd out those of TURN servers
   return { session: compactSdp(sdp), candidates: candidates.slice(0, negotiatedCandidatesMax) }
 }
 
@@ -84,15 +84,15 @@ export const expandAnswer = ({ session }: MediaAnswer, { tracks }: MediaOffer): 
 
 const sectionsOf = (sdp: string): string[] => sdp.split(/^(?=m=)/m).slice(1)
 
-const isLocal = (candidate: string): number => Number(candidate.includes(' typ host'))
+const isHostCandidate = (candidate: string): boolean => candidate.includes(' typ host')
 
 function compactTrack(section: string): TrackDescription {
   const kind = section.startsWith('m=audio') ? 'audio' : 'video'
   const numberIn = (line: string) => Number(new RegExp(`^a=${line}`, 'im').exec(section)?.[1]) || null
   const [payloadType, ssrc] = [numberIn(`rtpmap:(\\d+) ${codecs[kind]}`), numberIn('ssrc:(\\d+)')]
   if (payloadType === null || ssrc === null) throw new SessionDescriptionError(`${kind}: not sent as ${codecs[kind]}`)
-  const sequenceExtensionId = kind === 'video' ? numberIn(`extmap:(\\d+)\\S* ${sequenceExtension}`) : null
-  return { kind, payloadType, ssrc, sequenceExtensionId }
+  const transportCcExtensionId = kind === 'video' ? numberIn(`extmap:(\\d+)\\S* ${transportCcExtension}`) : null
+  return { kind, payloadType, ssrc, transportCcExtensionId }
 }
 
 function decodeDescription<Description extends MediaAnswer>(schema: Schema<Description>, bytes: Uint8Array) {
@@ -102,7 +102,7 @@ function decodeDescription<Description extends MediaAnswer>(schema: Schema<Descr
   throw new AskError('refused', 'description: malformed')
 }
 
-function expandTrack({ kind, payloadType, sequenceExtensionId }: TrackDescription): string[] {
+function expandTrack({ kind, payloadType, transportCcExtensionId }: TrackDescription): string[] {
   const feedback = kind === 'video' ? ['nack', 'nack pli', 'ccm fir', 'goog-remb', 'transport-cc'] : []
   return [
     `m=${kind} 9 UDP/TLS/RTP/SAVPF ${payloadType}`,
@@ -111,6 +111,6 @@ function expandTrack({ kind, payloadType, sequenceExtensionId }: TrackDescriptio
     `a=rtpmap:${payloadType} ${codecs[kind]}`,
     ...feedback.map(type => `a=rtcp-fb:${payloadType} ${type}`),
     ...(kind === 'audio' ? [`a=fmtp:${payloadType} useinbandfec=1`] : []),
-    ...(sequenceExtensionId === null ? [] : [`a=extmap:${sequenceExtensionId} ${sequenceExtension}`]),
+    ...(transportCcExtensionId === null ? [] : [`a=extmap:${transportCcExtensionId} ${transportCcExtension}`]),
   ]
 }

@@ -93,7 +93,7 @@ export class Negotiation {
     if (this.#hasRemoteDescription) return // each further offer would be answered, without a limit
     this.#hasRemoteDescription = true
     const { description, signature } = message
-    const { self, peer, session } = this.#options
+    const { self, peer, session, preparedConnection } = this.#options
     const isValid = isValidSessionDescription(description)
     if (
       !isValid ||
@@ -104,7 +104,7 @@ export class Negotiation {
     await this.#failOnError(async () => {
       await this.#connection.setRemoteDescription({ type: message.type, sdp: expandSdp(description) })
       this.#progress = `${message.type} received`
-      for (const candidate of this.#earlyRemoteCandidates.splice(0)) this.#addCandidate(candidate)
+      for (const candidate of this.#earlyRemoteCandidates.splice(0)) preparedConnection.addRemoteCandidate(candidate)
       if (message.type === 'offer') await this.#sendDescription('answer', await this.#connection.createAnswer())
     })
   }
@@ -176,12 +176,7 @@ export class Negotiation {
       return
     this.#remoteCandidateCount++
     if (this.#connection.remoteDescription === null) this.#earlyRemoteCandidates.push(candidate)
-    else this.#addCandidate(candidate)
-  }
-
-  #addCandidate(candidate: string): void {
-    // A candidate type that this browser does not know is not an error.
-    this.#connection.addIceCandidate({ candidate, sdpMid: '0', sdpMLineIndex: 0 }).catch(() => {})
+    else this.#options.preparedConnection.addRemoteCandidate(candidate)
   }
 
   #settle(settle: () => void): void {

@@ -41,6 +41,11 @@ export class PreparedPeerConnection {
       this.connection.setConfiguration(configurationOf(this.#ice, await iceServers()))
     await this.connection.setLocalDescription(own)
   }
+
+  /** A candidate type that this browser does not know is not an error. */
+  addRemoteCandidate(candidate: string): void {
+    this.connection.addIceCandidate({ candidate, sdpMLineIndex: 0 }).catch(() => {})
+  }
 }
 
 /**
