@@ -16,7 +16,7 @@ import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelo
 import { announcementsPerMinuteMax, messageEventsPerMinuteMax, perMinute, verificationRate } from './event-rates.ts'
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
-import { RelayPool } from './relay-pool.ts'
+import { type EventOutcome, RelayPool } from './relay-pool.ts'
 import { latestPage, RemotePage } from './remote-page.ts'
 import { hostsAmong, hostsMax } from './rendezvous-hosts.ts'
 
@@ -216,17 +216,16 @@ class NostrSession {
     this.#pool.publish(this.#author.create({ topic: this.#codec.topic, content, createdAtMs }))
   }
 
-  /** False if the relay has used up its verifications. */
-  #receive(event: NostrEvent, url: string): boolean {
+  #receive(event: NostrEvent, url: string): EventOutcome {
     const ageMs = this.#clockOffsetMs === null ? 0 : Date.now() + this.#clockOffsetMs - event.created_at * 1000
-    if (ageMs > eventAgeMsMax) return true
-    const message = this.#codec.decode(event)
-    if (message === null || message.from === this.#options.self) return true
-    if (message.type === 'messages' && message.page !== this.#author.publicKey) return true
+    const message = ageMs > eventAgeMsMax ? null : this.#codec.decode(event)
+    if (message === null || message.from === this.#options.self) return 'ignored'
+    if (message.type === 'messages' && message.page !== this.#author.publicKey) return 'ignored'
     const isRepeatedAnnouncement = message.type === 'announcement' && this.#pages.has(event.pubkey)
-    if (!isRepeatedAnnouncement && !this.#verificationRate.take(url, 1, performance.now())) return false
-    if (isRepeatedAnnouncement || isSignedByAuthor(event)) void this.#handle(event, message)
-    return true
+    if (!isRepeatedAnnouncement && !this.#verificationRate.take(url, 1, performance.now())) return 'rateLimited'
+    if (!isRepeatedAnnouncement && !isSignedByAuthor(event)) return 'ignored'
+    void this.#handle(event, message)
+    return 'accepted'
   }
 
   async #handle(event: NostrEvent, message: Envelope): Promise<void> {

@@ -14,12 +14,15 @@ export const retiredMs = 60_000
 /** Each relay delivers the same events. */
 export const seenEventsMax = 1024
 
+/** An event that is dropped for the rate of its relay can still be accepted from another one. */
+export type EventOutcome = 'accepted' | 'ignored' | 'rateLimited'
+
 export interface RelayPoolOptions {
   readonly urls: readonly string[]
   readonly topic: string
   readonly openWebSocket: WebSocketFactory
-  /** An event that no other relay has delivered before. False if this relay sends too much: a copy from another one then counts. */
-  readonly received: (event: NostrEvent, url: string) => boolean
+  /** An event that no other relay has delivered before. */
+  readonly received: (event: NostrEvent, url: string) => EventOutcome
   /** A relay can be used: events published before did not reach it. */
   readonly opened: () => void
   /** Null when the relay can be used; otherwise why not. */
@@ -82,7 +85,8 @@ export class RelayPool {
 
   #receive(event: NostrEvent, url: string): void {
     const key = keyOf(event)
-    if (!this.#seen.has(key) && this.#options.received(event, url)) addAsLatest(this.#seen, key, seenEventsMax)
+    if (this.#seen.has(key)) return
+    if (this.#options.received(event, url) !== 'rateLimited') addAsLatest(this.#seen, key, seenEventsMax)
   }
 }
 
