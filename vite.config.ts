@@ -8,8 +8,8 @@ import { siteHeaderPlugin } from './demo/site-header.ts'
 import { chromiumFlags, findChromium, findHeadlessShell } from './test/browser/find-chromium.ts'
 import { compileHintsPlugin } from './test/browser/v8-compile-hints-plugin.ts'
 import { customElementsManifest, vsCodeHtmlData } from './test/manifest/custom-elements-manifest.ts'
-import { ed25519OnlyPlugin } from './test/package/ed25519-only-plugin.ts'
 import { playgroundPlugin } from './test/package/playground-plugin.ts'
+import { trimLibp2pPlugin } from './test/package/trim-libp2p-plugin.ts'
 import { LongestFirstSequencer } from './test/run/longest-first-sequencer.ts'
 
 const chromium = findHeadlessShell() ?? findChromium()
@@ -101,7 +101,7 @@ export default defineConfig({
     stylesWithoutComments,
     elementMetadata,
     playgroundPlugin,
-    ed25519OnlyPlugin,
+    trimLibp2pPlugin,
     compileHintsPlugin(/\/(src\/(swarm|documents)|node_modules\/(@?libp2p|yjs))\//),
   ],
   build: {

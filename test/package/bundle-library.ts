@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { rolldown } from 'rolldown'
 import { viteImportGlobPlugin } from 'rolldown/experimental'
 import { labNames } from '../manifest/element-metadata.ts'
-import { ed25519OnlyPlugin } from './ed25519-only-plugin.ts'
+import { trimLibp2pPlugin } from './trim-libp2p-plugin.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -25,7 +25,7 @@ export async function bundleLibrary(folder: string): Promise<void> {
     },
     platform: 'browser',
     external: ['yjs', 'y-protocols/awareness'],
-    plugins: [viteImportGlobPlugin({ root }), ed25519OnlyPlugin],
+    plugins: [viteImportGlobPlugin({ root }), trimLibp2pPlugin],
     transform: { define: { 'process.env.NODE_ENV': '"production"' } },
   })
   await bundle.write({

@@ -196,6 +196,7 @@ test('a page with a chat loads no more than its budget', async () => {
       await page.reload()
       await page.waitForFunction(() => document.title !== '')
     })
+    console.log(`a page with a chat: ${bytes} bytes`)
     expect(bytes).toBeGreaterThan(1_000)
     expect(bytes).toBeLessThan(chatBytesMax)
   })
