@@ -17,6 +17,7 @@ import { RequestLimit } from './request-limit.ts'
 import { RoomRegistry } from './room-registry.ts'
 import { SocketLimit } from './socket-limit.ts'
 import { createSiteHandler, type PageHandler, requestPath, sendNotFound } from './static-site.ts'
+import { stopParsingWhenClosed } from './stop-parsing.ts'
 import { TrafficLimit } from './traffic-limit.ts'
 
 export interface RelayOptions {
@@ -88,6 +89,8 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     if (isBehindProxy) return // all have the proxy's address
     if (requestLimit.admitConnection(socket)) socketLimit.add(socket)
   })
+  const httpConnectionEvent = tls ? 'secureConnection' : 'connection'
+  server.on(httpConnectionEvent, stopParsingWhenClosed)
   const privateKey = await loadOrCreateRelayKey(identityFile)
   const id = peerIdOfKey(privateKey)
   const sharedAddress = () =>
@@ -105,8 +108,8 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   const acceptor = new Acceptor({ limits, metrics, isBehindProxy, allowedOrigins, onAccepted: accept })
   const httpHandler = stripPrefix(pathPrefix, createHttpHandler({ siteHandler, acceptor, rooms, metrics }))
   server.on('request', (request, response) => {
-    // Node handles pipelined requests at once, and queues the answers. Browsers do not pipeline.
-    if (response.socket === null) request.socket.destroy()
+    // Node handles pipelined requests at once, and a body chunk by chunk, however small. Browsers send neither to a relay.
+    if (response.socket === null || 'transfer-encoding' in request.headers) request.socket.destroy()
     else if (requestLimit.admitRequest(request, response)) httpHandler(request, response)
   })
   server.on('checkExpectation', request => request.socket.destroy()) // Node would answer by itself, without a limit
@@ -115,7 +118,7 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     else {
       // A server may ignore the header (RFC 9110 §7.8): curl and Java ask for HTTP/2 with it, and take HTTP/1.1.
       socket.unshift(withoutUpgrade(request, head))
-      server.emit(tls ? 'secureConnection' : 'connection', socket)
+      server.emit(httpConnectionEvent, socket)
     }
   })
   try {

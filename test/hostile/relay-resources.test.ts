@@ -1,13 +1,14 @@
 // Goal: nobody can use up the memory or the file descriptors of a relay. Method: clients that write to it what no browser writes.
 
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import { readdirSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { get } from 'node:http'
+import { get, type IncomingMessage } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { WebSocket } from 'ws'
 import type { RelayLimits } from '../../src/relay/limits.ts'
 import { type Relay, type RelayOptions, startRelay } from '../../src/relay/server.ts'
@@ -57,6 +58,29 @@ it('opens one file at a time for a client that sends many requests at once', asy
   const before = descriptorCount()
   await request(download.repeat(200))
   await eventually(descriptorCount).toBeLessThan(before + 5)
+})
+
+/** The requests that Node creates for this text. */
+async function parsedRequests(text: string): Promise<IncomingMessage[]> {
+  const requests: IncomingMessage[] = []
+  const record = (message: unknown) => void requests.push((message as { request: IncomingMessage }).request)
+  subscribe('http.server.request.start', record)
+  onTestFinished(() => void unsubscribe('http.server.request.start', record))
+  await request(text)
+  return requests
+}
+
+it('parses nothing after the first pipelined request', async () => {
+  await start()
+  expect((await parsedRequests('GET /health HTTP/1.1\r\n\r\n'.repeat(1000))).length).toBe(2)
+})
+
+it('parses no chunk of a body, and does not answer its request', async () => {
+  await start()
+  const chunks = `${'1\r\na\r\n'.repeat(1000)}0\r\n\r\n`
+  const requests = await parsedRequests(`GET /health HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n${chunks}`)
+  expect(requests.map(({ readableLength }) => readableLength)).toEqual([0])
+  expect(clients[0]!.bytesRead).toBe(0)
 })
 
 it('closes the files of downloads that were aborted', async () => {
