@@ -190,6 +190,16 @@ it('peers that stay connected without being discovered give way to a discovered 
   expect(openCount(ports)).toBe(crowd.length - 1)
 })
 
+it('peers that a relay invents do not replace a connected one that it no longer reports', async () => {
+  const { dial, node, requestDial } = await joinRoom()
+  const port = await dial(bob, peerStreamProtocol)
+  vi.spyOn(node.dialer, 'peers').mockReturnValue(crowd)
+  vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
+  for (const peer of crowd) requestDial(peer)
+  await vi.advanceTimersByTimeAsync(maintenanceIntervalMs)
+  expect(port.isOpen).toBe(true)
+})
+
 it('a lecturer keeps the connections of a full class while it writes, and only her neighbours afterwards', async () => {
   const { adapter, discovered } = await joinFullRoom()
   discovered.mockReturnValue(crowd)

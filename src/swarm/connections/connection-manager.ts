@@ -224,7 +224,7 @@ export class ConnectionManager {
   #connectorFor(peer: PeerId): PeerConnector | null {
     const known = this.connectors.get(peer)
     if (known !== undefined) return known
-    if (!this.#isOpen || this.#bannedPeers.has(peer) || !this.#findSlotFor(peer)) return null
+    if (!this.#isOpen || this.#bannedPeers.has(peer) || !this.#hasSlotFor(peer)) return null
     const connector: PeerConnector = new PeerConnector(this.#node, peer, {
       received: bytes => this.#isOpen && this.#listener.receive(peer, bytes),
       routeChanged: route => this.#routeChanged(peer, route),
@@ -234,18 +234,21 @@ export class ConnectionManager {
     return connector
   }
 
+  /** A discovered peer always has one: others could take all of any smaller number, and the signaling adapters limit how many they report. */
+  #hasSlotFor(peer: PeerId): boolean {
+    return this.connectors.size < adapterPeersMax || this.#node.dialer.peers().includes(peer)
+  }
+
   /**
-   * A discovered peer always has a slot: others could take all of any smaller number, and the signaling adapters limit how many
-   * they report. In a full room it replaces the latest peer that has stayed connected without being discovered. The listener
-   * learns that with the new connection, or at the next maintenance.
+   * In a full room, a new connection replaces that of the latest peer which is no longer discovered. Not before it is open: a relay
+   * can report invented peers.
    */
-  #findSlotFor(peer: PeerId): boolean {
-    if (this.connectors.size < adapterPeersMax) return true
+  #evictIfFull(): void {
+    const connected = this.peers()
+    if (connected.length <= adapterPeersMax) return
     const discovered = this.#node.dialer.peers()
-    if (!discovered.includes(peer)) return false
-    const replaced = [...this.connectors].findLast(([other]) => !discovered.includes(other))
-    if (replaced !== undefined) this.#disconnect(...replaced)
-    return true
+    const replaced = connected.findLast(peer => !discovered.includes(peer))
+    if (replaced !== undefined) this.#disconnect(replaced, this.connectors.get(replaced)!)
   }
 
   #routeChanged(peer: PeerId, route: string | null): void {
@@ -254,7 +257,10 @@ export class ConnectionManager {
       const connector = this.connectors.get(peer)
       if (connector !== undefined && !this.#isNeeded(peer)) this.#disconnect(peer, connector) // closed remotely
       this.#removeIfUnreachable(peer)
-    } else if (!this.#connectedSinceMs.has(peer)) this.#connectedSinceMs.set(peer, performance.now())
+    } else if (!this.#connectedSinceMs.has(peer)) {
+      this.#connectedSinceMs.set(peer, performance.now())
+      this.#evictIfFull()
+    }
     if (this.#isOpen) this.#listener.peersChanged(this.peers())
   }
 
