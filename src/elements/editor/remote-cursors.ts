@@ -110,7 +110,7 @@ class RemoteCursors implements PluginValue {
         name: displayNameOf(collaborator, this.#options.unnamed()),
         initials: avatarTextOf(collaborator),
         colourIndex,
-        position: JSON.stringify(cursor.head),
+        position: JSON.stringify(parseRelativePosition(cursor.head, this.#options.name)),
       })
     }
     this.selections = Decoration.set(selections, true)

@@ -213,6 +213,14 @@ test('presence that lies about places and things that are no text leave the edit
   const [ann, eve] = [await openAs(context, 'Ann'), await openAs(context, 'Eve')]
   await type(ann, 'steady')
   await expect.poll(() => written(eve)).toBe('steady')
+  // A valid position can have further fields of any size, and cursors are located at each keystroke.
+  await ann.evaluate(() => {
+    const { stringify } = JSON
+    JSON.stringify = (value, ...rest: []) => {
+      if (value?.padding !== undefined) document.title = 'padding was read'
+      return stringify(value, ...rest)
+    }
+  })
   await eve.evaluate(async () => {
     const opened = await new Promise<{ document: Document }>(resolve => {
       const editor = document.querySelector('swarm-editor')!
@@ -233,6 +241,7 @@ test('presence that lies about places and things that are no text leave the edit
       { tname: 'other' },
       { item: { client: -1, clock: 1e99 } },
       { type: { client: 7, clock: 7 } },
+      { tname: 'text', padding: [] },
     ]
     for (const place of places) awareness.setLocalStateField('cursor', { anchor: place, head: place })
     awareness.setLocalStateField('user', { name: { toString: 1 }, color: 'url(https://example.org/)' })
@@ -240,8 +249,10 @@ test('presence that lies about places and things that are no text leave the edit
     doc.getText('text').insert(4, 'a\rb')
   })
   await expect.poll(() => written(ann)).toContain('dy')
+  await expect(editorIn(ann).locator('.peer-name')).toHaveCount(1)
   await type(ann, '!')
   await expect.poll(async () => (await written(eve)).endsWith('dy!')).toBe(true)
+  await expect(ann).not.toHaveTitle('padding was read')
 })
 
 test('an attribute that cannot be is refused by name, and told to the page', async ({ page, pages }) => {
