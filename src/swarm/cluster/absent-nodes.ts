@@ -12,6 +12,8 @@ export class AbsentNodes {
   readonly #placement: NodePlacement
   /** Recorded as paused by this page. It records their return, too: the pause may not be merged yet. */
   readonly #paused = new Set<PeerId>()
+  /** Their return may not be merged yet. Each further status would have it recorded again, and sent to all. */
+  readonly #resumed = new Set<PeerId>()
   readonly #closed = new AbortController()
 
   constructor(placement: NodePlacement) {
@@ -32,9 +34,14 @@ export class AbsentNodes {
 
   /** Another page has begun to report that it hosts the node. That page may not know of the pause. */
   handleNodeReported(replica: LocalReplica<any, any>, node: PeerId, from: PeerId): void {
-    const wasAbsent =
-      this.#paused.delete(node) || (replica.mergedLog.isAway(node) && this.#placement.isCoordinator(from))
-    if (wasAbsent) replica.inject({ type: 'resume', node })
+    const { mergedLog } = replica
+    if (!this.#paused.delete(node)) {
+      if (!mergedLog.isAway(node) || !this.#placement.isCoordinator(from)) return
+      if (!mergedLog.hasUnmergedFaults) this.#resumed.clear()
+      if (this.#resumed.has(node)) return
+    }
+    this.#resumed.add(node)
+    replica.inject({ type: 'resume', node })
   }
 
   /** The coordinator does not end a pause that its log lacks, because the page that wrote it was cut off and has left. */
