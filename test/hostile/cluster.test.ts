@@ -8,7 +8,6 @@ import { peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import raftLab from '../../src/protocols/raft/lab.ts'
 import { logPageRate } from '../../src/swarm/cluster/log-transfer.ts'
-import { nodeMessageRate } from '../../src/swarm/cluster/message-routing.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,
@@ -20,6 +19,7 @@ import {
   logIndexesMax,
   runTimeUsMax,
 } from '../../src/swarm/cluster/messages.ts'
+import { nodeMessageRate } from '../../src/swarm/cluster/paced-sender.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { eventually } from '../swarm/eventually.ts'

@@ -248,7 +248,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
         eventMerged,
         nodeLeft: router.handleNodeLeft,
         reportProblem,
-        sendLogNow: () => router.sendLog(replica),
+        sendLogEarly: () => router.sendLogEarly(replica),
         otherWriters: () => router.otherWriters(),
         isHostedBy: router.isHostedBy,
         isAlone: () => router.otherParticipants.length === 0,

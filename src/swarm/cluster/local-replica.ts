@@ -40,7 +40,7 @@ export interface LocalReplicaCallbacks<V extends Vocabulary> {
   nodeLeft(node: PeerId): void
   reportProblem(subject: string, reason: string): void
   /** Entries were written that the other pages should get without delay. */
-  sendLogNow(): void
+  sendLogEarly(): void
   /** Log writers of the other participants. */
   otherWriters(): readonly string[]
   isHostedBy(node: PeerId, writer: string): boolean
@@ -210,7 +210,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
         this.storeDisk(fault.node, disk) // or a reload loses a node that has saved nothing
         this.startNode(fault.node, disk, null)
       }
-      this.options.callbacks.sendLogNow()
+      this.options.callbacks.sendLogEarly()
     })
   }
 
@@ -254,7 +254,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
 
   #forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): boolean {
     const bytes = encode(schemasOf(this.options.protocol.vocabulary).message, message)
-    if (this.ownLog.hasUnsentEntries) this.options.callbacks.sendLogNow()
+    if (this.ownLog.hasUnsentEntries) this.options.callbacks.sendLogEarly()
     const logCause = { index: cause, writtenUpTo: this.environment.latestLogIndex }
     return this.options.callbacks.forwardMessage(from, to, bytes, logCause)
   }

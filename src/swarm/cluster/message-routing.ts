@@ -25,20 +25,15 @@ import {
 } from './messages.ts'
 import { NodeMigrator } from './node-migration.ts'
 import { NodePlacement } from './node-placement.ts'
+import { nodeMessageRate, PacedSender } from './paced-sender.ts'
 import { answerRemoteRequest, askRemoteNode } from './remote-request.ts'
 import { StatusSender } from './status-sender.ts'
 
-/** Limit of unsent bytes to one page; further messages are lost, as on a congested network. */
-export const inFlightBytesMax = 4_194_304
-/** Messages of one page to the nodes of this one; more are lost, too. All pages repeat each step, in a fifth of a millisecond. */
-export const nodeMessageRate = { perSecond: 1000, capacity: 5000 } as const
 /** In messages: a request can be a step of each node, and a restarted node takes some milliseconds. */
 const requestCost = 5
 const faultCost = 50
 /** At each tick. One page can write thousands of steps at once, which all others repeat. */
 const mergeDurationMsMax = 200
-/** Each batch is work for all participants: the more they are, the longer entries are collected. */
-const logDelayPerParticipantMs = 10
 
 export interface MessageRouterOptions<V extends Vocabulary, Node> {
   readonly self: PeerId
@@ -61,8 +56,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
   readonly #options: MessageRouterOptions<V, Node>
   #placement: NodePlacement
   #absentNodes: AbsentNodes
-  #logSentMs = 0
-  readonly #inFlight = new Map<PeerId, number>()
+  readonly #sender: PacedSender
   readonly #nodeMessageRate = new RateLimiter<PeerId>(nodeMessageRate)
   readonly #migrator: NodeMigrator<V, Node>
   readonly #logTransfer: LogTransfer
@@ -70,13 +64,14 @@ export class MessageRouter<V extends Vocabulary, Node> {
   constructor(options: MessageRouterOptions<V, Node>) {
     this.#options = options
     this.status = new StatusSender({ ...options, status: () => this.#ownStatus() })
+    this.#sender = new PacedSender((to, message) => options.channel.send(to, message))
     this.#logTransfer = new LogTransfer(options.channel)
     this.#placement = new NodePlacement(this.#options.self, this.#options.replica)
     this.#absentNodes = new AbsentNodes(this.#placement)
     this.#migrator = new NodeMigrator({
       ...options,
       placement: () => this.#placement,
-      sendLog: replica => this.sendLog(replica),
+      sendLog: replica => this.#sender.sendLog(replica, this.otherParticipants),
       broadcastStatus: () => this.status.broadcast(false),
     })
   }
@@ -148,7 +143,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     const previous = this.#placement.statusOf(from)
     if (!isWriterOf(status.writer, from)) return this.#options.reportProblem(from, 'status.writer: of another page')
     this.#placement.updateStatus(from, status)
-    for (const node of status.hostedNodes) {
+    for (const node of new Set(status.hostedNodes)) {
       if (this.#migrator.mayHaveMovedTo(node, from)) this.#migrator.removeNode(replica, node)
       if (replica.environment.hosts.has(node) || this.#placement.participantHosting(node) !== from) continue
       if (previous?.hostedNodes.includes(node)) this.#absentNodes.handleNodeReportedAgain(replica, node)
@@ -161,7 +156,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
   removeParticipant(peer: PeerId): void {
     const replica = this.#options.replica()
     const hosted = this.#placement.removeParticipant(peer)
-    this.#inFlight.delete(peer)
+    this.#sender.removeParticipant(peer)
     this.#options.placementChanged()
     if (replica !== null) void this.#absentNodes.handlePageLeft(replica, hosted)
   }
@@ -170,8 +165,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
   tick(): void {
     const replica = this.#options.replica()
     if (replica === null) return
-    if (performance.now() - this.#logSentMs >= logDelayPerParticipantMs * this.otherParticipants.length)
-      this.sendLog(replica)
+    this.#sender.sendLogIfDue(replica, this.otherParticipants)
     const endMs = performance.now() + mergeDurationMsMax
     replica.mergeReady(this.otherParticipants.length === 0, () => performance.now() > endMs)
     for (const node of replica.hostedNodes)
@@ -180,20 +174,12 @@ export class MessageRouter<V extends Vocabulary, Node> {
     this.#migrator.balance(replica)
   }
 
-  /**
-   * Also called before a message or request leaves this page: if the page is lost then, the others can still see what led
-   * to its effects. Not as a broadcast of the room, which a large room signs and forwards, at ten times the cost.
-   */
-  sendLog(replica: LocalReplica<V, Node>): void {
-    const [{ epoch }, { otherParticipants }] = [replica.options, this.#placement]
-    for (const batch of replica.ownLog.takeUnsentBatches(otherParticipants.length)) {
-      this.#logSentMs = performance.now()
-      for (const participant of otherParticipants)
-        void this.#options.channel.send(participant, { type: 'logEntries', epoch, writer: replica.writer, ...batch })
-    }
+  /** Before a message or request leaves this page: if the page is lost then, the others can still see what led to its effects. */
+  sendLogEarly(replica: LocalReplica<V, Node>): void {
+    this.#sender.sendLogEarly(replica, this.otherParticipants)
   }
 
-  /** False when no page is known to host the node, or the limit of unsent bytes is reached. */
+  /** False when no page is known to host the node, or a limit is reached. */
   forwardMessage(
     from: PeerId,
     to: PeerId,
@@ -201,14 +187,9 @@ export class MessageRouter<V extends Vocabulary, Node> {
     cause: Pick<ClusterLogCause, 'index' | 'writtenUpTo'>,
   ): boolean {
     const participant = this.#placement.participantHosting(to)
-    const inFlightBytes = participant === undefined ? 0 : (this.#inFlight.get(participant) ?? 0)
-    if (participant === undefined || inFlightBytes + bytes.length > inFlightBytesMax) return false
-    this.#inFlight.set(participant, inFlightBytes + bytes.length)
-    void this.#options.channel.send(participant, { type: 'message', from, to, ...cause, bytes }).finally(() => {
-      const remainingBytes = this.#inFlight.get(participant)
-      if (remainingBytes !== undefined) this.#inFlight.set(participant, Math.max(0, remainingBytes - bytes.length))
-    })
-    return true
+    return (
+      participant !== undefined && this.#sender.sendMessage(participant, { type: 'message', from, to, ...cause, bytes })
+    )
   }
 
   injectFault(replica: LocalReplica<V, Node>, fault: Fault): void {
@@ -232,7 +213,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     const participant = this.#placement.participantHosting(node)
     if (participant === undefined) startTimeout(0, () => tickets.settle(ticket, refused(`no known page hosts ${node}`)))
     else {
-      this.sendLog(replica)
+      this.sendLogEarly(replica)
       const [{ channel }, { epoch, protocol }] = [this.#options, replica.options]
       const remoteRequest = { channel, epoch, vocabulary: protocol.vocabulary, participant, node, request }
       void askRemoteNode(remoteRequest).then(outcome => tickets.settle(ticket, outcome))

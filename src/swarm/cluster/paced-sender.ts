@@ -1,0 +1,67 @@
+// Sends the messages of nodes and the log of this page to other participants, at rates far below the limit of a room. Others can
+// make the nodes take any number of steps, and must not get this page banned that way.
+
+import type { PeerId } from '../../core/ids.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
+import { TokenBucket } from '../limits/token-bucket.ts'
+import type { LocalReplica } from './local-replica.ts'
+import type { ClusterMessage } from './messages.ts'
+
+/** Limit of unsent bytes to one page; further messages are lost, as on a congested network. */
+export const inFlightBytesMax = 4_194_304
+/** Messages of one page to the nodes of another; more are lost, too. All pages repeat each step, in a fifth of a millisecond. */
+export const nodeMessageRate = { perSecond: 1000, capacity: 5000 } as const
+/** Each batch is work for all participants: the more they are, the longer entries are collected. */
+const logDelayPerParticipantMs = 10
+
+type Send = (to: PeerId, message: ClusterMessage) => Promise<void>
+type LogWriter = Pick<LocalReplica<any, any>, 'options' | 'ownLog' | 'writer'>
+
+export class PacedSender {
+  readonly #send: Send
+  readonly #inFlightBytes = new Map<PeerId, number>()
+  readonly #messageRate = new RateLimiter<PeerId>(nodeMessageRate)
+  readonly #earlyLogRate = new TokenBucket({ ...nodeMessageRate, nowMs: 0 })
+  #logSentMs = 0
+
+  constructor(send: Send) {
+    this.#send = send
+  }
+
+  /** False if the message is lost at a limit. */
+  sendMessage(participant: PeerId, message: Extract<ClusterMessage, { type: 'message' }>): boolean {
+    const { length } = message.bytes
+    const inFlightBytes = (this.#inFlightBytes.get(participant) ?? 0) + length
+    if (inFlightBytes > inFlightBytesMax || !this.#messageRate.take(participant, 1, performance.now())) return false
+    this.#inFlightBytes.set(participant, inFlightBytes)
+    void this.#send(participant, message).finally(() => {
+      const remainingBytes = this.#inFlightBytes.get(participant)
+      if (remainingBytes !== undefined) this.#inFlightBytes.set(participant, Math.max(0, remainingBytes - length))
+    })
+    return true
+  }
+
+  /** To be called periodically. */
+  sendLogIfDue(replica: LogWriter, participants: readonly PeerId[]): void {
+    if (performance.now() - this.#logSentMs >= logDelayPerParticipantMs * participants.length)
+      this.sendLog(replica, participants)
+  }
+
+  /** Above the rate, the entries wait until they are due. */
+  sendLogEarly(replica: LogWriter, participants: readonly PeerId[]): void {
+    if (this.#earlyLogRate.take(1, performance.now())) this.sendLog(replica, participants)
+  }
+
+  /** Not as a broadcast of the room, which a large room signs and forwards, at ten times the cost. */
+  sendLog({ options: { epoch }, ownLog, writer }: LogWriter, participants: readonly PeerId[]): void {
+    for (const batch of ownLog.takeUnsentBatches(participants.length)) {
+      this.#logSentMs = performance.now()
+      for (const participant of participants)
+        void this.#send(participant, { type: 'logEntries', epoch, writer, ...batch })
+    }
+  }
+
+  removeParticipant(participant: PeerId): void {
+    this.#inFlightBytes.delete(participant)
+  }
+}

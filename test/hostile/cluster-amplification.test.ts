@@ -1,0 +1,59 @@
+// Goal: nobody can make a page of a live cluster send so much that the others ban it. Method: floods of statuses and of steps, in
+// simulated time.
+
+import { afterEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import type { LocalReplica } from '../../src/swarm/cluster/local-replica.ts'
+import type { ClusterMessage } from '../../src/swarm/cluster/messages.ts'
+import { OwnLog } from '../../src/swarm/cluster/own-log.ts'
+import { PacedSender } from '../../src/swarm/cluster/paced-sender.ts'
+import { defaultLimits, MemberRates } from '../../src/swarm/room/limits.ts'
+import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
+import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
+
+const pages = new InMemoryPages()
+afterEach(async () => {
+  await pages.close()
+  vi.useRealTimers()
+})
+
+const [n1, n2, bob] = [peerId('n1'), peerId('n2'), peerId('bob')]
+
+it('a student who claims and drops an absent node again and again has its return recorded once', async () => {
+  vi.useFakeTimers()
+  const [{ cluster }, ann] = [await openInClass(pages, lecturer), await openInClass(pages, 'ann')]
+  await ann.room.leave()
+  const eve = await joinEve(pages, 'zoe')
+  await vi.advanceTimersByTimeAsync(10_000)
+  const { length } = cluster.events
+  for (let count = 0; count < 20; count++) {
+    eve.claim([])
+    eve.claim([n1, n1, n1])
+  }
+  await vi.advanceTimersByTimeAsync(10_000)
+  const faults = cluster.events.slice(length).flatMap(event => (event.type === 'fault' ? [event.fault.type] : []))
+  expect(faults).toEqual(['resume'])
+})
+
+it('a page whose node takes steps without end stays within the limits of the room, and sends its whole log', async () => {
+  vi.useFakeTimers()
+  const sent: ClusterMessage[] = []
+  const sender = new PacedSender(async (_, message) => void sent.push(message))
+  const ownLog = new OwnLog({ nowUs: 0 } as never)
+  const replica = { options: { epoch }, ownLog, writer: 'ann 1' } as LocalReplica<any, any>
+  const rates = new MemberRates(defaultLimits)
+  const [seconds, stepsPerSecond] = [10, 10_000]
+  let entryCount = 0
+  for (let second = 0; second < seconds; second++) {
+    for (let index = 0; index < stepsPerSecond; index++) {
+      ownLog.append('step')
+      sender.sendLogEarly(replica, [bob])
+      sender.sendMessage(bob, { type: 'message', from: n1, to: n2, index, writtenUpTo: index, bytes: Uint8Array.of(1) })
+    }
+    await vi.advanceTimersByTimeAsync(1000)
+    sender.sendLogIfDue(replica, [bob])
+    expect(rates.exceededLimit(bob, { bytes: 0, count: sent.length }, performance.now())).toBeNull()
+    for (const message of sent.splice(0)) if (message.type === 'logEntries') entryCount += message.entries.length
+  }
+  expect(entryCount).toBe(seconds * stepsPerSecond)
+})
