@@ -108,13 +108,14 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   const acceptor = new Acceptor({ limits, metrics, isBehindProxy, allowedOrigins, onAccepted: accept })
   const httpHandler = stripPrefix(pathPrefix, createHttpHandler({ siteHandler, acceptor, rooms, metrics }))
   server.on('request', (request, response) => {
-    // Node handles pipelined requests at once, and a body chunk by chunk, however small. Browsers send neither to a relay.
-    if (response.socket === null || 'transfer-encoding' in request.headers) request.socket.destroy()
+    // Node handles pipelined requests at once, and queues the answers. Browsers do not pipeline.
+    if (response.socket === null || !isPlain(request)) request.socket.destroy()
     else if (requestLimit.admitRequest(request, response)) httpHandler(request, response)
   })
   server.on('checkExpectation', request => request.socket.destroy()) // Node would answer by itself, without a limit
   server.on('upgrade', (request, socket, head) => {
-    if (isRelayPath(request)) acceptor.handleUpgrade(request, socket, head)
+    if (!isPlain(request)) socket.destroy()
+    else if (isRelayPath(request)) acceptor.handleUpgrade(request, socket, head)
     else {
       // A server may ignore the header (RFC 9110 §7.8): curl and Java ask for HTTP/2 with it, and take HTTP/1.1.
       socket.unshift(withoutUpgrade(request, head))
@@ -155,6 +156,15 @@ const httpOptions = {
   // Node would answer by itself, and the check of pipelined requests would not see it.
   requireHostHeader: false,
 }
+
+/** A browser sends twenty. Node obeys those after the thousandth, but leaves them out of `headers`. */
+const headersMax = 100
+
+/** Without a body, which a relay has no use for: Node would read it piece by piece, however small these are. */
+const isPlain = ({ headers, rawHeaders }: IncomingMessage): boolean =>
+  rawHeaders.length <= 2 * headersMax &&
+  !('transfer-encoding' in headers) &&
+  Number(headers['content-length'] ?? 0) === 0
 
 interface HttpHandlerOptions {
   readonly siteHandler: PageHandler | null

@@ -2,13 +2,13 @@
 
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
-import { readdirSync } from 'node:fs'
+import { ReadStream, readdirSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { get, type IncomingMessage } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import type { RelayLimits } from '../../src/relay/limits.ts'
 import { type Relay, type RelayOptions, startRelay } from '../../src/relay/server.ts'
@@ -75,12 +75,35 @@ it('parses nothing after the first pipelined request', async () => {
   expect((await parsedRequests('GET /health HTTP/1.1\r\n\r\n'.repeat(1000))).length).toBe(2)
 })
 
-it('parses no chunk of a body, and does not answer its request', async () => {
+const chunks = `Transfer-Encoding: chunked\r\n\r\n${'1\r\na\r\n'.repeat(1000)}0\r\n\r\n`
+const manyHeaders = 'a:b\r\n'.repeat(2100)
+
+it.each([
+  ['chunks', chunks],
+  ['chunks after more headers than Node shows', manyHeaders + chunks],
+  ['a length', 'Content-Length: 1\r\n\r\na'],
+])('reads no body with %s, and does not answer its request', async (_, rest) => {
   await start()
-  const chunks = `${'1\r\na\r\n'.repeat(1000)}0\r\n\r\n`
-  const requests = await parsedRequests(`GET /health HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n${chunks}`)
+  const requests = await parsedRequests(`GET /health HTTP/1.1\r\n${rest}`)
   expect(requests.map(({ readableLength }) => readableLength)).toEqual([0])
   expect(clients[0]!.bytesRead).toBe(0)
+})
+
+it('opens no WebSocket for so many headers that Node would hide the address which a proxy adds', async () => {
+  await start({}, { isBehindProxy: true })
+  const client = await request(`${upgrade.slice(0, -2)}${'a:b\r\n'.repeat(100)}\r\n`)
+  expect(client.bytesRead).toBe(0)
+})
+
+it('does not read a file of which only the headers are asked for', async () => {
+  await start()
+  const pipe = vi.spyOn(ReadStream.prototype, 'pipe')
+  onTestFinished(() => pipe.mockRestore())
+  const response = await fetch(`http://127.0.0.1:${relay.port}/large.js`, { method: 'HEAD' })
+  expect(response.headers.get('content-length')).toBe('32000000')
+  const file = pipe.mock.contexts[0] as ReadStream
+  await eventually(() => file.closed).toBe(true)
+  expect(file.bytesRead).toBeLessThan(1_000_000)
 })
 
 it('closes the files of downloads that were aborted', async () => {
