@@ -1,10 +1,11 @@
-// Goal: nobody can make a page of a live cluster send so much that the others ban it. Method: floods of statuses and of steps, in
-// simulated time.
+// Goal: nobody can make a page of a live cluster work so much that it freezes, or send so much that the others ban it. Method:
+// floods of statuses and of steps, in simulated time.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../src/core/ids.ts'
+import { memberIds, peerId } from '../../src/core/ids.ts'
 import type { LocalReplica } from '../../src/swarm/cluster/local-replica.ts'
-import type { ClusterMessage } from '../../src/swarm/cluster/messages.ts'
+import { type ClusterMessage, clusterNodesMax } from '../../src/swarm/cluster/messages.ts'
+import { NodePlacement } from '../../src/swarm/cluster/node-placement.ts'
 import { OwnLog } from '../../src/swarm/cluster/own-log.ts'
 import { PacedSender } from '../../src/swarm/cluster/paced-sender.ts'
 import { defaultLimits, MemberRates } from '../../src/swarm/room/limits.ts'
@@ -15,6 +16,7 @@ const pages = new InMemoryPages()
 afterEach(async () => {
   await pages.close()
   vi.useRealTimers()
+  vi.restoreAllMocks()
 })
 
 const [n1, n2, bob] = [peerId('n1'), peerId('n2'), peerId('bob')]
@@ -33,6 +35,18 @@ it('a student who claims and drops an absent node again and again has its return
   await vi.advanceTimersByTimeAsync(10_000)
   const faults = cluster.events.slice(length).flatMap(event => (event.type === 'fault' ? [event.fault.type] : []))
   expect(faults).toEqual(['resume'])
+})
+
+it('the claims of all participants are not searched for each node that a status invents', async () => {
+  vi.useFakeTimers()
+  await openInClass(pages, lecturer)
+  const eve = await joinEve(pages)
+  const search = vi.spyOn(NodePlacement.prototype, 'participantHosting')
+  const update = vi.spyOn(NodePlacement.prototype, 'updateStatus')
+  eve.claim(memberIds(clusterNodesMax))
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(update).toHaveBeenCalled()
+  expect(search.mock.calls.filter(([node]) => node !== n1)).toEqual([])
 })
 
 it('a page whose node takes steps without end stays within the limits of the room, and sends its whole log', async () => {

@@ -20,6 +20,10 @@ export class AbsentNodes {
     this.#placement = placement
   }
 
+  has({ mergedLog }: LocalReplica<any, any>, node: PeerId): boolean {
+    return this.#paused.has(node) || mergedLog.isAway(node)
+  }
+
   async handlePageLeft(replica: LocalReplica<any, any>, hostedNodes: readonly PeerId[]): Promise<void> {
     if (hostedNodes.length === 0) return
     await sleep(absentPageTimeoutMs, this.#closed.signal)
@@ -32,11 +36,11 @@ export class AbsentNodes {
     }
   }
 
-  /** Another page has begun to report that it hosts the node. That page may not know of the pause. */
+  /** Another page has begun to report that it hosts an absent node. That page may not know of the pause. */
   handleNodeReported(replica: LocalReplica<any, any>, node: PeerId, from: PeerId): void {
     const { mergedLog } = replica
     if (!this.#paused.delete(node)) {
-      if (!mergedLog.isAway(node) || !this.#placement.isCoordinator(from)) return
+      if (!this.#placement.isCoordinator(from)) return
       if (!mergedLog.hasUnmergedFaults) this.#resumed.clear()
       if (this.#resumed.has(node)) return
     }

@@ -145,6 +145,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     this.#placement.updateStatus(from, status)
     for (const node of new Set(status.hostedNodes)) {
       if (this.#migrator.mayHaveMovedTo(node, from)) this.#migrator.removeNode(replica, node)
+      if (!this.#absentNodes.has(replica, node)) continue // before the claims of all participants are searched for it
       if (replica.environment.hosts.has(node) || this.#placement.participantHosting(node) !== from) continue
       if (previous?.hostedNodes.includes(node)) this.#absentNodes.handleNodeReportedAgain(replica, node)
       else this.#absentNodes.handleNodeReported(replica, node, from)
