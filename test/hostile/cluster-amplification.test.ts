@@ -49,25 +49,41 @@ it('the claims of all participants are not searched for each node that a status 
   expect(search.mock.calls.filter(([node]) => node !== n1)).toEqual([])
 })
 
-it('a page whose node takes steps without end stays within the limits of the room, and sends its whole log', async () => {
+/** Each of its steps sends a message to a node of Bob. */
+function floodedPage(send: (message: ClusterMessage) => Promise<void>) {
   vi.useFakeTimers()
-  const sent: ClusterMessage[] = []
-  const sender = new PacedSender(async (_, message) => void sent.push(message))
+  const sender = new PacedSender((_, message) => send(message))
   const ownLog = new OwnLog({ nowUs: 0 } as never)
   const replica = { options: { epoch }, ownLog, writer: 'ann 1' } as LocalReplica<any, any>
-  const rates = new MemberRates(defaultLimits)
-  const [seconds, stepsPerSecond] = [10, 10_000]
-  let entryCount = 0
-  for (let second = 0; second < seconds; second++) {
+  return async function runForOneSecond() {
     for (let index = 0; index < stepsPerSecond; index++) {
       ownLog.append('step')
       sender.sendLogEarly(replica, [bob])
       sender.sendMessage(bob, { type: 'message', from: n1, to: n2, index, writtenUpTo: index, bytes: Uint8Array.of(1) })
+      if (index % 1000 === 999) await vi.advanceTimersByTimeAsync(1_000_000 / stepsPerSecond)
     }
-    await vi.advanceTimersByTimeAsync(1000)
     sender.sendLogIfDue(replica, [bob])
+  }
+}
+
+const [seconds, stepsPerSecond] = [10, 10_000]
+
+it('a page whose node takes steps without end stays within the limits of the room, and sends its whole log', async () => {
+  const sent: ClusterMessage[] = []
+  const runForOneSecond = floodedPage(async message => void sent.push(message))
+  const rates = new MemberRates(defaultLimits)
+  let entryCount = 0
+  for (let second = 0; second < seconds; second++) {
+    await runForOneSecond()
     expect(rates.exceededLimit(bob, { bytes: 0, count: sent.length }, performance.now())).toBeNull()
     for (const message of sent.splice(0)) if (message.type === 'logEntries') entryCount += message.entries.length
   }
   expect(entryCount).toBe(seconds * stepsPerSecond)
+})
+
+it('and keeps less for a page that does not read than that may read at once', async () => {
+  const send = vi.fn(() => new Promise<void>(() => {}))
+  const runForOneSecond = floodedPage(send)
+  for (let second = 0; second < seconds; second++) await runForOneSecond()
+  expect(send.mock.calls.length).toBeLessThan(defaultLimits.messageBurstMax / 2)
 })

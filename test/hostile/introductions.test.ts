@@ -3,7 +3,7 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
-import { forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
+import { ForwardingLimit, forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { introductionAdapter } from '../../src/swarm/room/introductions.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
@@ -79,4 +79,13 @@ it('the large messages of one member to a slow reader do not keep those of other
   drain()
   await vi.advanceTimersByTimeAsync(100)
   expect([...bob.senders]).toEqual(['eve', 'carol'])
+})
+
+it('fewer small messages wait for a busy member than it may read at once', () => {
+  const unlimited = { perSecond: 1e9, capacity: 1e9 }
+  const limit = new ForwardingLimit({ linkRate: unlimited, senderRate: unlimited, bytesPerMessage: 16_384 })
+  let waitingCount = 0
+  for (let sender = 0; sender < 8; sender++) while (limit.admit(peerId(`eve ${sender}`), 110) !== null) waitingCount++
+  expect(waitingCount).toBeGreaterThan(1000)
+  expect(waitingCount).toBeLessThan(defaultLimits.messageBurstMax / 2)
 })

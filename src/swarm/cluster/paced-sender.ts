@@ -8,7 +8,9 @@ import type { LocalReplica } from './local-replica.ts'
 import type { ClusterMessage } from './messages.ts'
 
 /** Limit of unsent bytes to one page; further messages are lost, as on a congested network. */
-export const inFlightBytesMax = 4_194_304
+const unsentBytesMax = 4_194_304
+/** Also batches of the log, which are asked for later. A page that was busy reads all at once, and counts them against this one. */
+const unsentMessagesMax = 4096
 /** Messages of one page to the nodes of another; more are lost, too. All pages repeat each step, in a fifth of a millisecond. */
 export const nodeMessageRate = { perSecond: 1000, capacity: 5000 } as const
 /** Each batch is work for all participants: the more they are, the longer entries are collected. */
@@ -19,7 +21,7 @@ type LogWriter = Pick<LocalReplica<any, any>, 'options' | 'ownLog' | 'writer'>
 
 export class PacedSender {
   readonly #send: Send
-  readonly #inFlightBytes = new Map<PeerId, number>()
+  readonly #unsent = new Map<PeerId, { count: number; bytes: number }>()
   readonly #messageRate = new RateLimiter<PeerId>(nodeMessageRate)
   readonly #earlyLogRate = new TokenBucket({ ...nodeMessageRate, nowMs: 0 })
   #logSentMs = 0
@@ -30,15 +32,8 @@ export class PacedSender {
 
   /** False if the message is lost at a limit. */
   sendMessage(participant: PeerId, message: Extract<ClusterMessage, { type: 'message' }>): boolean {
-    const { length } = message.bytes
-    const inFlightBytes = (this.#inFlightBytes.get(participant) ?? 0) + length
-    if (inFlightBytes > inFlightBytesMax || !this.#messageRate.take(participant, 1, performance.now())) return false
-    this.#inFlightBytes.set(participant, inFlightBytes)
-    void this.#send(participant, message).finally(() => {
-      const remainingBytes = this.#inFlightBytes.get(participant)
-      if (remainingBytes !== undefined) this.#inFlightBytes.set(participant, Math.max(0, remainingBytes - length))
-    })
-    return true
+    if (!this.#messageRate.take(participant, 1, performance.now())) return false
+    return this.#sendUnlessCongested(participant, message, message.bytes.length)
   }
 
   /** To be called periodically. */
@@ -57,11 +52,25 @@ export class PacedSender {
     for (const batch of ownLog.takeUnsentBatches(participants.length)) {
       this.#logSentMs = performance.now()
       for (const participant of participants)
-        void this.#send(participant, { type: 'logEntries', epoch, writer, ...batch })
+        this.#sendUnlessCongested(participant, { type: 'logEntries', epoch, writer, ...batch }, 0)
     }
   }
 
   removeParticipant(participant: PeerId): void {
-    this.#inFlightBytes.delete(participant)
+    this.#unsent.delete(participant)
+  }
+
+  /** `bytes` are those of a node's message. The size of the log has a limit of its own. */
+  #sendUnlessCongested(participant: PeerId, message: ClusterMessage, bytes: number): boolean {
+    const unsent = this.#unsent.get(participant) ?? { count: 0, bytes: 0 }
+    if (unsent.count === unsentMessagesMax || unsent.bytes + bytes > unsentBytesMax) return false
+    this.#unsent.set(participant, unsent)
+    unsent.count++
+    unsent.bytes += bytes
+    void this.#send(participant, message).finally(() => {
+      unsent.count--
+      unsent.bytes -= bytes
+    })
+    return true
   }
 }

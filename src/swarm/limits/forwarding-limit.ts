@@ -7,6 +7,8 @@ import { type Rate, TokenBucket } from './token-bucket.ts'
 
 /** Of the forwarded messages that may wait for a slow receiver. */
 export const forwardedBytesMax = 4_194_304
+/** A receiver that was busy reads all that has waited at once, and counts it against the forwarding peer: so 4,096 messages may wait. */
+const waitingBytesMin = 1024
 
 export interface ForwardingLimitOptions {
   /** Of all senders together. */
@@ -30,10 +32,11 @@ export class ForwardingLimit {
 
   /** Null if the message is to be dropped; otherwise the function to call when it has left. */
   admit(from: PeerId, length: number): (() => void) | null {
-    if (this.#unsentBytes.remainingOf(from) < length) return null
+    const waitingBytes = Math.max(length, waitingBytesMin)
+    if (this.#unsentBytes.remainingOf(from) < waitingBytes) return null
     const [count, nowMs] = [Math.ceil(length / this.#bytesPerMessage), performance.now()]
     if (!this.#senderRates.take(from, count, nowMs) || !this.#linkRate.take(count, nowMs)) return null
-    this.#unsentBytes.add(from, length)
-    return () => this.#unsentBytes.add(from, -length)
+    this.#unsentBytes.add(from, waitingBytes)
+    return () => this.#unsentBytes.add(from, -waitingBytes)
   }
 }
