@@ -2,7 +2,7 @@
 
 import { createServer, type IncomingMessage, type RequestListener, type Server } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
-import type { AddressInfo } from 'node:net'
+import type { AddressInfo, Socket } from 'node:net'
 import { peerIdOfKey } from '../swarm/identity/ed25519-key-pair.ts'
 import { RateLimiter } from '../swarm/limits/rate-limiter.ts'
 import { relayProtocol } from '../swarm/network-adapters/relay-protocol.ts'
@@ -109,12 +109,13 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   const httpHandler = stripPrefix(pathPrefix, createHttpHandler({ siteHandler, acceptor, rooms, metrics }))
   server.on('request', (request, response) => {
     // Node handles pipelined requests at once, and queues the answers. Browsers do not pipeline.
-    if (response.socket === null || !isPlain(request)) request.socket.destroy()
+    if (response.socket === null) request.socket.destroy()
+    else if (!isPlain(request)) refuseAtOnce(request.socket)
     else if (requestLimit.admitRequest(request, response)) httpHandler(request, response)
   })
   server.on('checkExpectation', request => request.socket.destroy()) // Node would answer by itself, without a limit
   server.on('upgrade', (request, socket, head) => {
-    if (!isPlain(request)) socket.destroy()
+    if (!isPlain(request)) refuseAtOnce(request.socket)
     else if (isRelayPath(request)) acceptor.handleUpgrade(request, socket, head)
     else {
       // A server may ignore the header (RFC 9110 §7.8): curl and Java ask for HTTP/2 with it, and take HTTP/1.1.
@@ -165,6 +166,12 @@ const isPlain = ({ headers, rawHeaders }: IncomingMessage): boolean =>
   rawHeaders.length <= 2 * headersMax &&
   !('transfer-encoding' in headers) &&
   Number(headers['content-length'] ?? 0) === 0
+
+/** Without an answer, a reverse proxy would take the relay for failed. */
+function refuseAtOnce(socket: Socket): void {
+  socket.write('HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n')
+  socket.destroy()
+}
 
 interface HttpHandlerOptions {
   readonly siteHandler: PageHandler | null

@@ -37,9 +37,9 @@ export async function createSiteHandler({ folder, site, sharedAddress }: SiteOpt
     response.on('pipe', file => {
       file.on('error', () => response.destroy()) // deleted since the start
       response.on('close', () => file.destroy()) // aborted, which `pipe` ignores
-      if (request.method === 'HEAD')
-        response.end() // sirv would read the whole file, and Node discard it
-      else endWithLastByte(file, response)
+      if (request.method !== 'HEAD') return endWithLastByte(file, response)
+      file.destroy() // sirv would read all of it, and Node discard that
+      response.end()
     })
     serveFile(request, response, () => sendNotFound(response))
   }

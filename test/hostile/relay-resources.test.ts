@@ -17,6 +17,8 @@ import { eventually } from '../swarm/eventually.ts'
 let pagesFolder: string
 let relay: Relay
 const clients: Socket[] = []
+/** Of the first answer to each client. */
+const statusLines: string[] = []
 
 beforeAll(async () => {
   pagesFolder = await mkdtemp(join(tmpdir(), 'tabswarm-site-'))
@@ -24,6 +26,7 @@ beforeAll(async () => {
 })
 afterEach(async () => {
   for (const client of clients.splice(0)) client.destroy()
+  statusLines.length = 0
   await relay.stop()
 })
 afterAll(() => rm(pagesFolder, { recursive: true }))
@@ -40,6 +43,7 @@ async function request(text: string): Promise<Socket> {
   const client = connect(relay.port, '127.0.0.1')
   clients.push(client)
   client.on('error', () => {}) // the relay may reset the connection
+  client.once('data', answer => statusLines.push(String(answer).split('\r\n', 1)[0]!))
   client.write(text)
   await Promise.race([once(client, 'data'), once(client, 'close')])
   return client.pause()
@@ -82,17 +86,17 @@ it.each([
   ['chunks', chunks],
   ['chunks after more headers than Node shows', manyHeaders + chunks],
   ['a length', 'Content-Length: 1\r\n\r\na'],
-])('reads no body with %s, and does not answer its request', async (_, rest) => {
+])('reads no body with %s, and refuses its request', async (_, rest) => {
   await start()
   const requests = await parsedRequests(`GET /health HTTP/1.1\r\n${rest}`)
   expect(requests.map(({ readableLength }) => readableLength)).toEqual([0])
-  expect(clients[0]!.bytesRead).toBe(0)
+  expect(statusLines).toEqual(['HTTP/1.1 400 Bad Request'])
 })
 
 it('opens no WebSocket for so many headers that Node would hide the address which a proxy adds', async () => {
   await start({}, { isBehindProxy: true })
-  const client = await request(`${upgrade.slice(0, -2)}${'a:b\r\n'.repeat(100)}\r\n`)
-  expect(client.bytesRead).toBe(0)
+  await request(`${upgrade.slice(0, -2)}${'a:b\r\n'.repeat(100)}\r\n`)
+  expect(statusLines).toEqual(['HTTP/1.1 400 Bad Request'])
 })
 
 it('does not read a file of which only the headers are asked for', async () => {
@@ -104,6 +108,18 @@ it('does not read a file of which only the headers are asked for', async () => {
   const file = pipe.mock.contexts[0] as ReadStream
   await eventually(() => file.closed).toBe(true)
   expect(file.bytesRead).toBeLessThan(1_000_000)
+})
+
+it('writes nothing to the response of HEAD while its headers wait for a slow client', async () => {
+  await start()
+  const pipe = vi.spyOn(ReadStream.prototype, 'pipe')
+  onTestFinished(() => pipe.mockRestore())
+  const holdBack = (message: unknown) =>
+    vi.spyOn((message as { socket: Socket }).socket, 'write').mockReturnValue(false)
+  subscribe('http.server.request.start', holdBack)
+  onTestFinished(() => void unsubscribe('http.server.request.start', holdBack))
+  void request(download.replace('GET', 'HEAD'))
+  await eventually(() => (pipe.mock.contexts[0] as ReadStream | undefined)?.closed).toBe(true) // or the process has ended
 })
 
 it('closes the files of downloads that were aborted', async () => {
