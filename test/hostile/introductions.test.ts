@@ -2,8 +2,8 @@
 // limits, and simulated time.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../src/core/ids.ts'
-import { ForwardingLimit, forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
+import { type PeerId, peerId } from '../../src/core/ids.ts'
+import { forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { introductionAdapter } from '../../src/swarm/room/introductions.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
@@ -55,15 +55,16 @@ it('the flood of one member does not keep the signaling of others from being for
   expect(bob.senders).toContain('carol')
 })
 
-it('the large messages of one member to a slow reader do not keep those of others from being forwarded', async () => {
+/** What Ann sends to Bob waits until `drain` is called. */
+async function joinWithSlowBob() {
   vi.useFakeTimers()
   const network = new InMemoryNetwork()
   let backpressure: Promise<void> | undefined
   const ofAnn = network.adapter(peerId('ann'))
-  vi.spyOn(network, 'adapter').mockReturnValueOnce({
-    ...ofAnn,
-    send: (to, bytes) => ofAnn.send(to, bytes) ?? (to === 'bob' ? backpressure : undefined),
-  })
+  const send = vi.fn(
+    (to: PeerId, bytes: Uint8Array) => ofAnn.send(to, bytes) ?? (to === 'bob' ? backpressure : undefined),
+  )
+  vi.spyOn(network, 'adapter').mockReturnValueOnce({ ...ofAnn, send })
   joinWithIntroductions(network, 'ann')
   const joinAs = (name: string) => joinWithIntroductions(network, name)
   const [bob, carol, eve] = [joinAs('bob'), joinAs('carol'), joinAs('eve')]
@@ -72,6 +73,11 @@ it('the large messages of one member to a slow reader do not keep those of other
   backpressure = new Promise(resolve => {
     drain = resolve
   })
+  return { bob, carol, eve, drain, sentToBobCount: () => send.mock.calls.filter(([to]) => to === 'bob').length }
+}
+
+it('the large messages of one member to a slow reader do not keep those of others from being forwarded', async () => {
+  const { bob, carol, eve, drain } = await joinWithSlowBob()
   const large = new Uint8Array(65_536)
   for (let bytes = 0; bytes <= forwardedBytesMax; bytes += large.length) await eve.adapter.send(bob.room.self, large)
   await carol.adapter.send(bob.room.self, Uint8Array.of(0))
@@ -81,11 +87,13 @@ it('the large messages of one member to a slow reader do not keep those of other
   expect([...bob.senders]).toEqual(['eve', 'carol'])
 })
 
-it('fewer small messages wait for a busy member than it may read at once', () => {
-  const unlimited = { perSecond: 1e9, capacity: 1e9 }
-  const limit = new ForwardingLimit({ linkRate: unlimited, senderRate: unlimited, bytesPerMessage: 16_384 })
-  let waitingCount = 0
-  for (let sender = 0; sender < 8; sender++) while (limit.admit(peerId(`eve ${sender}`), 110) !== null) waitingCount++
-  expect(waitingCount).toBeGreaterThan(1000)
-  expect(waitingCount).toBeLessThan(defaultLimits.messageBurstMax / 2)
+it('fewer small messages wait for a busy member than it may read at once', async () => {
+  const { bob, carol, eve, sentToBobCount } = await joinWithSlowBob()
+  for (let second = 0; second < 3; second++) {
+    for (const { adapter } of [carol, eve])
+      for (let number = 0; number < 4000; number++) await adapter.send(bob.room.self, Uint8Array.of(0))
+    await vi.advanceTimersByTimeAsync(1000)
+  }
+  expect(sentToBobCount()).toBeGreaterThan(4000)
+  expect(sentToBobCount()).toBeLessThan(defaultLimits.messageBurstMax / 2)
 })

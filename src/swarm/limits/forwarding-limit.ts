@@ -7,8 +7,6 @@ import { type Rate, TokenBucket } from './token-bucket.ts'
 
 /** Of the forwarded messages that may wait for a slow receiver. */
 export const forwardedBytesMax = 4_194_304
-/** A receiver that was busy reads all that has waited at once, and counts it against the forwarding peer: so 4,096 messages may wait. */
-const waitingBytesMin = 1024
 
 export interface ForwardingLimitOptions {
   /** Of all senders together. */
@@ -16,15 +14,19 @@ export interface ForwardingLimitOptions {
   readonly senderRate: Rate
   /** A longer message counts as several. */
   readonly bytesPerMessage: number
+  /** A shorter message counts as so long while it waits. */
+  readonly waitingBytesMin?: number
 }
 
 export class ForwardingLimit {
   readonly #bytesPerMessage: number
+  readonly #waitingBytesMin: number
   readonly #linkRate: TokenBucket
   readonly #senderRates: RateLimiter<PeerId>
   readonly #unsentBytes = new FairShares<PeerId>(forwardedBytesMax)
 
-  constructor({ linkRate, senderRate, bytesPerMessage }: ForwardingLimitOptions) {
+  constructor({ linkRate, senderRate, bytesPerMessage, waitingBytesMin = 0 }: ForwardingLimitOptions) {
+    this.#waitingBytesMin = waitingBytesMin
     this.#bytesPerMessage = bytesPerMessage
     this.#linkRate = new TokenBucket({ ...linkRate, nowMs: performance.now() })
     this.#senderRates = new RateLimiter(senderRate)
@@ -32,7 +34,7 @@ export class ForwardingLimit {
 
   /** Null if the message is to be dropped; otherwise the function to call when it has left. */
   admit(from: PeerId, length: number): (() => void) | null {
-    const waitingBytes = Math.max(length, waitingBytesMin)
+    const waitingBytes = Math.max(length, this.#waitingBytesMin)
     if (this.#unsentBytes.remainingOf(from) < waitingBytes) return null
     const [count, nowMs] = [Math.ceil(length / this.#bytesPerMessage), performance.now()]
     if (!this.#senderRates.take(from, count, nowMs) || !this.#linkRate.take(count, nowMs)) return null

@@ -29,6 +29,11 @@ const linkRate = { perSecond: defaultLimits.messagesPerSecondMax / 2, capacity: 
 const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
 /** A large message counts as several, so that these rates also keep the limits of bytes. */
 const bytesPerMessage = 16_384
+/**
+ * A receiver that was busy reads at once all that has waited: here up to 8,192 messages, and fewer than that in the window of its
+ * connection. The share of one sender is still its whole burst.
+ */
+const waitingBytesMin = 512
 
 export function introductionAdapter(self: PeerId): IntroductionAdapter {
   let forwarder: MessageForwarder | null = null
@@ -69,7 +74,7 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
 }
 
 function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
-  const limit = new ForwardingLimit({ linkRate, senderRate, bytesPerMessage })
+  const limit = new ForwardingLimit({ linkRate, senderRate, bytesPerMessage, waitingBytesMin })
   return {
     send,
     forward(bytes, from) {
