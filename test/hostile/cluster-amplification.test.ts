@@ -49,6 +49,19 @@ it('the claims of all participants are not searched for each node that a status 
   expect(search.mock.calls.filter(([node]) => node !== n1)).toEqual([])
 })
 
+it('above the rates, the log waits for its turn, and a message is recorded as lost', async () => {
+  vi.useFakeTimers()
+  const open = (name: string) => openInClass(pages, name, { nodes: 2 })
+  const [, { cluster, room }] = [await open(lecturer), await open('ann'), await open('bob')]
+  const [node] = [...cluster.participantsByNode].find(([, participant]) => participant === room.self)!
+  vi.spyOn(PacedSender.prototype, 'sendMessage').mockReturnValue(false)
+  const sendEarly = vi.spyOn(PacedSender.prototype, 'sendLogEarly').mockReturnValue()
+  cluster.ask(node, { type: 'keep', amount: 1 })
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(sendEarly).toHaveBeenCalled()
+  expect(cluster.events.flatMap(event => (event.type === 'lost' ? [event.reason] : []))).toEqual(['loss'])
+})
+
 /** Each of its steps sends a message to a node of Bob. */
 function floodedPage(send: (message: ClusterMessage) => Promise<void>) {
   vi.useFakeTimers()
@@ -85,5 +98,5 @@ it('and keeps less for a page that does not read than that may read at once', as
   const send = vi.fn(() => new Promise<void>(() => {}))
   const runForOneSecond = floodedPage(send)
   for (let second = 0; second < seconds; second++) await runForOneSecond()
-  expect(send.mock.calls.length).toBeLessThan(defaultLimits.messageBurstMax / 2)
+  expect(send.mock.calls.length).toBeLessThanOrEqual(defaultLimits.messageBurstMax / 2)
 })

@@ -27,6 +27,9 @@ export type LiveHost<V extends Vocabulary, Node> = Host<V, Node, CancelTimeout>
 /** Messages queued for a paused node; more are dropped. */
 export const hostInboxMax = 1000
 
+/** `gone` if no page is known to host the receiver, `loss` at a limit of the link to that page. */
+export type ForwardingResult = 'sent' | 'gone' | 'loss'
+
 /** What the environment needs of its page. */
 export interface LiveHostEnvironmentOptions<V extends Vocabulary> {
   readonly nowUs: () => number
@@ -36,8 +39,8 @@ export interface LiveHostEnvironmentOptions<V extends Vocabulary> {
   readonly firstTicket: number
   readonly members: () => MemberList
   appendToLog(event: TraceEvent<V>): void
-  /** Sends a message to the page that hosts the node. False when no such page is known. */
-  forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): boolean
+  /** Sends a message to the page that hosts the node. */
+  forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult
   /** Returns null when the disk is saved synchronously. */
   saveDisk(node: PeerId, durable: Durable<V> | undefined): Promise<void> | null
   failed(node: PeerId, error: Error): void
@@ -220,9 +223,9 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   }
 
   #deliverOrForward(from: PeerId, to: PeerId, message: Message<V>, cause: number): void {
-    if (this.hosts.has(to)) this.deliverMessage(from, to, message, cause)
-    else if (!this.#options.forwardMessage(from, to, message, cause))
-      this.#recordLostMessage({ from, to, message, reason: 'gone', cause })
+    if (this.hosts.has(to)) return this.deliverMessage(from, to, message, cause)
+    const result = this.#options.forwardMessage(from, to, message, cause)
+    if (result !== 'sent') this.#recordLostMessage({ from, to, message, reason: result, cause })
   }
 
   /** The timers of a page are inexact, and a later one may fire first: each makes the call of its link that waits longest. */

@@ -11,7 +11,7 @@ import { randomInteger } from '../identity/random-id.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { CauseNumbers } from './cause-numbers.ts'
 import type { ClusterStore } from './durable-store.ts'
-import { LiveHostEnvironment } from './host-environment.ts'
+import { type ForwardingResult, LiveHostEnvironment } from './host-environment.ts'
 import { encodeLogEntry, sendableEntry } from './log-entry.ts'
 import { isChangedLinkTooMany } from './log-limits.ts'
 import { liveNetworkConditions } from './logged-network.ts'
@@ -29,13 +29,12 @@ const membersIntervalMs = 50
 
 /** What a replica needs of the message routing. */
 export interface LocalReplicaCallbacks<V extends Vocabulary> {
-  /** False when no page is known to host the node. */
   forwardMessage(
     from: PeerId,
     to: PeerId,
     bytes: Uint8Array,
     cause: Pick<ClusterLogCause, 'index' | 'writtenUpTo'>,
-  ): boolean
+  ): ForwardingResult
   eventMerged(event: TraceEvent<V>, entry: MergedLogEntry): void
   nodeLeft(node: PeerId): void
   reportProblem(subject: string, reason: string): void
@@ -252,7 +251,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)
   }
 
-  #forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): boolean {
+  #forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult {
     const bytes = encode(schemasOf(this.options.protocol.vocabulary).message, message)
     if (this.ownLog.hasUnsentEntries) this.options.callbacks.sendLogEarly()
     const logCause = { index: cause, writtenUpTo: this.environment.latestLogIndex }

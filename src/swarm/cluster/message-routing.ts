@@ -13,6 +13,7 @@ import type { Channel } from '../messaging/typed-channel.ts'
 import { AbsentNodes } from './absent-nodes.ts'
 import type { ClusterStore } from './durable-store.ts'
 import { faultTargetOf } from './fault-target.ts'
+import type { ForwardingResult } from './host-environment.ts'
 import type { LocalReplica } from './local-replica.ts'
 import { LogTransfer } from './log-transfer.ts'
 import {
@@ -180,17 +181,15 @@ export class MessageRouter<V extends Vocabulary, Node> {
     this.#sender.sendLogEarly(replica, this.otherParticipants)
   }
 
-  /** False when no page is known to host the node, or a limit is reached. */
   forwardMessage(
     from: PeerId,
     to: PeerId,
     bytes: Uint8Array,
     cause: Pick<ClusterLogCause, 'index' | 'writtenUpTo'>,
-  ): boolean {
+  ): ForwardingResult {
     const participant = this.#placement.participantHosting(to)
-    return (
-      participant !== undefined && this.#sender.sendMessage(participant, { type: 'message', from, to, ...cause, bytes })
-    )
+    if (participant === undefined) return 'gone'
+    return this.#sender.sendMessage(participant, { type: 'message', from, to, ...cause, bytes }) ? 'sent' : 'loss'
   }
 
   injectFault(replica: LocalReplica<V, Node>, fault: Fault): void {

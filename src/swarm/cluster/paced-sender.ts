@@ -9,19 +9,23 @@ import type { ClusterMessage } from './messages.ts'
 
 /** Limit of unsent bytes to one page; further messages are lost, as on a congested network. */
 const unsentBytesMax = 4_194_304
-/** Also batches of the log, which are asked for later. A page that was busy reads all at once, and counts them against this one. */
-const unsentMessagesMax = 4096
 /** Messages of one page to the nodes of another; more are lost, too. All pages repeat each step, in a fifth of a millisecond. */
 export const nodeMessageRate = { perSecond: 1000, capacity: 5000 } as const
+/**
+ * Of the messages of nodes, and of the batches of the log, which are asked for later. A page that was busy reads all at once, and
+ * counts them against this one.
+ */
+const unsentCountMax = nodeMessageRate.capacity
 /** Each batch is work for all participants: the more they are, the longer entries are collected. */
 const logDelayPerParticipantMs = 10
 
+type PacedMessage = Extract<ClusterMessage, { type: 'message' | 'logEntries' }>
 type Send = (to: PeerId, message: ClusterMessage) => Promise<void>
 type LogWriter = Pick<LocalReplica<any, any>, 'options' | 'ownLog' | 'writer'>
 
 export class PacedSender {
   readonly #send: Send
-  readonly #unsent = new Map<PeerId, { count: number; bytes: number }>()
+  readonly #unsent = new Map<PeerId, { bytes: number; counts: Record<PacedMessage['type'], number> }>()
   readonly #messageRate = new RateLimiter<PeerId>(nodeMessageRate)
   readonly #earlyLogRate = new TokenBucket({ ...nodeMessageRate, nowMs: 0 })
   #logSentMs = 0
@@ -33,7 +37,7 @@ export class PacedSender {
   /** False if the message is lost at a limit. */
   sendMessage(participant: PeerId, message: Extract<ClusterMessage, { type: 'message' }>): boolean {
     if (!this.#messageRate.take(participant, 1, performance.now())) return false
-    return this.#sendUnlessCongested(participant, message, message.bytes.length)
+    return this.#sendUnlessCongested(participant, message)
   }
 
   /** To be called periodically. */
@@ -52,7 +56,7 @@ export class PacedSender {
     for (const batch of ownLog.takeUnsentBatches(participants.length)) {
       this.#logSentMs = performance.now()
       for (const participant of participants)
-        this.#sendUnlessCongested(participant, { type: 'logEntries', epoch, writer, ...batch }, 0)
+        this.#sendUnlessCongested(participant, { type: 'logEntries', epoch, writer, ...batch })
     }
   }
 
@@ -60,15 +64,16 @@ export class PacedSender {
     this.#unsent.delete(participant)
   }
 
-  /** `bytes` are those of a node's message. The size of the log has a limit of its own. */
-  #sendUnlessCongested(participant: PeerId, message: ClusterMessage, bytes: number): boolean {
-    const unsent = this.#unsent.get(participant) ?? { count: 0, bytes: 0 }
-    if (unsent.count === unsentMessagesMax || unsent.bytes + bytes > unsentBytesMax) return false
+  #sendUnlessCongested(participant: PeerId, message: PacedMessage): boolean {
+    const { type } = message
+    const bytes = type === 'message' ? message.bytes.length : 0 // the size of the log has a limit of its own
+    const unsent = this.#unsent.get(participant) ?? { bytes: 0, counts: { message: 0, logEntries: 0 } }
+    if (unsent.counts[type] === unsentCountMax || unsent.bytes + bytes > unsentBytesMax) return false
     this.#unsent.set(participant, unsent)
-    unsent.count++
+    unsent.counts[type]++
     unsent.bytes += bytes
     void this.#send(participant, message).finally(() => {
-      unsent.count--
+      unsent.counts[type]--
       unsent.bytes -= bytes
     })
     return true

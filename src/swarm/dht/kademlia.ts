@@ -14,7 +14,7 @@ import { closestPeers, recordSeen } from '../../protocols/kademlia/routing-table
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { LiveHostEnvironment } from '../cluster/host-environment.ts'
+import { type ForwardingResult, LiveHostEnvironment } from '../cluster/host-environment.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
@@ -124,11 +124,11 @@ export class RoomKademlia {
     return new Promise(resolve => this.#environment.ask(this.#room.self, request, resolve, null))
   }
 
-  #send(to: PeerId, message: Message<Kademlia>): boolean {
-    if (!this.#room.peers.has(to)) return false
+  #send(to: PeerId, message: Message<Kademlia>): ForwardingResult {
+    if (!this.#room.peers.has(to)) return 'gone'
     if (message.type === 'store') for (const put of this.#openPuts) put.handleStore(to, message)
     void this.#channel.send(to, encode(messageSchema, message))
-    return true
+    return 'sent'
   }
 
   #membersChanged(): void {

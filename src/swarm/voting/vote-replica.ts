@@ -70,7 +70,7 @@ export class VoteReplica implements Replica {
       appendToLog: () => {},
       forwardMessage: (_self, to, message) => {
         send(to, message)
-        return true
+        return 'sent'
       },
       saveDisk: (_self, saved) =>
         saved === undefined ? null : save(saved).then(() => this.#reportCertifiedState(saved)),
