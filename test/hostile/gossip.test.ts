@@ -90,6 +90,22 @@ it('a neighbour cannot keep a page busy with tiny entries, and the others are he
   expect(hasMet.mock.calls.length).toBeLessThanOrEqual(gossipEntryRate.capacity)
 })
 
+it('an author that was met cannot pass as another id by encoding its key in another way', async () => {
+  const hasMet = vi.fn(() => false)
+  const [ann, eve] = [await join(undefined, hasMet), await join()]
+  connect(ann, eve)
+  await eventually(() => ann.gossip.subscribers().size).toBe(1)
+  const { raw } = (await generateKeyPair()).publicKey
+  const usual = Uint8Array.of(0, 36, 8, 1, 18, 32, ...raw)
+  const swapped = Uint8Array.of(0, 36, 18, 32, ...raw, 8, 1)
+  const messages = [swapped, usual].map(from => ({ from, topic: 'room', data: new Uint8Array(10_000) }))
+  ann.gossip.receive(eve.self, { isFirst: false, bytes: lengthPrefixed(RPC.encode({ subscriptions: [], messages })) })
+  await eventually(() => hasMet).toHaveBeenCalled()
+  await eve.gossip.publish(Uint8Array.of(1))
+  await eventually(() => hasMet).toHaveBeenLastCalledWith(eve.self)
+  expect(hasMet).toHaveBeenCalledTimes(2)
+})
+
 /** For 16 kB to 2 MB. */
 const lengthPrefixed = (rpc: Uint8Array): Uint8Array =>
   concatBytes(Uint8Array.of((rpc.length & 0x7f) | 0x80, ((rpc.length >> 7) & 0x7f) | 0x80, rpc.length >> 14), rpc)

@@ -260,7 +260,9 @@ function peerIdOfMultihash(bytes: Uint8Array): PeerId {
   const key = toHex(bytes)
   const cached = peerIdsByMultihash.get(key)
   if (cached !== undefined) return cached
-  const id = peerId(peerIdFromPublicKey(publicKeyFromProtobuf(bytes.subarray(2))).toString())
+  const author = peerIdFromPublicKey(publicKeyFromProtobuf(bytes.subarray(2)))
+  if (toHex(author.toMultihash().bytes) !== key) throw new Error('another encoding of a key') // delivered under another id
+  const id = peerId(author.toString())
   if (peerIdsByMultihash.size === cachedPeerIdsMax) peerIdsByMultihash.clear()
   peerIdsByMultihash.set(key, id)
   return id
