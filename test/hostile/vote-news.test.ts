@@ -2,7 +2,7 @@
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { peerId, peerIdBytesMax } from '../../src/core/ids.ts'
-import { pendingRequestsMax } from '../../src/protocol-families/byzantine-replicas/client-requests.ts'
+import { pendingRequestsMax } from '../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import {

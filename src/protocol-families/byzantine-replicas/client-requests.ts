@@ -6,18 +6,21 @@ import type { Message } from '../../core/protocol.ts'
 import type { WireValue } from '../../core/wire-value.ts'
 import { applyOnce, type ClientRecord, type CommandResult } from '../replicated-logs/exactly-once.ts'
 import { primaryOf, type ReplicaContext, type ReplicaNode, type ReplicaSetup } from './replica-node.ts'
-import { type ClientVocabulary, clientsMax, type SignedRequest, signRequest } from './signed-requests.ts'
+import {
+  type ClientVocabulary,
+  clientsMax,
+  pendingRequestsMax,
+  type SignedRequest,
+  signRequest,
+} from './signed-requests.ts'
 import {
   awaitExecution,
   dropSettledRequests,
   findResult,
   isValidRequest,
   problemWithCommand,
-  requestKey,
+  stopAwaiting,
 } from './waiting-requests.ts'
-
-/** As many answers do the replicas keep for a client. */
-export const pendingRequestsMax = 16
 
 export function makeRequest(
   node: ReplicaNode,
@@ -84,7 +87,7 @@ export function executeNext(
   ctx.emit({ type: 'executed', sequenceNumber, request })
   if (request === null) return
   reply(node, request, execute(node, request, setup), setup, ctx)
-  node.waiting.delete(requestKey(request))
+  stopAwaiting(node, request)
   dropSettledRequests(node, setup)
 }
 

@@ -10,7 +10,6 @@ import { deepEqual } from '../../core/state-value.ts'
 import type { ClusterView } from '../../trace/cluster-interface.ts'
 import type { StepTraceEvent } from '../../trace/event.ts'
 import { checkSameState, type OutcomesByIndex } from '../replicated-logs/rules.ts'
-import { pendingRequestsMax } from './client-requests.ts'
 import type { ReplicaOptions } from './options.ts'
 import type { ReplicaNode } from './replica-node.ts'
 import {
@@ -18,6 +17,7 @@ import {
   clientsMax,
   type Endorsements,
   type ProposedRequest,
+  pendingRequestsMax,
   waitingRequestsMax,
 } from './signed-requests.ts'
 

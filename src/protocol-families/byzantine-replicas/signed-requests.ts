@@ -25,6 +25,8 @@ import { type ClientCommand, clientCommand, clientRecord } from '../replicated-l
 export const replicasMax = 64
 export const clientsMax = 128
 export const waitingRequestsMax = 128
+/** Of one client. The replicas keep as many answers for it. */
+export const pendingRequestsMax = 16
 /** With so large requests, the messages that begin a view have room for some of them. */
 export const commandBytesMax = 1024
 

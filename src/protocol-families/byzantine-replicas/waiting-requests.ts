@@ -1,11 +1,18 @@
 // The requests that a replica knows and that are not executed yet, and its patience with whoever leads.
 
 import { encodedLength } from '../../core/codec.ts'
+import type { PeerId } from '../../core/ids.ts'
 import { type WireValue, wireValue } from '../../core/wire-value.ts'
 import { commandError } from '../replicated-logs/command-error.ts'
 import type { CommandResult } from '../replicated-logs/exactly-once.ts'
 import type { ReplicaContext, ReplicaNode, ReplicaSetup } from './replica-node.ts'
-import { commandBytesMax, isGenuineRequest, type SignedRequest, waitingRequestsMax } from './signed-requests.ts'
+import {
+  commandBytesMax,
+  isGenuineRequest,
+  pendingRequestsMax,
+  type SignedRequest,
+  waitingRequestsMax,
+} from './signed-requests.ts'
 
 /** A client that signs two requests with one sequence number gets at most one of them executed. */
 export const requestKey = ({ client, sequenceNumber }: SignedRequest): string => `${sequenceNumber} ${client}`
@@ -23,8 +30,26 @@ export function awaitExecution(node: ReplicaNode, request: SignedRequest, setup:
   const { waiting } = node
   const key = requestKey(request)
   if (waiting.has(key) || waiting.size >= waitingRequestsMax || findResult(node, request, setup) !== null) return
-  waiting.set(key, request)
+  if (requestsOf(node, request.client).length < pendingRequestsMax) waiting.set(key, request)
 }
+
+/**
+ * The request is executed. If it was the oldest, the others of its client go to the end of the queue: or a faulty leader could
+ * keep everybody waiting behind requests of its own, by executing one just before each timeout.
+ */
+export function stopAwaiting(node: ReplicaNode, request: SignedRequest): void {
+  const { waiting } = node
+  const [oldest] = waiting.keys()
+  waiting.delete(requestKey(request))
+  if (oldest !== requestKey(request)) return
+  for (const other of requestsOf(node, request.client)) {
+    waiting.delete(requestKey(other))
+    waiting.set(requestKey(other), other)
+  }
+}
+
+const requestsOf = ({ waiting }: ReplicaNode, client: PeerId): SignedRequest[] =>
+  [...waiting.values()].filter(request => request.client === client)
 
 /** Others may have executed a request, or its client may have given it up. */
 export function dropSettledRequests(node: ReplicaNode, setup: ReplicaSetup): void {

@@ -1,7 +1,7 @@
 // Rate limits of what the members of a room send to the votes of a page. Time is an input.
 
 import type { PeerId } from '../../core/ids.ts'
-import { pendingRequestsMax } from '../../protocol-families/byzantine-replicas/client-requests.ts'
+import { pendingRequestsMax } from '../../protocol-families/byzantine-replicas/signed-requests.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { Voter } from './election.ts'
 import type { VoteMessage } from './messages.ts'

@@ -10,7 +10,9 @@ import {
   type ProposedRequest,
   type SignedRequest,
   signRequest,
+  waitingRequestsMax,
 } from '../../../src/protocol-families/byzantine-replicas/signed-requests.ts'
+import { requestKey } from '../../../src/protocol-families/byzantine-replicas/waiting-requests.ts'
 import { pbft } from '../../../src/protocols/pbft/protocol.ts'
 import type { Pbft, PreparedCertificate } from '../../../src/protocols/pbft/schemas.ts'
 import type { PbftNode } from '../../../src/protocols/pbft/server/node-state.ts'
@@ -131,6 +133,15 @@ describe('a backup in the normal case (§4.2)', () => {
     for (const from of [n2, n4]) prepare(from, cleo)
     for (const from of [n2, n4]) commit(from, cleo)
     expect(node.state).toMatchObject({ lastExecuted: 1, timedRequest })
+  })
+
+  test('waits for the request of another client next, however many of the first one are older', () => {
+    const flood = Array.from({ length: waitingRequestsMax }, (_, index) => put('Cleo', index + 1))
+    for (const request of [...flood, emil]) node.receiveMessage(request.client, { type: 'request', request })
+    prePrepare(cleo)
+    for (const from of [n2, n4]) prepare(from, cleo)
+    for (const from of [n2, n4]) commit(from, cleo)
+    expect(node.state).toMatchObject({ lastExecuted: 1, timedRequest: requestKey(emil) })
   })
 
   test('executes in the order of sequence numbers', () => {
