@@ -19,7 +19,6 @@ import {
   findResult,
   isValidRequest,
   problemWithCommand,
-  stopAwaiting,
 } from './waiting-requests.ts'
 
 export function makeRequest(
@@ -87,8 +86,7 @@ export function executeNext(
   ctx.emit({ type: 'executed', sequenceNumber, request })
   if (request === null) return
   reply(node, request, execute(node, request, setup), setup, ctx)
-  stopAwaiting(node, request)
-  dropSettledRequests(node, setup)
+  dropSettledRequests(node, setup, request)
 }
 
 const newClient: ClientRecord = { lowestOutstanding: 0, answers: [] }

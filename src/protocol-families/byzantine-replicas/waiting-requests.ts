@@ -34,27 +34,23 @@ export function awaitExecution(node: ReplicaNode, request: SignedRequest, setup:
 }
 
 /**
- * The request is executed. If it was the oldest, the others of its client go to the end of the queue: or a faulty leader could
- * keep everybody waiting behind requests of its own, by executing one just before each timeout.
+ * Others may have executed a request, or its client may have given it up. After the oldest, the others of its client go to the end
+ * of the queue: or a faulty leader could keep everybody waiting behind requests of its own, by settling one before each timeout.
  */
-export function stopAwaiting(node: ReplicaNode, request: SignedRequest): void {
+export function dropSettledRequests(node: ReplicaNode, setup: ReplicaSetup, executed?: SignedRequest): void {
   const { waiting } = node
-  const [oldest] = waiting.keys()
-  waiting.delete(requestKey(request))
-  if (oldest !== requestKey(request)) return
-  for (const other of requestsOf(node, request.client)) {
-    waiting.delete(requestKey(other))
-    waiting.set(requestKey(other), other)
+  const [oldest] = waiting.values()
+  if (executed !== undefined) waiting.delete(requestKey(executed)) // no result is kept if it was refused
+  for (const [key, request] of waiting) if (findResult(node, request, setup) !== null) waiting.delete(key)
+  if (oldest === undefined || waiting.has(requestKey(oldest))) return
+  for (const request of requestsOf(node, oldest.client)) {
+    waiting.delete(requestKey(request))
+    waiting.set(requestKey(request), request)
   }
 }
 
 const requestsOf = ({ waiting }: ReplicaNode, client: PeerId): SignedRequest[] =>
   [...waiting.values()].filter(request => request.client === client)
-
-/** Others may have executed a request, or its client may have given it up. */
-export function dropSettledRequests(node: ReplicaNode, setup: ReplicaSetup): void {
-  for (const [key, request] of node.waiting) if (findResult(node, request, setup) !== null) node.waiting.delete(key)
-}
 
 /** Null if the request was not executed yet. */
 export function findResult(

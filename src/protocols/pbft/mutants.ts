@@ -83,7 +83,7 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     name: 'believesCheckpoints',
     description: 'Believes without checking the signatures that a quorum has the same data.',
     breaks: 'R4',
-    demonstration: { scenario: 'busy', seed: 15, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 18, hasRandomFaults: true },
     decisions: { isCheckpointAccepted: () => true },
   },
   {

@@ -135,12 +135,15 @@ describe('a backup in the normal case (§4.2)', () => {
     expect(node.state).toMatchObject({ lastExecuted: 1, timedRequest })
   })
 
-  test('waits for the request of another client next, however many of the first one are older', () => {
+  test.each([
+    ['executed', cleo],
+    ['given up', signRequest(signer, cleo.client, { sequenceNumber: 9, lowestOutstanding: 2, command: cleo.command })],
+  ])('waits for another client when the oldest request is %s, however many of its client are older', (_, executed) => {
     const flood = Array.from({ length: waitingRequestsMax }, (_, index) => put('Cleo', index + 1))
     for (const request of [...flood, emil]) node.receiveMessage(request.client, { type: 'request', request })
-    prePrepare(cleo)
-    for (const from of [n2, n4]) prepare(from, cleo)
-    for (const from of [n2, n4]) commit(from, cleo)
+    prePrepare(executed)
+    for (const from of [n2, n4]) prepare(from, executed)
+    for (const from of [n2, n4]) commit(from, executed)
     expect(node.state).toMatchObject({ lastExecuted: 1, timedRequest: requestKey(emil) })
   })
 
