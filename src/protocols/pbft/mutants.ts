@@ -139,8 +139,8 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     name: 'reusesNumbers',
     description: 'A replica that is behind lets a new leader give a used number to another request.',
     breaks: 'R16',
-    options: { viewChangeTimeoutMs: 50, checkpointInterval: 2 },
-    demonstration: { scenario: 'busy', seed: 556, hasRandomFaults: true },
+    options: { viewChangeTimeoutMs: 50, checkpointInterval: 1 },
+    demonstration: { scenario: 'busy', seed: 419, hasRandomFaults: true },
     decisions: { fitsViewStart: () => true },
   },
   {
