@@ -28,11 +28,16 @@ export interface CurrentVoteOptions {
   readonly save?: (accepted: AcceptedState) => Promise<void>
 }
 
+/** How long after the execution of a command a page waits for a signed state that contains it. */
+const certificationTimeoutMs = 5000
+
 export class CurrentVote {
   readonly id: string
   readonly signed: SignedElection
   readonly #options: CurrentVoteOptions
   readonly #verifier: StateVerifier
+  /** The commands of this page that were executed, each with that time, until a signed state contains them. */
+  readonly #uncertified = new Map<VoteCommand, number>()
   #accepted: AcceptedState | null
   #saving: Promise<void> | undefined
   /** It can vote if it is in the roll, or once the chair has admitted it. */
@@ -211,6 +216,20 @@ export class CurrentVote {
     this.#isOpening = false
   }
 
+  /**
+   * To be called periodically. A primary can keep the last state from being signed, and no replica waits for that. Further requests
+   * fill their logs, and then they replace it.
+   */
+  repeatUncertifiedCommands(): void {
+    for (const [command, executedMs] of this.#uncertified) {
+      if (performance.now() - executedMs < certificationTimeoutMs) continue
+      this.#uncertified.delete(command)
+      if (!this.isAcceptable(command)) continue
+      const waitAgain = () => this.#uncertified.set(command, performance.now())
+      void this.#options.execute(command).then(waitAgain, waitAgain)
+    }
+  }
+
   #accept(accepted: AcceptedState): void {
     this.#accepted = accepted
     this.#saving = this.#options.save?.(accepted).catch(() => {}) // the browser denies access to its storage
@@ -235,6 +254,9 @@ export class CurrentVote {
 
   async #execute(commandOf: (commands: VoterCommands) => VoteCommand): Promise<void> {
     const commands = this.#commands
-    if (commands !== null) await this.#options.execute(commandOf(commands))
+    if (commands === null) return
+    const command = commandOf(commands)
+    await this.#options.execute(command)
+    if (command.type !== 'open') this.#uncertified.set(command, performance.now()) // see `openOwnBallot`
   }
 }

@@ -37,6 +37,7 @@ export class VoteFollower {
 
   follow(vote: CurrentVote | null, previousVote: CurrentVote | null): void {
     void this.#catchUp(vote)
+    vote?.repeatUncertifiedCommands()
     if (vote !== null) this.#compare(vote, 'current')
     if (previousVote !== null) this.#compare(previousVote, 'previous')
   }
