@@ -86,7 +86,7 @@ export function executeNext(
   ctx.emit({ type: 'executed', sequenceNumber, request })
   if (request === null) return
   reply(node, request, execute(node, request, setup), setup, ctx)
-  dropSettledRequests(node, setup, request)
+  dropSettledRequests(node, setup, ctx, request)
 }
 
 const newClient: ClientRecord = { lowestOutstanding: 0, answers: [] }

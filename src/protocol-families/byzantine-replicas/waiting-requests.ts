@@ -5,7 +5,7 @@ import type { PeerId } from '../../core/ids.ts'
 import { type WireValue, wireValue } from '../../core/wire-value.ts'
 import { commandError } from '../replicated-logs/command-error.ts'
 import type { CommandResult } from '../replicated-logs/exactly-once.ts'
-import type { ReplicaContext, ReplicaNode, ReplicaSetup } from './replica-node.ts'
+import { primaryOf, type ReplicaContext, type ReplicaNode, type ReplicaSetup } from './replica-node.ts'
 import {
   commandBytesMax,
   isGenuineRequest,
@@ -37,12 +37,18 @@ export function awaitExecution(node: ReplicaNode, request: SignedRequest, setup:
  * Others may have executed a request, or its client may have given it up. After the oldest, the others of its client go to the end
  * of the queue: or a faulty leader could keep everybody waiting behind requests of its own, by settling one before each timeout.
  */
-export function dropSettledRequests(node: ReplicaNode, setup: ReplicaSetup, executed?: SignedRequest): void {
+export function dropSettledRequests(
+  node: ReplicaNode,
+  setup: ReplicaSetup,
+  ctx: ReplicaContext,
+  executed?: SignedRequest,
+): void {
   const { waiting } = node
   const [oldest] = waiting.values()
   if (executed !== undefined) waiting.delete(requestKey(executed)) // no result is kept if it was refused
   for (const [key, request] of waiting) if (findResult(node, request, setup) !== null) waiting.delete(key)
   if (oldest === undefined || waiting.has(requestKey(oldest))) return
+  if (primaryOf(node, node.durable.view) === ctx.self) return // others hear of a request later, and may wait for any older one
   for (const request of requestsOf(node, oldest.client)) {
     waiting.delete(requestKey(request))
     waiting.set(requestKey(request), request)

@@ -170,7 +170,7 @@ function adoptState(
   node.digests.clear()
   node.digests.set(height, digest)
   keepState(node)
-  dropSettledRequests(node, setup)
+  dropSettledRequests(node, setup, ctx)
   ctx.emit({ type: 'restored', height })
   return true
 }

@@ -68,6 +68,15 @@ const signViewChange = (by: PeerId, view: number, prepared: readonly PreparedCer
 const viewChange = (by: PeerId, view: number, prepared: readonly PreparedCertificate[], requests: SignedRequest[]) =>
   node.receiveMessage(by, { type: 'viewChange', signed: signViewChange(by, view, prepared), requests })
 
+test('the primary keeps its requests in the order of arrival, in which backups may hear of them', () => {
+  node = start(n1)
+  const second = put('Cleo', 2)
+  for (const request of [cleo, second, emil]) node.receiveMessage(request.client, { type: 'request', request })
+  for (const from of [n2, n4]) prepare(from, cleo)
+  for (const from of [n2, n4]) commit(from, cleo)
+  expect([...node.state.waiting.values()]).toEqual([second, emil])
+})
+
 describe('a backup in the normal case (§4.2)', () => {
   beforeEach(() => {
     node = start(n3)

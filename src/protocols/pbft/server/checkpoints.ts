@@ -132,7 +132,7 @@ export function handleState(
   node.machine = state.machine
   node.clients = state.clients
   discardLog(node, stable, state)
-  dropSettledRequests(node, setup)
+  dropSettledRequests(node, setup, ctx)
   ctx.emit({ type: 'restored', sequenceNumber })
 }
 
