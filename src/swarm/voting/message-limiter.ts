@@ -13,11 +13,13 @@ export const requestRate = { perSecond: 1, capacity: pendingRequestsMax }
 
 export class VoteMessageLimiter {
   readonly #messages = new RateLimiter<PeerId>(messageRate)
+  /** Apart from messages: a primary chooses how many of those the others send, and must not have their questions refused. */
+  readonly #questions = new RateLimiter<PeerId>(messageRate)
   /** By sender and client: honest replicas forward the requests of a client that sends too many. */
   readonly #requests = new RateLimiter<string>(requestRate)
 
   takeQuestion(from: PeerId, nowMs: number): boolean {
-    return this.#messages.take(from, 1, nowMs)
+    return this.#questions.take(from, 1, nowMs)
   }
 
   /** Only the voters of the signed roll have nodes that make or forward requests. */
