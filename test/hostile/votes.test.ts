@@ -16,10 +16,11 @@ import {
   type SignedElection,
   votersMax,
 } from '../../src/swarm/voting/election.ts'
-import { requestRate } from '../../src/swarm/voting/message-limiter.ts'
+import { requestRate, VoteMessageLimiter } from '../../src/swarm/voting/message-limiter.ts'
 import {
   type VoteAnswerMessage,
   type VoteChannel,
+  type VoteMessage,
   type VoteQuestion,
   voteChannelName,
   voteChannelSchemas,
@@ -27,6 +28,7 @@ import {
 import { agreementSignatures } from '../../src/swarm/voting/result-certificate.ts'
 import { invitationRate } from '../../src/swarm/voting/roll-call.ts'
 import { SavedVote } from '../../src/swarm/voting/saved-vote.ts'
+import { TwoFacedReplica } from '../../src/swarm/voting/two-faced-replica.ts'
 import { VoteReplica } from '../../src/swarm/voting/vote-replica.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
@@ -283,4 +285,32 @@ it('a page notices that the roll has its id with the key of somebody else', asyn
   await channel.broadcast({ type: 'begin', signed: { election, acceptances } })
   await eventually(() => pages.map(phaseOn)).toEqual(['voting', 'voting', 'voting'])
   expect(pages.map(page => page.session.vote!.isImpersonated(page.room.self))).toEqual([false, true, false])
+})
+
+it('the many messages that a primary makes a replica send do not have its questions refused', () => {
+  const [limiter, ann] = [new VoteMessageLimiter(), peerId('ann')]
+  const message = { type: 'agreement', electionId: '', message: { type: 'status' } } as VoteMessage
+  const accepted = Array.from({ length: 1000 }, () => limiter.takeMessage(ann, message, [], 0))
+  expect([accepted.at(-1), limiter.takeQuestion(ann, 0)]).toEqual([false, true])
+})
+
+it('a traitor for practice signs no ballot of its own when it is handed that of another voter', async () => {
+  const [ann, ben] = [createVoter(peerId('ann'), 'Ann'), createVoter(peerId('ben'), 'Ben')]
+  const voters = [hers, ann, ben]
+  const election: Election = {
+    ...zooOrSea,
+    traitors: [ann.voter.id],
+    chair: eve,
+    startedMs: 1,
+    voters: voters.map(({ voter }) => voter),
+  }
+  const signed = { election, acceptances: voters.map(voter => acceptElection(election, voter)) }
+  const execute = vi.spyOn(VoteReplica.prototype, 'execute').mockResolvedValue()
+  onTestFinished(() => execute.mockRestore())
+  const ignored = { send() {}, conspire() {}, certified() {}, save: async () => {}, durable: undefined }
+  const traitor = new TwoFacedReplica({ ...ignored, signed, self: ann.voter.id, secretKey: ann.secretKey })
+  onTestFinished(() => traitor.close())
+  const ballot = new VoterCommands(new BallotBox(election), eve, hers.secretKey).vote(0)
+  await traitor.execute(ballot)
+  expect(execute.mock.calls).toEqual([[ballot], [ballot]])
 })

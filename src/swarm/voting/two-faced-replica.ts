@@ -13,6 +13,7 @@ export interface TwoFacedReplicaOptions extends VoteReplicaOptions {
 }
 
 export class TwoFacedReplica implements Replica {
+  readonly #self: PeerId
   readonly #faces: readonly VoteReplica[]
   readonly #commands: VoterCommands
   readonly #optionCount: number
@@ -21,6 +22,7 @@ export class TwoFacedReplica implements Replica {
   constructor(options: TwoFacedReplicaOptions) {
     const { signed, self, secretKey, send, save, conspire } = options
     const { voters, traitors } = signed.election
+    this.#self = self
     this.#honest = voters.map(({ id }) => id).filter(id => !traitors.includes(id))
     this.#optionCount = signed.election.options.length
     this.#commands = new VoterCommands(new BallotBox(signed.election), self, secretKey)
@@ -59,8 +61,9 @@ export class TwoFacedReplica implements Replica {
     return this.#honest.indexOf(honest) % 2
   }
 
-  /** What the second half hears instead. */
+  /** What the second half hears instead. Not of a ballot that is handed in by another voter: this page would sign one unasked. */
   #contradict(command: VoteCommand): VoteCommand {
+    if (!('voter' in command) || command.voter !== this.#self) return command
     if (command.type === 'vote') return this.#commands.vote(this.#otherChoice(this.#commands.choiceIn(command)))
     if (command.type !== 'open') return command
     const { type: _, ...ballot } = this.#commands.vote(this.#otherChoice(command.opening.choice))
