@@ -99,7 +99,9 @@ class RemoteCursors implements PluginValue {
     for (const collaborator of this.#options.collaborators.list) {
       if (collaborator.isSelf) continue
       const cursor = fieldsOf(collaborator.awarenessState.cursor)
-      const [anchor, head] = [this.#indexOf(cursor.anchor), this.#indexOf(cursor.head)]
+      const headPosition = parseRelativePosition(cursor.head, this.#options.name)
+      const anchor = this.#indexOf(parseRelativePosition(cursor.anchor, this.#options.name))
+      const head = this.#indexOf(headPosition)
       if (anchor === null || head === null || Math.max(anchor, head) > length) continue
       const [from, to] = [Math.min(anchor, head), Math.max(anchor, head)]
       const { colourIndex } = collaborator
@@ -110,16 +112,15 @@ class RemoteCursors implements PluginValue {
         name: displayNameOf(collaborator, this.#options.unnamed()),
         initials: avatarTextOf(collaborator),
         colourIndex,
-        position: JSON.stringify(parseRelativePosition(cursor.head, this.#options.name)),
+        position: JSON.stringify(headPosition),
       })
     }
     this.selections = Decoration.set(selections, true)
     this.carets = carets
   }
 
-  #indexOf(value: unknown): number | null {
-    const { text, name } = this.#options
-    const position = parseRelativePosition(value, name)
+  #indexOf(position: RelativePosition | null): number | null {
+    const { text } = this.#options
     const found = position && text.doc && createAbsolutePositionFromRelativePosition(position, text.doc)
     return found && found.type === text ? found.index : null
   }
