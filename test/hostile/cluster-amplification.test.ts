@@ -1,5 +1,5 @@
-// Goal: nobody can make a page of a live cluster work so much that it freezes, or send so much that the others ban it. Method:
-// floods of statuses and of steps, in simulated time.
+// Goal: a page of a live cluster does not amplify a flood, in its own work or in what it sends to others. Method: floods of
+// statuses and of steps, in simulated time.
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds, peerId } from '../../src/core/ids.ts'
@@ -7,7 +7,7 @@ import type { LocalReplica } from '../../src/swarm/cluster/local-replica.ts'
 import { type ClusterMessage, clusterNodesMax } from '../../src/swarm/cluster/messages.ts'
 import { NodePlacement } from '../../src/swarm/cluster/node-placement.ts'
 import { OwnLog } from '../../src/swarm/cluster/own-log.ts'
-import { PacedSender } from '../../src/swarm/cluster/paced-sender.ts'
+import { RateLimitedSender } from '../../src/swarm/cluster/rate-limited-sender.ts'
 import { defaultLimits, MemberRates } from '../../src/swarm/room/limits.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
@@ -54,8 +54,8 @@ it('above the rates, the log waits for its turn, and a message is recorded as lo
   const open = (name: string) => openInClass(pages, name, { nodes: 2 })
   const [, { cluster, room }] = [await open(lecturer), await open('ann'), await open('bob')]
   const [node] = [...cluster.participantsByNode].find(([, participant]) => participant === room.self)!
-  vi.spyOn(PacedSender.prototype, 'sendMessage').mockReturnValue(false)
-  const sendEarly = vi.spyOn(PacedSender.prototype, 'sendLogEarly').mockReturnValue()
+  vi.spyOn(RateLimitedSender.prototype, 'sendMessage').mockReturnValue(false)
+  const sendEarly = vi.spyOn(RateLimitedSender.prototype, 'sendLogEarly').mockReturnValue()
   cluster.ask(node, { type: 'keep', amount: 1 })
   await vi.advanceTimersByTimeAsync(1000)
   expect(sendEarly).toHaveBeenCalled()
@@ -65,7 +65,7 @@ it('above the rates, the log waits for its turn, and a message is recorded as lo
 /** Each of its steps sends a message to a node of Bob. */
 function floodedPage(send: (message: ClusterMessage) => Promise<void>) {
   vi.useFakeTimers()
-  const sender = new PacedSender((_, message) => send(message))
+  const sender = new RateLimitedSender((_, message) => send(message))
   const ownLog = new OwnLog({ nowUs: 0 } as never)
   const replica = { options: { epoch }, ownLog, writer: 'ann 1' } as LocalReplica<any, any>
   return async function runForOneSecond() {

@@ -19,7 +19,7 @@ import {
   logIndexesMax,
   runTimeUsMax,
 } from '../../src/swarm/cluster/messages.ts'
-import { nodeMessageRate } from '../../src/swarm/cluster/paced-sender.ts'
+import { nodeMessageRate } from '../../src/swarm/cluster/rate-limited-sender.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { eventually } from '../swarm/eventually.ts'

@@ -35,7 +35,7 @@ export function awaitExecution(node: ReplicaNode, request: SignedRequest, setup:
 
 /**
  * Others may have executed a request, or its client may have given it up. After the oldest, the others of its client go to the end
- * of the queue: or a faulty leader could keep everybody waiting behind requests of its own, by settling one before each timeout.
+ * of the queue (round robin): or a faulty leader could keep everybody waiting behind requests of its own, by settling one before each timeout.
  */
 export function dropSettledRequests(
   node: ReplicaNode,

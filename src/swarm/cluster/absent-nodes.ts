@@ -20,7 +20,7 @@ export class AbsentNodes {
     this.#placement = placement
   }
 
-  has({ mergedLog }: LocalReplica<any, any>, node: PeerId): boolean {
+  isAbsent({ mergedLog }: LocalReplica<any, any>, node: PeerId): boolean {
     return this.#paused.has(node) || mergedLog.isAway(node)
   }
 

@@ -26,7 +26,7 @@ import {
 } from './messages.ts'
 import { NodeMigrator } from './node-migration.ts'
 import { NodePlacement } from './node-placement.ts'
-import { nodeMessageRate, PacedSender } from './paced-sender.ts'
+import { nodeMessageRate, RateLimitedSender } from './rate-limited-sender.ts'
 import { answerRemoteRequest, askRemoteNode } from './remote-request.ts'
 import { StatusSender } from './status-sender.ts'
 
@@ -57,7 +57,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
   readonly #options: MessageRouterOptions<V, Node>
   #placement: NodePlacement
   #absentNodes: AbsentNodes
-  readonly #sender: PacedSender
+  readonly #sender: RateLimitedSender
   readonly #nodeMessageRate = new RateLimiter<PeerId>(nodeMessageRate)
   readonly #migrator: NodeMigrator<V, Node>
   readonly #logTransfer: LogTransfer
@@ -65,7 +65,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
   constructor(options: MessageRouterOptions<V, Node>) {
     this.#options = options
     this.status = new StatusSender({ ...options, status: () => this.#ownStatus() })
-    this.#sender = new PacedSender((to, message) => options.channel.send(to, message))
+    this.#sender = new RateLimitedSender((to, message) => options.channel.send(to, message))
     this.#logTransfer = new LogTransfer(options.channel)
     this.#placement = new NodePlacement(this.#options.self, this.#options.replica)
     this.#absentNodes = new AbsentNodes(this.#placement)
@@ -146,7 +146,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     this.#placement.updateStatus(from, status)
     for (const node of new Set(status.hostedNodes)) {
       if (this.#migrator.mayHaveMovedTo(node, from)) this.#migrator.removeNode(replica, node)
-      if (!this.#absentNodes.has(replica, node)) continue // before the claims of all participants are searched for it
+      if (!this.#absentNodes.isAbsent(replica, node)) continue // before the claims of all participants are searched for it
       if (replica.environment.hosts.has(node) || this.#placement.participantHosting(node) !== from) continue
       if (previous?.hostedNodes.includes(node)) this.#absentNodes.handleNodeReportedAgain(replica, node)
       else this.#absentNodes.handleNodeReported(replica, node, from)

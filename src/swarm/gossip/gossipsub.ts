@@ -261,7 +261,7 @@ function peerIdOfMultihash(bytes: Uint8Array): PeerId {
   const cached = peerIdsByMultihash.get(key)
   if (cached !== undefined) return cached
   const author = peerIdFromPublicKey(publicKeyFromProtobuf(bytes.subarray(2)))
-  if (toHex(author.toMultihash().bytes) !== key) throw new Error('another encoding of a key') // delivered under another id
+  if (toHex(author.toMultihash().bytes) !== key) throw new Error('non-canonical key') // it would be delivered under another id
   const id = peerId(author.toString())
   if (peerIdsByMultihash.size === cachedPeerIdsMax) peerIdsByMultihash.clear()
   peerIdsByMultihash.set(key, id)

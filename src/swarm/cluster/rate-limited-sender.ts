@@ -19,13 +19,13 @@ const unsentCountMax = nodeMessageRate.capacity
 /** Each batch is work for all participants: the more they are, the longer entries are collected. */
 const logDelayPerParticipantMs = 10
 
-type PacedMessage = Extract<ClusterMessage, { type: 'message' | 'logEntries' }>
+type RateLimitedMessage = Extract<ClusterMessage, { type: 'message' | 'logEntries' }>
 type Send = (to: PeerId, message: ClusterMessage) => Promise<void>
 type LogWriter = Pick<LocalReplica<any, any>, 'options' | 'ownLog' | 'writer'>
 
-export class PacedSender {
+export class RateLimitedSender {
   readonly #send: Send
-  readonly #unsent = new Map<PeerId, { bytes: number; counts: Record<PacedMessage['type'], number> }>()
+  readonly #unsent = new Map<PeerId, { bytes: number; counts: Record<RateLimitedMessage['type'], number> }>()
   readonly #messageRate = new RateLimiter<PeerId>(nodeMessageRate)
   readonly #earlyLogRate = new TokenBucket({ ...nodeMessageRate, nowMs: 0 })
   #logSentMs = 0
@@ -64,7 +64,7 @@ export class PacedSender {
     this.#unsent.delete(participant)
   }
 
-  #sendUnlessCongested(participant: PeerId, message: PacedMessage): boolean {
+  #sendUnlessCongested(participant: PeerId, message: RateLimitedMessage): boolean {
     const { type } = message
     const bytes = type === 'message' ? message.bytes.length : 0 // the size of the log has a limit of its own
     const unsent = this.#unsent.get(participant) ?? { bytes: 0, counts: { message: 0, logEntries: 0 } }
