@@ -163,17 +163,17 @@ async function openRoom({
           onStatus: onRelayStatus,
         })
       : null
-  const relayModule = relays.length > 0 ? await import('./network-adapters/relay.ts') : null
+  const [relayModule, webSockets] = relays.length > 0 ? await importRelayModules() : []
   const node = await createLibp2pNode({
     privateKey,
     preparedConnection,
     ice,
-    ...(openWebSocket && { openWebSocket }),
-    signalingAdapters: connectRelay => [
+    relayTransport: webSockets?.webSocketTransport(openWebSocket),
+    signalingAdapters: dialRelay => [
       ...tabSignalingAdapters(rendezvousId, self).map(({ name, adapter }) => ({ name, adapter: local(adapter) })),
       { name: 'invitation', adapter: local(invitations) },
       ...relays.map((url, index): SignalingAdapter => {
-        const connect = (signal: AbortSignal) => connectRelay(url, signal)
+        const connect = (signal: AbortSignal) => dialRelay(webSockets!.multiaddrFromUrl(url), signal)
         const onStatus = (error: string | null) => onRelayStatus(url, error)
         return {
           name: index === 0 ? 'relay' : `relay${index + 1}`,
@@ -216,7 +216,11 @@ async function openRoom({
   return opened
 }
 
-/** Loaded only by rooms that use it. */
+/** Loaded only by rooms that use them. */
+const importRelayModules = () =>
+  Promise.all([import('./network-adapters/relay.ts'), import('./libp2p/web-socket-transport.ts')])
+
+/** Likewise. */
 async function openMeeting(options: MeetAnywhereOptions): Promise<MeetingAnywhere> {
   const { meetAnywhere } = await import('./nostr/meet-anywhere.ts')
   return meetAnywhere(options)

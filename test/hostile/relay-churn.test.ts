@@ -13,7 +13,7 @@ import { Metrics } from '../../src/relay/metrics.ts'
 import { createRelayNode } from '../../src/relay/relay-node.ts'
 import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
-import { multiaddrFromUrl } from '../../src/swarm/libp2p/web-socket-transport.ts'
+import { multiaddrFromUrl, webSocketTransport } from '../../src/swarm/libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import { relayProtocol } from '../../src/swarm/network-adapters/relay-protocol.ts'
 import { eventually } from '../swarm/eventually.ts'
@@ -27,7 +27,7 @@ it('a relay and a page forget a peer that has disconnected', async () => {
   const page = await createLibp2pNode({
     privateKey: await generateKeyPair(),
     signalingAdapters: () => [],
-    openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
+    relayTransport: webSocketTransport(url => new WebSocket(url) as unknown as WebSocketLike),
   })
   onTestFinished(async () => {
     await Promise.all([page.stop(), relay.libp2p.stop()])

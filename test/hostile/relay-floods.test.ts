@@ -15,7 +15,7 @@ import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
-import { multiaddrFromUrl } from '../../src/swarm/libp2p/web-socket-transport.ts'
+import { multiaddrFromUrl, webSocketTransport } from '../../src/swarm/libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import {
   type RelayClientMessage,
@@ -72,7 +72,7 @@ async function dial(relay: Relay, address: string): Promise<OpenedConnection> {
   const node = await createLibp2pNode({
     privateKey: await generateKeyPair(),
     signalingAdapters: () => [],
-    openWebSocket: url => openSocket(url, address) as unknown as WebSocketLike,
+    relayTransport: webSocketTransport(url => openSocket(url, address) as unknown as WebSocketLike),
   })
   undo.push(() => node.stop())
   const connection = await node.libp2p.dial(multiaddrFromUrl(urlOf(relay)))

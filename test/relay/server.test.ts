@@ -16,7 +16,7 @@ import { LengthPrefixDecoder, withLengthPrefix } from '../../src/swarm/encoding/
 import { decodeOrNull, encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../src/swarm/libp2p/node.ts'
-import { multiaddrFromUrl } from '../../src/swarm/libp2p/web-socket-transport.ts'
+import { multiaddrFromUrl, webSocketTransport } from '../../src/swarm/libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import type { NetworkAdapter } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
@@ -54,9 +54,9 @@ async function guestOf(port: number, roomId: string): Promise<Guest> {
   let relay: NetworkAdapter | undefined
   const node = await createLibp2pNode({
     privateKey,
-    openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
-    signalingAdapters(connectRelay) {
-      const connect = (signal: AbortSignal) => connectRelay(`ws://127.0.0.1:${port}/relay`, signal)
+    relayTransport: webSocketTransport(url => new WebSocket(url) as unknown as WebSocketLike),
+    signalingAdapters(dialRelay) {
+      const connect = (signal: AbortSignal) => dialRelay(multiaddrFromUrl(`ws://127.0.0.1:${port}/relay`), signal)
       relay = relayAdapter({ self, rendezvousId: roomId, connect, onStatus: status => statuses.push(status) })
       return [{ name: 'relay', adapter: relay }]
     },

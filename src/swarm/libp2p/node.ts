@@ -1,7 +1,8 @@
 // Libp2p node of a tab, composed of the WebRTC dialer transport, a WebSocket transport for relays, noise and yamux. It
 // listens on no address.
 
-import type { Connection, PrivateKey } from '@libp2p/interface'
+import type { ComponentLogger, Connection, PrivateKey, Transport } from '@libp2p/interface'
+import type { Multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p, type Libp2p } from 'libp2p'
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
@@ -15,25 +16,18 @@ import { importNoiseAndYamux, lazyNoiseAndYamux } from './lazy-noise-and-yamux.t
 import { noopLogger } from './noop-logger.ts'
 import { forgetDisconnectedPeers } from './peer-store-cleanup.ts'
 import { polyfillPromiseWithResolvers } from './promise-with-resolvers-polyfill.ts'
-import {
-  createBrowserWebSocket,
-  multiaddrFromUrl,
-  type WebSocketFactory,
-  WebSocketTransport,
-} from './web-socket-transport.ts'
 
-/** Dials a relay by its URL, such as `wss://school.example/relay`. */
-export type DialRelay = (url: string, signal: AbortSignal) => Promise<Connection>
+export type DialRelay = (address: Multiaddr, signal: AbortSignal) => Promise<Connection>
 
 export interface Libp2pNodeOptions {
   readonly privateKey: PrivateKey
   /** Signaling adapters through which peers are discovered and dialled, best first. */
-  readonly signalingAdapters: (connectRelay: DialRelay) => readonly SignalingAdapter[]
+  readonly signalingAdapters: (dialRelay: DialRelay) => readonly SignalingAdapter[]
   readonly ice?: IceOptions
   /** Used for the first direct connection. */
   readonly preparedConnection?: PreparedPeerConnection | null
-  /** For Node 20, which has no WebSocket. */
-  readonly openWebSocket?: WebSocketFactory
+  /** Only pages with relays load one. */
+  readonly relayTransport?: ((components: { readonly logger: ComponentLogger }) => Transport) | undefined
 }
 
 export interface Libp2pNode {
@@ -57,15 +51,10 @@ export const concurrentDialsMax = 5
 export const largeRoomConcurrentDialsMax = 2
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
   polyfillPromiseWithResolvers()
-  const {
-    privateKey,
-    ice = { iceServers: [] },
-    preparedConnection = null,
-    openWebSocket = createBrowserWebSocket,
-  } = options
+  const { privateKey, ice = { iceServers: [] }, preparedConnection = null, relayTransport } = options
   const self = peerIdOfKey(privateKey)
   const sign = (bytes: Uint8Array) => privateKey.sign(bytes)
-  const signalingAdapters = options.signalingAdapters((url, signal) => libp2p.dial(multiaddrFromUrl(url), { signal }))
+  const signalingAdapters = options.signalingAdapters((address, signal) => libp2p.dial(address, { signal }))
   const dialer = new Dialer({ self, signalingAdapters, ice, preparedConnection, sign })
   let transport: DialerTransport | undefined
   const libp2p: Libp2p = await createLibp2p({
@@ -73,7 +62,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     logger: noopLogger, // libp2p's own takes eight milliseconds of a fresh page
     transports: [
       components => (transport = new DialerTransport(dialer, components)),
-      components => new WebSocketTransport(components, openWebSocket),
+      ...(relayTransport ? [relayTransport] : []),
     ],
     ...lazyNoiseAndYamux(),
     connectionGater: { denyDialMultiaddr: () => false },

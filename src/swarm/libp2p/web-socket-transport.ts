@@ -37,7 +37,12 @@ export function urlFromMultiaddr(address: Multiaddr): string {
 
 export const createBrowserWebSocket: WebSocketFactory = url => new WebSocket(url)
 
-export class WebSocketTransport implements Transport {
+export const webSocketTransport =
+  (createWebSocket = createBrowserWebSocket) =>
+  (components: { readonly logger: ComponentLogger }): Transport =>
+    new WebSocketTransport(components, createWebSocket)
+
+class WebSocketTransport implements Transport {
   readonly [transportSymbol] = true
   readonly [Symbol.toStringTag] = 'tabswarm-web-socket'
   readonly #logger: ComponentLogger
