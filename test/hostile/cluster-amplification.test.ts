@@ -8,7 +8,8 @@ import { type ClusterMessage, clusterNodesMax } from '../../src/swarm/cluster/me
 import { NodePlacement } from '../../src/swarm/cluster/node-placement.ts'
 import { OwnLog } from '../../src/swarm/cluster/own-log.ts'
 import { RateLimitedSender } from '../../src/swarm/cluster/rate-limited-sender.ts'
-import { defaultLimits, MemberRates } from '../../src/swarm/room/limits.ts'
+import { TokenBucket } from '../../src/swarm/limits/token-bucket.ts'
+import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
 
@@ -84,17 +85,18 @@ const [seconds, stepsPerSecond] = [10, 10_000]
 it('a page whose node takes steps without end stays within the limits of the room, and sends its whole log', async () => {
   const sent: ClusterMessage[] = []
   const runForOneSecond = floodedPage(async message => void sent.push(message))
-  const rates = new MemberRates(defaultLimits)
+  const { messagesPerSecondMax: perSecond, messageBurstMax: capacity } = defaultLimits
+  const rate = new TokenBucket({ perSecond, capacity, nowMs: performance.now() })
   let entryCount = 0
   for (let second = 0; second < seconds; second++) {
     await runForOneSecond()
-    expect(rates.exceededLimit(bob, { bytes: 0, count: sent.length }, performance.now())).toBeNull()
+    expect(rate.take(sent.length, performance.now())).toBe(true)
     for (const message of sent.splice(0)) if (message.type === 'logEntries') entryCount += message.entries.length
   }
   expect(entryCount).toBe(seconds * stepsPerSecond)
 })
 
-it('and keeps less for a page that does not read than that may read at once', async () => {
+it('and keeps little for a page that does not read', async () => {
   const send = vi.fn(() => new Promise<void>(() => {}))
   const runForOneSecond = floodedPage(send)
   for (let second = 0; second < seconds; second++) await runForOneSecond()

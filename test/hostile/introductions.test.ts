@@ -61,9 +61,7 @@ async function joinWithSlowBob() {
   const network = new InMemoryNetwork()
   let backpressure: Promise<void> | undefined
   const ofAnn = network.adapter(peerId('ann'))
-  const send = vi.fn(
-    (to: PeerId, bytes: Uint8Array) => ofAnn.send(to, bytes) ?? (to === 'bob' ? backpressure : undefined),
-  )
+  const send = (to: PeerId, bytes: Uint8Array) => ofAnn.send(to, bytes) ?? (to === 'bob' ? backpressure : undefined)
   vi.spyOn(network, 'adapter').mockReturnValueOnce({ ...ofAnn, send })
   joinWithIntroductions(network, 'ann')
   const joinAs = (name: string) => joinWithIntroductions(network, name)
@@ -73,7 +71,7 @@ async function joinWithSlowBob() {
   backpressure = new Promise(resolve => {
     drain = resolve
   })
-  return { bob, carol, eve, drain, sentToBobCount: () => send.mock.calls.filter(([to]) => to === 'bob').length }
+  return { bob, carol, eve, drain }
 }
 
 it('the large messages of one member to a slow reader do not keep those of others from being forwarded', async () => {
@@ -85,15 +83,4 @@ it('the large messages of one member to a slow reader do not keep those of other
   drain()
   await vi.advanceTimersByTimeAsync(100)
   expect([...bob.senders]).toEqual(['eve', 'carol'])
-})
-
-it('fewer small messages wait for a busy member than it may read at once', async () => {
-  const { bob, carol, eve, sentToBobCount } = await joinWithSlowBob()
-  for (let second = 0; second < 3; second++) {
-    for (const { adapter } of [carol, eve])
-      for (let number = 0; number < 4000; number++) await adapter.send(bob.room.self, Uint8Array.of(0))
-    await vi.advanceTimersByTimeAsync(1000)
-  }
-  expect(sentToBobCount()).toBeGreaterThan(4000)
-  expect(sentToBobCount()).toBeLessThan(defaultLimits.messageBurstMax / 2)
 })

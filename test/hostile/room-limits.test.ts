@@ -34,7 +34,7 @@ async function attack(options: Partial<RoomOptions> = {}, discovered: readonly P
 }
 
 it('a neighbour is banned for its own messages, not for the gossip that it forwards', async () => {
-  const { ann, send } = await attack({ limits: { byteBurstMax: 5000, bytesPerSecondMax: 1000 } })
+  const { ann, send } = await attack({ limits: { byteBurstMax: 5000, bytesPerSecondMax: 100 } })
   const bytes = new Uint8Array(6000)
   await send({ type: 'gossip', isFirst: false, bytes })
   expect(ann.peers.size).toBe(1)

@@ -1,4 +1,4 @@
-// Waits for a time, also in a hidden tab.
+// Waits for a time or for the next task, also in a hidden tab.
 
 import { startTimeout } from './unthrottled-timers.ts'
 
@@ -13,5 +13,14 @@ export function sleep(ms: number, signal?: AbortSignal): Promise<void> {
     }
     const cancelTimeout = startTimeout(ms, wake)
     signal?.addEventListener('abort', wake)
+  })
+}
+
+/** Lets the tasks that wait run first. Unlike a timer, it is neither delayed nor throttled. */
+export function nextTask(): Promise<void> {
+  const { port1, port2 } = new MessageChannel()
+  return new Promise(resolve => {
+    port1.onmessage = () => resolve(port1.close())
+    port2.postMessage(null)
   })
 }

@@ -1,5 +1,5 @@
 // Sends the messages of nodes and the log of this page to other participants, at rates far below the limit of a room. Others can
-// make the nodes take any number of steps, and must not get this page banned that way.
+// make the nodes take any number of steps, and this page's other messages must not wait behind these.
 
 import type { PeerId } from '../../core/ids.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
@@ -11,10 +11,7 @@ import type { ClusterMessage } from './messages.ts'
 const unsentBytesMax = 4_194_304
 /** Messages of one page to the nodes of another; more are lost, too. All pages repeat each step, in a fifth of a millisecond. */
 export const nodeMessageRate = { perSecond: 1000, capacity: 5000 } as const
-/**
- * Of the messages of nodes, and of the batches of the log, which are asked for later. A page that was busy reads all at once, and
- * counts them against this one.
- */
+/** Of the messages of nodes, and of the batches of the log, which are asked for later. Each takes a page a second to read. */
 const unsentCountMax = nodeMessageRate.capacity
 /** Each batch is work for all participants: the more they are, the longer entries are collected. */
 const logDelayPerParticipantMs = 10

@@ -16,9 +16,11 @@ import type { PeerRoute } from '../network-adapters/peer-route.ts'
 import { ConnectionManager } from './connection-manager.ts'
 import type { ConnectError } from './peer-connector.ts'
 
-/** Adapter that also reports the route to each peer, and can ban a peer. */
+/** Adapter that also reports the route to each peer, and can slow down or ban one. */
 export interface Libp2pNetworkAdapter extends NetworkAdapter {
   routeTo(peer: PeerId): PeerRoute | null
+  /** Delivers no message of the peer for so long. Flow control then makes it wait. */
+  pauseReading(peer: PeerId, delayMs: number): void
   /** Disconnects the peer and refuses its connections until the adapter is closed. */
   ban(peer: PeerId): void
   /** Skips the retry delays of pending dials. */
@@ -58,6 +60,7 @@ export function libp2pNetworkAdapter({
     self: node.self,
     messageBytesMax: adapterMessageBytesMax,
     peers: () => manager?.peers() ?? [],
+    pauseReading: (peer, delayMs) => manager?.connectors.get(peer)?.pauseReading(delayMs),
     ban(peer) {
       addAsLatest(bannedPeers, peer, adapterPeersMax)
       manager?.disconnectBanned(peer)

@@ -22,6 +22,8 @@ const queuedTunnelDelayMs = 5000
 export const tunnelDialTimeoutMs = 8000
 /** A replaced stream that is idle for this long has lost its connection: no more data will arrive on it. */
 export const replacedStreamIdleTimeoutMs = 2000
+/** Each holds unread messages. A further one aborts the oldest. */
+export const replacedStreamsMax = 2
 /** Delays between attempts to reach a peer, or to find a direct path to a peer that is tunnelled. */
 export const retryDelaysMs = [500, 1000, 2000, 5000, 10_000, 30_000] as const
 
@@ -50,11 +52,8 @@ export class PeerConnector {
   readonly #listener: PeerConnectorListener
   readonly #abortController = new AbortController()
   #stream: PeerStream | null = null
-  /**
-   * Replaced streams that the remote peer has not closed yet: messages still arriving there precede those of the new
-   * stream.
-   */
-  #replacedStreams = new Set<PeerStream>()
+  /** Replaced streams that have not ended yet, oldest first: the messages of each precede those of the next. */
+  readonly #replacedStreams = new Set<PeerStream>()
   /** Settles when all streams that are being opened are open or have failed. */
   #opening: Promise<unknown> = Promise.resolve()
   #tunnelDial: Promise<void> | null = null
@@ -77,6 +76,11 @@ export class PeerConnector {
 
   send(bytes: Uint8Array): Promise<void> | undefined {
     return this.#stream?.send(bytes)
+  }
+
+  pauseReading(delayMs: number): void {
+    const [reading = this.#stream] = this.#replacedStreams
+    reading?.pauseFor(delayMs)
   }
 
   /** Dials if a better route than the current one exists. To be called whenever the routes may have changed. */
@@ -251,14 +255,13 @@ export class PeerConnector {
     previous.closeGracefully(replacedStreamIdleTimeoutMs)
     if (previous.isRemoteEnded) return this.#closeReplacedStream(previous)
     this.#replacedStreams.add(previous)
-    peerStream.pause()
+    void peerStream.pauseUntil(() => previous.ended)
+    if (this.#replacedStreams.size > replacedStreamsMax) [...this.#replacedStreams][0]!.abort('replaced too often')
   }
 
   #remoteEnded(peerStream: PeerStream): void {
-    if (this.#replacedStreams.delete(peerStream)) {
-      if (this.#replacedStreams.size === 0) this.#stream?.resume()
-      this.#closeReplacedStream(peerStream)
-    } else if (peerStream === this.#stream) void this.#closeUnlessReplaced(peerStream)
+    if (this.#replacedStreams.delete(peerStream)) this.#closeReplacedStream(peerStream)
+    else if (peerStream === this.#stream) void this.#closeUnlessReplaced(peerStream)
   }
 
   #closeReplacedStream(previous: PeerStream): void {

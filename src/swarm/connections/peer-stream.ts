@@ -3,6 +3,7 @@
 
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
+import { nextTask, sleep } from '../async/sleep.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { DataChannelStream, flowControlWindowBytes } from '../libp2p/data-channel-stream.ts'
@@ -17,7 +18,10 @@ import type { PeerRoute } from '../network-adapters/peer-route.ts'
  * hand over a flow control window each, which it forwards in one turn.
  */
 export const peerUnsentBytesMax = 8 * flowControlWindowBytes
+/** After so many messages, the page does other work, and reads those of other peers. A window can hold 100,000. */
+export const messagesPerTaskMax = 100
 
+/** The end of a stream is reported after its last message. */
 export interface PeerStreamListener {
   received(bytes: Uint8Array): void
   /** The remote peer closed its writing side: it migrated to another stream, or left. */
@@ -32,7 +36,14 @@ export class PeerStream {
   readonly #stream: Stream
   readonly #decoder = new LengthPrefixDecoder(adapterMessageBytesMax)
   readonly #listener: PeerStreamListener
+  #state: 'reading' | 'paused' | 'aborted' = 'reading'
+  /** Reports of the end that wait for unread messages. */
+  readonly #deferredReports: (() => void)[] = []
   #receivedCount = 0
+  #messageCount = 0
+  #resolveEnded = () => {}
+  /** Resolves with `remoteEnded`. */
+  readonly ended = new Promise<void>(resolve => (this.#resolveEnded = resolve))
   isRemoteEnded = false
 
   constructor(stream: Stream, connection: Connection, listener: PeerStreamListener) {
@@ -40,11 +51,8 @@ export class PeerStream {
     this.#stream = stream
     this.connection = connection
     this.#listener = listener
-    stream.addEventListener('remoteCloseWrite', () => this.#handleRemoteEnd())
-    stream.addEventListener('close', () => {
-      this.#handleRemoteEnd()
-      listener.closed()
-    })
+    stream.addEventListener('remoteCloseWrite', () => this.#report(() => this.#handleRemoteEnd()))
+    stream.addEventListener('close', () => this.#report(() => this.#handleRemoteEnd(), listener.closed))
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => this.#receive(data))
     if (stream instanceof DataChannelStream) stream.receiveDirectly(bytes => this.#receive(bytes))
   }
@@ -55,12 +63,23 @@ export class PeerStream {
     return sendWithBackpressure(this.#stream, withLengthPrefix(bytes))
   }
 
-  pause(): void {
-    this.#stream.pause()
+  /** Delivers no message until then. The remote peer can go on sending only until the flow control window is full. */
+  async pauseUntil(resumed: () => Promise<void>): Promise<void> {
+    if (this.#state !== 'reading') return
+    this.#state = 'paused'
+    await Promise.resolve() // yamux would forget a pause that begins while it resumes
+    if (this.#stream.readStatus === 'readable') this.#stream.pause()
+    await resumed()
+    if (this.#state === 'paused') this.#state = 'reading'
+    this.#deliverMessages()
+    if (this.#state === 'reading') resumeStream(this.#stream)
+    this.#report()
   }
 
-  resume(): void {
-    resumeStream(this.#stream)
+  /** A peer that has left is not waited for: its other messages are lost. */
+  pauseFor(delayMs: number): void {
+    if (this.#stream.status === 'open') void this.pauseUntil(() => sleep(delayMs))
+    else this.abort('closed while it was read slowly')
   }
 
   /** Closes the writing side and reads the rest; aborts the stream after `idleTimeoutMs` without data. */
@@ -69,7 +88,7 @@ export class PeerStream {
     let countBefore = this.#receivedCount
     const stop = startInterval(idleTimeoutMs, () => {
       if (this.isRemoteEnded) return stop()
-      if (this.#receivedCount === countBefore) {
+      if (this.#receivedCount === countBefore && this.#state !== 'paused') {
         stop()
         this.abort('idle since the peer migrated to another stream')
       }
@@ -82,26 +101,45 @@ export class PeerStream {
     this.connection.close().catch(error => this.abort(error.message))
   }
 
+  /** Unread messages are lost. */
   abort(reason: string): void {
+    this.#state = 'aborted'
     this.connection.abort(new Error(reason))
+    this.#report()
   }
 
   /** Returns whether the bytes complete a message. */
   #receive(bytes: Uint8Array | Uint8ArrayList): boolean {
+    const countBefore = this.#messageCount
     this.#receivedCount++
+    this.#decoder.append(bytes)
+    this.#deliverMessages()
+    return this.#messageCount > countBefore
+  }
+
+  #deliverMessages(): void {
     try {
-      const messages = this.#decoder.push(bytes)
-      for (const message of messages) this.#listener.received(message)
-      return messages.length > 0
+      while (this.#state === 'reading') {
+        const message = this.#decoder.take()
+        if (message === null) return
+        this.#receivedCount++
+        this.#listener.received(message)
+        if (++this.#messageCount % messagesPerTaskMax === 0) void this.pauseUntil(nextTask)
+      }
     } catch (error) {
       this.abort((error as Error).message)
-      return false
     }
+  }
+
+  #report(...reports: (() => void)[]): void {
+    this.#deferredReports.push(...reports)
+    if (this.#state !== 'paused') for (const report of this.#deferredReports.splice(0)) report()
   }
 
   #handleRemoteEnd(): void {
     if (this.isRemoteEnded) return
     this.isRemoteEnded = true
+    this.#resolveEnded()
     this.#listener.remoteEnded()
   }
 }

@@ -11,13 +11,9 @@ export function withLengthPrefix(message: Uint8Array): Uint8Array<ArrayBuffer> {
   return bytes
 }
 
-/**
- * Decoder of a framed byte stream: `push` returns the messages that are complete, and throws `MalformedError` at one
- * that is too long.
- */
+/** Decoder of a framed byte stream. It throws `MalformedError` at a message that is too long. */
 export class LengthPrefixDecoder {
   readonly #messageBytesMax: number
-  /** Received bytes of an incomplete message. */
   #chunks: Uint8Array[] = []
   bufferedBytes = 0
   /** No message is complete before this many bytes are buffered. */
@@ -27,38 +23,37 @@ export class LengthPrefixDecoder {
     this.#messageBytesMax = messageBytesMax
   }
 
+  /** Appends the bytes, and takes all complete messages. */
   push(arrived: Uint8Array | Uint8ArrayList): Uint8Array[] {
+    this.append(arrived)
+    const messages: Uint8Array[] = []
+    for (let message = this.take(); message !== null; message = this.take()) messages.push(message)
+    return messages
+  }
+
+  append(arrived: Uint8Array | Uint8ArrayList): void {
     const chunk = arrived.subarray()
     this.bufferedBytes += chunk.length
     const isComplete = this.bufferedBytes >= this.#neededBytes
     this.#chunks.push(isComplete || chunk.length > copiedChunkBytesMax ? chunk : new Uint8Array(chunk))
     // A chunk of one byte occupies two hundred.
-    if (this.#chunks.length > (isComplete ? 1 : chunksMax)) this.#chunks = [concatBytes(...this.#chunks)]
-    return isComplete ? this.#splitMessages(this.#chunks[0]!) : []
+    if (this.#chunks.length > chunksMax) this.#chunks = [concatBytes(...this.#chunks)]
   }
 
-  #splitMessages(bytes: Uint8Array): Uint8Array[] {
-    const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length)
-    const messages: Uint8Array[] = []
-    let at = 0
-    for (let end = this.#messageEnd(view, at); end <= bytes.length; end = this.#messageEnd(view, at)) {
-      messages.push(bytes.subarray(at + lengthPrefixBytes, end))
-      at = end
-    }
-    this.bufferedBytes = bytes.length - at
-    this.#chunks = this.bufferedBytes > 0 ? [bytes.subarray(at)] : []
-    return messages
-  }
-
-  /** End of the message at this offset, or of its length prefix if that is incomplete. */
-  #messageEnd(view: DataView, at: number): number {
-    this.#neededBytes = lengthPrefixBytes
-    if (at + lengthPrefixBytes > view.byteLength) return at + lengthPrefixBytes
-    const length = view.getUint32(at)
+  /** The next message; null if it is incomplete. */
+  take(): Uint8Array | null {
+    if (this.bufferedBytes < this.#neededBytes) return null
+    if (this.#chunks.length > 1) this.#chunks = [concatBytes(...this.#chunks)]
+    const bytes = this.#chunks[0]!
+    const length = lengthInPrefix(bytes)
     if (length > this.#messageBytesMax)
       throw new MalformedError(`message: expected at most ${this.#messageBytesMax} bytes, got ${length}`)
-    this.#neededBytes += length
-    return at + this.#neededBytes
+    const end = lengthPrefixBytes + length
+    this.#neededBytes = end > bytes.length ? end : lengthPrefixBytes
+    if (end > bytes.length) return null
+    this.bufferedBytes -= end
+    this.#chunks = this.bufferedBytes > 0 ? [bytes.subarray(end)] : []
+    return bytes.subarray(lengthPrefixBytes, end)
   }
 }
 
@@ -70,3 +65,5 @@ const copiedChunkBytesMax = 16_384
 /** Computed with shifts: a `DataView` on so small a buffer costs more than the rest of the function. */
 const lengthPrefixOf = ({ length }: Uint8Array): Uint8Array =>
   Uint8Array.of(length >>> 24, length >>> 16, length >>> 8, length)
+const lengthInPrefix = (bytes: Uint8Array): number =>
+  ((bytes[0]! << 24) | (bytes[1]! << 16) | (bytes[2]! << 8) | bytes[3]!) >>> 0

@@ -14,19 +14,15 @@ export interface ForwardingLimitOptions {
   readonly senderRate: Rate
   /** A longer message counts as several. */
   readonly bytesPerMessage: number
-  /** A shorter message counts as so long while it waits. */
-  readonly waitingBytesMin?: number
 }
 
 export class ForwardingLimit {
   readonly #bytesPerMessage: number
-  readonly #waitingBytesMin: number
   readonly #linkRate: TokenBucket
   readonly #senderRates: RateLimiter<PeerId>
   readonly #unsentBytes = new FairShares<PeerId>(forwardedBytesMax)
 
-  constructor({ linkRate, senderRate, bytesPerMessage, waitingBytesMin = 0 }: ForwardingLimitOptions) {
-    this.#waitingBytesMin = waitingBytesMin
+  constructor({ linkRate, senderRate, bytesPerMessage }: ForwardingLimitOptions) {
     this.#bytesPerMessage = bytesPerMessage
     this.#linkRate = new TokenBucket({ ...linkRate, nowMs: performance.now() })
     this.#senderRates = new RateLimiter(senderRate)
@@ -34,11 +30,10 @@ export class ForwardingLimit {
 
   /** Null if the message is to be dropped; otherwise the function to call when it has left. */
   admit(from: PeerId, length: number): (() => void) | null {
-    const waitingBytes = Math.max(length, this.#waitingBytesMin)
-    if (this.#unsentBytes.remainingOf(from) < waitingBytes) return null
+    if (this.#unsentBytes.remainingOf(from) < length) return null
     const [count, nowMs] = [Math.ceil(length / this.#bytesPerMessage), performance.now()]
     if (!this.#senderRates.take(from, count, nowMs) || !this.#linkRate.take(count, nowMs)) return null
-    this.#unsentBytes.add(from, waitingBytes)
-    return () => this.#unsentBytes.add(from, -waitingBytes)
+    this.#unsentBytes.add(from, length)
+    return () => this.#unsentBytes.add(from, -length)
   }
 }

@@ -31,7 +31,7 @@ export class TokenBucket {
   overdraw(amount: number, nowMs: number): number {
     this.#refill(nowMs)
     this.#tokens -= amount
-    return Math.max(0, (-this.#tokens / this.#perSecond) * 1000)
+    return this.#tokens < 0 ? (-this.#tokens / this.#perSecond) * 1000 : 0
   }
 
   /** Returns tokens that were taken. */

@@ -23,17 +23,12 @@ export interface IntroductionAdapter extends NetworkAdapter {
 const channelName = 'tabswarm introductions'
 /** A room message contains at most 255 kB, including the ids of both peers. */
 const introductionBytesMax = 131_072
-/** The receiver counts forwarded messages as those of this peer, and would ban it for a flood: they get half of its limits. */
+/** The receiver counts forwarded messages as those of this peer, and a flood would delay its own: they get half of its limits. */
 const linkRate = { perSecond: defaultLimits.messagesPerSecondMax / 2, capacity: defaultLimits.messageBurstMax / 2 }
 /** Of one member, so that two leave some of a link's rate to others. */
 const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
 /** A large message counts as several, so that these rates also keep the limits of bytes. */
 const bytesPerMessage = 16_384
-/**
- * A receiver that was busy reads at once all that has waited: here up to 8,192 messages, and fewer than that in the window of its
- * connection. The share of one sender is still its whole burst.
- */
-const waitingBytesMin = 512
 
 export function introductionAdapter(self: PeerId): IntroductionAdapter {
   let forwarder: MessageForwarder | null = null
@@ -74,7 +69,7 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
 }
 
 function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
-  const limit = new ForwardingLimit({ linkRate, senderRate, bytesPerMessage, waitingBytesMin })
+  const limit = new ForwardingLimit({ linkRate, senderRate, bytesPerMessage })
   return {
     send,
     forward(bytes, from) {

@@ -1,6 +1,7 @@
 // Limits of a room: message and byte rates of each member, concurrent questions and streams.
 
 import type { PeerId } from '../../core/ids.ts'
+import type { BroadcastPath } from '../gossip/session-proofs.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { RoomMessage } from '../messaging/messages.ts'
 
@@ -20,46 +21,57 @@ export const defaultLimits = {
 
 export type RoomLimits = { readonly [name in keyof typeof defaultLimits]: number }
 
-/** A neighbour forwards the broadcasts of all members, so rates that were lowered for one member do not apply to its gossip. */
-export function gossipLimits(limits: RoomLimits): RoomLimits {
-  const names = Object.keys(defaultLimits) as (keyof RoomLimits)[]
-  return Object.fromEntries(names.map(name => [name, Math.max(limits[name], defaultLimits[name])])) as RoomLimits
-}
+/**
+ * A member above its rates is read more slowly. It is banned only where that would make it seem to have failed: for a message far
+ * above lowered limits, or if it escapes the delays by reconnecting.
+ */
+export const readDelayMsMax = 4000
 
-/** As how many messages it counts: a hello, or a new stream of gossip, makes this page connect the member with gossipsub anew. */
-export const messageCountOf = (message: RoomMessage | null): number =>
-  message?.type === 'hello' || (message?.type === 'gossip' && message.isFirst) ? 20 : 1
-
-export interface ReceivedMessage {
-  readonly bytes: number
-  readonly count?: number
-  readonly isWellFormed?: boolean
-}
+export const exceededRates = ({ messagesPerSecondMax, bytesPerSecondMax }: RoomLimits): string =>
+  `more than ${messagesPerSecondMax} messages or ${bytesPerSecondMax} bytes a second`
 
 /** Counts the messages of each member, also across its connections. */
 export class MemberRates {
-  readonly #limits: RoomLimits
-  readonly #messages: RateLimiter<PeerId>
-  readonly #bytes: RateLimiter<PeerId>
+  readonly #messages: TrafficLimiter
+  /** A neighbour forwards the broadcasts of all members, so rates that were lowered for one member do not apply to its gossip. */
+  readonly #gossip: TrafficLimiter
+  /** By author. */
+  readonly #broadcasts: Readonly<Record<BroadcastPath, TrafficLimiter>>
   readonly #malformed: RateLimiter<PeerId>
 
   constructor(limits: RoomLimits) {
-    this.#limits = limits
-    this.#messages = new RateLimiter({ perSecond: limits.messagesPerSecondMax, capacity: limits.messageBurstMax })
-    this.#bytes = new RateLimiter({ perSecond: limits.bytesPerSecondMax, capacity: limits.byteBurstMax })
+    const limiter = () => trafficLimiter(name => limits[name])
+    this.#messages = limiter()
+    this.#gossip = trafficLimiter(name => Math.max(limits[name], defaultLimits[name]))
+    this.#broadcasts = { direct: limiter(), forwarded: limiter(), repeated: limiter() }
     this.#malformed = new RateLimiter({ perSecond: 0, capacity: limits.malformedMax })
   }
 
-  /** Counts a received message; returns the limit that it exceeds, or null. */
-  exceededLimit(
-    member: PeerId,
-    { bytes, count = 1, isWellFormed = true }: ReceivedMessage,
-    nowMs: number,
-  ): string | null {
-    const { messagesPerSecondMax, bytesPerSecondMax, malformedMax } = this.#limits
-    if (!this.#messages.take(member, count, nowMs)) return `more than ${messagesPerSecondMax} messages a second`
-    if (!this.#bytes.take(member, bytes, nowMs)) return `more than ${bytesPerSecondMax} bytes a second`
-    if (!isWellFormed && !this.#malformed.take(member, 1, nowMs)) return `more than ${malformedMax} malformed messages`
-    return null
+  /** Counts what a connection has delivered, null if it is malformed. Returns how long its next message has to wait. */
+  countMessage(from: PeerId, message: RoomMessage | null, length: number, nowMs: number): number {
+    const { messages, bytes } = message?.type === 'gossip' && !message.isFirst ? this.#gossip : this.#messages
+    return Math.max(messages.overdraw(from, messageCountOf(message), nowMs), bytes.overdraw(from, length, nowMs))
+  }
+
+  /** Counts a broadcast that gossipsub has verified; false when it is above the rates of its author. */
+  takeBroadcast(author: PeerId, path: BroadcastPath, length: number, nowMs: number): boolean {
+    const { messages, bytes } = this.#broadcasts[path]
+    return messages.take(author, 1, nowMs) && bytes.take(author, length, nowMs)
+  }
+
+  /** Counts a malformed message; false when it is one too many. */
+  takeMalformed(from: PeerId): boolean {
+    return this.#malformed.take(from, 1, 0)
   }
 }
+
+type TrafficLimiter = Readonly<Record<'messages' | 'bytes', RateLimiter<PeerId>>>
+
+const trafficLimiter = (limit: (name: keyof RoomLimits) => number): TrafficLimiter => ({
+  messages: new RateLimiter({ perSecond: limit('messagesPerSecondMax'), capacity: limit('messageBurstMax') }),
+  bytes: new RateLimiter({ perSecond: limit('bytesPerSecondMax'), capacity: limit('byteBurstMax') }),
+})
+
+/** As how many messages it counts: a hello, or a new stream of gossip, makes this page connect the member with gossipsub anew. */
+const messageCountOf = (message: RoomMessage | null): number =>
+  message?.type === 'hello' || (message?.type === 'gossip' && message.isFirst) ? 20 : 1

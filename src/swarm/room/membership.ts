@@ -17,7 +17,7 @@ import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { adapterPeersMax, type NetworkAdapter } from '../network-adapters/network-adapter.ts'
 import type { PeerRoute } from '../network-adapters/peer-route.ts'
 import { EclipseProtection, unheardCheckIntervalMs } from './eclipse-protection.ts'
-import { gossipLimits, MemberRates, messageCountOf, type RoomLimits } from './limits.ts'
+import { exceededRates, MemberRates, type RoomLimits, readDelayMsMax } from './limits.ts'
 import { MemberSession } from './member-session.ts'
 
 /**
@@ -30,6 +30,7 @@ export const unansweredPingsMax = 3
 /** Network adapter with the optional capabilities that a room uses where they exist. */
 export interface RoomNetworkAdapter extends NetworkAdapter {
   routeTo?(peer: PeerId): PeerRoute | null
+  pauseReading?(peer: PeerId, delayMs: number): void
   ban?(peer: PeerId): void
   /** Discovered peers without a connection. */
   unconnectedPeers?(): readonly PeerId[]
@@ -67,8 +68,7 @@ export class RoomMembership {
   /** Their finished streams can still be read. */
   readonly #formerMembers = new Set<MemberSession>()
   readonly #broadcaster: Broadcaster
-  /** By author, who is banned only for what it sends directly. `gossip` is what a neighbour forwards for all authors. */
-  readonly #rates: Readonly<Record<BroadcastPath | 'gossip', MemberRates>>
+  readonly #rates: MemberRates
   /** Broadcasts of banned peers are not accepted through others either. */
   readonly #bannedPeers = new Set<PeerId>()
   readonly #closeAdapter: () => void
@@ -81,12 +81,7 @@ export class RoomMembership {
     const { adapter, name, limits, now, openGossip } = options
     this.#profile = { name, presence: '' }
     this.#adapter = adapter
-    this.#rates = {
-      direct: new MemberRates(limits),
-      forwarded: new MemberRates(limits),
-      repeated: new MemberRates(limits),
-      gossip: new MemberRates(gossipLimits(limits)),
-    }
+    this.#rates = new MemberRates(limits)
     this.#broadcaster = new Broadcaster({
       self: adapter.self,
       profile: () => this.#profile,
@@ -212,11 +207,16 @@ export class RoomMembership {
     const member = this.#members.get(from) ?? this.#addMember(from)
     if (!member.isConnected) member.connected() // its first message can precede the adapter's notification
     const message = decodeOrNull(roomMessage, bytes, 'room')
-    const received = { bytes: bytes.length, count: messageCountOf(message), isWellFormed: message !== null }
-    const rates = this.#rates[message?.type === 'gossip' && !message.isFirst ? 'gossip' : 'direct']
-    const violation = rates.exceededLimit(from, received, this.#options.now())
-    if (violation !== null) return this.#options.limitExceeded(from, violation)
-    if (message === null) return // counted by `exceededLimit`
+    const { limits, limitExceeded, now } = this.#options
+    const delayMs = this.#rates.countMessage(from, message, bytes.length, now())
+    if (delayMs > readDelayMsMax) return limitExceeded(from, exceededRates(limits))
+    if (message !== null) this.#handleMessage(from, member, message)
+    else if (!this.#rates.takeMalformed(from))
+      limitExceeded(from, `more than ${limits.malformedMax} malformed messages`)
+    if (delayMs > 0) this.#adapter.pauseReading?.(from, delayMs) // last: it can report that the member has left
+  }
+
+  #handleMessage(from: PeerId, member: MemberSession, message: RoomMessage): void {
     if (message.type === 'hello') return this.#handleHello(from, member, message)
     if (!member.hasReceivedHello) return // only a hello may come first
     member.unansweredPingCount = 0
@@ -244,9 +244,10 @@ export class RoomMembership {
   #acceptsBroadcast(author: PeerId, length: number, path: BroadcastPath): boolean {
     if (this.#bannedPeers.has(author)) return false
     if (!this.#members.has(author) && !this.#findSlotFor(author)) return false
-    const violation = this.#rates[path].exceededLimit(author, { bytes: length }, this.#options.now())
-    if (violation !== null && path === 'direct') this.#options.limitExceeded(author, violation)
-    return violation === null
+    if (this.#rates.takeBroadcast(author, path, length, this.#options.now())) return true
+    // Others choose when a forwarded one arrives.
+    if (path === 'direct') this.#options.limitExceeded(author, exceededRates(this.#options.limits))
+    return false
   }
 
   /** In a full room, a discovered peer replaces one that is only heard: anybody can sign heartbeats for ids that have left. */

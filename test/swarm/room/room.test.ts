@@ -277,17 +277,30 @@ describe('a hostile member', () => {
   }
   const guarded = (network: InMemoryNetwork, limits: RoomOptions['limits'] = {}) => {
     const bans: string[] = []
-    const adapter: RoomNetworkAdapter = { ...network.adapter(ann), ban: peer => bans.push(`banned ${peer}`) }
+    const delaysMs: number[] = []
+    const adapter: RoomNetworkAdapter = {
+      ...network.adapter(ann),
+      ban: peer => bans.push(`banned ${peer}`),
+      pauseReading: (_, delayMs) => delaysMs.push(delayMs),
+    }
     const room = join(network, ann, { adapter, limits })
     room.on('banned', ({ reason }) => bans.push(reason))
-    return { room, bans }
+    return { room, bans, delaysMs }
   }
-  it('that floods is banned, and the page is notified', async () => {
+  it('that floods is read more slowly', async () => {
+    const network = new InMemoryNetwork()
+    const { bans, delaysMs } = guarded(network, { messagesPerSecondMax: 1, messageBurstMax: 50 })
+    const send = openRawMember(network)
+    for (let number = 0; number < 52; number++) send({ type: 'ping', number })
+    await eventually(() => delaysMs.map(ms => Math.ceil(ms / 1000))).toEqual([1, 2])
+    expect(bans).toEqual([])
+  })
+  it('that floods although it is paused is banned, and the page is notified', async () => {
     const network = new InMemoryNetwork()
     const { bans } = guarded(network, { messagesPerSecondMax: 10, messageBurstMax: 50 })
     const send = openRawMember(network)
-    for (let number = 0; number < 60; number++) send({ type: 'ping', number })
-    await eventually(() => bans.slice(0, 2)).toEqual(['banned eve', 'more than 10 messages a second'])
+    for (let number = 0; number < 120; number++) send({ type: 'ping', number })
+    await eventually(() => bans).toEqual(['banned eve', 'more than 10 messages or 134217728 bytes a second'])
   })
   it('that sends malformed messages is banned after a few', async () => {
     const network = new InMemoryNetwork()
