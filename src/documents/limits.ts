@@ -75,5 +75,7 @@ export const ownSyncRequestRate = { perSecond: syncRequestRate.perSecond / 2, ca
 export const readerItemRate = { perSecond: 160_000, capacity: 2 * documentObjectsMax } as const
 /** Encoding so many bytes of one long text takes as long as an item. */
 export const bytesPerItem = 50
+/** A response that takes longer than its bytes suggest counts by its time: one item can hold 300,000 objects. */
+export const itemsPerMs = 3000
 /** After this time, a peer whose edits were refused is asked for them again, if its state has changed. */
 export const refusalRetryMs = 20_000

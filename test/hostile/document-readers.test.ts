@@ -164,6 +164,21 @@ it('a reader cannot keep a writer busy with encoding one long text', async () =>
   expect(encode).toHaveBeenCalledTimes(2)
 })
 
+it('nor with a document whose few items take long to encode, such as many objects that were inserted at once', async () => {
+  const { send } = await joinReader()
+  let encodingMs = 0
+  const now = performance.now.bind(performance)
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => now() + encodingMs)
+  const encode = vi.spyOn(EncodedStateCache.prototype, 'diffFor').mockImplementation(() => {
+    encodingMs += 1000
+    return bytesOf(0, 0)
+  })
+  onTestFinished(() => void [clock, encode].map(spy => spy.mockRestore()))
+  for (let client = 1; client <= 12; client++)
+    await send({ type: 'sync', step: 'stateVector', bytes: bytesOf(1, client, 1) })
+  expect(encode).toHaveBeenCalledTimes(2)
+})
+
 it('a reader cannot keep the writer of a small document busy with decoding large state vectors', async () => {
   const { writer, send } = await joinReader()
   const clients = 100

@@ -3,7 +3,7 @@
 import { type Doc, decodeStateVector } from 'yjs'
 import type { PeerId } from '../../core/ids.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
-import { bytesPerItem, readerItemRate, unfinishedBytesMax } from '../limits.ts'
+import { bytesPerItem, itemsPerMs, readerItemRate, unfinishedBytesMax } from '../limits.ts'
 import type { DocumentTrouble } from '../public-types.ts'
 import { structCountOf } from './document-size.ts'
 import type { EncodedStateCache } from './encoded-state-cache.ts'
@@ -44,6 +44,7 @@ export class SyncResponder {
     } catch (error) {
       return onHostilePeer(id, `state vector: ${(error as Error).message}`)
     }
+    const startMs = now()
     let missing: Uint8Array
     try {
       missing = encodedState.diffFor(stateVector)
@@ -53,7 +54,8 @@ export class SyncResponder {
       const message = `the document cannot be encoded: ${(error as Error).message}`
       return onTrouble({ is: 'storage', reason: 'damaged', message })
     }
-    if (!mayWrite) this.#readerRate.overdraw(id, missing.length / bytesPerItem, now())
+    const items = Math.max(missing.length / bytesPerItem, (now() - startMs) * itemsPerMs)
+    if (!mayWrite) this.#readerRate.overdraw(id, items, now())
     const unreadBytes = [...this.#unreadBytes.values()].reduce((sum, bytes) => sum + bytes, missing.length)
     if (unreadBytes > unfinishedBytesMax) return
     this.#unreadBytes.set(id, missing.length)
