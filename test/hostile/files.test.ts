@@ -204,6 +204,38 @@ it('a private offer of a file that others share with everybody does not keep a m
   expect(await bytesIn(await download)).toEqual(await bytesIn(file))
 })
 
+it('nor when their offers have arrived before its download begins', async () => {
+  const network = new InMemoryNetwork()
+  const eve = joinAsAttacker(network)
+  eve.answer(() => new Promise(() => {}))
+  const victim = join(network, ann)
+  const list = watchFiles(victim)
+  const { root, size } = await keyOfFile
+  await eventually(async () => {
+    await eve.broadcast({ ...offer(root, size), isPrivate: true })
+    return list().length
+  }).toBe(1)
+  await join(network, bob).files.share(file)
+  await eventually(() => list()[0]!.seeders).toContain(bob)
+  expect(await bytesIn(await victim.files.download(list()[0]!.id))).toEqual(await bytesIn(file))
+})
+
+it('a member that was the first to offer the file of another cannot remove it by offering more', async () => {
+  const network = new InMemoryNetwork()
+  const eve = joinAsAttacker(network)
+  const list = watchFiles(join(network, ann))
+  const { root, size } = await keyOfFile
+  await eventually(async () => {
+    await eve.broadcast({ ...offer(root, size), isComplete: false })
+    return list().length
+  }).toBe(1)
+  const id = await join(network, bob).files.share(file)
+  await eventually(() => list()[0]!.seeders).toContain(bob)
+  for (let size = 0; size <= offersPerMemberMax; size++) await eve.send(ann, offer('none', size))
+  await eventually(() => list().filter(file => file.id !== id).length).toBe(offersPerMemberMax)
+  expect(list().map(file => file.id)).toContain(id)
+})
+
 it('half-sent files of members that have left leave their places to the files of others', async () => {
   const network = new InMemoryNetwork()
   const victim = join(network, ann)

@@ -22,7 +22,7 @@ import {
   pieceRequest,
   piecesIn,
 } from './messages.ts'
-import { offersMax, placeForOffer } from './offer-limits.ts'
+import { offersMax, placeForOffer, reassignOneOffer } from './offer-limits.ts'
 import { PieceReads } from './piece-reads.ts'
 import { fileBytesMax, pieceDigestsOf, pieceOf } from './pieces.ts'
 import { FileError, type FilesRoom, type OpenFileStore, type RoomFile, type ShareOptions } from './room-files.ts'
@@ -159,6 +159,8 @@ export class FileSharing {
     file.start(pieces)
     this.#updatePeers(file)
     this.#tellReaders(file, offerOf(file))
+    // They have offered to everybody what another member has offered privately, and announce their pieces only in return.
+    for (const peer of file.members.keys()) if (!mayRead(peer, file) && !file.isComplete) file.announceTo(peer)
     this.#report()
   }
 
@@ -222,7 +224,9 @@ export class FileSharing {
   }
 
   #makePlaceFor(offerer: PeerId, hasAll: boolean): boolean {
-    const replaced = placeForOffer([...this.#files.values()], offerer, hasAll)
+    const files = [...this.#files.values()]
+    if (hasAll) reassignOneOffer(files, offerer)
+    const replaced = placeForOffer(files, offerer, hasAll)
     if (replaced === 'free' || replaced === 'none') return replaced === 'free'
     this.remove(idOf(replaced.file))
     this.#files.delete(idOf(replaced.file))

@@ -15,7 +15,7 @@ export function placeForOffer(
   hasAll: boolean,
 ): SharedFile | 'free' | 'none' {
   const offered = files.filter(({ offeredBy, isComplete }) => offeredBy !== null && !isComplete)
-  const own = offered.filter(({ offeredBy }) => offeredBy === offerer)
+  const own = offersOf(offerer, files)
   if (own.length >= offersPerMemberMax) {
     // A member also offers what it downloads, and somebody can have given it files that never arrive.
     const incomplete = hasAll ? own.filter(({ members }) => members.get(offerer) !== true) : []
@@ -31,3 +31,22 @@ export function placeForOffer(
     'none'
   )
 }
+
+/**
+ * Before a further offer replaces a file that the offerer only downloads, such a file is counted for a member that has all of it.
+ * Otherwise somebody could offer the file of another member first, and then remove it from the list.
+ */
+export function reassignOneOffer(files: readonly SharedFile[], offerer: PeerId): void {
+  const own = offersOf(offerer, files)
+  if (own.length < offersPerMemberMax) return
+  for (const file of own.filter(({ members }) => members.get(offerer) !== true)) {
+    const [seeder] =
+      [...file.members].find(([peer, hasAll]) => hasAll && offersOf(peer, files).length < offersPerMemberMax) ?? []
+    if (seeder === undefined) continue
+    file.offeredBy = seeder
+    return
+  }
+}
+
+const offersOf = (member: PeerId, files: readonly SharedFile[]): SharedFile[] =>
+  files.filter(({ offeredBy, isComplete }) => offeredBy === member && !isComplete)

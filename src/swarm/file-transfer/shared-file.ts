@@ -34,7 +34,7 @@ const retryDelayMs = 500
 export interface SharedFileOptions {
   readonly self: PeerId
   readonly file: FileDescription
-  /** The member whose offer listed the file, or this one after a reload; null if this page shares it. */
+  /** The member among whose offers the file counts, or this one after a reload; null if this page shares it. */
   readonly offeredBy: PeerId | null
   /** The other members that have the file or download it, and whether they have all of it. */
   readonly members: Map<PeerId, boolean>
@@ -47,7 +47,7 @@ export interface SharedFileOptions {
 
 export class SharedFile {
   file: FileDescription
-  readonly offeredBy: PeerId | null
+  offeredBy: PeerId | null
   readonly members: Map<PeerId, boolean>
   /** They have sent forged pieces. */
   readonly forgers = new Set<PeerId>()
