@@ -14,6 +14,7 @@ import {
   questionBytesMax,
   votersMax,
 } from '../../src/swarm/voting/election.ts'
+import { VoteMessageLimiter } from '../../src/swarm/voting/message-limiter.ts'
 import { answerBytesMax, voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
 import { type CertifiedState, certifiedBytesMax, certifiedState } from '../../src/swarm/voting/result-certificate.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
@@ -81,4 +82,13 @@ it('a state that a page accepts fits into an answer beside the largest election'
   const signed = { election, acceptances: copies(votersMax, { draw: new Uint8Array(16), signature }) }
   const { length } = encodeWithSchema(voteChannelSchemas.answer, { type: 'news', signed, certified: null })
   expect(length + certifiedBytesMax).toBeLessThan(answerBytesMax)
+})
+
+it('a replica gets no part of a state beyond the size that its page accepts', () => {
+  const stable = { checkpoint: { sequenceNumber: 1, digest: hash }, endorsements: [] }
+  const isTaken = (offset: number) => {
+    const message = { type: 'state', stable, offset, bytes: new Uint8Array(100), isLast: true } as const
+    return new VoteMessageLimiter().takeMessage(id, { type: 'agreement', electionId: hash, message }, [], 0)
+  }
+  expect([certifiedBytesMax - 100, certifiedBytesMax - 99].map(isTaken)).toEqual([true, false])
 })

@@ -5,6 +5,7 @@ import { pendingRequestsMax } from '../../protocol-families/byzantine-replicas/s
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { Voter } from './election.ts'
 import type { VoteMessage } from './messages.ts'
+import { certifiedBytesMax } from './result-certificate.ts'
 
 /** In signatures, each of which takes a millisecond or two to verify. A ballot takes five messages of each member. */
 const messageRate = { perSecond: 100, capacity: 500 }
@@ -25,8 +26,11 @@ export class VoteMessageLimiter {
   /** Only the voters of the signed roll have nodes that make or forward requests. */
   takeMessage(from: PeerId, message: VoteMessage, voters: readonly Voter[], nowMs: number): boolean {
     if (message.type === 'begin') return this.#messages.take(from, 1 + message.signed.acceptances.length, nowMs)
-    if (message.type === 'agreement' && message.message.type === 'request') {
-      const { client } = message.message.request
+    const sent = message.message
+    // A quorum of traitors can sign a state of megabytes, which the replica would save with each step.
+    if (sent.type === 'state' && sent.offset + sent.bytes.length > certifiedBytesMax) return false
+    if (message.type === 'agreement' && sent.type === 'request') {
+      const { client } = sent.request
       const areVoters = [from, client].every(member => voters.some(({ id }) => id === member))
       if (!areVoters || !this.#requests.take(`${from} ${client}`, 1, nowMs)) return false
     }

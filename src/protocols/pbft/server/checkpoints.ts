@@ -26,6 +26,8 @@ import {
 } from './node-state.ts'
 
 const stateBytesMax = wireValueBytesMax + clientsMax * (answerBytesPerClientMax + 256)
+/** Any replica can ask for a chunk at any time. */
+const encodedStates = new WeakMap<ReplicatedState, Uint8Array>()
 
 export function takeCheckpoint(node: PbftNode, { signer }: PbftSetup, ctx: PbftContext): void {
   const { lastExecuted: sequenceNumber, machine, clients } = node
@@ -101,7 +103,8 @@ export function sendState(
   ctx: PbftContext,
 ): void {
   const { stable, state } = durable
-  const encoded = encode(replicatedState, state)
+  const encoded = encodedStates.get(state) ?? encode(replicatedState, state)
+  encodedStates.set(state, encoded)
   const bytes = encoded.slice(offset, offset + options.stateChunkBytes)
   ctx.send(to, { type: 'state', stable, offset, bytes, isLast: offset + bytes.length >= encoded.length })
 }
