@@ -1,10 +1,14 @@
 // Goal: a member cannot keep the others in a vote of its own. Method: pages in memory, and the template of their element.
 
 import { expect, it } from 'vitest'
-import { renderCurrentVote } from '../../src/elements/vote/current-vote-view.ts'
+import { renderCurrentVote, renderPreviousVote } from '../../src/elements/vote/current-vote-view.ts'
 import { en } from '../../src/locales/vote/en.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { openPages, phaseOn, type VotingPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+import { countsOn, openPages, phaseOn, type VotingPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+
+const view = { texts: en, language: 'en', join() {}, save() {}, repeat() {}, leave() {}, isPresent: () => true }
+const currentVoteOn = ({ session }: VotingPage): string =>
+  JSON.stringify(renderCurrentVote({ ...view, vote: session.vote!, latecomers: [], isImpersonated: false }))
 
 it('a vote whose chair stays and never ends it can be left, and followed by another', async () => {
   const { pages } = await openPages('ann', 'ben', 'eve')
@@ -12,9 +16,22 @@ it('a vote whose chair stays and never ends it can be left, and followed by anot
   await eve.session.start(zooOrSea, [ann.room.self, ben.room.self])
   await eventually(() => pages.map(phaseOn)).toEqual(['voting', 'voting', 'voting'])
   expect(await ann.session.start(zooOrSea, [ben.room.self])).toBe(false)
-  const actions = { join: () => {}, save: () => {}, repeat: () => {}, leave: () => {} }
-  const shown = { vote: ann.session.vote!, latecomers: [], isImpersonated: false, isPresent: () => true }
-  expect(JSON.stringify(renderCurrentVote({ ...shown, ...actions, texts: en, language: 'en' }))).toContain(en.leave)
+  expect(currentVoteOn(ann)).toContain(en.leave)
   for (const { session } of [ann, ben]) session.abandon()
   expect(await ann.session.start(zooOrSea, [ben.room.self])).toBe(true)
+})
+
+it('a closed vote can be left for one that began before it, and its result stays, with its warning', async () => {
+  const { pages } = await openPages('ann', 'ben', 'eve')
+  const [ann, ben, eve] = pages as [VotingPage, VotingPage, VotingPage]
+  await ann.session.start(zooOrSea, [])
+  await eve.session.start({ ...zooOrSea, traitors: [eve.room.self] }, [ben.room.self])
+  await eventually(() => ben.session.vote?.isVoter).toBe(true)
+  for (const { session } of [ben, eve]) void session.vote!.vote(0).catch(() => {}) // Ben leaves it
+  await eventually(() => phaseOn(ben)).toBe('closed')
+  expect(currentVoteOn(ben)).toContain(en.leave)
+  ben.session.abandon()
+  await eve.room.leave()
+  await eventually(() => [ben.session.vote?.election.chair, countsOn(ben)]).toEqual(['ann', [0, 0]])
+  expect(JSON.stringify(renderPreviousVote({ ...view, vote: ben.session.previousVote! }))).toContain(en.traitors('eve'))
 })

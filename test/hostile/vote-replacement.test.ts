@@ -2,7 +2,8 @@
 
 import { beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
-import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { sleep } from '../../src/swarm/async/sleep.ts'
+import { type ClusterStore, memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { acceptElection, createVoter } from '../../src/swarm/voting/election.ts'
 import { voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
@@ -26,7 +27,7 @@ async function openRoom() {
     await channel.send(to, { type: 'begin', signed: { election, acceptances: [acceptElection(election, eve)] } })
     await vi.advanceTimersByTimeAsync(10)
   }
-  return { ann, ben, bensStore, channel, showLaterVote }
+  return { network, ann, ben, bensStore, channel, showLaterVote }
 }
 
 it('a latecomer that waits for its admission keeps its key when it is shown a later vote, or invited to one', async () => {
@@ -91,4 +92,18 @@ it('a voter outside the committee gets the result, also if the committee is in t
   expect([ann.session.vote!.election.chair, phaseOn(ben)]).toEqual(['eve', 'voting'])
   await vi.advanceTimersByTimeAsync(5_000)
   expect([phaseOn(ben), countsOn(ben)]).toEqual(['closed', [2, 0]])
+})
+
+it('a voter keeps its key when it is invited to another vote while it reads its storage after a reload', async () => {
+  const { ann, ben, bensStore, channel, network } = await openRoom()
+  await advanceTimeUntilSettled(ann.session.start(zooOrSea, [ben.room.self]))
+  await advanceTimeUntil(() => phaseOn(ben) === 'voting')
+  ben.session.close()
+  await ben.room.leave()
+  const load: ClusterStore['load'] = name => sleep(1000).then(() => bensStore.load(name))
+  const reloaded = openPage(network, 'ben', { ...bensStore, load })
+  await vi.advanceTimersByTimeAsync(100)
+  const invited = channel.ask(ben.room.self, { type: 'invite' }).catch((error: Error) => error.message)
+  expect(await advanceTimeUntilSettled(invited)).toBe('another vote has begun')
+  expect(reloaded.session.vote!.isVoter).toBe(true)
 })

@@ -42,6 +42,7 @@ export function renderPreviousVote({
 }: Pick<CurrentVoteViewOptions, 'vote' | 'texts' | 'language' | 'save'>): TemplateResult {
   const { election, result, checkCode } = vote
   return html`<details class="previous" part="previous" ?open=${vote.provenTraitors.length > 0}><summary>${election.question}</summary>
+    ${renderPracticeNote(election, { texts, language })}
     ${renderContradiction({ vote, texts, language })}
     ${renderResult({ election, result, texts, language })}
     <p class="small">${texts.checkCode(checkCode)}</p>
@@ -63,7 +64,7 @@ const namesOf = (vote: CurrentVote, ids: readonly PeerId[], language: string): s
 
 const nameOf = ({ voters }: CurrentVote, id: PeerId): string => voters.find(voter => voter.id === id)?.name ?? id
 
-function renderClosed({ vote, texts, language, save, repeat }: CurrentVoteViewOptions): TemplateResult {
+function renderClosed({ vote, texts, language, save, repeat, leave }: CurrentVoteViewOptions): TemplateResult {
   const { election, result, checkCode, traitorsMax } = vote
   const hasToleratedTraitors = election.traitors.length > 0 && election.traitors.length <= traitorsMax
   return html`${renderResult({ election, result, texts, language })}
@@ -72,6 +73,7 @@ function renderClosed({ vote, texts, language, save, repeat }: CurrentVoteViewOp
     <div class="row">
       <button type="button" class="primary" part="button" @click=${save}>${texts.save}</button>
       <button type="button" part="button" @click=${repeat}>${texts.another}</button>
+      <button type="button" part="button" @click=${leave}>${texts.leave}</button>
     </div>`
 }
 

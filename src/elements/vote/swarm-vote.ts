@@ -155,7 +155,7 @@ export class SwarmVote extends LitElement {
       },
       leave: () => {
         session.abandon()
-        this.isDraftOpen = true // or the next vote that a member shows would hide the form at once
+        this.isDraftOpen = vote.phase !== 'closed' // or the next vote that a member shows would hide the form at once
       },
     })
   }

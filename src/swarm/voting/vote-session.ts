@@ -63,6 +63,7 @@ export class VoteSession {
   readonly #follower: VoteFollower
   readonly #limiter = new VoteMessageLimiter()
   readonly #stopListening: readonly (() => void)[]
+  readonly #resumed: Promise<void>
   readonly #latecomers = new Latecomers(id => this.#room.peers.has(id))
   /** The latest result to which this page has contributed: anybody can begin another vote before people have read it. */
   previousVote: CurrentVote | null = null
@@ -101,7 +102,7 @@ export class VoteSession {
       this.#channel.onMessage((from, message) => this.#receive(from, message)),
       startInterval(followIntervalMs, () => this.#follower.follow(this.#vote, this.previousVote)),
     ]
-    void this.#resume()
+    this.#resumed = this.#resume()
   }
 
   /** Null before the first vote. */
@@ -152,8 +153,9 @@ export class VoteSession {
     }
   }
 
-  /** Stops following a vote that cannot be finished. */
+  /** Stops following a vote that cannot be finished, or a closed one that hides another. */
   abandon(): void {
+    this.#keepResult()
     this.#abandonedId = this.#vote?.id ?? null
     this.#replica?.close()
     this.#replica = this.#vote = null
@@ -201,8 +203,12 @@ export class VoteSession {
     const isKnown = [vote?.id, this.previousVote?.id, this.#abandonedId].includes(id)
     if (isKnown || !mayEnter || !isSignedElection(signed)) return
     if (own !== null) this.#rollCall.finish()
-    if (vote?.record != null && vote.ownChoice !== null) this.previousVote = vote
+    this.#keepResult()
     this.#enter({ signed, own }, this.#saved.save({ signed, own }, this.previousVote))
+  }
+
+  #keepResult(): void {
+    if (this.#vote?.record != null && this.#vote.ownChoice !== null) this.previousVote = this.#vote
   }
 
   #enter(loaded: LoadedVote, saved: Promise<void>): void {
@@ -249,6 +255,7 @@ export class VoteSession {
     const vote = this.#vote
     switch (question.type) {
       case 'invite':
+        await this.#resumed // or the new vote would overwrite the key of the saved one
         return { type: 'invited', voter: this.#rollCall.handleInvitation(from) }
       case 'sign':
         return { type: 'signed', acceptance: this.#rollCall.sign(from, question.election) }
