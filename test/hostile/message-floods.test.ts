@@ -47,7 +47,7 @@ describe('a member of a real room that sends far more than its burst', () => {
 
   it('and leaves, is not kept as a member while its messages are read', async () => {
     const { bob, send, events } = await joinTwo({ messagesPerSecondMax: 10, messageBurstMax: 350 })
-    for (const number of numbersUpTo(1000)) await send(number)
+    for (const number of numbersUpTo(1000)) void send(number)
     await bob.leave()
     await eventually(() => events.at(-1)).toBe('left')
     expect(events.slice(0, 250)).toEqual(numbersUpTo(250))

@@ -1,6 +1,6 @@
 // One room at two relays: whoever reaches either is in it, and one that dies takes nobody along.
 
-import { afterEach, describe, it } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
 import { type Relay, startRelay } from '../../src/relay/server.ts'
 import { joinRoom } from '../../src/swarm/join-room.ts'
@@ -84,4 +84,14 @@ describe('a room at two relays', () => {
     await both.room.broadcast(Uint8Array.of(1))
     await eventually(() => [left.heard, right.heard]).toEqual([['all 1'], ['all 1']])
   })
+})
+
+it('a relay delivers what a member sends in the turn in which it leaves', async () => {
+  const [relay, name] = [await start(), crypto.randomUUID()]
+  const [first, second] = [await join(name, [relay]), await join(name, [relay])]
+  await eventually(() => [first, second].map(waysOf)).toEqual([['relay'], ['relay']])
+  void first.room.broadcast(Uint8Array.of(1))
+  await first.room.leave()
+  await eventually(() => waysOf(second)).toEqual([])
+  expect(second.heard).toEqual(['all 1'])
 })

@@ -30,7 +30,10 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
     port.listen({
       message: bytes => this.#receive(bytes),
       drained: () => this.safeDispatchEvent('drain'),
-      closed: () => this.onTransportClosed(),
+      closed: () => {
+        this.#flush() // a room that is left closes its tunnels in the same turn as its last messages
+        this.onTransportClosed()
+      },
     })
   }
 

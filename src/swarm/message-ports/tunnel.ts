@@ -42,10 +42,10 @@ export class TunnelPort implements Port {
   }
 
   close(): void {
+    this.#listener.closed() // first: it can still send what it has collected
     if (this.#isClosed) return
     this.#isClosed = true
     this.#endpoint.closedLocally()
-    this.#listener.closed()
   }
 
   /** To be called when the adapter delivers data for this tunnel. */
