@@ -6,11 +6,19 @@ import type { CreateStreamOptions, StreamMuxerFactory } from '@libp2p/interface'
 import { AbstractStreamMuxer } from '@libp2p/utils'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { concatBytes, utf8Decode } from '../../core/bytes.ts'
+import { nextTask } from '../async/sleep.ts'
 import { TokenBucket } from '../limits/token-bucket.ts'
 import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from '../message-ports/message-port.ts'
 import type { DataChannelMultiaddrConnection } from './data-channel-multiaddr-connection.ts'
 import { DataChannelStream, flowControlWindowBytes } from './data-channel-stream.ts'
-import { frameHeaderBytes, type MuxerFrame, type MuxerFrameKind, readFrame, writeFrameHeader } from './muxer-frames.ts'
+import {
+  frameHeaderBytes,
+  type MuxerFrame,
+  type MuxerFrameHeader,
+  type MuxerFrameKind,
+  readFrame,
+  writeFrameHeader,
+} from './muxer-frames.ts'
 
 /** A page opens one to a peer, and one for each room to a relay. */
 export const streamsPerConnectionMax = 32
@@ -24,6 +32,11 @@ const flushThresholdBytes = 16_384
 export const acceptedStreamsMax = 256
 /** Of frames that complete no message, which no room counts. A gigabyte of data takes 16,000, and 4,000 window updates. */
 export const uncountedFrameRate = { perSecond: 10_000, capacity: 50_000 } as const
+/**
+ * Above it, the messages of a whole task share one frame. A peer that has paused the stream cannot see that a frame completes a
+ * message, and would disconnect a loop that awaits each of 100,000.
+ */
+const promptFlushRate = { perSecond: 2500, capacity: 5000 } as const
 /** More can wait in the port only for a peer that returns the window for data that it has not read. Chromium throws at 16 MB. */
 export const portBufferedBytesMax = 8 * flowControlWindowBytes
 
@@ -50,6 +63,9 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   readonly #sendBuffer = new Uint8Array(portMessageBytesMax)
   readonly #sendBufferView = new DataView(this.#sendBuffer.buffer)
   #sendBufferBytes = 0
+  /** In the send buffer. Further data of its stream is added to it. */
+  #lastFrame: (MuxerFrameHeader & { readonly at: number }) | null = null
+  readonly #promptFlushRate = new TokenBucket({ ...promptFlushRate, nowMs: performance.now() })
   /**
    * Cached when the port was last written to: reading the state of a data channel takes as long as sending a small
    * message.
@@ -142,14 +158,23 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
 
   /** Returns whether more may be sent at once. */
   #writeFrame(stream: number, kind: MuxerFrameKind, byteCount: number, body: Uint8Array): boolean {
-    const frameBytes = frameHeaderBytes + body.length
-    if (this.#sendBufferBytes + frameBytes > portMessageBytesMax) this.#flush()
-    else if (this.#sendBufferBytes === 0) queueMicrotask(this.#flush)
-    writeFrameHeader(this.#sendBufferView, this.#sendBufferBytes, { kind, stream, byteCount })
-    this.#sendBuffer.set(body, this.#sendBufferBytes + frameHeaderBytes)
-    this.#sendBufferBytes += frameBytes
+    if (this.#sendBufferBytes + frameHeaderBytes + body.length > portMessageBytesMax) this.#flush()
+    else if (this.#sendBufferBytes === 0) this.#scheduleFlush()
+    const last = this.#lastFrame
+    const isContinuation = kind === 'data' && last?.kind === kind && last.stream === stream
+    const at = isContinuation ? last.at : this.#sendBufferBytes
+    this.#lastFrame = { at, kind, stream, byteCount: isContinuation ? last.byteCount + byteCount : byteCount }
+    writeFrameHeader(this.#sendBufferView, at, this.#lastFrame)
+    if (!isContinuation) this.#sendBufferBytes += frameHeaderBytes
+    this.#sendBuffer.set(body, this.#sendBufferBytes)
+    this.#sendBufferBytes += body.length
     if (this.#sendBufferBytes >= flushThresholdBytes) this.#flush()
     return this.#isPortWritable
+  }
+
+  #scheduleFlush(): void {
+    if (this.#promptFlushRate.take(1, performance.now())) queueMicrotask(this.#flush)
+    else void nextTask().then(this.#flush)
   }
 
   readonly #flush = (): void => {
@@ -157,5 +182,6 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
     this.#port.send(this.#sendBuffer.subarray(0, this.#sendBufferBytes))
     this.#isPortWritable = this.#port.bufferedBytes < bufferedBytesHighWaterMark
     this.#sendBufferBytes = 0
+    this.#lastFrame = null
   }
 }

@@ -3,10 +3,14 @@
 import type { StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { DataChannelMultiaddrConnection } from '../../../src/swarm/libp2p/data-channel-multiaddr-connection.ts'
-import { acceptedStreamsMax, dataChannelMuxer } from '../../../src/swarm/libp2p/data-channel-muxer.ts'
+import {
+  acceptedStreamsMax,
+  dataChannelMuxer,
+  uncountedFrameRate,
+} from '../../../src/swarm/libp2p/data-channel-muxer.ts'
 import { type DataChannelStream, flowControlWindowBytes } from '../../../src/swarm/libp2p/data-channel-stream.ts'
 import {
   frameBodyBytesMax,
@@ -105,7 +109,7 @@ describe('a stream', () => {
     const expected = said.slice()
     said.fill(0)
     await eventually(() => heard.byteLength).toBe(100)
-    expect(messages.map(({ length }) => length)).toEqual([10 * (frameHeaderBytes + 10)])
+    expect(messages.map(({ length }) => length)).toEqual([frameHeaderBytes + 100])
     expect(heard.subarray()).toEqual(expected)
   })
   it('keeps the data of two streams apart', async () => {
@@ -126,9 +130,20 @@ describe('a stream', () => {
     })
     lengths.splice(0)
     for (let number = 0; number < 40; number++) near.send(numbers(1000))
-    expect(lengths).toEqual([17_119, 17_119])
+    expect(lengths).toEqual([17_007, 17_007])
     await eventually(() => heard.byteLength).toBe(40_000)
-    expect(lengths).toEqual([17_119, 17_119, 6042])
+    expect(lengths).toEqual([17_007, 17_007, 6007])
+  })
+  it('sends few frames for a loop that awaits each of many small messages, which a paused reader counts', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const { near, far, heard } = await talk()
+    far.pause()
+    const count = 2 * uncountedFrameRate.capacity
+    for (let number = 0; number < count; number++) await Promise.resolve(near.send(Uint8Array.of(number)))
+    await eventually(() => far.readBufferLength).toBe(count)
+    far.resume()
+    expect([...heard.subarray()]).toEqual(Array.from({ length: count }, (_, number) => number % 256))
   })
   it('waits for a paused reader, buffers one window at most, and continues when it resumes', async () => {
     const { near, far, heard } = await talk()
