@@ -3,16 +3,16 @@
 
 import type { Connection, StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import { peerId } from '../../src/core/ids.ts'
 import { nextTask } from '../../src/swarm/async/sleep.ts'
 import { PeerConnector, replacedStreamsMax } from '../../src/swarm/connections/peer-connector.ts'
-import { messagesPerTaskMax } from '../../src/swarm/connections/peer-stream.ts'
+import { timeSliceMs } from '../../src/swarm/connections/peer-stream.ts'
 import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing.ts'
 import { DataChannelMultiaddrConnection } from '../../src/swarm/libp2p/data-channel-multiaddr-connection.ts'
 import { dataChannelMuxer } from '../../src/swarm/libp2p/data-channel-muxer.ts'
-import type { DataChannelStream } from '../../src/swarm/libp2p/data-channel-stream.ts'
+import { type DataChannelStream, flowControlWindowBytes } from '../../src/swarm/libp2p/data-channel-stream.ts'
 import { frameHeaderBytes, type MuxerFrameKind, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
 import type { Libp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
@@ -55,10 +55,17 @@ describe('a member of a real room that sends far more than its burst', () => {
 })
 
 describe('the streams of a peer', () => {
+  beforeEach(() => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] }))
+  afterEach(() => void vi.useRealTimers())
+
+  /** Each message takes a millisecond. */
   function connect(events: unknown[]) {
-    const node = { self: peerId('b'), dialer: { routesTo: () => [] } } as unknown as Libp2pNode
-    const connector = new PeerConnector(node, peerId('a'), {
-      received: bytes => events.push(Number(new TextDecoder().decode(bytes))),
+    const node = { self: peerId('a'), dialer: { routesTo: () => [] } } as unknown as Libp2pNode
+    const connector = new PeerConnector(node, peerId('b'), {
+      received(bytes) {
+        events.push(Number(new TextDecoder().decode(bytes)))
+        vi.advanceTimersByTime(1)
+      },
       routeChanged: route => route === null && events.push('lost'),
       failed() {},
     })
@@ -82,8 +89,8 @@ describe('the streams of a peer', () => {
     connect(events).send(numbersUpTo(1000))
     await Promise.resolve()
     connect(events).send([-1])
-    await eventually(() => events.length).toBe(1001)
-    expect(events.indexOf(-1)).toBe(messagesPerTaskMax)
+    await runTasks(1000 / timeSliceMs)
+    expect([events.indexOf(-1), events.length]).toEqual([timeSliceMs, 1001])
   })
 
   it('deliver all messages in order, also when they are replaced or closed meanwhile', async () => {
@@ -91,12 +98,11 @@ describe('the streams of a peer', () => {
     const { send } = connect(events)
     const numbers = numbersUpTo(750)
     for (const start of [0, 250, 500]) send(numbers.slice(start, start + 250)).port.remoteClosed()
-    await eventually(() => events).toEqual([...numbers, 'lost'])
+    await runTasks(numbers.length / timeSliceMs + 1)
+    expect(events).toEqual([...numbers, 'lost'])
   })
 
   it('are not taken for idle while the page pauses them', async () => {
-    vi.useFakeTimers()
-    onTestFinished(() => void vi.useRealTimers())
     const events: unknown[] = []
     const { connector, send } = connect(events)
     const { port } = send([0])
@@ -109,6 +115,37 @@ describe('the streams of a peer', () => {
     expect(events).toEqual([0, 1, 2])
   })
 
+  it('keep the messages of a replaced stream that has closed while the page pauses it', async () => {
+    const events: unknown[] = []
+    const { connector, send } = connect(events)
+    const { port } = send(numbersUpTo(3 * timeSliceMs))
+    send([3 * timeSliceMs])
+    port.remoteClosed()
+    const received = vi.spyOn(events, 'push').mockImplementationOnce(number => {
+      connector.pauseReading(100)
+      return Array.prototype.push.call(events, number)
+    })
+    await runTasks(1)
+    expect(received).toHaveBeenCalledOnce()
+    await vi.advanceTimersByTimeAsync(100)
+    await runTasks(3)
+    expect([...events]).toEqual(numbersUpTo(3 * timeSliceMs + 1))
+  })
+
+  it('keep a replaced connection open until the peer has taken what waits for it', async () => {
+    const { connector, send } = connect([])
+    const { port, connection } = send([])
+    const close = vi.spyOn(connection, 'close')
+    for (let count = 0; count < 5; count++) void connector.send(new Uint8Array(flowControlWindowBytes / 4))
+    send([])
+    port.receive(frame('closeWrite'))
+    await runTasks(1)
+    expect(close).not.toHaveBeenCalled()
+    port.receive(frame('windowUpdate', new Uint8Array(flowControlWindowBytes)).subarray(0, frameHeaderBytes))
+    await runTasks(1)
+    expect(close).toHaveBeenCalled()
+  })
+
   it('do not pile up, each with unread messages, when it reconnects again and again', async () => {
     const { connector, send } = connect([])
     const connections = [send([0]).connection]
@@ -118,6 +155,10 @@ describe('the streams of a peer', () => {
     expect(connections.filter(({ status }) => status === 'open')).toHaveLength(1 + replacedStreamsMax)
   })
 })
+
+async function runTasks(count: number): Promise<void> {
+  for (let task = 0; task < 2 * count; task++) await nextTask()
+}
 
 function frame(kind: MuxerFrameKind, body: Uint8Array = new Uint8Array(0)): Uint8Array {
   const header = new Uint8Array(frameHeaderBytes)

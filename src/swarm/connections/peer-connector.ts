@@ -4,6 +4,7 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import type { PeerId } from '../../core/ids.ts'
 import { deadline } from '../async/deadline.ts'
+import { sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import type { Libp2pNode } from '../libp2p/node.ts'
@@ -52,13 +53,13 @@ export class PeerConnector {
   readonly #listener: PeerConnectorListener
   readonly #abortController = new AbortController()
   #stream: PeerStream | null = null
-  /** Replaced streams that have not ended yet, oldest first: the messages of each precede those of the next. */
+  /** Replaced streams that still have data to read or to send, oldest first: the messages of each precede those of the next. */
   readonly #replacedStreams = new Set<PeerStream>()
   /** Settles when all streams that are being opened are open or have failed. */
   #opening: Promise<unknown> = Promise.resolve()
   #tunnelDial: Promise<void> | null = null
   #isConnecting = false
-  #skipRetryDelay: (() => void) | null = null
+  #retryDelay = new AbortController()
 
   constructor(node: Libp2pNode, peer: PeerId, listener: PeerConnectorListener) {
     this.#node = node
@@ -78,21 +79,24 @@ export class PeerConnector {
     return this.#stream?.send(bytes)
   }
 
+  /** A peer that has left is not waited for: its other messages are lost. */
   pauseReading(delayMs: number): void {
-    const [reading = this.#stream] = this.#replacedStreams
-    reading?.pauseFor(delayMs)
+    const reading = [...this.#replacedStreams].find(({ isRemoteEnded }) => !isRemoteEnded) ?? this.#stream
+    if (this.#stream?.isOpen) void reading!.pauseUntil(() => sleep(delayMs))
+    else reading?.abort('closed while it was read slowly')
   }
 
   /** Dials if a better route than the current one exists. To be called whenever the routes may have changed. */
   async connect(): Promise<void> {
-    this.#skipRetryDelay?.()
+    this.#retryDelay.abort()
     if (this.#isConnecting || this.#node.self > this.#peer) return
     this.#isConnecting = true
     for (let tries = 0; this.#isBetterRouteAvailable(); tries++) {
       const error = await this.#dialWhenPermitted().catch((error: ConnectError) => error)
       if (!this.#isBetterRouteAvailable()) break
       if (error) this.#listener.failed(error)
-      await this.#sleep(retryDelaysMs[Math.min(tries, retryDelaysMs.length - 1)]!)
+      this.#retryDelay = new AbortController()
+      await sleep(retryDelaysMs[Math.min(tries, retryDelaysMs.length - 1)]!, this.#retryDelay.signal)
     }
     this.#isConnecting = false
   }
@@ -106,7 +110,7 @@ export class PeerConnector {
 
   disconnect(): void {
     this.#abortController.abort(new Error('this peer left the room'))
-    this.#skipRetryDelay?.()
+    this.#retryDelay.abort()
     for (const peerStream of [...this.#replacedStreams, this.#stream]) peerStream?.closeConnection()
     this.#replacedStreams.clear()
     this.#stream = null
@@ -237,7 +241,7 @@ export class PeerConnector {
   #createPeerStream(stream: Stream, connection: Connection, received: (bytes: Uint8Array) => void): PeerStream {
     const peerStream: PeerStream = new PeerStream(stream, connection, {
       received,
-      remoteEnded: () => this.#remoteEnded(peerStream),
+      remoteEnded: () => peerStream === this.#stream && void this.#closeUnlessReplaced(peerStream),
       closed: () => this.#streamClosed(peerStream),
     })
     return peerStream
@@ -253,19 +257,9 @@ export class PeerConnector {
 
   #retireStream(previous: PeerStream, peerStream: PeerStream): void {
     previous.closeGracefully(replacedStreamIdleTimeoutMs)
-    if (previous.isRemoteEnded) return this.#closeReplacedStream(previous)
     this.#replacedStreams.add(previous)
     void peerStream.pauseUntil(() => previous.ended)
     if (this.#replacedStreams.size > replacedStreamsMax) [...this.#replacedStreams][0]!.abort('replaced too often')
-  }
-
-  #remoteEnded(peerStream: PeerStream): void {
-    if (this.#replacedStreams.delete(peerStream)) this.#closeReplacedStream(peerStream)
-    else if (peerStream === this.#stream) void this.#closeUnlessReplaced(peerStream)
-  }
-
-  #closeReplacedStream(previous: PeerStream): void {
-    if (this.#node.self < this.#peer) previous.closeConnection()
   }
 
   /** The remote peer may have closed the stream because a new one is being opened: its greeting is then in transit. */
@@ -275,22 +269,11 @@ export class PeerConnector {
   }
 
   #streamClosed(peerStream: PeerStream): void {
+    if (this.#replacedStreams.delete(peerStream) && this.#node.self < this.#peer) peerStream.closeConnection()
     if (peerStream !== this.#stream) return
     this.#stream = null
     this.#listener.routeChanged(null)
     void this.connect()
-  }
-
-  #sleep(ms: number): Promise<void> {
-    return new Promise(resolve => {
-      const wake = () => {
-        cancelTimeout()
-        if (this.#skipRetryDelay === wake) this.#skipRetryDelay = null
-        resolve()
-      }
-      const cancelTimeout = startTimeout(ms, wake)
-      this.#skipRetryDelay = wake
-    })
   }
 }
 

@@ -3,7 +3,7 @@
 
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { nextTask, sleep } from '../async/sleep.ts'
+import { nextTask } from '../async/sleep.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { DataChannelStream, flowControlWindowBytes } from '../libp2p/data-channel-stream.ts'
@@ -18,8 +18,8 @@ import type { PeerRoute } from '../network-adapters/peer-route.ts'
  * hand over a flow control window each, which it forwards in one turn.
  */
 export const peerUnsentBytesMax = 8 * flowControlWindowBytes
-/** After so many messages, the page does other work, and reads those of other peers. A window can hold 100,000. */
-export const messagesPerTaskMax = 100
+/** When the messages of a peer have taken so long, the page does other work, and reads those of others. A window can hold 100,000. */
+export const timeSliceMs = 25
 
 /** The end of a stream is reported after its last message. */
 export interface PeerStreamListener {
@@ -39,8 +39,9 @@ export class PeerStream {
   #state: 'reading' | 'paused' | 'aborted' = 'reading'
   /** Reports of the end that wait for unread messages. */
   readonly #deferredReports: (() => void)[] = []
+  /** Of chunks and of messages. */
   #receivedCount = 0
-  #messageCount = 0
+  #usedTimeMs = 0
   #resolveEnded = () => {}
   /** Resolves with `remoteEnded`. */
   readonly ended = new Promise<void>(resolve => (this.#resolveEnded = resolve))
@@ -55,6 +56,10 @@ export class PeerStream {
     stream.addEventListener('close', () => this.#report(() => this.#handleRemoteEnd(), listener.closed))
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => this.#receive(data))
     if (stream instanceof DataChannelStream) stream.receiveDirectly(bytes => this.#receive(bytes))
+  }
+
+  get isOpen(): boolean {
+    return this.#stream.status === 'open'
   }
 
   send(bytes: Uint8Array): Promise<void> | undefined {
@@ -74,12 +79,6 @@ export class PeerStream {
     this.#deliverMessages()
     if (this.#state === 'reading') resumeStream(this.#stream)
     this.#report()
-  }
-
-  /** A peer that has left is not waited for: its other messages are lost. */
-  pauseFor(delayMs: number): void {
-    if (this.#stream.status === 'open') void this.pauseUntil(() => sleep(delayMs))
-    else this.abort('closed while it was read slowly')
   }
 
   /** Closes the writing side and reads the rest; aborts the stream after `idleTimeoutMs` without data. */
@@ -110,11 +109,10 @@ export class PeerStream {
 
   /** Returns whether the bytes complete a message. */
   #receive(bytes: Uint8Array | Uint8ArrayList): boolean {
-    const countBefore = this.#messageCount
-    this.#receivedCount++
+    const countBefore = ++this.#receivedCount
     this.#decoder.append(bytes)
     this.#deliverMessages()
-    return this.#messageCount > countBefore
+    return this.#receivedCount > countBefore
   }
 
   #deliverMessages(): void {
@@ -123,8 +121,12 @@ export class PeerStream {
         const message = this.#decoder.take()
         if (message === null) return
         this.#receivedCount++
+        const startMs = performance.now()
         this.#listener.received(message)
-        if (++this.#messageCount % messagesPerTaskMax === 0) void this.pauseUntil(nextTask)
+        this.#usedTimeMs += performance.now() - startMs
+        if (this.#usedTimeMs < timeSliceMs) continue
+        this.#usedTimeMs = 0
+        void this.pauseUntil(nextTask)
       }
     } catch (error) {
       this.abort((error as Error).message)
