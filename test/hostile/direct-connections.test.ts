@@ -39,7 +39,7 @@ function connect() {
   const repeat = (bytes: Uint8Array, count: number) => {
     for (let number = 0; number < count; number++) port.receive(bytes)
   }
-  return { connection, port, stream, received, repeat }
+  return { connection, port, muxer, stream, received, repeat }
 }
 
 function connectAsMember() {
@@ -95,6 +95,14 @@ it('a peer that sends text, which no limit counts, is disconnected', () => {
   new DataChannelPort(connection as unknown as RTCPeerConnection, channel as unknown as RTCDataChannel)
   channel!.dispatchEvent(new MessageEvent('message', { data: 'text' }))
   expect(connection!.close).toHaveBeenCalled()
+})
+
+it('a peer cannot open streams on a connection that was aborted, while its port still sends what waits', () => {
+  const { connection, port, muxer } = connect()
+  vi.spyOn(port, 'close').mockImplementation(() => {})
+  connection.abort(new Error('a violation'))
+  port.receive(frame('open', 2, utf8Encode('/test/1')))
+  expect(muxer.streams).toEqual([])
 })
 
 it('a peer cannot open a stream without a protocol, on which it could propose protocols without end', () => {

@@ -93,6 +93,16 @@ describe('the streams of a peer', () => {
     expect([events.indexOf(-1), events.length]).toEqual([timeSliceMs, 1001])
   })
 
+  it('do not each get a turn at once, when it begins a new one before each pause', async () => {
+    const events: unknown[] = []
+    const { send } = connect(events)
+    for (let stream = 0; stream < 100; stream++) {
+      send(numbersUpTo(timeSliceMs - 1)).port.receive(frame('reset'))
+      await Promise.resolve()
+    }
+    expect(events.filter(event => event !== 'lost').length).toBeLessThanOrEqual(timeSliceMs)
+  })
+
   it('deliver all messages in order, also when they are replaced or closed meanwhile', async () => {
     const events: unknown[] = []
     const { send } = connect(events)
@@ -106,12 +116,14 @@ describe('the streams of a peer', () => {
     const events: unknown[] = []
     const { connector, send } = connect(events)
     const { port } = send([0])
-    connector.pauseReading(4000)
+    await runTasks(1)
+    connector.pauseReading(5000)
     port.receive(concatBytes(frame('data', withLengthPrefix(utf8Encode('1'))), frame('closeWrite')))
     send([2])
-    await vi.advanceTimersByTimeAsync(3999)
+    await vi.advanceTimersByTimeAsync(4999)
     expect(events).toEqual([0])
     await vi.advanceTimersByTimeAsync(1)
+    await runTasks(1)
     expect(events).toEqual([0, 1, 2])
   })
 
@@ -147,10 +159,8 @@ describe('the streams of a peer', () => {
   })
 
   it('do not pile up, each with unread messages, when it reconnects again and again', async () => {
-    const { connector, send } = connect([])
-    const connections = [send([0]).connection]
-    connector.pauseReading(1000)
-    for (const number of numbersUpTo(10)) connections.push(send([number]).connection)
+    const { send } = connect([])
+    const connections = numbersUpTo(10).map(number => send([number]).connection)
     await nextTask()
     expect(connections.filter(({ status }) => status === 'open')).toHaveLength(1 + replacedStreamsMax)
   })

@@ -4,7 +4,7 @@
 import type { Connection, Stream } from '@libp2p/interface'
 import type { PeerId } from '../../core/ids.ts'
 import { deadline } from '../async/deadline.ts'
-import { sleep } from '../async/sleep.ts'
+import { nextTask, sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import type { Libp2pNode } from '../libp2p/node.ts'
@@ -251,14 +251,15 @@ export class PeerConnector {
     if (this.#abortController.signal.aborted) return peerStream.closeConnection()
     const previous = this.#stream
     this.#stream = peerStream
-    if (previous !== null) this.#retireStream(previous, peerStream)
+    // In a task of its own, or a peer could escape the end of its time slice by opening another stream.
+    void peerStream.pauseUntil(() => Promise.resolve(previous?.ended).then(nextTask))
+    if (previous !== null) this.#retireStream(previous)
     this.#listener.routeChanged(peerStream.route)
   }
 
-  #retireStream(previous: PeerStream, peerStream: PeerStream): void {
+  #retireStream(previous: PeerStream): void {
     previous.closeGracefully(replacedStreamIdleTimeoutMs)
     this.#replacedStreams.add(previous)
-    void peerStream.pauseUntil(() => previous.ended)
     if (this.#replacedStreams.size > replacedStreamsMax) [...this.#replacedStreams][0]!.abort('replaced too often')
   }
 

@@ -130,6 +130,7 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   }
 
   #acceptStream({ stream: number, body }: MuxerFrame): void {
+    if (this.status !== 'open') return // the port stays open until its data has left
     if (number % 2 === this.#nextStreamNumber % 2)
       throw new MalformedError(`frame.stream: ${number} must be opened by this side`)
     if (this.#streamsByNumber.size >= this.#inboundStreamsMax)
