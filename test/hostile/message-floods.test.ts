@@ -8,7 +8,7 @@ import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import { peerId } from '../../src/core/ids.ts'
 import { nextTask } from '../../src/swarm/async/sleep.ts'
 import { PeerConnector, replacedStreamsMax } from '../../src/swarm/connections/peer-connector.ts'
-import { timeSliceMs } from '../../src/swarm/connections/peer-stream.ts'
+import { timeSliceExtensionMsMax, timeSliceMs } from '../../src/swarm/connections/peer-stream.ts'
 import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing.ts'
 import { DataChannelMultiaddrConnection } from '../../src/swarm/libp2p/data-channel-multiaddr-connection.ts'
 import { dataChannelMuxer } from '../../src/swarm/libp2p/data-channel-muxer.ts'
@@ -93,6 +93,16 @@ describe('the streams of a peer', () => {
     expect([events.indexOf(-1), events.length]).toEqual([timeSliceMs, 1001])
   })
 
+  it('get a longer turn, within a limit, after the page has done long work', async () => {
+    const events: unknown[] = []
+    connect(events).send(numbersUpTo(1000))
+    while (events.length === 0) await nextTask()
+    const countBefore = events.length
+    vi.advanceTimersByTime(500)
+    while (events.length === countBefore) await nextTask()
+    expect(events.length - countBefore).toBe(timeSliceMs + timeSliceExtensionMsMax)
+  })
+
   it('do not each get a turn at once, when it begins a new one before each pause', async () => {
     const events: unknown[] = []
     const { send } = connect(events)
@@ -109,7 +119,7 @@ describe('the streams of a peer', () => {
     const numbers = numbersUpTo(750)
     for (const start of [0, 250, 500]) send(numbers.slice(start, start + 250)).port.remoteClosed()
     await runTasks(numbers.length / timeSliceMs + 1)
-    expect(events).toEqual([...numbers, 'lost'])
+    expect(events).toEqual([0, 250, 500].flatMap(start => [...numbers.slice(start, start + 250), 'lost']))
   })
 
   it('are not taken for idle while the page pauses them', async () => {

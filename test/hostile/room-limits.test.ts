@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import type { GossipListener } from '../../src/swarm/gossip/gossipsub.ts'
-import type { IncomingStream } from '../../src/swarm/messaging/byte-streams.ts'
+import { type IncomingStream, unreadStreamsFactor } from '../../src/swarm/messaging/byte-streams.ts'
 import { type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
@@ -52,11 +52,12 @@ it('finished streams count until they are read, also after a reconnection', asyn
   const { ann, send } = await attack({ limits: { concurrentStreamsMax: 1 } })
   const streams: IncomingStream[] = []
   ann.on('stream', stream => streams.push(stream))
-  await send(...finishedStream(0), hello, ...finishedStream(1))
-  expect(streams).toHaveLength(1)
+  const atOnce = Array.from({ length: unreadStreamsFactor }, (_, stream) => finishedStream(stream)).flat()
+  await send(...atOnce, hello, ...finishedStream(100))
+  expect(streams).toHaveLength(unreadStreamsFactor)
   await streams[0]!.readable.pipeTo(new WritableStream())
-  await send(...finishedStream(2))
-  expect(streams).toHaveLength(2)
+  await send(...finishedStream(101))
+  expect(streams).toHaveLength(unreadStreamsFactor + 1)
 })
 
 it('finished streams of a member that has left count against the memory of the room', async () => {

@@ -59,6 +59,7 @@ export class PeerConnector {
   #opening: Promise<unknown> = Promise.resolve()
   #tunnelDial: Promise<void> | null = null
   #isConnecting = false
+  #isReportingLoss = false
   #retryDelay = new AbortController()
 
   constructor(node: Libp2pNode, peer: PeerId, listener: PeerConnectorListener) {
@@ -68,7 +69,7 @@ export class PeerConnector {
   }
 
   get route(): PeerRoute | null {
-    return this.#stream?.route ?? null
+    return this.#isReportingLoss ? null : (this.#stream?.route ?? null)
   }
 
   uses(connection: Connection): boolean {
@@ -253,8 +254,18 @@ export class PeerConnector {
     this.#stream = peerStream
     // In a task of its own, or a peer could escape the end of its time slice by opening another stream.
     void peerStream.pauseUntil(() => Promise.resolve(previous?.ended).then(nextTask))
+    if (previous?.isOpen === false) void previous.ended.then(() => this.#reportLoss())
     if (previous !== null) this.#retireStream(previous)
     this.#listener.routeChanged(peerStream.route)
+  }
+
+  /** A stream had closed before it was replaced, with unread messages: that is no migration, and the peer may have reloaded. */
+  #reportLoss(): void {
+    if (this.#stream === null) return
+    this.#isReportingLoss = true
+    this.#listener.routeChanged(null)
+    this.#isReportingLoss = false
+    if (this.route !== null) this.#listener.routeChanged(this.route)
   }
 
   #retireStream(previous: PeerStream): void {

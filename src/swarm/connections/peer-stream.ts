@@ -20,6 +20,8 @@ import type { PeerRoute } from '../network-adapters/peer-route.ts'
 export const peerUnsentBytesMax = 8 * flowControlWindowBytes
 /** When the messages of a peer have taken so long, the page does other work, and reads those of others. A window can hold 100,000. */
 export const timeSliceMs = 25
+/** The next slice is longer by the time of that work, up to this: a page that draws slowly would otherwise fall ever further behind. */
+export const timeSliceExtensionMsMax = 75
 
 /** The end of a stream is reported after its last message. */
 export interface PeerStreamListener {
@@ -124,13 +126,20 @@ export class PeerStream {
         const startMs = performance.now()
         this.#listener.received(message)
         this.#usedTimeMs += performance.now() - startMs
-        if (this.#usedTimeMs < timeSliceMs) continue
-        this.#usedTimeMs = 0
-        void this.pauseUntil(nextTask)
+        if (this.#usedTimeMs >= timeSliceMs) this.#endTimeSlice()
       }
     } catch (error) {
       this.abort((error as Error).message)
     }
+  }
+
+  #endTimeSlice(): void {
+    const endMs = performance.now()
+    this.#usedTimeMs = 0
+    void this.pauseUntil(async () => {
+      await nextTask()
+      this.#usedTimeMs = -Math.min(performance.now() - endMs, timeSliceExtensionMsMax)
+    })
   }
 
   #report(...reports: (() => void)[]): void {

@@ -3,6 +3,9 @@
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { type RoomMessage, reasonBytesMax, streamChunkBytesMax, truncateText } from './messages.ts'
 
+/** So many times more streams may be unread than unfinished: a page that was busy receives them in one turn, before any reader runs. */
+export const unreadStreamsFactor = 32
+
 /** The flow control window, which both sides must agree on: the bandwidth-delay product of 30 ms at 30 MB/s. */
 export const streamCreditBytes = 1_048_576
 
@@ -142,7 +145,9 @@ export class ByteStreams {
 
   #handleOpen({ stream, name, size }: Extract<RoomMessage, { type: 'open' }>): void {
     const { send, opened, concurrentStreamsMax } = this.#options
-    if (this.#incoming.size + this.#unread.size >= concurrentStreamsMax || this.#incoming.has(stream)) {
+    const unfinishedCount = [...this.#incoming.values()].filter(({ isFinished }) => !isFinished).length
+    const isFull = this.#incoming.size + this.#unread.size >= unreadStreamsFactor * concurrentStreamsMax
+    if (isFull || unfinishedCount >= concurrentStreamsMax || this.#incoming.has(stream)) {
       send({ type: 'reset', stream, isSender: false, reason: 'too many streams' })
       return
     }
