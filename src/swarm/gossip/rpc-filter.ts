@@ -1,7 +1,7 @@
 // Leaves whole RPCs out of the byte stream of a gossipsub neighbour: those that are empty, too large, or above its rate. Gossipsub has no
 // rate limit, and stops reading for good after one that is too large, which an honest answer with many missed broadcasts can be.
 
-import { Uint8ArrayList } from 'uint8arraylist'
+import { ByteWriter } from '../../core/byte-reader-writer.ts'
 
 /** Of the unsigned varint before each RPC. */
 const prefixBytesMax = 5
@@ -11,7 +11,8 @@ export class RpcFilter {
   readonly #isWithinRate: () => boolean
   readonly #prefix: number[] = []
   #remainingBytes = 0
-  #isKept = false
+  /** The beginning of the current RPC; null if that is left out. Gossipsub would need half a minute for one in 200,000 chunks. */
+  #rpc: ByteWriter | null = null
 
   /** `isWithinRate` counts one RPC. */
   constructor(rpcBytesMax: number, isWithinRate: () => boolean) {
@@ -19,16 +20,19 @@ export class RpcFilter {
     this.#isWithinRate = isWithinRate
   }
 
-  /** What remains of the next chunk. RPCs and their prefixes can span chunks. */
+  /** The RPCs that the next chunk completes. RPCs and their prefixes can span chunks. */
   filter(chunk: Uint8Array): Uint8Array {
-    const kept = new Uint8ArrayList()
+    const kept = new ByteWriter()
     let isAboveRate = false // then it is not asked again for each of thousands of RPCs
     for (let at = 0; at < chunk.length; ) {
       if (this.#remainingBytes > 0) {
         const length = Math.min(this.#remainingBytes, chunk.length - at)
-        if (this.#isKept) kept.append(chunk.subarray(at, at + length))
+        this.#rpc?.rawBytes(chunk.subarray(at, at + length))
         this.#remainingBytes -= length
         at += length
+        if (this.#remainingBytes > 0 || this.#rpc === null) continue
+        kept.rawBytes(this.#rpc.finish())
+        this.#rpc = null
         continue
       }
       const byte = chunk[at++]!
@@ -36,10 +40,10 @@ export class RpcFilter {
       this.#remainingBytes = this.#prefix.reduceRight((length, next) => length * 0x80 + (next & 0x7f), 0)
       const isValid = byte < 0x80 && this.#remainingBytes > 0 && this.#remainingBytes <= this.#rpcBytesMax
       isAboveRate ||= isValid && !this.#isWithinRate()
-      this.#isKept = isValid && !isAboveRate
-      if (this.#isKept) kept.append(Uint8Array.from(this.#prefix))
+      this.#rpc = isValid && !isAboveRate ? new ByteWriter() : null
+      this.#rpc?.rawBytes(Uint8Array.from(this.#prefix))
       this.#prefix.length = 0
     }
-    return kept.slice() // a view would retain the whole chunk
+    return kept.finish()
   }
 }

@@ -24,3 +24,9 @@ test('RPCs above the rate are left out, and later ones pass again', () => {
   allowed = 1
   expect([...filter.filter(Uint8Array.from(rpc(5)))]).toEqual(rpc(5))
 })
+
+test('an RPC that arrives byte by byte is passed on in one piece', () => {
+  const filter = new RpcFilter(200, () => true)
+  const passed = [...rpc(150), ...rpc(5).slice(0, 2)].map(byte => [...filter.filter(Uint8Array.of(byte))])
+  expect(passed.filter(bytes => bytes.length > 0)).toEqual([rpc(150)])
+})
