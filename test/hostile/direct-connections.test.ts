@@ -11,19 +11,13 @@ import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing
 import { DataChannelMultiaddrConnection } from '../../src/swarm/libp2p/data-channel-multiaddr-connection.ts'
 import { dataChannelMuxer, uncountedFrameRate } from '../../src/swarm/libp2p/data-channel-muxer.ts'
 import type { DataChannelStream } from '../../src/swarm/libp2p/data-channel-stream.ts'
-import { frameHeaderBytes, type MuxerFrameKind, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
 import { DataChannelPort } from '../../src/swarm/message-ports/data-channel.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
+import { frame } from './muxer-frame.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())
-
-function frame(kind: MuxerFrameKind, stream: number, body: Uint8Array = new Uint8Array(0)): Uint8Array {
-  const header = new Uint8Array(frameHeaderBytes)
-  writeFrameHeader(new DataView(header.buffer), 0, { kind, stream, byteCount: body.length })
-  return concatBytes(header, body)
-}
 
 /** The remote side has opened stream 0. */
 function connect() {

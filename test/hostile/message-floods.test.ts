@@ -13,11 +13,12 @@ import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing
 import { DataChannelMultiaddrConnection } from '../../src/swarm/libp2p/data-channel-multiaddr-connection.ts'
 import { dataChannelMuxer } from '../../src/swarm/libp2p/data-channel-muxer.ts'
 import { type DataChannelStream, flowControlWindowBytes } from '../../src/swarm/libp2p/data-channel-stream.ts'
-import { frameHeaderBytes, type MuxerFrameKind, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
+import { frameHeaderBytes } from '../../src/swarm/libp2p/muxer-frames.ts'
 import type { Libp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
 import { eventually } from '../swarm/eventually.ts'
+import { frame } from './muxer-frame.ts'
 import { joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from './real-network.ts'
 
 useRelayProcess()
@@ -76,9 +77,9 @@ describe('the streams of a peer', () => {
       const [remoteAddr, log] = [multiaddr('/webrtc'), noopLogger.forComponent('test')]
       const connection = new DataChannelMultiaddrConnection({ port, direction: 'inbound', log, remoteAddr })
       const muxer = dataChannelMuxer(connection, 4).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
-      port.receive(frame('open', utf8Encode('/test/1')))
+      port.receive(frame('open', 0, utf8Encode('/test/1')))
       connector.acceptStream(muxer.streams[0]!, connection as unknown as Connection)
-      for (const number of numbers) port.receive(frame('data', withLengthPrefix(utf8Encode(`${number}`))))
+      for (const number of numbers) port.receive(frame('data', 0, withLengthPrefix(utf8Encode(`${number}`))))
       return { port, connection }
     }
     return { connector, send }
@@ -107,7 +108,7 @@ describe('the streams of a peer', () => {
     const events: unknown[] = []
     const { send } = connect(events)
     for (let stream = 0; stream < 100; stream++) {
-      send(numbersUpTo(timeSliceMs - 1)).port.receive(frame('reset'))
+      send(numbersUpTo(timeSliceMs - 1)).port.receive(frame('reset', 0))
       await Promise.resolve()
     }
     expect(events.filter(event => event !== 'lost').length).toBeLessThanOrEqual(timeSliceMs)
@@ -128,7 +129,7 @@ describe('the streams of a peer', () => {
     const { port } = send([0])
     await runTasks(1)
     connector.pauseReading(5000)
-    port.receive(concatBytes(frame('data', withLengthPrefix(utf8Encode('1'))), frame('closeWrite')))
+    port.receive(concatBytes(frame('data', 0, withLengthPrefix(utf8Encode('1'))), frame('closeWrite', 0)))
     send([2])
     await vi.advanceTimersByTimeAsync(4999)
     expect(events).toEqual([0])
@@ -160,10 +161,10 @@ describe('the streams of a peer', () => {
     const close = vi.spyOn(connection, 'close')
     for (let count = 0; count < 5; count++) void connector.send(new Uint8Array(flowControlWindowBytes / 4))
     send([])
-    port.receive(frame('closeWrite'))
+    port.receive(frame('closeWrite', 0))
     await runTasks(1)
     expect(close).not.toHaveBeenCalled()
-    port.receive(frame('windowUpdate', new Uint8Array(flowControlWindowBytes)).subarray(0, frameHeaderBytes))
+    port.receive(frame('windowUpdate', 0, new Uint8Array(flowControlWindowBytes)).subarray(0, frameHeaderBytes))
     await runTasks(1)
     expect(close).toHaveBeenCalled()
   })
@@ -178,10 +179,4 @@ describe('the streams of a peer', () => {
 
 async function runTasks(count: number): Promise<void> {
   for (let task = 0; task < 2 * count; task++) await nextTask()
-}
-
-function frame(kind: MuxerFrameKind, body: Uint8Array = new Uint8Array(0)): Uint8Array {
-  const header = new Uint8Array(frameHeaderBytes)
-  writeFrameHeader(new DataView(header.buffer), 0, { kind, stream: 0, byteCount: body.length })
-  return concatBytes(header, body)
 }
