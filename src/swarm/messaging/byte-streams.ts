@@ -145,9 +145,11 @@ export class ByteStreams {
 
   #handleOpen({ stream, name, size }: Extract<RoomMessage, { type: 'open' }>): void {
     const { send, opened, concurrentStreamsMax } = this.#options
-    const unfinishedCount = [...this.#incoming.values()].filter(({ isFinished }) => !isFinished).length
-    const isFull = this.#incoming.size + this.#unread.size >= unreadStreamsFactor * concurrentStreamsMax
-    if (isFull || unfinishedCount >= concurrentStreamsMax || this.#incoming.has(stream)) {
+    const isRefused =
+      this.#incoming.has(stream) ||
+      this.#incoming.size + this.#unread.size >= unreadStreamsFactor * concurrentStreamsMax ||
+      [...this.#incoming.values()].filter(({ isFinished }) => !isFinished).length >= concurrentStreamsMax
+    if (isRefused) {
       send({ type: 'reset', stream, isSender: false, reason: 'too many streams' })
       return
     }
