@@ -220,7 +220,7 @@ async function openRoom({
 const importRelayModules = () =>
   Promise.all([import('./network-adapters/relay.ts'), import('./libp2p/web-socket-transport.ts')])
 
-/** Likewise. */
+/** Loaded only by rooms that use it. */
 async function openMeeting(options: MeetAnywhereOptions): Promise<MeetingAnywhere> {
   const { meetAnywhere } = await import('./nostr/meet-anywhere.ts')
   return meetAnywhere(options)

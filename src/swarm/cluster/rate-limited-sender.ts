@@ -11,7 +11,7 @@ import type { ClusterMessage } from './messages.ts'
 const unsentBytesMax = 4_194_304
 /** Messages of one page to the nodes of another; more are lost, too. All pages repeat each step, in a fifth of a millisecond. */
 export const nodeMessageRate = { perSecond: 1000, capacity: 5000 } as const
-/** Of the messages of nodes, and of the batches of the log, which are asked for later. Each takes a page a second to read. */
+/** Of the messages of nodes, and of the batches of the log, which are asked for later. A page reads so many in a second. */
 const unsentCountMax = nodeMessageRate.capacity
 /** Each batch is work for all participants: the more they are, the longer entries are collected. */
 const logDelayPerParticipantMs = 10

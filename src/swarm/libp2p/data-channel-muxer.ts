@@ -36,7 +36,7 @@ export const uncountedFrameRate = { perSecond: 10_000, capacity: 50_000 } as con
  * Above it, the messages of a whole task share one frame. A peer that has paused the stream cannot see that a frame completes a
  * message, and would disconnect a loop that awaits each of 100,000.
  */
-const promptFlushRate = { perSecond: 2500, capacity: 5000 } as const
+const immediateFlushRate = { perSecond: 2500, capacity: 5000 } as const
 /** More can wait in the port only for a peer that returns the window for data that it has not read. Chromium throws at 16 MB. */
 export const portBufferedBytesMax = 8 * flowControlWindowBytes
 
@@ -65,7 +65,7 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   #sendBufferBytes = 0
   /** In the send buffer. Further data of its stream is added to it. */
   #lastFrame: (MuxerFrameHeader & { readonly at: number }) | null = null
-  readonly #promptFlushRate = new TokenBucket({ ...promptFlushRate, nowMs: performance.now() })
+  readonly #immediateFlushRate = new TokenBucket({ ...immediateFlushRate, nowMs: performance.now() })
   /**
    * Cached when the port was last written to: reading the state of a data channel takes as long as sending a small
    * message.
@@ -174,7 +174,7 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   }
 
   #scheduleFlush(): void {
-    if (this.#promptFlushRate.take(1, performance.now())) queueMicrotask(this.#flush)
+    if (this.#immediateFlushRate.take(1, performance.now())) queueMicrotask(this.#flush)
     else void nextTask().then(this.#flush)
   }
 

@@ -25,7 +25,7 @@ export interface RoomIdentification {
 export async function deriveRoomKeys({ site, room, password }: RoomIdentification): Promise<RoomKeys> {
   const access = password === undefined ? 'open' : 'password'
   const name = utf8Encode(`tabswarm room 2 ${JSON.stringify([access, site, room.normalize('NFC')])}`)
-  const rendezvousId = toHex(sha256(name))
+  const rendezvousId = toHex(sha256(name)) // the module of `sha256Hex` would add HKDF to the first load
   if (password === undefined) return { rendezvousId, roomId: rendezvousId, passwordKey: null }
   const { derivePasswordKeys } = await import('../password/password-keys.ts')
   return { rendezvousId, ...(await derivePasswordKeys(password, name)) }
