@@ -22,6 +22,7 @@ import type { MeetAnywhereOptions, MeetingAnywhere } from './nostr/meet-anywhere
 import { signalingProtection } from './password/signaling-protection.ts'
 import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
 import type { RoomLimits } from './room/limits.ts'
+import { lingeringAdapter } from './room/lingering-adapter.ts'
 import { Room } from './room/room.ts'
 import { siteOfPage } from './room/site.ts'
 import type { SignalingAdapter } from './webrtc/dialer.ts'
@@ -183,10 +184,12 @@ async function openRoom({
       ...(meeting?.signalingAdapters ?? []),
     ],
   })
-  const adapter = libp2pNetworkAdapter({
-    node,
-    onConnectError: (peer, error) => room?.reportConnectionProblem(peer, error.message, error.failure),
-  })
+  const adapter = lingeringAdapter(
+    libp2pNetworkAdapter({
+      node,
+      onConnectError: (peer, error) => room?.reportConnectionProblem(peer, error.message, error.failure),
+    }),
+  )
   const opened = new Room({
     adapter,
     id: roomId,
@@ -210,6 +213,7 @@ async function openRoom({
   leaveOnPageHide(opened, adapter, identity)
   reconnectWhenOnline(opened, adapter)
   opened.onLeave(async () => {
+    await adapter.closed
     identity.release()
     await node.stop()
   })
@@ -238,8 +242,8 @@ function tabSignalingAdapters(rendezvousId: string, self: PeerId): SignalingAdap
  */
 function leaveOnPageHide(room: Room, adapter: Libp2pNetworkAdapter, identity: TabIdentity): void {
   const hide = ({ persisted }: PageTransitionEvent) => {
-    if (!persisted) return void room.leave()
-    adapter.suspend()
+    if (!persisted) void room.leave()
+    adapter.suspend() // the page will not run long enough to wait for the others
     identity.release()
   }
   const show = async ({ persisted }: PageTransitionEvent) => {

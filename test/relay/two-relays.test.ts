@@ -1,6 +1,6 @@
 // One room at two relays: whoever reaches either is in it, and one that dies takes nobody along.
 
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { type Relay, startRelay } from '../../src/relay/server.ts'
 import { joinRoom } from '../../src/swarm/join-room.ts'
@@ -86,12 +86,16 @@ describe('a room at two relays', () => {
   })
 })
 
-it('a relay delivers what a member sends in the turn in which it leaves', async () => {
+it('a relay delivers all that a member has sent before it leaves, also more than the flow control window', async () => {
   const [relay, name] = [await start(), crypto.randomUUID()]
   const [first, second] = [await join(name, [relay]), await join(name, [relay])]
   await eventually(() => [first, second].map(waysOf)).toEqual([['relay'], ['relay']])
-  void first.room.broadcast(Uint8Array.of(1))
-  await first.room.leave()
+  for (let number = 0; number < 3; number++) void first.room.broadcast(new Uint8Array(100_000))
+  void first.room.send(second.room.self, Uint8Array.of(1))
+  vi.useFakeTimers({ toFake: ['setTimeout'] }) // a busy machine could take longer than the member waits
+  const left = first.room.leave()
+  vi.useRealTimers()
+  await left
   await eventually(() => waysOf(second)).toEqual([])
-  expect(second.heard).toEqual(['all 1'])
+  expect([second.heard.length, second.heard.at(-1)]).toEqual([4, 'one 1'])
 })

@@ -190,7 +190,10 @@ class GossipsubNetwork implements GossipNetwork {
   }
 
   async close(): Promise<void> {
-    for (const peer of [...this.#connections.keys()]) this.disconnected(peer)
+    for (const [peer, { writes }] of [...this.#connections]) {
+      writes.flush()
+      this.disconnected(peer)
+    }
     await this.#gossipsub.stop()
   }
 

@@ -19,10 +19,16 @@ export class WriteCoalescer {
   }
 
   write(bytes: Uint8Array): void {
-    if (this.#pendingBytes + bytes.length > streamChunkBytesMax) this.#flush()
+    if (this.#pendingBytes + bytes.length > streamChunkBytesMax) this.flush()
     this.#pending.push(bytes)
     this.#pendingBytes += bytes.length
     if (!this.#isCollecting) this.#startInterval()
+  }
+
+  flush(): void {
+    const pending = this.#pending
+    this.clear()
+    if (pending.length > 0) this.#send(concatBytes(...pending))
   }
 
   /** Drops what waits. */
@@ -34,12 +40,6 @@ export class WriteCoalescer {
   #startInterval(): void {
     this.#isCollecting = this.#pending.length > 0
     if (this.#isCollecting) startTimeout(coalescingMs, () => this.#startInterval())
-    this.#flush()
-  }
-
-  #flush(): void {
-    const pending = this.#pending
-    this.clear()
-    if (pending.length > 0) this.#send(concatBytes(...pending))
+    this.flush()
   }
 }

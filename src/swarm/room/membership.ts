@@ -151,8 +151,9 @@ export class RoomMembership {
     for (const stop of this.#stopTimers) stop()
     for (const member of this.#members.values()) member.close(reason)
     this.#members.clear()
+    const closed = this.#broadcaster.close() // first: it sends what it has collected
     this.#closeAdapter()
-    return this.#broadcaster.close()
+    return closed
   }
 
   #connectionsChanged(connected: readonly PeerId[]): void {

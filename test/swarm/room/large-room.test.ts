@@ -38,6 +38,12 @@ async function msUntilMissed(rest: readonly Guest[]): Promise<number> {
 }
 
 describe('a room of thirty', longSimulation, () => {
+  it('receives the broadcasts that a member has awaited just before it leaves', async () => {
+    const [{ room }, ...rest] = (await enterLarge()) as [Guest, ...Guest[]]
+    for (const number of [1, 2]) await room.broadcast(Uint8Array.of(number))
+    await room.leave()
+    await advanceTimeUntil(() => rest.every(({ broadcasts }) => broadcasts.length === 2))
+  })
   it('everyone sees everyone by name with at most eight connections, and receives a broadcast once', async () => {
     const all = await enterLarge()
     for (const guest of all) {
