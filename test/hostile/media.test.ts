@@ -4,7 +4,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
-import { inviteIntervalMs, MediaConnections } from '../../src/swarm/media/media-connections.ts'
+import { inviteIntervalMs, MediaConnections, offerRate } from '../../src/swarm/media/media-connections.ts'
 import { expandAnswer, type MediaOffer, mediaOffer } from '../../src/swarm/media/media-description.ts'
 import { AskError } from '../../src/swarm/messaging/request-response.ts'
 
@@ -33,7 +33,8 @@ afterEach(() => {
   parsed.length = 0
 })
 
-it('a member that leaves, returns and refuses its earlier offer keeps no connection', async () => {
+/** A page that shares an empty stream with one member. */
+function shareWithMember() {
   vi.useFakeTimers()
   const eve = { id: peerId('eve') }
   const listeners = new Map<string, (peer: typeof eve) => void>()
@@ -45,20 +46,42 @@ it('a member that leaves, returns and refuses its earlier offer keeps no connect
   const ask = (_: unknown, { type }: { type: string }) =>
     new Promise((resolve, reject) => questions.push({ type, resolve, reject }))
   const room = { peers: new Map([[eve.id, eve]]), on, onLeave: () => {} }
-  const acceptInvitations = async () => {
-    for (const { type, resolve } of questions) if (type === 'invite') resolve(new Uint8Array())
-    await vi.advanceTimersByTimeAsync(0)
+  return {
+    stop: new MediaConnections({ room } as never, { ask } as never).share({ getTracks: () => [] } as never),
+    offers: () => questions.filter(({ type }) => type === 'offer'),
+    async acceptInvitations() {
+      for (const { type, resolve } of questions) if (type === 'invite') resolve(new Uint8Array())
+      await vi.advanceTimersByTimeAsync(0)
+    },
+    leaveAndReturn() {
+      for (const event of ['left', 'peer']) listeners.get(event)!(eve)
+    },
   }
-  const stop = new MediaConnections({ room } as never, { ask } as never).share({ getTracks: () => [] } as never)
+}
+
+it('a member that leaves, returns and refuses its earlier offer keeps no connection', async () => {
+  const { stop, offers, acceptInvitations, leaveAndReturn } = shareWithMember()
   await acceptInvitations()
-  listeners.get('left')!(eve)
-  listeners.get('peer')!(eve)
-  questions.find(({ type }) => type === 'offer')!.reject(new Error('refused'))
+  leaveAndReturn()
+  offers()[0]!.reject(new Error('refused'))
   await vi.advanceTimersByTimeAsync(inviteIntervalMs)
   await acceptInvitations()
   expect(openConnections.size).toBe(1)
   stop()
   expect(openConnections.size).toBe(0)
+})
+
+it('a member that leaves and returns all the time does not use up the peer connections of a page', async () => {
+  const { stop, offers, acceptInvitations, leaveAndReturn } = shareWithMember()
+  for (let visit = 0; visit < 100; visit++) {
+    await acceptInvitations()
+    leaveAndReturn()
+  }
+  expect(offers()).toHaveLength(offerRate.capacity)
+  await vi.advanceTimersByTimeAsync(inviteIntervalMs)
+  await acceptInvitations()
+  expect(openConnections.size).toBe(1)
+  stop()
 })
 
 const session = {

@@ -28,8 +28,8 @@ import type { MediaAsk, SharedMediaOptions } from './shared-media.ts'
 
 /** A camera and a screen. */
 export const sharesPerMemberMax = 2
-/** Each offer makes this browser create a connection. */
-const offerRate = { perSecond: 0.5, capacity: 10 }
+/** To and from each member. Each offer makes both browsers create a connection. */
+export const offerRate = { perSecond: 0.5, capacity: 10 }
 /** Members that show no media yet, or have lost the connection, are invited again. */
 export const inviteIntervalMs = 3000
 
@@ -38,7 +38,9 @@ export class MediaConnections {
   readonly #channel: Channel<MediaAsk, Uint8Array>
   /** By sender and share. */
   readonly #incoming = new Map<string, MediaConnection>()
-  readonly #offerRate = new RateLimiter<PeerId>(offerRate)
+  readonly #incomingOfferRate = new RateLimiter<PeerId>(offerRate)
+  /** A member could otherwise leave and return without end. */
+  readonly #outgoingOfferRate = new RateLimiter<PeerId>(offerRate)
 
   constructor(options: SharedMediaOptions, channel: Channel<MediaAsk, Uint8Array>) {
     this.#options = options
@@ -66,6 +68,7 @@ export class MediaConnections {
       try {
         await this.#channel.ask(peer, { type: 'invite', share })
         if (!isSharing) return
+        if (!this.#outgoingOfferRate.take(peer, 1, performance.now())) return void connections.delete(peer)
         connection = new MediaConnection(this.#options.ice, () => connections.delete(peer))
         connections.set(peer, connection)
         const offer = await connection.offer(stream)
@@ -107,7 +110,7 @@ export class MediaConnections {
     const key = `${from} ${share}`
     this.#incoming.get(key)?.close() // its sender has lost it
     const count = [...this.#incoming.keys()].filter(other => other.startsWith(`${from} `)).length
-    if (count >= sharesPerMemberMax || !this.#offerRate.take(from, 1, performance.now()))
+    if (count >= sharesPerMemberMax || !this.#incomingOfferRate.take(from, 1, performance.now()))
       throw new AskError('refused', 'too many offers of media')
     const ended = new AbortController()
     const connection = new MediaConnection(this.#options.ice, () => {
