@@ -9,6 +9,7 @@ import { sha512 } from '@noble/hashes/sha2.js'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import type { PeerId } from '../../src/core/ids.ts'
+import { nextTask } from '../../src/swarm/async/sleep.ts'
 import { peerUnsentBytesMax } from '../../src/swarm/connections/peer-stream.ts'
 import { type GossipListener, type GossipNetwork, openGossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
@@ -171,6 +172,23 @@ it('a page goes on with other work while it verifies hundreds of messages of one
   write(eve, ann, ...(await Promise.all(Array.from({ length: 300 }, (_, size) => eve.sign(size + 1)))))
   await eventually(() => verifiedCount).toBe(300)
   expect(countAtTimer).toBeLessThan(150)
+})
+
+it('a page goes on with other work while it decodes megabytes that have piled up', async () => {
+  let decodedCount = 0
+  let countAtNextTask: number | undefined
+  const ann = await join({
+    hasMet() {
+      if (decodedCount++ === 0) void nextTask().then(() => (countAtNextTask = decodedCount))
+      return false
+    },
+  })
+  const eve = await join()
+  await connect(ann, eve)
+  const message = await eve.sign(200_000)
+  for (let count = 0; count < 40; count++) write(eve, ann, message)
+  await eventually(() => decodedCount).toBe(40)
+  expect(countAtNextTask).toBeLessThan(10)
 })
 
 it('a neighbour is still heard after it has passed on signatures that only pages without Web Crypto accept', async () => {

@@ -1,7 +1,11 @@
 // The bytes of a neighbour that gossipsub has not read yet. It takes this for a stream: from one of libp2p, it would move them at
 // once to a queue of its own, which has no limit.
 
+import { nextTask } from '../async/sleep.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
+
+/** A page does other work after so much of a backlog. Measured: decoding a megabyte of small entries takes 70 ms. */
+const bytesPerTaskMax = 524_288
 
 export class InboundQueue {
   readonly #count: (bytes: number) => void
@@ -30,8 +34,11 @@ export class InboundQueue {
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
     try {
       for (;;) {
-        if (this.#chunks.length > 0) yield this.#take()
-        else await new Promise<void>(resolve => (this.#wake = resolve))
+        for (let readBytes = 0; this.#chunks.length > 0 && readBytes < bytesPerTaskMax; ) {
+          readBytes += this.#chunks[0]!.length
+          yield this.#take()
+        }
+        await (this.#chunks.length > 0 ? nextTask() : new Promise<void>(resolve => (this.#wake = resolve)))
       }
     } finally {
       this.#hasReaderFailed = true
