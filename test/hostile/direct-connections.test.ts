@@ -38,7 +38,7 @@ function connect() {
 
 function connectAsMember() {
   const connected = connect()
-  const listener = { received() {}, remoteEnded() {}, closed() {} }
+  const listener = { received() {}, closed() {} }
   new PeerStream(connected.stream, connected.connection as unknown as Connection, listener)
   return connected
 }

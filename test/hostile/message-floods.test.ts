@@ -17,6 +17,8 @@ import { frameHeaderBytes } from '../../src/swarm/libp2p/muxer-frames.ts'
 import type { Libp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
+import { unreadStreamsFactor } from '../../src/swarm/messaging/byte-streams.ts'
+import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { frame } from './muxer-frame.ts'
 import { joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from './real-network.ts'
@@ -59,15 +61,15 @@ describe('the streams of a peer', () => {
   beforeEach(() => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] }))
   afterEach(() => void vi.useRealTimers())
 
-  /** Each message takes a millisecond. */
-  function connect(events: unknown[]) {
+  function connect(events: unknown[], msPerMessage = 1) {
     const node = { self: peerId('a'), dialer: { routesTo: () => [] } } as unknown as Libp2pNode
     const connector = new PeerConnector(node, peerId('b'), {
       received(bytes) {
         events.push(Number(new TextDecoder().decode(bytes)))
-        vi.advanceTimersByTime(1)
+        vi.advanceTimersByTime(msPerMessage)
       },
       routeChanged: route => route === null && events.push('lost'),
+      reconnected: () => events.push('lost'),
       failed() {},
     })
     onTestFinished(() => connector.disconnect())
@@ -92,6 +94,13 @@ describe('the streams of a peer', () => {
     connect(events).send([-1])
     await runTasks(1000 / timeSliceMs)
     expect([events.indexOf(-1), events.length]).toEqual([timeSliceMs, 1001])
+  })
+
+  it('deliver no more messages in one turn than make the byte streams that may be unread', async () => {
+    const events: unknown[] = []
+    connect(events, 0).send(numbersUpTo(10_000))
+    while (events.length === 0) await nextTask()
+    expect(events.length).toBeLessThanOrEqual(2 * unreadStreamsFactor * defaultLimits.concurrentStreamsMax)
   })
 
   it('get a longer turn, within a limit, after the page has done long work', async () => {

@@ -29,7 +29,7 @@ async function connect({ isPortStalled = false } = {}) {
   const connection = new DataChannelMultiaddrConnection({ port, direction: 'outbound', log, remoteAddr })
   const muxer = dataChannelMuxer(connection, 4).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
   const stream = await muxer.createStream({ protocol: '/test/1' })
-  const listener = { received() {}, remoteEnded() {}, closed() {} }
+  const listener = { received() {}, closed() {} }
   const peerStream = new PeerStream(stream, connection as unknown as Connection, listener)
   const returnWindow = async (byteCount: number) => {
     const frame = new Uint8Array(frameHeaderBytes)

@@ -228,6 +228,7 @@ export class ConnectionManager {
     const connector: PeerConnector = new PeerConnector(this.#node, peer, {
       received: bytes => this.#isOpen && this.#listener.receive(peer, bytes),
       routeChanged: route => this.#routeChanged(peer, route),
+      reconnected: () => this.#reportReconnection(peer),
       failed: error => this.#onConnectError(peer, error),
     })
     this.connectors.set(peer, connector)
@@ -261,6 +262,12 @@ export class ConnectionManager {
       this.#connectedSinceMs.set(peer, performance.now())
       this.#evictIfFull()
     }
+    if (this.#isOpen) this.#listener.peersChanged(this.peers())
+  }
+
+  /** The listener has to forget what it knew of the peer's earlier connection. */
+  #reportReconnection(peer: PeerId): void {
+    if (this.#isOpen) this.#listener.peersChanged(this.peers().filter(other => other !== peer))
     if (this.#isOpen) this.#listener.peersChanged(this.peers())
   }
 

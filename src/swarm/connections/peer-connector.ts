@@ -32,6 +32,8 @@ export interface PeerConnectorListener {
   received(bytes: Uint8Array): void
   /** The route over which the peer can be reached now; null when the connection is lost. */
   routeChanged(route: PeerRoute | null): void
+  /** The connection was lost, and replaced before its last messages were read. They have been now. The peer may have reloaded. */
+  reconnected(): void
   failed(error: ConnectError): void
 }
 
@@ -59,7 +61,6 @@ export class PeerConnector {
   #opening: Promise<unknown> = Promise.resolve()
   #tunnelDial: Promise<void> | null = null
   #isConnecting = false
-  #isReportingLoss = false
   #retryDelay = new AbortController()
 
   constructor(node: Libp2pNode, peer: PeerId, listener: PeerConnectorListener) {
@@ -69,7 +70,7 @@ export class PeerConnector {
   }
 
   get route(): PeerRoute | null {
-    return this.#isReportingLoss ? null : (this.#stream?.route ?? null)
+    return this.#stream?.route ?? null
   }
 
   uses(connection: Connection): boolean {
@@ -242,9 +243,9 @@ export class PeerConnector {
   #createPeerStream(stream: Stream, connection: Connection, received: (bytes: Uint8Array) => void): PeerStream {
     const peerStream: PeerStream = new PeerStream(stream, connection, {
       received,
-      remoteEnded: () => peerStream === this.#stream && void this.#closeUnlessReplaced(peerStream),
       closed: () => this.#streamClosed(peerStream),
     })
+    void this.#closeWhenEnded(peerStream)
     return peerStream
   }
 
@@ -254,18 +255,9 @@ export class PeerConnector {
     this.#stream = peerStream
     // In a task of its own, or a peer could escape the end of its time slice by opening another stream.
     void peerStream.pauseUntil(() => Promise.resolve(previous?.ended).then(nextTask))
-    if (previous?.isOpen === false) void previous.ended.then(() => this.#reportLoss())
+    if (previous?.isOpen === false) void previous.ended.then(() => this.#listener.reconnected())
     if (previous !== null) this.#retireStream(previous)
     this.#listener.routeChanged(peerStream.route)
-  }
-
-  /** A stream had closed before it was replaced, with unread messages: that is no migration, and the peer may have reloaded. */
-  #reportLoss(): void {
-    if (this.#stream === null) return
-    this.#isReportingLoss = true
-    this.#listener.routeChanged(null)
-    this.#isReportingLoss = false
-    if (this.route !== null) this.#listener.routeChanged(this.route)
   }
 
   #retireStream(previous: PeerStream): void {
@@ -275,7 +267,8 @@ export class PeerConnector {
   }
 
   /** The remote peer may have closed the stream because a new one is being opened: its greeting is then in transit. */
-  async #closeUnlessReplaced(peerStream: PeerStream): Promise<void> {
+  async #closeWhenEnded(peerStream: PeerStream): Promise<void> {
+    await peerStream.ended
     await this.#opening
     if (peerStream === this.#stream) peerStream.closeConnection()
   }

@@ -20,14 +20,14 @@ import type { PeerRoute } from '../network-adapters/peer-route.ts'
 export const peerUnsentBytesMax = 8 * flowControlWindowBytes
 /** When the messages of a peer have taken so long, the page does other work, and reads those of others. A window can hold 100,000. */
 export const timeSliceMs = 25
+/** A slice also ends after so many, so that readers of byte streams can run: two messages make one, and 1,024 may be unread. */
+export const messagesPerTimeSliceMax = 2000
 /** The next slice is longer by the time of that work, up to this: a page that draws slowly would otherwise fall ever further behind. */
 export const timeSliceExtensionMsMax = 75
 
 /** The end of a stream is reported after its last message. */
 export interface PeerStreamListener {
   received(bytes: Uint8Array): void
-  /** The remote peer closed its writing side: it migrated to another stream, or left. */
-  remoteEnded(): void
   /** The stream is closed in both directions. */
   closed(): void
 }
@@ -43,9 +43,9 @@ export class PeerStream {
   readonly #deferredReports: (() => void)[] = []
   /** Of chunks and of messages. */
   #receivedCount = 0
-  #usedTimeMs = 0
+  #timeSlice = newTimeSlice(0)
   #resolveEnded = () => {}
-  /** Resolves with `remoteEnded`. */
+  /** Resolves after the last message, when the remote peer has closed its writing side: it migrated to another stream, or left. */
   readonly ended = new Promise<void>(resolve => (this.#resolveEnded = resolve))
   isRemoteEnded = false
 
@@ -125,8 +125,8 @@ export class PeerStream {
         this.#receivedCount++
         const startMs = performance.now()
         this.#listener.received(message)
-        this.#usedTimeMs += performance.now() - startMs
-        if (this.#usedTimeMs >= timeSliceMs) this.#endTimeSlice()
+        this.#timeSlice.remainingMs -= performance.now() - startMs
+        if (--this.#timeSlice.remainingCount <= 0 || this.#timeSlice.remainingMs <= 0) this.#endTimeSlice()
       }
     } catch (error) {
       this.abort((error as Error).message)
@@ -135,10 +135,10 @@ export class PeerStream {
 
   #endTimeSlice(): void {
     const endMs = performance.now()
-    this.#usedTimeMs = 0
+    this.#timeSlice = newTimeSlice(0)
     void this.pauseUntil(async () => {
       await nextTask()
-      this.#usedTimeMs = -Math.min(performance.now() - endMs, timeSliceExtensionMsMax)
+      this.#timeSlice = newTimeSlice(Math.min(performance.now() - endMs, timeSliceExtensionMsMax))
     })
   }
 
@@ -148,9 +148,12 @@ export class PeerStream {
   }
 
   #handleRemoteEnd(): void {
-    if (this.isRemoteEnded) return
     this.isRemoteEnded = true
     this.#resolveEnded()
-    this.#listener.remoteEnded()
   }
 }
+
+const newTimeSlice = (extensionMs: number) => ({
+  remainingMs: timeSliceMs + extensionMs,
+  remainingCount: messagesPerTimeSliceMax,
+})

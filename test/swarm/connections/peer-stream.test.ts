@@ -17,7 +17,7 @@ it('may have 8 MB of unsent messages, and is disconnected with more', () => {
   const abort = vi.fn()
   const connection = { remoteAddr: multiaddr('/webrtc'), remotePeer: 'eve', abort } as unknown as Connection
   const stream = new UnreadStream({ protocol: '/test/1', write: () => {}, maxMessageSize: 1, maxReadBufferLength: 1 })
-  const peerStream = new PeerStream(stream, connection, { received() {}, remoteEnded() {}, closed() {} })
+  const peerStream = new PeerStream(stream, connection, { received() {}, closed() {} })
   const message = new Uint8Array(200_000)
   for (let count = 0; count < 40; count++) void peerStream.send(message)
   expect(abort).not.toHaveBeenCalled()
