@@ -43,7 +43,11 @@ it('an editor follows transactions of many insertions, deletions and formats', (
     const length = random.between(0, Math.min(4, text.length - at))
     random.pick([
       () => text.insert(at, `${random.between(0, 99_999)}`),
-      () => deletePlainText(text, at, length),
+      () => {
+        const before = text.toString()
+        deletePlainText(text, at, length)
+        expect(text.toString()).toBe(before.slice(0, at) + before.slice(at + length))
+      },
       () => text.format(at, length, { bold: true }),
     ])()
   }

@@ -1,7 +1,7 @@
 // A yjs text as plain text, with one character for each position that yjs counts. A peer can put any content into a text, which
 // the methods of `Text` count in some places and skip in others: edits would then land at other positions than they were made.
 
-import { ContentString, type Item, Array as SharedArray, type Text, type YTextEvent } from 'yjs'
+import { ContentString, createID, getItemCleanStart, type Item, type Text, type YTextEvent } from 'yjs'
 
 /** Stands for what is no text, such as an embedded image. */
 const objectCharacter = '\ufffc'
@@ -41,9 +41,20 @@ export function plainTextChangesOf(event: YTextEvent): readonly PlainTextChange[
   return changes
 }
 
-/** `Text.delete` would skip the values of an array, and delete the characters after them. */
+/** `Text.delete` would skip the values of an array, and `Array.delete` would count formats as characters. */
 export function deletePlainText(text: Text, index: number, length: number): void {
-  SharedArray.prototype.delete.call(text, index, length)
+  const end = index + length
+  text.doc!.transact(transaction => {
+    for (let item = text._start, at = 0; item !== null && index < end && at < end; item = item.right) {
+      if (!item.countable || item.deleted) continue
+      const splitOffset = (at < index ? index : end) - at
+      if (splitOffset < item.length)
+        getItemCleanStart(transaction, createID(item.id.client, item.id.clock + splitOffset))
+      if (at >= index) item.delete(transaction)
+      at += item.length
+    }
+    text._searchMarker?.splice(0) // cached positions
+  })
 }
 
 const charactersOf = ({ content, length }: Item): string =>
