@@ -1,7 +1,17 @@
-// Edits of a board document: each is one transaction and one undo step. A card's column and order are one value, so
+// Edits of a board document: each is one undo step. A card's column and order are one value, so
 // that concurrent moves leave it in exactly one place.
 
-import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateVector, Map as SharedMap, Text, UndoManager } from 'yjs'
+import {
+  applyUpdate,
+  createAbsolutePositionFromRelativePosition,
+  createRelativePositionFromTypeIndex,
+  Doc,
+  encodeStateAsUpdate,
+  encodeStateVector,
+  Map as SharedMap,
+  Text,
+  UndoManager,
+} from 'yjs'
 import { toHex } from '../../core/bytes.ts'
 import { deletePlainText, plainTextOf } from '../document/plain-text.ts'
 import { type Card, cardsMapName, columnsMapName, readBoard } from './document-reader.ts'
@@ -25,7 +35,7 @@ export class BoardEdits {
     this.#doc = doc
     this.undoManager = new UndoManager([this.#cards, this.#columns], {
       trackedOrigins: new Set([this]),
-      captureTimeout: 0, // every edit is its own undo step
+      captureTimeout: Number.POSITIVE_INFINITY, // until the next edit begins
     })
   }
 
@@ -59,8 +69,14 @@ export class BoardEdits {
       const current = cardTextOf(this.#doc, id)
       if (text === null || current === null) return
       if (plainTextOf(current) === typed) return // another member made the same edit, which a merge would double
-      replaceChangedPart(text, typed.slice(0, cardLengthMax))
+      const { from, to, insert } = changeBetween(plainTextOf(text), typed.slice(0, cardLengthMax))
+      const position = createRelativePositionFromTypeIndex(text, to)
+      deletePlainText(text, from, to - from)
+      this.undoManager.stopCapturing()
       applyUpdate(this.#doc, encodeStateAsUpdate(fork, before), this)
+      // Not in the fork: only insertions of the page's own yjs client are sent at once.
+      const place = createAbsolutePositionFromRelativePosition(position, this.#doc)
+      if (place?.type === current) this.#doc.transact(() => current.insert(place.index, insert), this)
     }
   }
 
@@ -101,6 +117,7 @@ export class BoardEdits {
   }
 
   #transact(run: () => void): void {
+    this.undoManager.stopCapturing()
     this.#doc.transact(run, this)
   }
 
@@ -143,12 +160,4 @@ function cardTextOf(doc: Doc, id: string): Text | null {
   const card = doc.getMap(cardsMapName).get(id)
   const text: unknown = card instanceof SharedMap ? card.get('text') : null
   return text instanceof Text ? text : null
-}
-
-function replaceChangedPart(text: Text, typed: string): void {
-  const { from, to, insert } = changeBetween(plainTextOf(text), typed)
-  text.doc!.transact(() => {
-    deletePlainText(text, from, to - from)
-    text.insert(from, insert)
-  })
 }

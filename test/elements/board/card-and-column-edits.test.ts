@@ -60,6 +60,20 @@ test('concurrent edits of a card text are merged', () => {
   expect(shown(bob!.doc).todo).toEqual(['please buy milk today'])
 })
 
+test('an edit of a card text keeps what others have typed inside the part that it replaces, and is one undo step', () => {
+  const [ann, bob] = replicas(2)
+  const id = ann!.edits.addCard('buy 1 2 today', { column: 'todo', index: 0 })
+  exchange([ann!, bob!])
+  const fromAnn = ann!.edits.startCardTextEdit(id)
+  bob!.edits.startCardTextEdit(id)('buy 1 fresh 2 today')
+  exchange([ann!, bob!])
+  fromAnn('buy milk today')
+  expect(shown(ann!.doc).todo).toEqual(['buy fresh milk today'])
+  expect([...ann!.doc.store.clients.keys()]).toEqual([ann!.doc.clientID, bob!.doc.clientID]) // others would have to be requested
+  ann!.edits.undoManager.undo()
+  expect(shown(ann!.doc).todo).toEqual(['buy 1 fresh 2 today'])
+})
+
 test('an edit that another member has already saved is not doubled', () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('mlk', { column: 'todo', index: 0 })
