@@ -49,7 +49,9 @@ async function openDatabase(name: string): Promise<Database> {
 async function append(database: Database, update: Uint8Array): Promise<number> {
   const transaction = database.transaction('updates', 'readwrite', strictDurability)
   void transaction.store.add(update)
-  const [count] = await Promise.all([transaction.store.count(), transaction.done])
+  const counted = transaction.store.count()
+  transaction.commit() // or it would wait for this tab, which may freeze, and block all others
+  const [count] = await Promise.all([counted, transaction.done])
   return count
 }
 

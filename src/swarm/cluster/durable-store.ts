@@ -208,5 +208,7 @@ async function putFormerMembers(
 /** Resolves when the data is durable: messages that depend on it are sent only then. */
 async function putDisk(database: Database, key: DiskKey, disk: DiskRecord): Promise<void> {
   const transaction = database.transaction('disks', 'readwrite', { durability: 'strict' })
-  await Promise.all([transaction.store.put(disk, key), transaction.done])
+  const put = transaction.store.put(disk, key)
+  transaction.commit() // or it would wait for this tab, which may freeze, and block the nodes of all others
+  await Promise.all([put, transaction.done])
 }
