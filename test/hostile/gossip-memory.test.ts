@@ -110,6 +110,28 @@ it('what a neighbour sends faster than a page verifies it does not pile up, also
   expect(keptCount * 500_000).toBeLessThan(35_000_000)
 })
 
+it('a neighbour that begins a new stream for each RPC still has one of them verified at a time', async () => {
+  const verifiedSizes: number[] = []
+  const ann = await join({
+    shouldForward(_author, bytes) {
+      verifiedSizes.push(bytes.length)
+      return false
+    },
+  })
+  const eve = await join()
+  await connect(ann, eve)
+  const sizes = Array.from({ length: 60 }, (_, index) => index + 1)
+  const messages = await Promise.all(sizes.map(size => eve.sign(size)))
+  for (let at = 0; at < messages.length; at += 10) {
+    if (at % 20 === 0) ann.gossip.connected(eve.self)
+    ann.gossip.receive(eve.self, { isFirst: true, bytes: new Uint8Array(0) })
+    write(eve, ann, ...messages.slice(at, at + 10))
+    for (let turn = 0; turn < 20; turn++) await Promise.resolve() // a reader takes the RPC
+  }
+  await eventually(() => verifiedSizes.length).toBe(sizes.length)
+  expect(verifiedSizes).toEqual(sizes)
+})
+
 it('a flood does not cost a forwarder its connection with a slow neighbour, who still hears the others', async () => {
   const [bob, cleo, eve] = [await join(), await join(), await join()]
   let unsentBytes = 0

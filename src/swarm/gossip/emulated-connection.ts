@@ -1,6 +1,6 @@
 // The parts of libp2p that gossipsub expects, emulated by room messages: a registrar, and a connection with each neighbour.
 
-import type { Connection, Stream, StreamHandler, Topology } from '@libp2p/interface'
+import type { Connection, StreamHandler, Topology } from '@libp2p/interface'
 import { peerIdFromString } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../../core/assert.ts'
@@ -73,9 +73,8 @@ export class GossipConnection {
   }
 
   /** The member opened a stream, or opened it again. */
-  openInboundStream(queue: InboundQueue, filter: RpcFilter): Stream {
+  openInboundStream(queue: InboundQueue, filter: RpcFilter): void {
     this.#inbound = { queue, filter }
-    return queue as unknown as Stream // gossipsub only iterates and closes it
   }
 
   receive(bytes: Uint8Array): void {

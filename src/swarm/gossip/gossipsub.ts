@@ -12,7 +12,7 @@ import {
 import type { RPC } from '@chainsafe/libp2p-gossipsub/message'
 import { createTopicScoreParams } from '@chainsafe/libp2p-gossipsub/score'
 import { publicKeyFromProtobuf } from '@libp2p/crypto/keys'
-import type { PrivateKey, Startable } from '@libp2p/interface'
+import type { PrivateKey, Startable, Stream } from '@libp2p/interface'
 import { peerIdFromPrivateKey, peerIdFromPublicKey } from '@libp2p/peer-id'
 import { assert } from '../../core/assert.ts'
 import { toHex } from '../../core/bytes.ts'
@@ -122,6 +122,8 @@ class GossipsubNetwork implements GossipNetwork {
   readonly #connections = new Map<PeerId, GossipConnection>()
   readonly #entryRate = new RateLimiter<string>(gossipEntryRate)
   readonly #unreadBytes = new FairShares<PeerId>(unreadBytesMax)
+  /** Those that are not empty. A new stream of the neighbour continues its queue, or it could have any number of readers at once. */
+  readonly #busyQueues = new Map<PeerId, InboundQueue>()
   readonly #gossipsub: Gossipsub
 
   constructor({ privateKey, topic, listener }: GossipNetworkOptions) {
@@ -217,9 +219,8 @@ class GossipsubNetwork implements GossipNetwork {
     if (gossipConnection === undefined) return // its connection was lost meanwhile
     if (!isFirst) return gossipConnection.receive(bytes)
     const isAccepted = () => this.#unreadBytes.remainingOf(from) > 0 && this.#entryRate.take(from, 1, performance.now())
-    const queue = new InboundQueue(bytes => this.#unreadBytes.add(from, bytes))
-    const stream = gossipConnection.openInboundStream(queue, new RpcFilter(rpcBytesMax, isAccepted))
-    void this.#registrar.handler?.(stream, gossipConnection.connection)
+    const queue = this.#busyQueues.get(from) ?? this.#openQueue(from, gossipConnection)
+    gossipConnection.openInboundStream(queue, new RpcFilter(rpcBytesMax, isAccepted))
   }
 
   async publish(bytes: Uint8Array): Promise<void> {
@@ -233,6 +234,16 @@ class GossipsubNetwork implements GossipNetwork {
 
   subscribers(): ReadonlySet<PeerId> {
     return new Set(this.#gossipsub.getSubscribers(this.#topic).map(peer => peerId(peer.toString())))
+  }
+
+  #openQueue(from: PeerId, { connection }: GossipConnection): InboundQueue {
+    const queue = new InboundQueue(bytes => {
+      this.#unreadBytes.add(from, bytes)
+      if (queue.isEmpty) this.#busyQueues.delete(from)
+      else this.#busyQueues.set(from, queue)
+    })
+    void this.#registrar.handler?.(queue as unknown as Stream, connection) // gossipsub only iterates and closes it
+    return queue
   }
 
   /** Without the broadcasts of others for which the link has no room. Who sends its own can wait for it. */

@@ -13,22 +13,23 @@ export class InboundQueue {
   #wake = () => {}
   #hasReaderFailed = false
 
-  /** `count` is called with the memory that a chunk takes, and with its negative when the chunk is read. */
+  /** `count` is called with the memory that a chunk takes, and with its negative when the chunk has been handled. */
   constructor(count: (bytes: number) => void) {
     this.#count = count
   }
 
+  get isEmpty(): boolean {
+    return this.#chunks.length === 0
+  }
+
   push(chunk: Uint8Array): void {
     if (this.#hasReaderFailed || chunk.length === 0) return
-    this.#count(chunk.length + arrayOverheadBytes)
     this.#chunks.push(chunk)
+    this.#count(chunk.length + arrayOverheadBytes)
     this.#wake()
   }
 
-  /**
-   * What has arrived is still read: it can be the last broadcast of a member that leaves. The stream does not end, or gossipsub
-   * would take an incomplete RPC for an error, and remove a neighbour that has reconnected since.
-   */
+  /** The stream goes on: it can hold the last broadcast of a member that leaves, and is used further if that reconnects meanwhile. */
   async close(): Promise<void> {}
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
@@ -36,19 +37,18 @@ export class InboundQueue {
       for (;;) {
         for (let readBytes = 0; this.#chunks.length > 0 && readBytes < bytesPerTaskMax; ) {
           readBytes += this.#chunks[0]!.length
-          yield this.#take()
+          yield this.#chunks[0]!
+          this.#removeFirst() // gossipsub asks for the next chunk when it has handled this one
         }
         await (this.#chunks.length > 0 ? nextTask() : new Promise<void>(resolve => (this.#wake = resolve)))
       }
     } finally {
       this.#hasReaderFailed = true
-      while (this.#chunks.length > 0) this.#take()
+      while (this.#chunks.length > 0) this.#removeFirst()
     }
   }
 
-  #take(): Uint8Array {
-    const chunk = this.#chunks.shift()!
-    this.#count(-chunk.length - arrayOverheadBytes)
-    return chunk
+  #removeFirst(): void {
+    this.#count(-this.#chunks.shift()!.length - arrayOverheadBytes)
   }
 }
