@@ -70,12 +70,12 @@ export class BoardEdits {
       if (text === null || current === null) return
       if (plainTextOf(current) === typed) return // another member made the same edit, which a merge would double
       const { from, to, insert } = changeBetween(plainTextOf(text), typed.slice(0, cardLengthMax))
-      const position = createRelativePositionFromTypeIndex(text, to)
+      const position = createRelativePositionFromTypeIndex(text, to, -1) // before what others have appended there
       deletePlainText(text, from, to - from)
       this.undoManager.stopCapturing()
       applyUpdate(this.#doc, encodeStateAsUpdate(fork, before), this)
       // Not in the fork: only insertions of the page's own yjs client are sent at once.
-      const place = createAbsolutePositionFromRelativePosition(position, this.#doc)
+      const place = createAbsolutePositionFromRelativePosition(position, this.#doc, false)
       if (place?.type === current) this.#doc.transact(() => current.insert(place.index, insert), this)
     }
   }

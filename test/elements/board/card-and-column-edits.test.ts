@@ -74,6 +74,17 @@ test('an edit of a card text keeps what others have typed inside the part that i
   expect(shown(ann!.doc).todo).toEqual(['buy 1 fresh 2 today'])
 })
 
+test('a replacement in a card text precedes what another member has appended meanwhile', () => {
+  const [ann, bob] = replicas(2)
+  const id = ann!.edits.addCard('Meet at 5', { column: 'todo', index: 0 })
+  exchange([ann!, bob!])
+  const fromAnn = ann!.edits.startCardTextEdit(id)
+  bob!.edits.startCardTextEdit(id)('Meet at 5pm')
+  exchange([ann!, bob!])
+  fromAnn('Meet at 6')
+  expect(shown(ann!.doc).todo).toEqual(['Meet at 6pm'])
+})
+
 test('an edit that another member has already saved is not doubled', () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('mlk', { column: 'todo', index: 0 })
