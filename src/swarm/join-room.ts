@@ -85,6 +85,9 @@ export interface CommonJoinOptions {
   readonly openWebSocket?: WebSocketFactory
 }
 
+/** Of the rooms that this page is leaving. Joining one of them again waits, as it could otherwise not claim the same identity. */
+const closingRooms = new Map<string, Promise<void>>()
+
 export async function joinRoom(options: JoinOptions): Promise<Room> {
   const { password, site = siteOfPage(), storage = 'browser' } = options
   const room = roomNameIn(options)
@@ -96,6 +99,7 @@ export async function joinRoom(options: JoinOptions): Promise<Room> {
   let identity: TabIdentity | undefined
   try {
     const keys = await deriveRoomKeys({ site, room, password })
+    await closingRooms.get(keys.roomId)
     identity = seeds === 'memory' ? await temporaryIdentity() : await claimIdentity({ scope: keys.roomId, seeds })
     return await openRoom({ options, ice, room, relays, keys, identity, preparedConnection })
   } catch (error) {
@@ -189,6 +193,7 @@ async function openRoom({
       node,
       onConnectError: (peer, error) => room?.reportConnectionProblem(peer, error.message, error.failure),
     }),
+    () => closingRooms.set(roomId, adapter.closed),
   )
   const opened = new Room({
     adapter,
@@ -214,6 +219,7 @@ async function openRoom({
   reconnectWhenOnline(opened, adapter)
   opened.onLeave(async () => {
     await adapter.closed
+    closingRooms.delete(roomId)
     identity.release()
     await node.stop()
   })

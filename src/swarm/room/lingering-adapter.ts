@@ -15,8 +15,11 @@ export const lingerTimeoutMs = 2000
 const lastPing = encodeWithSchema(roomMessage, { type: 'ping', number: 0 })
 const lastPong = encodeWithSchema(roomMessage, { type: 'pong', number: 0 })
 
-/** It can be opened once. `closed` resolves when the inner adapter has been closed. */
-export function lingeringAdapter<Inner extends NetworkAdapter>(inner: Inner): Inner & { closed: Promise<void> } {
+/** It can be opened once. `onClosing` is called when its close begins, and `closed` resolves when the inner adapter has been closed. */
+export function lingeringAdapter<Inner extends NetworkAdapter>(
+  inner: Inner,
+  onClosing: () => void,
+): Inner & { closed: Promise<void> } {
   /** The members that are waited for; null until the close. */
   let readers: readonly PeerId[] | null = null
   let stopWaiting = () => {}
@@ -42,6 +45,7 @@ export function lingeringAdapter<Inner extends NetworkAdapter>(inner: Inner): In
         },
       })
       return () => {
+        onClosing()
         waitFor(inner.peers())
         for (const peer of inner.peers()) void inner.send(peer, lastPing)
         const cancelTimeout = startTimeout(lingerTimeoutMs, stopWaiting)

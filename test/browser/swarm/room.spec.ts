@@ -41,6 +41,22 @@ test('a crashed tab is detected within ten seconds', async ({ context }) => {
   await expectPeers(left, [], 'direct', 10_000)
 })
 
+test('a tab that joins again while it still waits for a stopped member to read keeps its id', async ({ context }) => {
+  const options = { room: 'again' }
+  const [left, right] = [await openRoomTab(context, url, options), await openRoomTab(context, url, options)]
+  await expectPeers(left, [right], 'direct')
+  const devtools = await context.newCDPSession(right.page)
+  const stopped = new Promise(resolve => devtools.once('Debugger.paused', resolve))
+  await devtools.send('Debugger.enable')
+  await devtools.send('Debugger.pause')
+  await stopped
+  const id = await left.page.evaluate(options => {
+    void window.room.leave()
+    return window.join(options)
+  }, options)
+  expect(id).toBe(left.id)
+})
+
 test('without ICE candidates the BroadcastChannel tunnels the data, and the room reports it', async ({ context }) => {
   await context.addInitScript(() => {
     const Real = window.RTCPeerConnection

@@ -10,7 +10,7 @@ beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 function join(network: InMemoryNetwork, name: string) {
-  const adapter = lingeringAdapter(network.adapter(peerId(name)))
+  const adapter = lingeringAdapter(network.adapter(peerId(name)), () => {})
   const member = { room: new Room({ adapter }), isClosed: false }
   void adapter.closed.then(() => (member.isClosed = true))
   return member
