@@ -1,6 +1,7 @@
 // Goal: no member can take a live cluster from the others, other than by the faults that everyone may inject. Method: a
 // member that claims epochs and nodes.
 
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
 import { MalformedError } from '../../src/core/byte-reader-writer.ts'
 import { encode, schemasOf } from '../../src/core/codec.ts'
@@ -233,6 +234,36 @@ it('a member that declines all nodes hardly keeps them from working, and others 
   const bob = await pages.open('bob', raft)
   await eventually(() => nodePlacementOf(bob).match(/@bob/g)?.length).toBe(2)
   expect(restartsIn(ann)).toBeLessThan(15)
+})
+
+it('a member that declines slowly, with a new id each time, does not keep a page from leaving', async () => {
+  const ann = await pages.open('ann', { ...raft, nodes: 1 })
+  let idCount = 0
+  const joinAgain = async () => {
+    const { room, channel } = joinEve(`eve ${idCount++}`)
+    channel.answer(async () => {
+      await Promise.all([joinAgain(), sleep(1000)])
+      return { type: 'nodeAccepted', isTaken: false }
+    })
+    await eventually(() => room.peers.has(ann.room.self)).toBe(true)
+    await channel.broadcast({ ...status, writer: `${room.self} 1`, epoch: ann.cluster.epoch })
+  }
+  await joinAgain()
+  await eventually(() => ann.cluster.otherParticipants.length).toBe(1)
+  await ann.cluster.close()
+  expect(idCount).toBeGreaterThan(2)
+})
+
+it('a page that leaves offers its node to who has been there longest, not to the lowest id', async () => {
+  const ann = await pages.open('ann', { ...raft, nodes: 1 })
+  const bob = await pages.open('bob', { ...raft, nodes: 1 })
+  const { room, channel } = joinEve()
+  channel.answer(() => ({ type: 'nodeAccepted', isTaken: true }))
+  await eventually(() => room.peers.size).toBe(2)
+  await channel.broadcast({ ...status, epoch: ann.cluster.epoch })
+  await eventually(() => ann.cluster.otherParticipants.length).toBe(2)
+  await ann.cluster.close()
+  await eventually(() => nodePlacementOf(bob)).toMatch(/@bob/)
 })
 
 describe('newcomers take part, and the others see their nodes, although a member', () => {

@@ -47,6 +47,9 @@ const ownNodeDelayMs = 500
  */
 const joiningMs = 10_000
 
+/** A page that leaves makes no offer after this time: a member can decline slowly, with a new id each time. */
+const closingMsMax = 5000
+
 export interface NodeMigratorOptions<V extends Vocabulary, Node> {
   readonly name: string
   readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
@@ -141,9 +144,11 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     const replica = this.#options.replica()
     if (replica === null) return
     this.#declinedOffers.clear()
+    const deadlineMs = performance.now() + closingMsMax
     for (let move = this.#nextMove(replica, true); move !== null; move = this.#nextMove(replica, true)) {
       await this.#migrateNode(replica, move)
-      if (this.isMoving(move.node)) break // no answer came, and further ones may take as long
+      const isUnanswered = this.isMoving(move.node) // further answers may take as long
+      if (isUnanswered || performance.now() >= deadlineMs) break
     }
     this.#options.sendLog(replica)
   }

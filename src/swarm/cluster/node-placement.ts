@@ -97,7 +97,8 @@ export class NodePlacement {
     const receivers = hosts
       .map(id => ({ id, count: heldBy(id).length }))
       .filter(({ id, count }) => mayReceive(id, count))
-    const receiver = receivers.sort((left, right) => left.count - right.count || (left.id < right.id ? -1 : 1))[0]
+    // Of those with equally few, the one that has been here longest: a member can choose its id.
+    const [receiver] = receivers.sort((left, right) => left.count - right.count)
     if (receiver === undefined) return null
     if (isObserver) return receiver.id
     const isRichest = counts.every(({ id, count }) => count < ownCount || (count === ownCount && this.#self < id))
