@@ -12,6 +12,9 @@ export const streamWindowBytes = 262_144
 /** More than a page can handle. Frames without data cost as much time, and nobody else counts them. */
 export const frameRate = { perSecond: 10_000, capacity: 50_000 } as const
 
+/** An honest peer needs five encrypted messages at most. The library keeps each part, and removes them in quadratic time. */
+export const partsPerFrameMax = 64
+
 export const frameHeaderBytes = 12
 export const dataType = 0
 /** Of the first frame of a stream, and of a ping, which no peer sends. */
@@ -25,6 +28,8 @@ export class YamuxFrameLimits {
   readonly #unread = new Uint8ArrayList()
   /** Of the current frame. */
   #missingBodyBytes = 0
+  /** Messages since the latest header. */
+  #partCount = 0
   #openedCount = 0
   readonly #frameRate = new TokenBucket({ ...frameRate, nowMs: performance.now() })
 
@@ -51,6 +56,8 @@ export class YamuxFrameLimits {
       this.#missingBodyBytes = length
       this.#skipBody()
     }
+    this.#partCount = frameCount > 0 ? 0 : this.#partCount + 1
+    if (this.#partCount > partsPerFrameMax) throw new MalformedError(`frame: more than ${partsPerFrameMax} parts`)
     frameCount = Math.max(1, frameCount) // a part of a frame has been decrypted, too
     if (!this.#frameRate.take(frameCount, performance.now()))
       throw new MalformedError(`frame: more than ${frameRate.perSecond} a second`)

@@ -1,6 +1,6 @@
 // Yamux stream muxer with the limits that rooms and the relay share.
 
-import type { Stream, StreamMuxerFactory } from '@libp2p/interface'
+import type { MessageStream, Stream, StreamMuxerFactory } from '@libp2p/interface'
 import { AbstractMessageStream, AbstractStream, AbstractStreamMuxer } from '@libp2p/utils'
 import { yamux } from '@libp2p/yamux'
 import { assert } from '../../core/assert.ts'
@@ -8,6 +8,7 @@ import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { compactBuffer } from './buffer-compaction.ts'
 import { streamsPerConnectionMax } from './data-channel-muxer.ts'
+import { NoiseMessageLimits } from './noise-message-limits.ts'
 import { type AdmitFrames, frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
 import { YamuxReplies } from './yamux-replies.ts'
 
@@ -40,19 +41,28 @@ export function yamuxMuxer(admitFrames: AdmitFrames = () => true): StreamMuxerFa
       const muxer = factory.createStreamMuxer(connection)
       assert(muxer instanceof AbstractStreamMuxer, 'yamux extends the muxer of libp2p')
       assert(connection instanceof AbstractMessageStream, 'noise extends the message stream of libp2p')
-      limitReceiving(muxer, connection, new YamuxFrameLimits(admitFrames))
+      limitDecryption(connection, new NoiseMessageLimits())
+      limitReceiving(muxer, new YamuxFrameLimits(admitFrames))
       limitSending(muxer, connection)
       return muxer
     },
   }
 }
 
-function limitReceiving(muxer: AbstractStreamMuxer, connection: AbstractMessageStream, limits: YamuxFrameLimits): void {
+function limitDecryption(connection: AbstractMessageStream, limits: NoiseMessageLimits): void {
   const handleDecrypted = connection.onData.bind(connection)
   connection.onData = bytes => {
-    if (bytes.byteLength === 0) throw new MalformedError('message: empty') // the muxer would never count it
+    limits.decrypted(bytes.byteLength)
     handleDecrypted(bytes)
   }
+  const encrypted = (connection as unknown as { stream?: MessageStream }).stream // it is private
+  encrypted?.addEventListener('message', ({ data }) => {
+    const violation = limits.received(data.byteLength)
+    if (violation !== null) connection.abort(violation)
+  })
+}
+
+function limitReceiving(muxer: AbstractStreamMuxer, limits: YamuxFrameLimits): void {
   const handleData = muxer.onData.bind(muxer)
   let retainedBytes = 0
   muxer.onData = bytes => {

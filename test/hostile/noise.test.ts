@@ -1,0 +1,93 @@
+// Goal: the remote side of a tunnel, or of a connection to a relay, cannot block this side by the way in which it divides its bytes.
+// Method: a real handshake of noise, after which the attacker sends above or below its encryption.
+
+import { generateKeyPair } from '@libp2p/crypto/keys'
+import { peerIdFromPrivateKey } from '@libp2p/peer-id'
+import { multiaddr } from '@multiformats/multiaddr'
+import { expect, it } from 'vitest'
+import { noise, yamuxMuxer } from '../../src/swarm/libp2p/noise-and-yamux.ts'
+import { partsPerMessageMax } from '../../src/swarm/libp2p/noise-message-limits.ts'
+import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
+import { PortMultiaddrConnection } from '../../src/swarm/libp2p/port-multiaddr-connection.ts'
+import { polyfillPromiseWithResolvers } from '../../src/swarm/libp2p/promise-with-resolvers-polyfill.ts'
+import { partsPerFrameMax, streamWindowBytes } from '../../src/swarm/libp2p/yamux-frame-limits.ts'
+import type { Port, PortListener } from '../../src/swarm/message-ports/message-port.ts'
+import { data, dataFrame, header } from '../swarm/libp2p/yamux-frames.ts'
+
+polyfillPromiseWithResolvers()
+
+function portPair(): readonly [Port, Port] {
+  const listeners: PortListener[] = []
+  const port = (side: number): Port => ({
+    bufferedBytes: 0,
+    send: bytes => queueMicrotask(() => listeners[1 - side]!.message(bytes)),
+    listen: listener => void (listeners[side] = listener),
+    close() {},
+  })
+  return [port(0), port(1)]
+}
+
+async function encrypt(port: Port, direction: 'inbound' | 'outbound') {
+  const [remoteAddr, log] = [multiaddr('/memory/test'), noopLogger.forComponent('test')]
+  const plain = new PortMultiaddrConnection({ port, remoteAddr, direction, log })
+  const privateKey = await generateKeyPair('Ed25519')
+  const upgrader = { getStreamMuxers: () => new Map() } as never
+  const encrypter = noise()({ privateKey, peerId: peerIdFromPrivateKey(privateKey), logger: noopLogger, upgrader })
+  const { connection } = await encrypter[direction === 'inbound' ? 'secureInbound' : 'secureOutbound'](plain)
+  plain.endHandshake()
+  return connection
+}
+
+async function connect() {
+  const [port, victimPort] = portPair()
+  const [eve, victim] = await Promise.all([encrypt(port, 'outbound'), encrypt(victimPort, 'inbound')])
+  yamuxMuxer().createStreamMuxer(victim)
+  return { port, eve, victim }
+}
+
+const nextTurn = () => new Promise(resolve => setImmediate(resolve))
+
+it('frames of the largest size arrive', async () => {
+  const { eve, victim } = await connect()
+  let receivedBytes = 0
+  victim.addEventListener('message', ({ data }) => void (receivedBytes += data.byteLength))
+  const frame = dataFrame(1, new Uint8Array(streamWindowBytes))
+  for (let count = 0; count < 30; count++) {
+    eve.send(frame)
+    await nextTurn()
+  }
+  expect([victim.status, receivedBytes]).toEqual(['open', 30 * frame.length])
+})
+
+it('a peer that sends a frame byte by byte is disconnected', async () => {
+  const { eve, victim } = await connect()
+  eve.send(header(data, 0, 1, streamWindowBytes))
+  for (let count = 0; count < partsPerFrameMax; count++) eve.send(Uint8Array.of(0))
+  await nextTurn()
+  expect(victim.status).toBe('open')
+  eve.send(Uint8Array.of(0))
+  await nextTurn()
+  expect(victim.status).toBe('aborted')
+})
+
+it('a peer that sends an encrypted message byte by byte is disconnected', async () => {
+  const { port, victim } = await connect()
+  for (let count = 0; count < partsPerMessageMax; count++) port.send(Uint8Array.of(255))
+  await nextTurn()
+  expect(victim.status).toBe('open')
+  port.send(Uint8Array.of(255))
+  await nextTurn()
+  expect(victim.status).toBe('aborted')
+})
+
+it('a peer that sends encrypted messages of length zero between its frames is disconnected', async () => {
+  const { port, eve, victim } = await connect()
+  for (let count = 0; count < 2; count++) {
+    eve.send(dataFrame(1, Uint8Array.of(0)))
+    await nextTurn()
+    expect(victim.status).toBe('open')
+    port.send(new Uint8Array(60_000))
+  }
+  await nextTurn()
+  expect(victim.status).toBe('aborted')
+})
