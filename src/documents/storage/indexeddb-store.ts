@@ -1,6 +1,7 @@
 // Stores a document in IndexedDB. Each document has its own database, so that it can be deleted independently.
 
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
+import { commitTransaction } from '../../swarm/async/commit-transaction.ts'
 import type { DocumentVersion } from '../public-types.ts'
 import { type DocumentStore, StoreError } from './document-store.ts'
 
@@ -48,10 +49,8 @@ async function openDatabase(name: string): Promise<Database> {
 
 async function append(database: Database, update: Uint8Array): Promise<number> {
   const transaction = database.transaction('updates', 'readwrite', strictDurability)
-  void transaction.store.add(update)
-  const counted = transaction.store.count()
-  transaction.commit() // or it would wait for this tab, which may freeze, and block all others
-  const [count] = await Promise.all([counted, transaction.done])
+  const { store } = transaction
+  const [, count] = await commitTransaction(transaction, Promise.all([store.add(update), store.count()]))
   return count
 }
 

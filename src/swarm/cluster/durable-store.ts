@@ -4,6 +4,7 @@
 import { openDB } from 'idb'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
+import { commitTransaction } from '../async/commit-transaction.ts'
 import { type ClusterEpoch, clusterEpoch } from './messages.ts'
 
 /** The cluster that was started first is evicted when there are more. */
@@ -208,7 +209,5 @@ async function putFormerMembers(
 /** Resolves when the data is durable: messages that depend on it are sent only then. */
 async function putDisk(database: Database, key: DiskKey, disk: DiskRecord): Promise<void> {
   const transaction = database.transaction('disks', 'readwrite', { durability: 'strict' })
-  const put = transaction.store.put(disk, key)
-  transaction.commit() // or it would wait for this tab, which may freeze, and block the nodes of all others
-  await Promise.all([put, transaction.done])
+  await commitTransaction(transaction, transaction.store.put(disk, key))
 }
