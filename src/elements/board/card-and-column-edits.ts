@@ -61,6 +61,7 @@ export class BoardEdits {
 
   /** Edits the text as it is now: concurrent edits by others are merged with what is typed. */
   startCardTextEdit(id: string): (typed: string) => void {
+    const original = cardTextOf(this.#doc, id)
     const fork = new Doc()
     applyUpdate(fork, encodeStateAsUpdate(this.#doc))
     const before = encodeStateVector(fork)
@@ -74,8 +75,9 @@ export class BoardEdits {
       deletePlainText(text, from, to - from)
       this.undoManager.stopCapturing()
       applyUpdate(this.#doc, encodeStateAsUpdate(fork, before), this)
+      const isRestored = current !== original // an undo puts a copy in the place of a removed card
+      const place = createAbsolutePositionFromRelativePosition(position, this.#doc, isRestored)
       // Not in the fork: only insertions of the page's own yjs client are sent at once.
-      const place = createAbsolutePositionFromRelativePosition(position, this.#doc, false)
       if (place?.type === current) this.#doc.transact(() => current.insert(place.index, insert), this)
     }
   }

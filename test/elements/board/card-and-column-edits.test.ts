@@ -85,6 +85,16 @@ test('a replacement in a card text precedes what another member has appended mea
   expect(shown(ann!.doc).todo).toEqual(['Meet at 6pm'])
 })
 
+test('an edit is kept although its card was removed and restored while it was typed', () => {
+  const [ann] = replicas(1)
+  const id = ann!.edits.addCard('buy milk', { column: 'todo', index: 0 })
+  const save = ann!.edits.startCardTextEdit(id)
+  ann!.edits.undoManager.undo()
+  ann!.edits.undoManager.redo()
+  save('buy milk and eggs')
+  expect(shown(ann!.doc).todo).toEqual(['buy milk and eggs'])
+})
+
 test('an edit that another member has already saved is not doubled', () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('mlk', { column: 'todo', index: 0 })
