@@ -47,7 +47,7 @@ const ownNodeDelayMs = 500
  */
 const joiningMs = 10_000
 
-/** A page that leaves makes no offer after this time: a member can decline slowly, with a new id each time. */
+/** After this time, a page that leaves gives up when an offer is declined: a member can decline with a new id each time. */
 const closingMsMax = 5000
 
 export interface NodeMigratorOptions<V extends Vocabulary, Node> {
@@ -147,8 +147,8 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     const deadlineMs = performance.now() + closingMsMax
     for (let move = this.#nextMove(replica, true); move !== null; move = this.#nextMove(replica, true)) {
       await this.#migrateNode(replica, move)
-      const isUnanswered = this.isMoving(move.node) // further answers may take as long
-      if (isUnanswered || performance.now() >= deadlineMs) break
+      if (this.isMoving(move.node)) break // no answer came, and further ones may take as long
+      if (this.#declinedOffers.has(move.to) && performance.now() >= deadlineMs) break
     }
     this.#options.sendLog(replica)
   }

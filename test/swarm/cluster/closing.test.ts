@@ -3,6 +3,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import raftLab from '../../../src/protocols/raft/lab.ts'
+import { sleep } from '../../../src/swarm/async/sleep.ts'
 import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
 import { advanceTimeUntilSettled as settled } from '../simulated-time.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from './in-memory-pages.ts'
@@ -85,4 +86,13 @@ it('nodes that were absent in an earlier epoch are not recorded as resumed', asy
   await settled(ann.cluster.startNewEpoch())
   await open('cyd')
   expect(faultsOf(ann)).toEqual(['crash', 'restart', 'crash', 'restart'])
+})
+
+it('a page that closes gives all its nodes to one that accepts them slowly', async () => {
+  const [ann, bob] = [await open('ann'), await open('bob')]
+  const { saveDisk } = bob.store
+  bob.store.saveDisk = (...disk) => sleep(3000).then(() => void saveDisk(...disk))
+  await settled(ann.cluster.close())
+  await vi.advanceTimersByTimeAsync(100)
+  expect(nodePlacementOf(bob)).toBe('n1@bob n2@bob n3@bob n4@bob n5@bob')
 })
