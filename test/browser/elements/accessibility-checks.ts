@@ -2,15 +2,18 @@
 
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Page } from '@playwright/test'
+import { isSoak } from '../../soak.ts'
 
-/** How pages are looked at: in each language and in each colour, but not in each language in each colour, for words have none. */
-export const languagesAndColorSchemes = [
+const appearances = [
   ['en', 'light'],
   ['es', 'dark'],
   ['pt', 'light'],
 ] as const
 
-type Language = (typeof languagesAndColorSchemes)[number][0]
+/** Those that axe checks: both colour schemes, and the third language only in the soak test. */
+export const languagesAndColorSchemes = appearances.slice(0, isSoak ? 3 : 2)
+
+type Language = (typeof appearances)[number][0]
 type Part = Parameters<AxeBuilder['include']>[0]
 
 /**
@@ -35,10 +38,12 @@ export interface AccessibilityOptions {
 
 /** Axe finds nothing on an open page, however it is looked at. */
 export async function expectAccessible(page: Page, options: AccessibilityOptions = {}): Promise<void> {
-  for (const [language, colorScheme] of languagesAndColorSchemes) {
+  for (const appearance of appearances) {
+    const [language, colorScheme] = appearance
     await page.emulateMedia({ colorScheme })
     await page.evaluate(lang => void (document.documentElement.lang = lang), language)
     await options.inEachLanguage?.(language)
+    if (!languagesAndColorSchemes.includes(appearance)) continue
     expect(
       await findAccessibilityViolations(page, options.part, options.without),
       `${language}, ${colorScheme}`,

@@ -145,7 +145,7 @@ test('the payee stays selected while other nodes come and go, and nobody takes t
   await expect(payee.and(page.locator(':invalid'))).toHaveValue('')
 })
 
-test('the wallet is accessible in three languages', async ({ context }) => {
+test('the wallet is accessible, also translated', async ({ context }) => {
   const page = await joinAs('Ann', context)
   const title = { en: 'Your miner and your coins', es: 'Tu minero y tus monedas', pt: 'Seu minerador e suas moedas' }
   await expectAccessible(page, {

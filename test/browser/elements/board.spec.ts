@@ -240,7 +240,7 @@ test('what peers write on cards and columns is text, and a reader can change non
   await expect(boardIn(ann).locator('.board').getByRole('button')).toHaveCount(0)
 })
 
-test('axe finds nothing, light and dark, in three languages, with a menu and a form open', async ({ context }) => {
+test('axe finds nothing, light and dark, also translated, with a menu and a form open', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await add(ann, 'todo', 'milk', 'bread')
   await cardIn(bob, 'bread').focus()

@@ -52,7 +52,7 @@ test('a row of the table and a place on a line lead there', async ({ page }) => 
   await expect(clock).not.toHaveText(`${(Number(ms) / 1_000).toFixed(2)} s`)
 })
 
-test('axe finds nothing, with the table open, light and dark, in three languages', async ({ page }) => {
+test('axe finds nothing, with the table open, light and dark, also translated', async ({ page }) => {
   test.setTimeout(180_000)
   await openCharts(page, 'protocol=ping&seed=3')
   await page.locator('swarm-charts details summary').click()

@@ -405,7 +405,7 @@ test('by keyboard alone: tools by arrow keys, Tab indents, Escape and Tab leave,
   await expect(tool(page, 'Bold')).toHaveCount(0)
 })
 
-test('axe finds nothing, light and dark, in three languages, with everything open', async ({ context }) => {
+test('axe finds nothing, light and dark, also translated, with everything open', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(bob, '# Title\n\n[a link](https://example.org) and `code`\n\n> quoted')
   await expect(editorIn(ann).locator('.peer-name')).toHaveCount(1)

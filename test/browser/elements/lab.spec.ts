@@ -25,23 +25,6 @@ async function openLab(page: Page, query: string): Promise<void> {
 /** What can be read off the run, with nothing but what the element shows to everyone. */
 const placeOf = (page: Page) => page.locator('swarm-lab .place .number').textContent()
 
-test('the front page shows a lab at rest, and cards of all labs that come to life on sight', async ({ page }) => {
-  const complaints: string[] = []
-  page.on('console', message => message.type() === 'error' && complaints.push(message.text()))
-  await page.goto(pages.origin)
-  await expect(page.locator('swarm-lab h2')).toHaveText('Raft: many servers, one log')
-  const clock = page.locator('swarm-lab .clock')
-  const time = (await clock.textContent())!
-  await page.locator('#cards').scrollIntoViewIfNeeded()
-  await expect(page.locator('.card h3')).not.toHaveCount(0)
-  for (const card of await page.locator('.card').all()) {
-    await card.scrollIntoViewIfNeeded()
-    await expect(card.locator('swarm-picture .part').first()).toBeVisible()
-  }
-  await expect(clock).toHaveText(time)
-  expect(complaints).toEqual([])
-})
-
 test('a page that only simulates loads nothing of the network', async ({ page }) => {
   const asked: string[] = []
   page.on('request', request => asked.push(request.url()))

@@ -161,7 +161,7 @@ test.describe('on laptops', () => {
   })
 })
 
-test('the join form and the live cluster are accessible in three languages, light and dark, and fit every width', async ({
+test('the join form and the live cluster are accessible, also translated, light and dark, and fit every width', async ({
   context,
 }) => {
   const page = await openLab(context, 'axe')

@@ -86,7 +86,7 @@ test('let go, the network does its work', async ({ page }) => {
   await expect(page.locator('swarm-picture .node.leader')).toHaveCount(1)
 })
 
-test('axe finds nothing, light and dark, in three languages', async ({ page }) => {
+test('axe finds nothing, light and dark, also translated', async ({ page }) => {
   test.setTimeout(180_000)
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
   await page.locator('swarm-manual-delivery .on').click()

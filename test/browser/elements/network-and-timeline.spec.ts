@@ -236,7 +236,7 @@ test('a crowd is painted, and a dot can be picked', async ({ page }) => {
   await expect(menu(page)).toHaveAccessibleName(/^n\d+$/)
 })
 
-test('axe finds nothing, light and dark, in three languages, with a menu open and the list too', async ({ page }) => {
+test('axe finds nothing, light and dark, also translated, with a menu open and the list too', async ({ page }) => {
   await open(page, 'lab=raft&scenario=stale-leader&ms=2100')
   const list = { en: 'List', es: 'Lista', pt: 'Lista' }
   await expectAccessible(page, {

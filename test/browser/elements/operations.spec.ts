@@ -35,11 +35,13 @@ test('[R12] a stale read: its verdict, the way to it, and before it nothing is w
   await expect(panel.locator('.bar.unexplained')).toHaveCount(0)
 })
 
-test('the list is the twin of the bars, and leads to the same places', async ({ page }) => {
+test('the list is the twin of the bars, is accessible, and leads to the same places', async ({ page }) => {
+  test.setTimeout(180_000)
   await openOperations(page, stale)
   const panel = page.locator('swarm-operations')
   await expect(panel.locator('.verdict.broken')).toBeVisible()
   await panel.getByText('Table', { exact: true }).click()
+  await expectAccessiblePanel(page, 'swarm-operations') // the rest of the page has tests of its own
   const before = await page.locator('swarm-lab .place .number').textContent()
   await panel.getByRole('row').last().getByRole('button').press('Enter')
   await expect(page.locator('swarm-lab .place .number')).not.toHaveText(before!)
@@ -69,12 +71,4 @@ test('a lab without clients has no such panel', async ({ page }) => {
   await openSection(page, 'Look inside')
   await expect(page.locator('swarm-rules')).toBeVisible()
   await expect(page.locator('swarm-operations')).toHaveCount(0)
-})
-
-test('axe finds nothing, with the list open, light and dark, in three languages', async ({ page }) => {
-  test.setTimeout(180_000)
-  await openOperations(page, stale)
-  await page.locator('swarm-operations details summary').click()
-  await expect(page.locator('swarm-operations .verdict.broken')).toBeVisible()
-  await expectAccessiblePanel(page, 'swarm-operations') // the rest of the page has tests of its own
 })

@@ -78,10 +78,17 @@ test('on a phone twelve nodes are a ring still, and each has its name', async ({
   }).toPass({ timeout: 20_000 })
 })
 
-test('on every card of the front page the whole picture can be seen, as large as its frame allows', async ({
+test('the front page shows a lab at rest, and on every card the whole picture, as large as its frame allows', async ({
   page,
 }) => {
+  const complaints: string[] = []
+  page.on('console', message => message.type() === 'error' && complaints.push(message.text()))
   await page.goto(pages.origin)
+  await expect(page.locator('swarm-lab h2')).toHaveText('Raft: many servers, one log')
+  const clock = page.locator('swarm-lab .clock')
+  const time = (await clock.textContent())!
+  await page.locator('#cards').scrollIntoViewIfNeeded()
+  await expect(page.locator('.card h3')).not.toHaveCount(0)
   for (const card of await page.locator('.card').all()) {
     await card.scrollIntoViewIfNeeded()
     await expect(card.locator('swarm-picture .part').first()).toBeVisible()
@@ -99,4 +106,6 @@ test('on every card of the front page the whole picture can be seen, as large as
       expect(Math.max(picture!.width / frame!.width, picture!.height / frame!.height)).toBeGreaterThan(0.85)
     }).toPass({ timeout: 20_000 })
   }
+  await expect(clock).toHaveText(time)
+  expect(complaints).toEqual([])
 })

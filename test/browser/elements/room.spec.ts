@@ -83,7 +83,7 @@ test('what peers and links say is text: no name, line or room becomes an element
   }
 })
 
-test('axe finds nothing, light and dark, in three languages, outside and inside', async ({ context }) => {
+test('axe finds nothing, light and dark, also translated, outside and inside', async ({ context }) => {
   const page = await joinAs(context, origin, 'Ann')
   const door = await openWindow(context)
   await door.goto(origin)

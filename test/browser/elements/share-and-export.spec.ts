@@ -2,7 +2,8 @@
 // they are read.
 
 import { readFile, writeFile } from 'node:fs/promises'
-import { expect, type Page, test } from '@playwright/test'
+import { expect, type Locator, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { findAccessibilityViolations, languagesAndColorSchemes } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -219,21 +220,19 @@ test('a challenge is begun, is open, and is missed when its time is over; the pa
   await expect(challenge).toContainText('in progress')
 })
 
-test('a challenge of thrift is met by options: a wrong one is refused by name, and the run begins anew with the others', async ({
-  page,
-}) => {
-  test.setTimeout(150_000) // ten simulated seconds, twice, which take long on a busy machine
+async function beginChallengeOfThrift(page: Page): Promise<Locator> {
   await openLab(page, 'protocol=raft')
   const lab = page.locator('swarm-lab')
-  const challenge = lab.locator('.challenge')
   await openSection(lab, 'Break something')
   await lab.getByText('Challenges').click()
   await lab.locator('.challenges li', { hasText: '600 operations' }).getByRole('button').click()
-  await expect(challenge).toContainText('Operations answered: 0 / 600. Messages per operation: – / 9.')
-  await lab.getByRole('button', { name: 'Go to the end of the scenario' }).click()
-  await expect(challenge).toContainText('failed', { timeout: 60_000 })
-  await expect(challenge).toContainText(/Messages per operation: 1\d\.\d \/ 9\./)
+  await expect(lab.locator('.challenge')).toContainText('Operations answered: 0 / 600. Messages per operation: – / 9.')
   await lab.getByText('Protocol options').click()
+  return lab
+}
+
+test('in a challenge, a wrong option is refused by name, and the run begins anew with the others', async ({ page }) => {
+  const lab = await beginChallengeOfThrift(page)
   await lab.getByLabel('How a leader may read').selectOption('it trusts its lease')
   const interval = lab.getByLabel('Interval of heartbeats')
   await interval.fill('0')
@@ -242,6 +241,21 @@ test('a challenge of thrift is met by options: a wrong one is refused by name, a
   expect(await complaint()).toBe('interval of heartbeats (ms): a whole number from 1 to 60,000 is needed.')
   await expect(interval).toHaveValue('0')
   await interval.fill('100')
+  await page.keyboard.press('Enter')
+  await expect(lab).toHaveAttribute('options', '{"readMode":"lease","heartbeatIntervalMs":100}')
+  await expect(lab.locator('.challenge')).toContainText('in progress')
+})
+
+test('a challenge of thrift is missed, and then met by options', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
+  test.setTimeout(150_000) // ten simulated seconds, twice, which take long on a busy machine
+  const lab = await beginChallengeOfThrift(page)
+  const challenge = lab.locator('.challenge')
+  await lab.getByRole('button', { name: 'Go to the end of the scenario' }).click()
+  await expect(challenge).toContainText('failed', { timeout: 60_000 })
+  await expect(challenge).toContainText(/Messages per operation: 1\d\.\d \/ 9\./)
+  await lab.getByLabel('How a leader may read').selectOption('it trusts its lease')
+  await lab.getByLabel('Interval of heartbeats').fill('100')
   await page.keyboard.press('Enter')
   await expect(lab).toHaveAttribute('options', '{"readMode":"lease","heartbeatIntervalMs":100}')
   await expect(challenge).toContainText('in progress')

@@ -3,6 +3,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Locator, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
@@ -55,9 +56,10 @@ async function check(page: Page, text: string, answer: string): Promise<void> {
   await expect(voteOn(page).getByRole('status')).toContainText(answer)
 }
 
-test('seven tabs agree although one lies, one is closed and one is reloaded; then four of them vote and save the result', async ({
+test('seven tabs agree although one lies, one is closed and one is reloaded; then four of them vote again', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const tabs = await joinAll(context, 'trip', ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gina'])
   await start(tabs[0]!, 6, 'Eve')
   for (const tab of tabs) await expect(voteOn(tab)).toContainText('For practice only. Traitors: Eve')
@@ -79,6 +81,14 @@ test('seven tabs agree although one lies, one is closed and one is reloaded; the
 
   for (const tab of [eve, finn]) await tab.close()
   await voteOn(cleo).getByRole('button', { name: 'Another vote' }).press('Enter')
+  await start(cleo, 3)
+  await castAndWait(dan, 'Sea')
+  await expect(voteOn(cleo)).toContainText('1 of 4 have voted.')
+})
+
+test('four tabs agree although one is closed, and save the result', async ({ context }) => {
+  const tabs = await joinAll(context, 'outing', ['Ben', 'Cleo', 'Dan', 'Gina'])
+  const [ben, cleo, dan, gina] = tabs as [Page, Page, Page, Page]
   await start(cleo, 3)
   await castAndWait(dan, 'Sea')
   await dan.close()
