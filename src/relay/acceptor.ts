@@ -32,6 +32,8 @@ interface SocketState {
 
 /** Browsers send a message in one frame, or a few. Each can keep 64 kB of what arrived with it in memory. */
 const fragmentsPerMessageMax = 16
+/** The largest frame takes 125 of the smallest usual TCP segments. The library removes them in quadratic time. */
+const segmentsPerFrameMax = 1024
 /** When the relay stops. A laptop that has fallen asleep would keep it waiting for half a minute. */
 const closeTimeoutMs = 1000
 /** Browsers send one. No other limit counts them. */
@@ -48,6 +50,7 @@ export class Acceptor {
     noServer: true,
     maxPayload: portMessageBytesMax,
     maxFragments: fragmentsPerMessageMax,
+    maxBufferedChunks: segmentsPerFrameMax,
     perMessageDeflate: false,
   })
   readonly #pingTimer: ReturnType<typeof setInterval>

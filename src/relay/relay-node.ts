@@ -59,8 +59,9 @@ export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimit
       const signal = AbortSignal.timeout(limits.joinTimeoutMs)
       const network = networkOf(address)
       const muxerFactory = yamuxMuxer(count => frameRate.take(network, count, performance.now()))
-      const upgrade = upgrader!.upgradeInbound(connection, { signal, muxerFactory })
-      upgradeWithTimeout(connection, signal, upgrade).catch(() => {}) // it is closed
+      upgradeWithTimeout(connection, signal, options =>
+        upgrader!.upgradeInbound(connection, { ...options, muxerFactory }),
+      ).catch(() => {}) // it is closed
     },
   }
 }

@@ -3,6 +3,8 @@
 
 import { once } from 'node:events'
 import { get, type IncomingMessage } from 'node:http'
+import type { Socket } from 'node:net'
+import { setImmediate } from 'node:timers/promises'
 import type { Connection, MessageStream, StreamMuxer } from '@libp2p/interface'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
@@ -81,7 +83,12 @@ async function dial(relay: Relay, address: string): Promise<OpenedConnection> {
 }
 
 const repeated = (bytes: Uint8Array, count: number): Uint8Array => concatBytes(...Array(count).fill(bytes))
-const proposal = concatBytes(Uint8Array.of(3), utf8Encode('/a\n'))
+const proposalOf = (name: string) => concatBytes(Uint8Array.of(name.length + 1), utf8Encode(`${name}\n`))
+const negotiationOfNoise = concatBytes(proposalOf('/multistream/1.0.0'), proposalOf('/noise'))
+const endlessNegotiations = [
+  { sent: 'proposals', bytes: repeated(proposalOf('/a'), 10) },
+  { sent: 'a length prefix', bytes: new Uint8Array(1000).fill(0x80) },
+]
 
 describe('[R3] a relay disconnects a client', () => {
   it('whose network sends too many frames on all its connections together, and serves other networks', async () => {
@@ -100,7 +107,7 @@ describe('[R3] a relay disconnects a client', () => {
     const relay = await start({ webSocketBytesPerSecondMax: 0, webSocketByteBurstMax: 1000 })
     const sendBytes = async (address: string) => {
       const socket = await opened(openSocket(urlOf(relay), address))
-      socket.send(repeated(proposal, 150))
+      socket.send(concatBytes(negotiationOfNoise, new Uint8Array(600).fill(255))) // begins a long handshake message
       return await isServed(socket)
     }
     expect(await sendBytes(hostileNetwork)).toBe(true)
@@ -108,17 +115,28 @@ describe('[R3] a relay disconnects a client', () => {
     expect(await sendBytes(honestNetwork)).toBe(true)
   })
 
-  it('that proposes protocols for its connection without end', async () => {
+  it.each(endlessNegotiations)('that sends $sent without end for its connection', async ({ bytes }) => {
     const socket = await opened(new WebSocket(urlOf(await start({}))))
-    socket.send(repeated(proposal, 2000))
-    expect(await isServed(socket)).toBe(false)
+    socket.send(bytes)
+    expect((await isServed(socket)) && (await isServed(socket))).toBe(false) // the first pong can precede the negotiation
   })
 
-  it('that proposes protocols for a stream without end', async () => {
+  it.each(endlessNegotiations)('that sends $sent without end for a stream', async ({ bytes }) => {
     const connection = await dial(await start({}), hostileNetwork)
     const stream = await connection.muxer.createStream()
-    stream.send(repeated(proposal, 10))
+    stream.send(bytes)
     await eventually(() => connection.status).not.toBe('open')
+  })
+
+  it('that sends a message in thousands of segments', async () => {
+    const socket = await opened(new WebSocket(urlOf(await start({}))))
+    const tcp = (socket as unknown as { _socket: Socket })._socket
+    tcp.write(Uint8Array.of(0x82, 0xfe, 0xff, 0xff, 0, 0, 0, 0)) // the header of a masked frame of 65,535 bytes
+    for (let count = 0; count < 10_000 && socket.readyState === WebSocket.OPEN; count++) {
+      tcp.write(Uint8Array.of(0))
+      await setImmediate() // the relay reads each byte by itself
+    }
+    expect(socket.readyState).not.toBe(WebSocket.OPEN)
   })
 
   it('that encrypts empty messages', async () => {

@@ -5,7 +5,7 @@ import type { Stream } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it } from 'vitest'
-import { concatBytes } from '../../src/core/bytes.ts'
+import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
 import { PortMultiaddrConnection } from '../../src/swarm/libp2p/port-multiaddr-connection.ts'
 import { frameHeaderBytes, streamWindowBytes } from '../../src/swarm/libp2p/yamux-frame-limits.ts'
@@ -21,7 +21,7 @@ function connect({ bufferedBytes = 0 } = {}) {
   const muxer = yamuxMuxer().createStreamMuxer(connection)
   muxer.addEventListener('stream', ({ detail }) => void (detail.protocol = '/test/1'))
   connection.onData(header(windowUpdate, syn, 1, 0))
-  return { connection, stream: muxer.streams[0] as Stream, sent }
+  return { connection, muxer, stream: muxer.streams[0] as Stream, sent }
 }
 
 const nextTurn = () => new Promise(resolve => setImmediate(resolve))
@@ -64,4 +64,28 @@ it('a paused stream does not retain the large messages in which its few bytes ar
   expect([...received.slice()]).toEqual(numbers)
   const retainedBytes = [...received].reduce((sum, { buffer }) => sum + buffer.byteLength, 0)
   expect(retainedBytes).toBeLessThan(2 * streamWindowBytes)
+})
+
+it('a peer that answers a proposal with a length prefix without end is disconnected', async () => {
+  const { connection, muxer } = connect()
+  const { id } = await muxer.createStream()
+  connection.onData(dataFrame(Number(id), new Uint8Array(1000).fill(0x80)))
+  expect(connection.status).toBe('aborted')
+})
+
+it('data that follows the answer to a proposal at once is not taken for a length prefix', async () => {
+  const { connection, muxer } = connect()
+  const { id } = await muxer.createStream()
+  const answer = utf8Encode('\x13/multistream/1.0.0\n\x08/test/1\n')
+  for (const bytes of [answer.subarray(0, 5), concatBytes(answer.subarray(5), new Uint8Array(1000).fill(0x80))])
+    connection.onData(dataFrame(Number(id), bytes))
+  expect(connection.status).toBe('open')
+})
+
+it('a negotiation does not wait for a congested connection, or the data after it would be taken for a part of it', async () => {
+  const { muxer } = connect({ bufferedBytes: Number.POSITIVE_INFINITY })
+  const stream = await muxer.createStream()
+  expect(stream.send(Uint8Array.of(1))).toBe(true)
+  stream.protocol = '/test/1'
+  expect(stream.send(Uint8Array.of(1))).toBe(false)
 })

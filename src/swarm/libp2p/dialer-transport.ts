@@ -64,8 +64,9 @@ export class DialerTransport implements Transport {
     if (!isCanonicalPeerId(peer)) throw new Error('its id is not that of an Ed25519 key')
     const port = await this.#dialer.dial(peer, route, signal)
     const [connection, options] = this.#createConnection(peer, route, port, 'outbound')
-    const upgrade = this.#components.upgrader.upgradeOutbound(connection, { ...options, signal })
-    return await upgradeWithTimeout(connection, signal, upgrade)
+    return await upgradeWithTimeout(connection, signal, limits =>
+      this.#components.upgrader.upgradeOutbound(connection, { ...options, ...limits }),
+    )
   }
 
   /** Upgrades an incoming port to a connection, or closes it: then the dialling peer sees its port close. */
@@ -73,8 +74,9 @@ export class DialerTransport implements Transport {
     if (!isCanonicalPeerId(peer)) return port.close()
     const signal = AbortSignal.timeout(upgradeTimeoutMs)
     const [connection, options] = this.#createConnection(peer, route, port, 'inbound')
-    const upgrade = this.#components.upgrader.upgradeInbound(connection, { ...options, signal })
-    await upgradeWithTimeout(connection, signal, upgrade).catch(() => {}) // the timeout has closed it
+    await upgradeWithTimeout(connection, signal, limits =>
+      this.#components.upgrader.upgradeInbound(connection, { ...options, ...limits }),
+    ).catch(() => {}) // the timeout has closed it
   }
 
   createListener(): Listener {

@@ -14,7 +14,7 @@ export interface PortMultiaddrConnectionOptions {
   readonly log: Logger
 }
 
-/** A handshake has some hundred bytes. Libp2p would answer proposals of protocols without end. */
+/** A handshake has some hundred bytes. The limits of noise and yamux apply only after it. */
 export const handshakeBytesMax = 4096
 
 /** Combines the writes of one turn into few messages: a muxer writes headers and bodies separately. */

@@ -3,16 +3,22 @@
 
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { raceWithSignal } from '../async/deadline.ts'
+import { negotiationLengthDecoder } from './negotiation-length-decoder.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
+
+/** In each direction: two for the encrypter, and two for the muxer if the handshake has not named it. */
+const negotiationMessageCountMax = 4
 
 /** Aborts the connection when the upgrade fails or the signal aborts. */
 export async function upgradeWithTimeout<T>(
   connection: MultiaddrConnection,
   signal: AbortSignal,
-  upgrade: Promise<T>,
+  upgrade: (options: { readonly signal: AbortSignal }) => Promise<T>,
 ): Promise<T> {
   try {
-    const upgraded = await raceWithSignal(signal, upgrade)
+    // Libp2p passes its options on to multistream-select.
+    const options = { signal, lengthDecoder: negotiationLengthDecoder(negotiationMessageCountMax) }
+    const upgraded = await raceWithSignal(signal, upgrade(options))
     if (connection instanceof PortMultiaddrConnection) connection.endHandshake()
     return upgraded
   } catch (error) {

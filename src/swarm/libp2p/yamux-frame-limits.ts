@@ -16,7 +16,7 @@ export const frameRate = { perSecond: 10_000, capacity: 50_000 } as const
 export const partsPerFrameMax = 64
 
 export const frameHeaderBytes = 12
-export const dataType = 0
+const dataType = 0
 /** Of the first frame of a stream, and of a ping, which no peer sends. */
 const synFlag = 1
 

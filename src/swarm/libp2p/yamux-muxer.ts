@@ -9,8 +9,9 @@ import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { compactBuffer } from './buffer-compaction.ts'
 import { streamsPerConnectionMax } from './data-channel-muxer.ts'
 import { NoiseMessageLimits } from './noise-message-limits.ts'
+import { limitNegotiation } from './stream-negotiation.ts'
 import { type AdmitFrames, frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
-import { YamuxReplies } from './yamux-replies.ts'
+import { WindowUpdateCombiner } from './yamux-window-updates.ts'
 
 /** A stream with more unread or unsent bytes is reset. */
 export const streamBufferBytesMax = 4_194_304
@@ -44,6 +45,7 @@ export function yamuxMuxer(admitFrames: AdmitFrames = () => true): StreamMuxerFa
       limitDecryption(connection, new NoiseMessageLimits())
       limitReceiving(muxer, new YamuxFrameLimits(admitFrames))
       limitSending(muxer, connection)
+      limitNegotiations(muxer)
       return muxer
     },
   }
@@ -78,13 +80,18 @@ function limitReceiving(muxer: AbstractStreamMuxer, limits: YamuxFrameLimits): v
 
 function limitSending(muxer: AbstractStreamMuxer, connection: AbstractMessageStream): void {
   connection.maxWriteBufferLength = unsentBytesMax
-  const replies = new YamuxReplies()
+  const windowUpdates = new WindowUpdateCombiner()
   const send = muxer.send.bind(muxer)
   muxer.send = bytes => {
-    const frame = replies.filter(bytes, muxer.streams)
-    if (frame === 'abort') connection.abort(new MalformedError('stream: too many protocols proposed'))
-    return typeof frame === 'string' ? frame === 'withhold' : send(frame)
+    const frame = windowUpdates.filter(bytes, muxer.streams)
+    return frame === null || send(frame)
   }
+}
+
+function limitNegotiations(muxer: AbstractStreamMuxer): void {
+  const [accept, create] = [muxer.onRemoteStream.bind(muxer), muxer.onCreateStream.bind(muxer)]
+  muxer.onRemoteStream = stream => accept(limitNegotiation(stream))
+  muxer.onCreateStream = options => limitNegotiation(create(options) as AbstractStream)
 }
 
 /**

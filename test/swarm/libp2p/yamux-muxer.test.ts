@@ -16,9 +16,10 @@ it('a stream carries more than its window, in order', async () => {
   const [outbound, inbound] = multiaddrConnectionPair()
   const [sender, receiver] = [outbound, inbound].map(connection => yamuxMuxer().createStreamMuxer(connection))
   const heard: Uint8Array[] = []
-  receiver!.addEventListener('stream', ({ detail }) =>
-    detail.addEventListener('message', ({ data }) => heard.push(data.slice())),
-  )
+  receiver!.addEventListener('stream', ({ detail }) => {
+    detail.protocol = '/test/1'
+    detail.addEventListener('message', ({ data }) => heard.push(data.slice()))
+  })
   const sent = Uint8Array.from({ length: 3 * streamWindowBytes }, (_, index) => index % 251)
   const stream = await sender!.createStream()
   stream.send(sent.slice())
