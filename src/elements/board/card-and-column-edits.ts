@@ -17,7 +17,7 @@ import { deletePlainText, plainTextOf } from '../document/plain-text.ts'
 import { type Card, cardsMapName, columnsMapName, readBoard } from './document-reader.ts'
 import { evenFractionalIndices, fractionalIndexBetween } from './fractional-index.ts'
 import { cardLengthMax, columnsMax, columnTitleLengthMax } from './limits.ts'
-import { changeBetween } from './text-change.ts'
+import { changeBetween, mergeTexts } from './text-change.ts'
 
 const idBytes = 8
 
@@ -70,14 +70,18 @@ export class BoardEdits {
       const current = cardTextOf(this.#doc, id)
       if (text === null || current === null) return
       if (plainTextOf(current) === typed) return // another member made the same edit, which a merge would double
+      // An undo puts a copy in the place of a removed card, which the fork does not know.
+      if (current !== original)
+        return this.startCardTextEdit(id)(
+          mergeTexts({ original: plainTextOf(text), current: plainTextOf(current), typed }),
+        )
       const { from, to, insert } = changeBetween(plainTextOf(text), typed.slice(0, cardLengthMax))
       const position = createRelativePositionFromTypeIndex(text, to, -1) // before what others have appended there
       deletePlainText(text, from, to - from)
       this.undoManager.stopCapturing()
       applyUpdate(this.#doc, encodeStateAsUpdate(fork, before), this)
-      const isRestored = current !== original // an undo puts a copy in the place of a removed card
-      const place = createAbsolutePositionFromRelativePosition(position, this.#doc, isRestored)
       // Not in the fork: only insertions of the page's own yjs client are sent at once.
+      const place = createAbsolutePositionFromRelativePosition(position, this.#doc, false)
       if (place?.type === current) this.#doc.transact(() => current.insert(place.index, insert), this)
     }
   }

@@ -5,7 +5,7 @@ import type { AbstractStream } from '@libp2p/utils'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { negotiationLengthDecoder } from './negotiation-length-decoder.ts'
 
-/** In each direction: a header, and one proposal or its answer. */
+/** In each direction: a header, and one proposal or its answer. To try another version of a protocol, open another stream. */
 const messageCount = 2
 
 /** Returns the same stream. Until it has a protocol, it throws `MalformedError` at any other bytes. */

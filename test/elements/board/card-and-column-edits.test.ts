@@ -91,8 +91,8 @@ test('an edit is kept although its card was removed and restored while it was ty
   const save = ann!.edits.startCardTextEdit(id)
   ann!.edits.undoManager.undo()
   ann!.edits.undoManager.redo()
-  save('buy milk and eggs')
-  expect(shown(ann!.doc).todo).toEqual(['buy milk and eggs'])
+  save('buy eggs')
+  expect(shown(ann!.doc).todo).toEqual(['buy eggs'])
 })
 
 test('an edit that another member has already saved is not doubled', () => {
