@@ -38,7 +38,8 @@ export class RpcFilter {
       const byte = chunk[at++]!
       if (this.#prefix.push(byte) < prefixBytesMax && byte >= 0x80) continue
       this.#remainingBytes = this.#prefix.reduceRight((length, next) => length * 0x80 + (next & 0x7f), 0)
-      const isValid = byte < 0x80 && this.#remainingBytes > 0 && this.#remainingBytes <= this.#rpcBytesMax
+      // A last byte of zero is an empty RPC, or padding, after which gossipsub would disagree on where RPCs begin.
+      const isValid = byte > 0 && byte < 0x80 && this.#remainingBytes <= this.#rpcBytesMax
       isAboveRate ||= isValid && !this.#isWithinRate()
       this.#rpc = isValid && !isAboveRate ? new ByteWriter() : null
       this.#rpc?.rawBytes(Uint8Array.from(this.#prefix))

@@ -30,3 +30,8 @@ test('an RPC that arrives byte by byte is passed on in one piece', () => {
   const passed = [...rpc(150), ...rpc(5).slice(0, 2)].map(byte => [...filter.filter(Uint8Array.of(byte))])
   expect(passed.filter(bytes => bytes.length > 0)).toEqual([rpc(150)])
 })
+
+test('an RPC with a padded length prefix is left out: gossipsub would take the padding for its content', () => {
+  const padded = [0x84, 0x80, 0x80, 0x80, 0, 1, 2, 3, 4]
+  expect([...new RpcFilter(200, () => true).filter(Uint8Array.from([...padded, ...rpc(5)]))]).toEqual(rpc(5))
+})
