@@ -89,3 +89,18 @@ it('a negotiation does not wait for a congested connection, or the data after it
   stream.protocol = '/test/1'
   expect(stream.send(Uint8Array.of(1))).toBe(false)
 })
+
+it('a window that is returned in tiny parts is not filled with tiny frames', async () => {
+  const { connection, stream, sent } = connect()
+  stream.send(new Uint8Array(2 * streamWindowBytes))
+  await nextTurn()
+  const sentBytes = sent.length
+  const returnWindow = async (bytes: number) => {
+    connection.onData(header(windowUpdate, 0, 1, bytes))
+    await nextTurn()
+  }
+  for (let count = 0; count < 100; count++) await returnWindow(frameHeaderBytes + 1)
+  expect(sent.length).toBe(sentBytes)
+  await returnWindow(streamWindowBytes / 8)
+  expect(sent.length - sentBytes).toBeGreaterThan(streamWindowBytes / 8)
+})

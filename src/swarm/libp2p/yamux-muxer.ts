@@ -11,7 +11,7 @@ import { streamsPerConnectionMax } from './data-channel-muxer.ts'
 import { NoiseMessageLimits } from './noise-message-limits.ts'
 import { limitNegotiation } from './stream-negotiation.ts'
 import { type AdmitFrames, frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
-import { WindowUpdateCombiner } from './yamux-window-updates.ts'
+import { WindowUpdateCombiner, windowUpdateBytesMin } from './yamux-window-updates.ts'
 
 /** A stream with more unread or unsent bytes is reset. */
 export const streamBufferBytesMax = 4_194_304
@@ -71,6 +71,7 @@ function limitReceiving(muxer: AbstractStreamMuxer, limits: YamuxFrameLimits): v
     retainedBytes += bytes.byteLength + arrayOverheadBytes * limits.check(bytes)
     handleData(bytes)
     if (muxer.streams.some(isWindowExceeded)) throw new MalformedError('frame.length: more bytes returned than sent')
+    for (const stream of muxer.streams) avoidSillyWindow(stream)
     if (retainedBytes < streamWindowBytes) return
     retainedBytes = 0
     // A paused stream keeps each frame as a view of the whole message in which it arrived: one byte can retain 64 kB.
@@ -100,3 +101,8 @@ function limitNegotiations(muxer: AbstractStreamMuxer): void {
  */
 const isWindowExceeded = (stream: Stream): boolean =>
   stream instanceof AbstractStream && (stream.maxMessageSize ?? 0) > streamWindowBytes - frameHeaderBytes
+
+/** As in TCP. The library would fill a window of 13 bytes with 13 frames; an honest peer returns twice as much as is needed here. */
+function avoidSillyWindow(stream: AbstractStream): void {
+  if (stream.maxMessageSize !== undefined && stream.maxMessageSize < windowUpdateBytesMin / 2) stream.maxMessageSize = 0
+}

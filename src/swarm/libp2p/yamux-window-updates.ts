@@ -6,7 +6,7 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { streamWindowBytes } from './yamux-frame-limits.ts'
 
 /** Smaller window updates are combined. The sender keeps at least seven eighths of its window. */
-const windowUpdateBytesMin = streamWindowBytes / 8
+export const windowUpdateBytesMin = streamWindowBytes / 8
 
 const windowUpdateType = 1
 
