@@ -1,4 +1,4 @@
-// Goal: nobody can have a member banned for what it forwards. Method: members that send signaling through it, each within its own
+// Goal: nobody can have a member slowed down for what it forwards. Method: members that send signaling through it, each within its own
 // limits, and simulated time.
 
 import { afterEach, expect, it, vi } from 'vitest'
@@ -15,8 +15,8 @@ afterEach(leaveRooms)
 function joinWithIntroductions(network: InMemoryNetwork, name: string) {
   const room = join(network, peerId(name))
   const adapter = introductionAdapter(room.self)
-  const senders = new Set<string>()
-  adapter.open({ receive: from => void senders.add(from), peersChanged: () => {} })
+  const senders: string[] = []
+  adapter.open({ receive: from => void senders.push(from), peersChanged: () => {} })
   const isConnected = (other: string) => ![name, other].includes('bob') || [name, other].includes('ann')
   adapter.useConnectionsOf({
     channel: room.channel.bind(room),
@@ -37,14 +37,17 @@ async function flood({ attackerCount, messageCount }: { attackerCount: number; m
   const attackers = Array.from({ length: attackerCount }, (_, index) => joinAs(`eve ${index}`))
   await vi.advanceTimersByTimeAsync(100)
   for (const { adapter } of attackers)
-    for (let number = 0; number < messageCount; number++) await adapter.send(bob.room.self, Uint8Array.of(0))
+    for (let number = 0; number < messageCount; number++) {
+      void adapter.send(bob.room.self, Uint8Array.of(0)) // an attacker does not wait when it is asked to
+      await Promise.resolve()
+    }
   return { ann, bob, carol }
 }
 
-it('a member that forwards the floods of several others is not banned', async () => {
+it('a member forwards no more of the floods of several others than half of what it may send', async () => {
   const { ann, bob } = await flood({ attackerCount: 6, messageCount: defaultLimits.messageBurstMax / 5 })
   await vi.advanceTimersByTimeAsync(0)
-  expect(bob.senders).toContain('eve 0')
+  expect(bob.senders).toHaveLength(defaultLimits.messageBurstMax / 2)
   expect(bob.room.peers.has(ann.room.self)).toBe(true)
 })
 
@@ -82,5 +85,5 @@ it('the large messages of one member to a slow reader do not keep those of other
   await vi.advanceTimersByTimeAsync(0)
   drain()
   await vi.advanceTimersByTimeAsync(100)
-  expect([...bob.senders]).toEqual(['eve', 'carol'])
+  expect([...new Set(bob.senders)]).toEqual(['eve', 'carol'])
 })

@@ -14,11 +14,10 @@ afterEach(() => void vi.useRealTimers())
 const [ann, eve] = [peerId('ann'), peerId('eve')]
 const [small, large, signaling] = [new Uint8Array(1), new Uint8Array(60_000), new Uint8Array(300)]
 
-/** What the sender sends is delivered at once, but counts as unsent while `link.wait` is pending. */
+/** What the sender sends is delivered at once, but counts as unsent while `link.isSlow`. */
 function connect() {
-  const link = { wait: undefined as Promise<void> | undefined, isClosed: false }
-  const endpoint = { closedLocally() {}, closedRemotely() {} }
-  const receiver = new TunnelPort({ ...endpoint, send: () => undefined })
+  const link = { isSlow: false, bufferedBytes: 0, isClosed: false }
+  const receiver = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
   const lengths: number[] = []
   new FramedPort(receiver).listen({
     message: ({ length }) => lengths.push(length),
@@ -26,11 +25,17 @@ function connect() {
       link.isClosed = true
     },
   })
-  const send = (bytes: Uint8Array) => {
-    receiver.receive(bytes)
-    return link.wait
-  }
-  const sender = new FramedPort(new TunnelPort({ ...endpoint, send }))
+  const sender = new FramedPort({
+    get bufferedBytes() {
+      return link.bufferedBytes
+    },
+    send(bytes) {
+      receiver.receive(bytes)
+      if (link.isSlow) link.bufferedBytes += bytes.length
+    },
+    listen() {},
+    close() {},
+  })
   const forward = (from: PeerId, bytes: Uint8Array, count = 1) => {
     for (let number = 0; number < count; number++) sender.forward(bytes, from)
   }
@@ -61,14 +66,14 @@ it('the small messages of one guest do not use up the rate at which signaling is
   expect(lengths.at(-1)).toBe(signaling.length)
 })
 
-it('the large messages of one guest leave space for signaling to a slow guest, until they have left', async () => {
+it('the large messages of one guest leave space for signaling to a slow guest, until they have left', () => {
   const { link, lengths, forward } = connect()
-  link.wait = Promise.resolve()
+  link.isSlow = true
   forward(eve, large, 100)
   expect(lengths.length * large.length).toBeLessThan(forwardedBytesMax)
   forward(ann, signaling)
   expect(lengths.at(-1)).toBe(signaling.length)
-  await link.wait
+  link.bufferedBytes = 0
   forward(eve, large)
   expect(lengths.at(-1)).toBe(large.length)
 })

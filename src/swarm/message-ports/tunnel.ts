@@ -1,7 +1,8 @@
 // Tunnel port: carries its messages through a network adapter, such as a BroadcastChannel or a relay, where no direct
 // path exists.
 
-import { BufferedPortListener, type Port, type PortListener } from './message-port.ts'
+import { ByteWriter } from '../../core/byte-reader-writer.ts'
+import { BufferedPortListener, type Port, type PortListener, portMessageBytesMax } from './message-port.ts'
 
 /** What the port needs of its adapter. A promise from `send` asks to wait. */
 export interface TunnelEndpoint {
@@ -12,9 +13,13 @@ export interface TunnelEndpoint {
   closedRemotely(): void
 }
 
+/** It carries a byte stream: while its adapter asks to wait, messages are combined. */
 export class TunnelPort implements Port {
   readonly #endpoint: TunnelEndpoint
   readonly #listener = new BufferedPortListener()
+  /** Messages that the adapter has not been given yet. */
+  readonly #queue: ByteWriter[] = []
+  /** Of those, and of the one for which the adapter has asked to wait. */
   #unsentBytes = 0
   #isClosed = false
 
@@ -28,13 +33,12 @@ export class TunnelPort implements Port {
 
   send(bytes: Uint8Array<ArrayBuffer>): void {
     if (this.#isClosed) return // messages after the close are lost, as on any network
-    const wait = this.#endpoint.send(bytes)
-    if (wait === undefined) return
+    const isWaiting = this.#unsentBytes > 0
     this.#unsentBytes += bytes.length
-    wait.then(() => {
-      this.#unsentBytes -= bytes.length
-      if (this.#unsentBytes === 0) this.#listener.drained()
-    })
+    if (!isWaiting) return void this.#sendMessage(bytes)
+    if ((this.#queue.at(-1)?.length ?? Infinity) + bytes.length > portMessageBytesMax)
+      this.#queue.push(new ByteWriter())
+    this.#queue.at(-1)!.rawBytes(bytes)
   }
 
   listen(listener: PortListener): void {
@@ -45,7 +49,7 @@ export class TunnelPort implements Port {
     this.#listener.closed() // first: it can still send what it has collected
     if (this.#isClosed) return
     this.#isClosed = true
-    this.#endpoint.closedLocally()
+    if (this.#queue.length === 0) this.#endpoint.closedLocally()
   }
 
   /** To be called when the adapter delivers data for this tunnel. */
@@ -56,7 +60,27 @@ export class TunnelPort implements Port {
   remoteClosed(): void {
     if (this.#isClosed) return
     this.#isClosed = true
+    this.#queue.length = 0
     this.#endpoint.closedRemotely()
     this.#listener.closed()
+  }
+
+  /** Returns whether the adapter takes more. */
+  #sendMessage(bytes: Uint8Array): boolean {
+    const wait = this.#endpoint.send(bytes)
+    if (wait === undefined) this.#unsentBytes -= bytes.length
+    void wait?.then(() => {
+      this.#unsentBytes -= bytes.length
+      this.#sendQueue()
+    })
+    return wait === undefined
+  }
+
+  #sendQueue(): void {
+    for (let takesMore = true; takesMore && this.#queue.length > 0; ) {
+      takesMore = this.#sendMessage(this.#queue.shift()!.finish())
+      if (this.#isClosed && this.#queue.length === 0) this.#endpoint.closedLocally()
+    }
+    if (this.#unsentBytes === 0) this.#listener.drained()
   }
 }

@@ -4,7 +4,9 @@
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf } from '../../core/schema.ts'
+import { sleep } from '../async/sleep.ts'
 import { ForwardingLimit } from '../limits/forwarding-limit.ts'
+import { TokenBucket } from '../limits/token-bucket.ts'
 import { MessageForwarder, type NeighbourLink } from '../network-adapters/message-forwarder.ts'
 import {
   assertMessageFits,
@@ -26,7 +28,9 @@ const introductionBytesMax = 131_072
 /** The receiver counts forwarded messages as those of this peer, and a flood would delay its own: they get half of its limits. */
 const linkRate = { perSecond: defaultLimits.messagesPerSecondMax / 2, capacity: defaultLimits.messageBurstMax / 2 }
 /** Of one member, so that two leave some of a link's rate to others. */
-const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
+export const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
+/** Of this peer's own messages: below what its neighbour forwards, also if that was busy. A tunnel ends if one is dropped. */
+const ownRate = { perSecond: 0.9 * senderRate.perSecond, capacity: senderRate.capacity / 4 }
 /** A large message counts as several, so that these rates also keep the limits of bytes. */
 const bytesPerMessage = 16_384
 
@@ -70,8 +74,12 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
 
 function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
   const limit = new ForwardingLimit({ linkRate, senderRate, bytesPerMessage })
+  const rate = new TokenBucket({ ...ownRate, nowMs: performance.now() })
   return {
-    send,
+    async send(bytes) {
+      const waitMs = rate.overdraw(Math.ceil(bytes.length / bytesPerMessage), performance.now())
+      await Promise.all([send(bytes), waitMs > 0 && sleep(waitMs)])
+    },
     forward(bytes, from) {
       const release = limit.admit(from, bytes.length)
       if (release !== null) void send(bytes).finally(release)

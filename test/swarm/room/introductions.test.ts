@@ -10,7 +10,7 @@ import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.t
 import type { NetworkAdapter } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { meetAnywhere } from '../../../src/swarm/nostr/meet-anywhere.ts'
 import { signalingProtection } from '../../../src/swarm/password/signaling-protection.ts'
-import { introductionAdapter } from '../../../src/swarm/room/introductions.ts'
+import { introductionAdapter, senderRate } from '../../../src/swarm/room/introductions.ts'
 import { Room } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
 
@@ -54,6 +54,16 @@ describe('a member that is connected with two others', () => {
     expect(middle.received).toEqual([])
     await middle.room.leave()
     await eventually(() => [left.introductions.peers(), right.introductions.peers()]).toEqual([[], []])
+  })
+
+  it('drops nothing of a sender that waits when it is asked to', async () => {
+    const network = new InMemoryNetwork()
+    join(network, host, [ann, bob])
+    const [left, right] = [join(network, ann, [host]), join(network, bob, [host])]
+    await eventually(() => [left, right].map(({ introductions }) => introductions.peers().length)).toEqual([2, 2])
+    const count = senderRate.capacity + senderRate.perSecond
+    for (let number = 0; number < count; number++) await left.introductions.send(bob, Uint8Array.of(1))
+    await eventually(() => right.received.length).toBe(count)
   })
 
   it('forwards messages once, so that nobody reaches further than the neighbours of a neighbour', async () => {
