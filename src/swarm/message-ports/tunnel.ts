@@ -2,6 +2,7 @@
 // path exists.
 
 import { ByteWriter } from '../../core/byte-reader-writer.ts'
+import { startTimeout } from '../async/unthrottled-timers.ts'
 import { BufferedPortListener, type Port, type PortListener, portMessageBytesMax } from './message-port.ts'
 
 /** What the port needs of its adapter. A promise from `send` asks to wait. */
@@ -13,14 +14,18 @@ export interface TunnelEndpoint {
   closedRemotely(): void
 }
 
+/** Then the next message is sent anyway: other senders may keep the adapter congested, and the remote peer must hear from this one. */
+export const waitMsMax = 1000
+
 /** It carries a byte stream: while its adapter asks to wait, messages are combined. */
 export class TunnelPort implements Port {
   readonly #endpoint: TunnelEndpoint
   readonly #listener = new BufferedPortListener()
   /** Messages that the adapter has not been given yet. */
   readonly #queue: ByteWriter[] = []
-  /** Of those, and of the one for which the adapter has asked to wait. */
+  /** Of those, and of messages for which the adapter still asks to wait. */
   #unsentBytes = 0
+  #isWaiting = false
   #isClosed = false
 
   constructor(endpoint: TunnelEndpoint) {
@@ -33,9 +38,8 @@ export class TunnelPort implements Port {
 
   send(bytes: Uint8Array<ArrayBuffer>): void {
     if (this.#isClosed) return // messages after the close are lost, as on any network
-    const isWaiting = this.#unsentBytes > 0
     this.#unsentBytes += bytes.length
-    if (!isWaiting) return void this.#sendMessage(bytes)
+    if (!this.#isWaiting) return this.#sendMessage(bytes)
     if ((this.#queue.at(-1)?.length ?? Infinity) + bytes.length > portMessageBytesMax)
       this.#queue.push(new ByteWriter())
     this.#queue.at(-1)!.rawBytes(bytes)
@@ -65,22 +69,31 @@ export class TunnelPort implements Port {
     this.#listener.closed()
   }
 
-  /** Returns whether the adapter takes more. */
-  #sendMessage(bytes: Uint8Array): boolean {
+  #sendMessage(bytes: Uint8Array): void {
     const wait = this.#endpoint.send(bytes)
-    if (wait === undefined) this.#unsentBytes -= bytes.length
-    void wait?.then(() => {
+    if (wait === undefined) {
       this.#unsentBytes -= bytes.length
-      this.#sendQueue()
+      return
+    }
+    this.#isWaiting = true
+    let isOverdue = false
+    const cancelTimeout = startTimeout(waitMsMax, () => {
+      isOverdue = true
+      this.#resume()
     })
-    return wait === undefined
+    void wait.then(() => {
+      cancelTimeout()
+      this.#unsentBytes -= bytes.length
+      if (!isOverdue) this.#resume()
+      if (this.#unsentBytes === 0) this.#listener.drained()
+    })
   }
 
-  #sendQueue(): void {
-    for (let takesMore = true; takesMore && this.#queue.length > 0; ) {
-      takesMore = this.#sendMessage(this.#queue.shift()!.finish())
+  #resume(): void {
+    this.#isWaiting = false
+    while (!this.#isWaiting && this.#queue.length > 0) {
+      this.#sendMessage(this.#queue.shift()!.finish())
       if (this.#isClosed && this.#queue.length === 0) this.#endpoint.closedLocally()
     }
-    if (this.#unsentBytes === 0) this.#listener.drained()
   }
 }

@@ -7,6 +7,7 @@ import { bytesOf } from '../../core/schema.ts'
 import { sleep } from '../async/sleep.ts'
 import { ForwardingLimit } from '../limits/forwarding-limit.ts'
 import { TokenBucket } from '../limits/token-bucket.ts'
+import { bufferedBytesHighWaterMark } from '../message-ports/message-port.ts'
 import { MessageForwarder, type NeighbourLink } from '../network-adapters/message-forwarder.ts'
 import {
   assertMessageFits,
@@ -75,10 +76,14 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
 function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
   const limit = new ForwardingLimit({ linkRate, senderRate, bytesPerMessage })
   const rate = new TokenBucket({ ...ownRate, nowMs: performance.now() })
+  let unsentBytes = 0
   return {
-    async send(bytes) {
+    send(bytes) {
       const waitMs = rate.overdraw(Math.ceil(bytes.length / bytesPerMessage), performance.now())
-      await Promise.all([send(bytes), waitMs > 0 && sleep(waitMs)])
+      unsentBytes += bytes.length
+      const sent = send(bytes).finally(() => (unsentBytes -= bytes.length))
+      if (unsentBytes > bufferedBytesHighWaterMark) return sleep(waitMs).then(() => sent)
+      return waitMs > 0 ? sleep(waitMs) : undefined
     },
     forward(bytes, from) {
       const release = limit.admit(from, bytes.length)

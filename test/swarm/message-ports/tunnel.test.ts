@@ -1,9 +1,9 @@
 // Goal: a tunnel gives a congested adapter one message at a time, and loses nothing. Method: an adapter that always asks to wait.
 
 import { setImmediate } from 'node:timers/promises'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { portMessageBytesMax } from '../../../src/swarm/message-ports/message-port.ts'
-import { TunnelPort } from '../../../src/swarm/message-ports/tunnel.ts'
+import { TunnelPort, waitMsMax } from '../../../src/swarm/message-ports/tunnel.ts'
 
 function congestedTunnel() {
   const sent: (number | 'end')[] = []
@@ -40,4 +40,12 @@ it('sends all that waits before it closes, at the same pace', async () => {
   expect(sent).toEqual([1])
   for (let count = 0; count < 3; count++) await endWait()
   expect(sent).toEqual([1, 5, portMessageBytesMax, 'end'])
+})
+
+it('goes on slowly over an adapter that others keep congested', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const { port, sent } = congestedTunnel()
+  vi.advanceTimersByTime(waitMsMax)
+  expect([sent, port.bufferedBytes]).toEqual([[1, 5], portMessageBytesMax + 6])
 })

@@ -56,6 +56,14 @@ describe('a member that is connected with two others', () => {
     await eventually(() => [left.introductions.peers(), right.introductions.peers()]).toEqual([[], []])
   })
 
+  it('is not waited for while the link is idle: a tunnel would hold back what is sent just before leaving', async () => {
+    const network = new InMemoryNetwork()
+    join(network, host, [ann, bob])
+    const [left] = [join(network, ann, [host]), join(network, bob, [host])]
+    await eventually(() => left.introductions.peers()).toContain(bob)
+    expect(left.introductions.send(bob, Uint8Array.of(1))).toBeUndefined()
+  })
+
   it('drops nothing of a sender that waits when it is asked to', async () => {
     const network = new InMemoryNetwork()
     join(network, host, [ann, bob])
