@@ -112,13 +112,17 @@ async function withTabs(
   }
 }
 
-/** Says which round ended nowhere, and goes on: it is missing in the table. */
+/** Says which round was stuck, or has failed in another library, and goes on: it is missing in the table. */
 async function orStuck({ browser, kind, round }: Meeting, measuring: Promise<void>): Promise<void> {
   let stop: NodeJS.Timeout | undefined
   const late = new Promise<true>(resolve => {
     stop = setTimeout(resolve, stuckMs, true)
   })
-  const isStuck = await Promise.race([measuring, late])
+  const reportFailure = (error: Error) => {
+    if (!others.includes(kind)) throw error
+    console.log(`${kind}: round ${round + 1} failed: ${error.message.split('\n')[0]}`)
+  }
+  const isStuck = await Promise.race([measuring, late]).catch(reportFailure)
   clearTimeout(stop)
   if (isStuck !== true) return
   console.log(`${kind}: round ${round + 1} was stuck after ${stuckMs / 1000} s`)
