@@ -17,6 +17,7 @@ import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
+import { handshakeBytesMax } from '../../src/swarm/libp2p/port-multiaddr-connection.ts'
 import { multiaddrFromUrl, webSocketTransport } from '../../src/swarm/libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import {
@@ -126,6 +127,12 @@ describe('[R3] a relay disconnects a client', () => {
     const stream = await connection.muxer.createStream()
     stream.send(bytes)
     await eventually(() => connection.status).not.toBe('open')
+  })
+
+  it('whose handshake is too long', async () => {
+    const socket = await opened(new WebSocket(urlOf(await start({}))))
+    socket.send(concatBytes(negotiationOfNoise, new Uint8Array(handshakeBytesMax).fill(255)))
+    expect(await isServed(socket)).toBe(false)
   })
 
   it('that sends a message in thousands of segments', async () => {
