@@ -1,10 +1,11 @@
 // Goal: the remote side of a tunnel, or of a connection to a relay, cannot block this side by the way in which it divides its bytes.
 // Method: a real handshake of noise, after which the attacker sends above or below its encryption.
 
-import { generateKeyPair } from '@libp2p/crypto/keys'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it } from 'vitest'
+import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { noise, yamuxMuxer } from '../../src/swarm/libp2p/noise-and-yamux.ts'
 import { partsPerMessageMax } from '../../src/swarm/libp2p/noise-message-limits.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
@@ -30,7 +31,7 @@ function portPair(): readonly [Port, Port] {
 async function encrypt(port: Port, direction: 'inbound' | 'outbound') {
   const [remoteAddr, log] = [multiaddr('/memory/test'), noopLogger.forComponent('test')]
   const plain = new PortMultiaddrConnection({ port, remoteAddr, direction, log })
-  const privateKey = await generateKeyPair('Ed25519')
+  const privateKey = await generateKeyPair()
   const upgrader = { getStreamMuxers: () => new Map() } as never
   const encrypter = noise()({ privateKey, peerId: peerIdFromPrivateKey(privateKey), logger: noopLogger, upgrader })
   const { connection } = await encrypter[direction === 'inbound' ? 'secureInbound' : 'secureOutbound'](plain)
@@ -44,8 +45,6 @@ async function connect() {
   yamuxMuxer().createStreamMuxer(victim)
   return { port, eve, victim }
 }
-
-const nextTurn = () => new Promise(resolve => setImmediate(resolve))
 
 it('frames of the largest size arrive', async () => {
   const { eve, victim } = await connect()

@@ -1,6 +1,7 @@
 // Goal: a peer that reads nothing can neither block a page nor fill its memory, whatever window it returns. Method: a direct
 // connection whose port only records what is sent.
 
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Connection, StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -19,8 +20,6 @@ import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
 import { relayServerMessage } from '../../src/swarm/network-adapters/relay-protocol.ts'
-
-const nextTurn = () => new Promise(resolve => setImmediate(resolve))
 
 async function connect({ isPortStalled = false } = {}) {
   const send = () => (isPortStalled ? new Promise<void>(() => {}) : undefined)

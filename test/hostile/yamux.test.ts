@@ -1,6 +1,7 @@
 // Goal: the remote side of a tunnel, or of a connection to a relay, cannot fill the memory of this side. Method: frames that are
 // handed to the muxer directly, over a port that only records what is sent.
 
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Stream } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
@@ -23,8 +24,6 @@ function connect({ bufferedBytes = 0 } = {}) {
   connection.onData(header(windowUpdate, syn, 1, 0))
   return { connection, muxer, stream: muxer.streams[0] as Stream, sent }
 }
-
-const nextTurn = () => new Promise(resolve => setImmediate(resolve))
 
 it('many small frames are answered with few window updates, which return all that they took', async () => {
   const { connection, stream, sent } = connect()
