@@ -64,8 +64,8 @@ export class DialerTransport implements Transport {
     if (!isCanonicalPeerId(peer)) throw new Error('its id is not that of an Ed25519 key')
     const port = await this.#dialer.dial(peer, route, signal)
     const [connection, options] = this.#createConnection(peer, route, port, 'outbound')
-    return await upgradeWithTimeout(connection, signal, limits =>
-      this.#components.upgrader.upgradeOutbound(connection, { ...options, ...limits }),
+    return await upgradeWithTimeout(connection, signal, upgradeOptions =>
+      this.#components.upgrader.upgradeOutbound(connection, { ...options, ...upgradeOptions }),
     )
   }
 
@@ -74,8 +74,8 @@ export class DialerTransport implements Transport {
     if (!isCanonicalPeerId(peer)) return port.close()
     const signal = AbortSignal.timeout(upgradeTimeoutMs)
     const [connection, options] = this.#createConnection(peer, route, port, 'inbound')
-    await upgradeWithTimeout(connection, signal, limits =>
-      this.#components.upgrader.upgradeInbound(connection, { ...options, ...limits }),
+    await upgradeWithTimeout(connection, signal, upgradeOptions =>
+      this.#components.upgrader.upgradeInbound(connection, { ...options, ...upgradeOptions }),
     ).catch(() => {}) // the timeout has closed it
   }
 

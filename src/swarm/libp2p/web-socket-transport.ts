@@ -59,7 +59,7 @@ class WebSocketTransport implements Transport {
     await webSocketOpened(socket, urlFromMultiaddr(address), signal)
     const log = this.#logger.forComponent('tabswarm:web-socket')
     const connection = new PortMultiaddrConnection({ port, remoteAddr: address, direction: 'outbound', log })
-    return await upgradeWithTimeout(connection, signal, limits => upgrader.upgradeOutbound(connection, limits))
+    return await upgradeWithTimeout(connection, signal, options => upgrader.upgradeOutbound(connection, options))
   }
 
   createListener(): Listener {
