@@ -135,7 +135,7 @@ export class SharedFile {
     await this.#completed
     const { size, mimeType } = this.file
     const parts = Array.from({ length: pieceCountOf(size) }, (_, index) => this.#bytes.get(index + 1)!)
-    return new Blob(parts, { type: mimeType })
+    return new Blob(parts, { type: mimeType || 'application/octet-stream' }) // Firefox would sniff for HTML
   }
 
   close(reason: Error): void {

@@ -41,7 +41,7 @@ describe('a shared file', () => {
     const [from, to] = [join(network, ann), join(network, bob)]
     const id = await from.files.share(new Blob(['a'], { type }))
     expect((await offerIn(to)).type).toBe(received)
-    expect((await to.files.download(id)).type).toBe(received)
+    expect((await to.files.download(id)).type).toBe(received || 'application/octet-stream')
   })
   it('may be empty', async () => {
     const network = new InMemoryNetwork()
