@@ -1,5 +1,5 @@
-// Multiplexes all documents of a room over one channel. Each peer assigns numbers to the documents that it has open, and sends
-// the full document id only in heartbeats. A keystroke in its first document takes seven bytes more than the yjs update.
+// Multiplexes the documents of a room. In a full mesh, each peer assigns numbers to the documents that it has open, and sends their
+// ids only in heartbeats. Broadcasts always contain the id: others can deliver them after a reload, when the numbers are new.
 
 import { toHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
@@ -10,10 +10,11 @@ import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/peer-route.ts'
 import { announcementRate, heartbeatRate } from '../limits.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
-import { type DocumentMessage, type MuxedMessage, muxedMessage } from './messages.ts'
+import { type DocumentMessage, type MessageWithId, type MuxedMessage, messageWithId, muxedMessage } from './messages.ts'
 
 /** One letter, as it is part of every message. */
 export const documentsChannelName = 'd'
+export const idChannelName = 'tabswarm documents'
 /** In one room: one for each of its members. */
 export const openDocumentsPerPeerMax = 128
 /** Of its open documents, which each heartbeat renews, and of those that it has closed lately. */
@@ -30,16 +31,16 @@ export interface DocumentRoom {
   readonly id: string
   readonly peers: DocumentRoomPeers
   on(name: 'peer' | 'left', listener: (peer: { readonly id: PeerId }) => void): () => void
-  channel(name: string, schemas: { readonly message: Schema<MuxedMessage> }): MuxChannel
+  channel<Message>(name: string, schemas: { readonly message: Schema<Message> }): MuxChannel<Message>
   onLeave(handler: () => Promise<void> | void): void
   /** Disconnects a peer that violates the protocol. */
   ban(peer: PeerId, reason: string): void
 }
 
-export interface MuxChannel {
-  send(to: PeerId, message: MuxedMessage): Promise<void>
-  broadcast(message: MuxedMessage): Promise<void>
-  onMessage(listener: (from: PeerId, message: MuxedMessage) => void): () => void
+export interface MuxChannel<Message> {
+  send(to: PeerId, message: Message): Promise<void>
+  broadcast(message: Message): Promise<void>
+  onMessage(listener: (from: PeerId, message: Message) => void): () => void
 }
 
 /** Sends the messages of one open document. */
@@ -69,8 +70,11 @@ export interface DocumentChannelListener {
 }
 
 interface OpenChannel {
+  readonly id: Uint8Array
   readonly number: number
   readonly listener: DocumentChannelListener
+  /** Whether heartbeats have told all peers the number: since the last one to all, nothing was broadcast. */
+  isNumberKnown: boolean
 }
 
 /**
@@ -87,12 +91,13 @@ export function openDocumentChannel(
 ): DocumentChannel {
   const owner: DocumentRoom & { [muxProperty]?: DocumentMux } = room
   owner[muxProperty] ??= new DocumentMux(room)
-  return owner[muxProperty].open(toHex(documentId), listener)
+  return owner[muxProperty].open(documentId, listener)
 }
 
 class DocumentMux {
   readonly #room: DocumentRoom
-  readonly #channel: MuxChannel
+  readonly #numberChannel: MuxChannel<MuxedMessage>
+  readonly #idChannel: MuxChannel<MessageWithId>
   readonly #tabTransport: BroadcastChannelTransport | null
   readonly #openChannels = new Map<string, OpenChannel>()
   /** The documents of each peer, by the numbers that it assigned. */
@@ -102,14 +107,18 @@ class DocumentMux {
   readonly #announcementRate = new RateLimiter<string>(announcementRate)
   /** Of each document, those that will be broadcast soon, by type. */
   readonly #announcements = new Map<number, Map<string, DocumentMessage>>()
-  /** No number is used twice: in a large room, an edit of a closed document can arrive after the heartbeat of the next one. */
+  /** No number is used twice: the last chunks of a closed document can follow the heartbeat of the next one. */
   #nextNumber = 0
 
   constructor(room: DocumentRoom) {
     this.#room = room
-    this.#channel = room.channel(documentsChannelName, { message: muxedMessage })
+    this.#numberChannel = room.channel(documentsChannelName, { message: muxedMessage })
+    this.#idChannel = room.channel(idChannelName, { message: messageWithId })
     const unsubscribes = [
-      this.#channel.onMessage((from, message) => this.#receive(from, message)),
+      this.#numberChannel.onMessage((from, message) => this.#receiveWithNumber(from, message)),
+      this.#idChannel.onMessage((from, { document, message }) => {
+        if (this.#isWithinRate(from, message)) this.#deliver(from, toHex(document), message)
+      }),
       room.on('peer', ({ id }) => {
         this.#tabTransport?.addPeer(id)
         this.#notifyListeners(listener => listener.onPeerJoined(id))
@@ -128,20 +137,23 @@ class DocumentMux {
     })
   }
 
-  open(id: string, listener: DocumentChannelListener): DocumentChannel {
-    if (this.#openChannels.has(id)) throw new Error('document: it is already open in this room')
+  open(id: Uint8Array, listener: DocumentChannelListener): DocumentChannel {
+    if (this.#openChannels.has(toHex(id))) throw new Error('document: it is already open in this room')
     if (this.#openChannels.size === openDocumentsPerPeerMax)
       throw new RangeError(`document: ${openDocumentsPerPeerMax} are open in this room already`)
-    const number = this.#nextNumber++
-    this.#openChannels.set(id, { number, listener })
+    const channel: OpenChannel = { id, number: this.#nextNumber++, listener, isNumberKnown: false }
+    this.#openChannels.set(toHex(id), channel)
     return {
-      send: (to, messages) => this.#send(number, to, messages),
-      announce: (to, message) => this.#announce(number, to, message),
-      broadcast: message => this.#multicast(number, [...this.#room.peers.keys()], [message]),
-      multicast: (ids, messages) => this.#multicast(number, ids, messages),
+      send: (to, messages) => this.#send(channel, to, messages),
+      announce: (to, message) => this.#announce(channel, to, message),
+      broadcast: message => {
+        if (message.type === 'heartbeat') channel.isNumberKnown = true
+        return this.#multicast(channel, [...this.#room.peers.keys()], [message])
+      },
+      multicast: (ids, messages) => this.#multicast(channel, ids, messages),
       close: () => {
-        this.#openChannels.delete(id)
-        this.#announcements.delete(number)
+        this.#openChannels.delete(toHex(id))
+        this.#announcements.delete(channel.number)
       },
     }
   }
@@ -154,37 +166,54 @@ class DocumentMux {
       name: `tabswarm documents ${id}`,
       self,
       onTabFound: peer => this.#notifyListeners(listener => listener.onRouteChanged(peer)),
-      onMessage: (from, message) => this.#receive(from, message),
+      onMessage: (from, message) => this.#receiveWithNumber(from, message),
     })
     for (const peer of peers.keys()) transport.addPeer(peer)
     return transport
   }
 
-  async #multicast(documentNumber: number, ids: readonly PeerId[], messages: Iterable<DocumentMessage>): Promise<void> {
+  /**
+   * Sends over the direct links, to each peer as fast as it reads, or as a broadcast if a peer has none. Broadcasts arrive in any
+   * order, so that peers without a link request what is sent in chunks.
+   */
+  async #multicast(channel: OpenChannel, ids: readonly PeerId[], toSend: Iterable<DocumentMessage>): Promise<void> {
+    const messages = [...toSend]
     const tabPeers = ids.filter(id => this.#tabTransport?.has(id))
     const roomPeers = ids.filter(id => !this.#tabTransport?.has(id))
-    const muxed = Array.from(messages, message => ({ documentNumber, message }))
-    if (tabPeers.length > 0) for (const message of muxed) this.#tabTransport?.send(tabPeers, message)
-    await this.#sendThroughRoom(roomPeers, muxed)
+    if (tabPeers.length > 0)
+      for (const message of messages) this.#tabTransport?.send(tabPeers, { documentNumber: channel.number, message })
+    const linked = roomPeers.filter(id => this.#isLinked(id))
+    const [first] = messages
+    if (linked.length < roomPeers.length && first!.type !== 'chunk') return await this.#broadcast(channel, first!)
+    await Promise.all(linked.map(id => this.#send(channel, id, messages)))
   }
 
-  async #send(documentNumber: number, to: PeerId, messages: Iterable<DocumentMessage>): Promise<void> {
-    if (this.#tabTransport?.has(to)) return await this.#multicast(documentNumber, [to], messages)
-    for (const message of messages) await this.#channel.send(to, { documentNumber, message })
+  async #send(channel: OpenChannel, to: PeerId, messages: Iterable<DocumentMessage>): Promise<void> {
+    if (this.#tabTransport?.has(to)) return await this.#multicast(channel, [to], messages)
+    for (const message of messages) {
+      if (channel.isNumberKnown) await this.#numberChannel.send(to, { documentNumber: channel.number, message })
+      else await this.#idChannel.send(to, { document: channel.id, message })
+    }
+  }
+
+  #broadcast(channel: OpenChannel, message: DocumentMessage): Promise<void> {
+    channel.isNumberKnown = false
+    return this.#idChannel.broadcast({ document: channel.id, message })
   }
 
   /** When a class opens a document, each peer has to answer all others: one broadcast does that. */
-  #announce(documentNumber: number, to: PeerId, message: DocumentMessage): void {
-    if (this.#tabTransport?.has(to) || this.#isLinked(to)) return void this.#multicast(documentNumber, [to], [message])
-    if (!this.#announcementRate.take(`${documentNumber} ${to}`, 1, performance.now())) return
-    const waiting = this.#announcements.get(documentNumber)
+  #announce(channel: OpenChannel, to: PeerId, message: DocumentMessage): void {
+    const { number } = channel
+    if (this.#tabTransport?.has(to) || this.#isLinked(to)) return void this.#send(channel, to, [message])
+    if (!this.#announcementRate.take(`${number} ${to}`, 1, performance.now())) return
+    const waiting = this.#announcements.get(number)
     if (waiting !== undefined) return void waiting.set(message.type, message)
     const announcements = new Map([[message.type as string, message]])
-    this.#announcements.set(documentNumber, announcements)
+    this.#announcements.set(number, announcements)
     startTimeout(announcementDelayMs, () => {
-      if (this.#announcements.get(documentNumber) !== announcements) return // the document was closed
-      this.#announcements.delete(documentNumber)
-      for (const latest of announcements.values()) void this.#channel.broadcast({ documentNumber, message: latest })
+      if (this.#announcements.get(number) !== announcements) return // the document was closed
+      this.#announcements.delete(number)
+      for (const latest of announcements.values()) void this.#broadcast(channel, latest)
     })
   }
 
@@ -193,27 +222,19 @@ class DocumentMux {
     return route !== viaOtherPeers
   }
 
-  /**
-   * Sends over the direct links, to each peer as fast as it reads, or as a broadcast if a peer has none. Broadcasts arrive in any
-   * order, so that peers without a link request what is sent in chunks.
-   */
-  async #sendThroughRoom(ids: readonly PeerId[], messages: readonly MuxedMessage[]): Promise<void> {
-    const linked = ids.filter(id => this.#isLinked(id))
-    const [first] = messages
-    if (linked.length < ids.length && first!.message.type !== 'chunk') return await this.#channel.broadcast(first!)
-    const sendAll = async (id: PeerId) => {
-      for (const message of messages) await this.#channel.send(id, message)
-    }
-    await Promise.all(linked.map(sendAll))
+  #receiveWithNumber(from: PeerId, { documentNumber, message }: MuxedMessage): void {
+    if (!this.#isWithinRate(from, message)) return
+    if (message.type === 'heartbeat') this.#registerNumber(from, documentNumber, toHex(message.document))
+    const id = this.#documentIdsByPeer.get(from)?.get(documentNumber)
+    if (id !== undefined) this.#deliver(from, id, message)
   }
 
-  #receive(from: PeerId, { documentNumber, message }: MuxedMessage): void {
-    if (message.type === 'heartbeat') {
-      if (!this.#heartbeatRate.take(from, 1, performance.now())) return
-      this.#registerNumber(from, documentNumber, toHex(message.document))
-    }
-    const id = this.#documentIdsByPeer.get(from)?.get(documentNumber)
-    if (id !== undefined) this.#openChannels.get(id)?.listener.onMessage(from, message) // otherwise the document is not open here
+  #isWithinRate(from: PeerId, { type }: DocumentMessage): boolean {
+    return type !== 'heartbeat' || this.#heartbeatRate.take(from, 1, performance.now())
+  }
+
+  #deliver(from: PeerId, id: string, message: DocumentMessage): void {
+    this.#openChannels.get(id)?.listener.onMessage(from, message) // otherwise the document is not open here
   }
 
   #registerNumber(from: PeerId, number: number, id: string): void {

@@ -56,6 +56,9 @@ export const documentMessage = variantOf({
 export type DocumentMessage = Infer<typeof documentMessage>
 export type SyncStep = Infer<typeof syncStep>
 
+export const messageWithId = record({ document: bytesOf(documentIdBytes), message: documentMessage })
+export type MessageWithId = Infer<typeof messageWithId>
+
 /** A message with the number of its document. The number 0 is not encoded, which saves a byte. */
 export interface MuxedMessage {
   readonly documentNumber: number

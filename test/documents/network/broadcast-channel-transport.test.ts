@@ -8,7 +8,7 @@ import {
   type DocumentRoom,
   openDocumentChannel,
 } from '../../../src/documents/network/document-mux.ts'
-import type { DocumentMessage, MuxedMessage } from '../../../src/documents/network/messages.ts'
+import type { DocumentMessage } from '../../../src/documents/network/messages.ts'
 import { eventually } from '../../swarm/eventually.ts'
 
 const document = Uint8Array.of(1)
@@ -27,7 +27,7 @@ interface Tab {
   /** The peers whose route changed. */
   readonly rerouted: string[]
   /** The messages that were sent through the room. */
-  readonly sentThroughRoom: MuxedMessage[]
+  readonly sentThroughRoom: unknown[]
   /** Adds a peer to its room. */
   addPeer(name: string): void
   leave(): void
@@ -50,10 +50,10 @@ afterEach(() => {
 
 function open(self: string, others: readonly string[]): Tab {
   const peers = new Map(others.map(name => [peerId(name), { route: 'direct', roundTripMs: null }]))
-  const [sentThroughRoom, received, rerouted]: [MuxedMessage[], DocumentMessage[], string[]] = [[], [], []]
+  const [sentThroughRoom, received, rerouted]: [unknown[], DocumentMessage[], string[]] = [[], [], []]
   let notifyJoined: (peer: { id: ReturnType<typeof peerId> }) => void = () => {}
   let leave = () => {}
-  const sendThroughRoom = (message: MuxedMessage) => {
+  const sendThroughRoom = (message: unknown) => {
     sentThroughRoom.push(message)
     return accepted
   }
@@ -125,7 +125,7 @@ describe('tabs of one browser', () => {
     await Promise.all([hasFound(bob, 'eve'), hasFound(eve, 'bob')])
     await eve.channel.multicast([peerId('bob'), peerId('ann')], [edit(1)])
     await eventually(() => bob.received).toEqual([heartbeat, edit(1)])
-    expect([ann.received, eve.sentThroughRoom]).toEqual([[], [{ documentNumber: 0, message: edit(1) }]])
+    expect([ann.received, eve.sentThroughRoom]).toEqual([[], [{ document, message: edit(1) }]])
     ann.addPeer('eve')
     await Promise.all([hasFound(ann, 'eve'), hasFound(eve, 'ann', 'bob')])
     await eve.channel.send(peerId('ann'), [edit(2)])
@@ -145,7 +145,7 @@ describe('tabs of one browser', () => {
     await messages
     await ann.channel.send(peerId('bob'), [edit(3)])
     await eventually(() => bob.received).toEqual([heartbeat, edit(3)])
-    expect(ann.sentThroughRoom.map(({ message }) => message)).toEqual([edit(1), edit(2)])
+    expect(ann.sentThroughRoom).toEqual([edit(1), edit(2)].map(message => ({ document, message })))
   })
 
   it('ignore what other scripts post on the channel', async () => {

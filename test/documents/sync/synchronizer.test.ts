@@ -5,13 +5,18 @@ import { describe, expect, it, vi } from 'vitest'
 import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
 import { ByteWriter } from '../../../src/core/byte-reader-writer.ts'
 import { peerId } from '../../../src/core/ids.ts'
+import type { Schema } from '../../../src/core/schema.ts'
 import {
   documentHeartbeatIntervalMs,
   missedHeartbeatsMax,
   syncResponseTimeoutMs,
 } from '../../../src/documents/limits.ts'
-import { documentsChannelName, openDocumentsPerPeerMax } from '../../../src/documents/network/document-mux.ts'
-import { type DocumentMessage, muxedMessage } from '../../../src/documents/network/messages.ts'
+import {
+  documentsChannelName,
+  idChannelName,
+  openDocumentsPerPeerMax,
+} from '../../../src/documents/network/document-mux.ts'
+import { type DocumentMessage, messageWithId, muxedMessage } from '../../../src/documents/network/messages.ts'
 import { MemoryDatabase } from '../../../src/documents/storage/in-memory-store.ts'
 import { decodeOrNull } from '../../../src/swarm/encoding/schema-codec.ts'
 import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
@@ -19,6 +24,11 @@ import { viaOtherPeers } from '../../../src/swarm/network-adapters/peer-route.ts
 import type { Room, RoomNetworkAdapter } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../../swarm/eventually.ts'
 import { encodedStateOf, InMemoryRooms, insertText, type RoomDocument, textOf } from '../in-memory-rooms.ts'
+
+const schemasByChannel: Readonly<Record<string, Schema<{ readonly message: DocumentMessage }>>> = {
+  [documentsChannelName]: muxedMessage,
+  [idChannelName]: messageWithId,
+}
 
 /** Records the messages between documents, and drops some of them. */
 function recordMessages(isDropped: (from: string, to: string, message: DocumentMessage) => boolean = () => false) {
@@ -28,10 +38,8 @@ function recordMessages(isDropped: (from: string, to: string, message: DocumentM
     send(to, bytes) {
       const message = decodeOrNull(roomMessage, bytes, 'room')
       const isChannelMessage = message?.type === 'channelMessage' || message?.type === 'channelBroadcast'
-      const decoded =
-        isChannelMessage && message.channel === documentsChannelName
-          ? decodeOrNull(muxedMessage, message.bytes, 'message')
-          : null
+      const schema = isChannelMessage && schemasByChannel[message.channel]
+      const decoded = schema ? decodeOrNull(schema, message.bytes, 'message') : null
       if (decoded !== null) {
         if (isDropped(adapter.self, to, decoded.message)) return
         sent.push({ from: adapter.self, to, message: decoded.message })
@@ -82,6 +90,20 @@ describe('an edit', () => {
     insertText(ann, 'b')
     await eventually(() => textOf(bob)).toBe('ba')
     expect(receivers().sort()).toEqual(['bob', 'bob', 'eve'])
+  })
+  it('reaches a peer that was met by broadcasts over the link that they have got since', async () => {
+    const rooms = new InMemoryRooms()
+    const [annsRoom, bobsRoom] = [rooms.room('ann'), rooms.room('bob')]
+    await eventually(() => annsRoom.peers.size).toBe(1)
+    const peer = { route: viaOtherPeers as string, roundTripMs: null }
+    Object.defineProperty(annsRoom, 'peers', { value: new Map([[bobsRoom.self, peer]]) })
+    const [ann, bob] = [rooms.open(annsRoom), rooms.open(bobsRoom)]
+    await allSynced(ann, bob).toEqual(['synced', 'synced'])
+    peer.route = 'direct'
+    vi.useFakeTimers()
+    insertText(ann, 'a')
+    await vi.advanceTimersByTimeAsync(100) // before the next heartbeat
+    expect(textOf(bob)).toBe('a')
   })
   it('is sent within the same task, and those that follow in the same frame are sent together', async () => {
     const { wrap, count } = recordMessages()
