@@ -1,7 +1,8 @@
 // Pages as they are looked at, and what axe must not find there.
 
-import { AxeBuilder } from '@axe-core/playwright'
+import { readFileSync } from 'node:fs'
 import { expect, type Page } from '@playwright/test'
+import type { AxeResults, RunOptions, Selector } from 'axe-core'
 import { isSoak } from '../../soak.ts'
 
 const appearances = [
@@ -14,17 +15,23 @@ const appearances = [
 export const languagesAndColorSchemes = appearances.slice(0, isSoak ? 3 : 2)
 
 type Language = (typeof appearances)[number][0]
-type Part = Parameters<AxeBuilder['include']>[0]
+type Part = Exclude<Selector, Node>
 
-/**
- * Each broken rule, with an element that breaks it. By default axe collects its results in a second tab, which takes longer
- * than the analysis and only pages with frames of another origin need.
- */
+declare const axe: { run(context: unknown, options: RunOptions): Promise<AxeResults> }
+const axeSource = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8')
+
+/** Loads axe only once into a page and its frames: that takes as long as many an analysis. */
+export async function runAxe(page: Page, options: RunOptions, part?: Part, without?: Part): Promise<AxeResults> {
+  for (const frame of page.frames().filter(frame => frame.url() !== ''))
+    if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(axeSource)
+  const context = { include: [part ?? ':root'], exclude: without === undefined ? [] : [without] }
+  const run = ([context, options]: readonly [unknown, RunOptions]) => axe.run(context, options).then(JSON.stringify)
+  return JSON.parse(await page.evaluate(run, [context, options] as const)) // Playwright serializes large objects slowly
+}
+
+/** Each broken rule, with an element that breaks it. */
 export async function findAccessibilityViolations(page: Page, part?: Part, without?: Part): Promise<string[]> {
-  const axe = new AxeBuilder({ page }).setLegacyMode().options({ resultTypes: ['violations'] })
-  if (part !== undefined) axe.include(part)
-  if (without !== undefined) axe.exclude(without)
-  const { violations } = await axe.analyze()
+  const { violations } = await runAxe(page, { resultTypes: ['violations'] }, part, without)
   return violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)
 }
 

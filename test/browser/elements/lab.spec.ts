@@ -3,9 +3,8 @@
 
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { AxeBuilder } from '@axe-core/playwright'
 import { expect, type Page, type Route, test } from '@playwright/test'
-import { findAccessibilityViolations, languagesAndColorSchemes } from './accessibility-checks.ts'
+import { findAccessibilityViolations, languagesAndColorSchemes, runAxe } from './accessibility-checks.ts'
 import { openSection, sectionButton } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -430,10 +429,7 @@ test.describe('accessible', () => {
       await openSection(page, 'Break something')
       for (const name of ['Hold all messages', 'Keyboard shortcuts']) {
         await page.getByRole('button', { name }).hover()
-        const { violations, passes } = await new AxeBuilder({ page })
-          .setLegacyMode()
-          .withRules(['color-contrast'])
-          .analyze()
+        const { violations, passes } = await runAxe(page, { runOnly: ['color-contrast'] })
         expect(violations.flatMap(({ nodes }) => nodes.map(({ html }) => html))).toEqual([])
         expect(passes.flatMap(({ nodes }) => nodes).some(({ html }) => html.includes(name))).toBe(true)
       }
