@@ -7,8 +7,8 @@ import { selectionOf } from '../../lab-view/selection.ts'
 import type { PlaybackController } from './controller.ts'
 import type { PlaybackCommand } from './keyboard-shortcuts.ts'
 
-/** Time slice of playing to the end, so that the page stays responsive. */
-const sliceMs = 12
+/** Time slice of playing to the end: the page stays responsive, and does not spend most of its time drawing. */
+const sliceMs = 40
 
 interface PlaybackContext {
   readonly session: LabSession
