@@ -16,6 +16,7 @@ import {
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { MalformedUpdate } from '../../../src/documents/sync/update-scanner.ts'
 import { validateUpdate } from '../../../src/documents/sync/update-validator.ts'
+import { repetitions } from '../../soak.ts'
 import { updatesOfTyping } from '../storage/document-store.acceptance.ts'
 
 describe('the validator', () => {
@@ -79,7 +80,7 @@ describe('the validator', () => {
     const base = encodeStateAsUpdate(sources.doc)
     let passed = 0
     let slowestMs = 0
-    for (let count = 0; count < 20_000; count++) {
+    for (let count = 0; count < repetitions(20_000); count++) {
       const bytes = corrupted(random.pick(sources.updates), random)
       const startedAt = process.cpuUsage() // independent of other processes
       try {
@@ -97,7 +98,7 @@ describe('the validator', () => {
       expect(() => applyUpdate(copy, encodeStateAsUpdate(doc)), `seed ${seed}, ${count}: ${bytes}`).not.toThrow()
       expect(() => copy.getText('text').insert(0, 'next')).not.toThrow()
     }
-    expect(passed).toBeGreaterThan(1000) // otherwise the corruption is too coarse for a useful test
+    expect(passed).toBeGreaterThan(repetitions(1000)) // otherwise the corruption is too coarse for a useful test
     expect(slowestMs).toBeLessThan(1000)
   })
 })
