@@ -34,6 +34,8 @@ export const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 *
 const ownRate = { perSecond: 0.9 * senderRate.perSecond, capacity: senderRate.capacity / 4 }
 /** A large message counts as several, so that these rates also keep the limits of bytes. */
 const bytesPerMessage = 16_384
+/** A tunnel combines small messages while it waits: twelve members that send them to one peer stay within its link's rate. */
+const smallMessageCost = (12 * ownRate.perSecond) / (0.9 * linkRate.perSecond)
 
 export function introductionAdapter(self: PeerId): IntroductionAdapter {
   let forwarder: MessageForwarder | null = null
@@ -79,7 +81,8 @@ function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
   let unsentBytes = 0
   return {
     send(bytes) {
-      const waitMs = rate.overdraw(Math.ceil(bytes.length / bytesPerMessage), performance.now())
+      const cost = bytes.length < bytesPerMessage ? smallMessageCost : Math.ceil(bytes.length / bytesPerMessage)
+      const waitMs = rate.overdraw(cost, performance.now())
       unsentBytes += bytes.length
       const sent = send(bytes).finally(() => (unsentBytes -= bytes.length))
       if (unsentBytes > bufferedBytesHighWaterMark) return sleep(waitMs).then(() => sent)

@@ -1,7 +1,7 @@
 // Introductions: two peers that only a third one is connected with exchange signaling through it.
 
-import { afterEach, describe, expect, it } from 'vitest'
-import { type PeerId, peerId } from '../../../src/core/ids.ts'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { memberIds, type PeerId, peerId } from '../../../src/core/ids.ts'
 import { libp2pNetworkAdapter } from '../../../src/swarm/connections/libp2p-network-adapter.ts'
 import type { RoomFile } from '../../../src/swarm/file-transfer/room-files.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
@@ -15,7 +15,10 @@ import { Room } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
 
 const rooms: Room[] = []
-afterEach(async () => void (await Promise.all(rooms.splice(0).map(room => room.leave()))))
+afterEach(async () => {
+  vi.useRealTimers()
+  await Promise.all(rooms.splice(0).map(room => room.leave()))
+})
 
 const [ann, bob, eve, host] = [peerId('ann'), peerId('bob'), peerId('eve'), peerId('host')] as const
 
@@ -35,7 +38,10 @@ function join(network: InMemoryNetwork, self: PeerId, allowed: readonly PeerId[]
   const introductions = introductionAdapter(self)
   introductions.useConnectionsOf(room)
   const received: string[] = []
-  introductions.open({ receive: (from, bytes) => received.push(`${from} ${bytes}`), peersChanged: () => {} })
+  introductions.open({
+    receive: (from, bytes) => received.push(`${from} ${bytes.subarray(0, 2)}`),
+    peersChanged: () => {},
+  })
   return { room, introductions, received }
 }
 
@@ -64,14 +70,23 @@ describe('a member that is connected with two others', () => {
     expect(left.introductions.send(bob, Uint8Array.of(1))).toBeUndefined()
   })
 
-  it('drops nothing of a sender that waits when it is asked to', async () => {
+  it.each([
+    { senderCount: 1, length: 16_384, count: (senderRate.capacity + 2 * senderRate.perSecond) / 2 },
+    { senderCount: 12, length: 1, count: 2000 },
+  ])('drops nothing of senders that wait when they are asked to: %o', async ({ senderCount, length, count }) => {
+    vi.useFakeTimers()
     const network = new InMemoryNetwork()
-    join(network, host, [ann, bob])
-    const [left, right] = [join(network, ann, [host]), join(network, bob, [host])]
-    await eventually(() => [left, right].map(({ introductions }) => introductions.peers().length)).toEqual([2, 2])
-    const count = senderRate.capacity + senderRate.perSecond
-    for (let number = 0; number < count; number++) await left.introductions.send(bob, Uint8Array.of(1))
-    await eventually(() => right.received.length).toBe(count)
+    const ids = memberIds(senderCount)
+    join(network, host, [bob, ...ids])
+    const receiver = join(network, bob, [host])
+    const senders = ids.map(id => join(network, id, [host]))
+    await vi.advanceTimersByTimeAsync(1000)
+    for (const { introductions } of senders)
+      void (async () => {
+        for (let number = 0; number < count; number++) await introductions.send(bob, new Uint8Array(length))
+      })()
+    await vi.advanceTimersByTimeAsync(15_000)
+    expect(receiver.received.length).toBe(senderCount * count)
   })
 
   it('forwards messages once, so that nobody reaches further than the neighbours of a neighbour', async () => {
