@@ -4,7 +4,6 @@ import { html, LitElement, nothing, type PropertyDeclarations, type TemplateResu
 import type { Doc, UndoManager } from 'yjs'
 import type { WritePermit } from '../../documents/write-permission.ts'
 import type { DocumentTexts } from '../../locales/document/texts.ts'
-import type { Room } from '../../swarm/room/room.ts'
 import type { LocalizeController } from '../localize-controller.ts'
 import { type Tool, Toolbar, toolIcons } from '../roving-tabindex-toolbar.ts'
 import { textAttribute } from '../text-attribute.ts'
@@ -106,9 +105,9 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     return this.readonly ? texts.readOnly : null
   }
 
-  acceptInvitation(room: Room, handed: string): void {
+  offerInvitation(handed: string): void {
     this.panel = 'invite'
-    void this.#invitationPanel.accept(room, this.language.code, handed)
+    void this.#invitationPanel.offer(this.language.code, handed)
   }
 
   /** Closes the panels when the document is closed. */

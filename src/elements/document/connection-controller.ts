@@ -7,7 +7,6 @@ import type { DocumentStatus, DocumentTrouble } from '../../documents/public-typ
 import type { WritePermit } from '../../documents/write-permission.ts'
 import type { DocumentTexts } from '../../locales/document/texts.ts'
 import { loadRoomTexts } from '../../locales/room/load-texts.ts'
-import type { Room } from '../../swarm/room/room.ts'
 import { IntersectionController } from '../intersection-controller.ts'
 import type { LocalizeController } from '../localize-controller.ts'
 import { dispatchRoomEvent } from '../room/events.ts'
@@ -45,8 +44,8 @@ export interface DocumentConnectionHost extends LitElement {
   /** Loads the code for this type of document. */
   loadModules(): Promise<void>
   bindDocument(handle: DocumentHandle): void
-  /** Accepts an invitation from the URL of the page. */
-  acceptInvitation(room: Room, handed: string): void
+  /** Shows an invitation from the URL of the page. */
+  offerInvitation(handed: string): void
   unbindDocument(): void
 }
 
@@ -176,7 +175,7 @@ export class DocumentConnectionController implements ReactiveController {
     dispatchDocumentEvent(this.#host, 'swarm-document-opened', { document, room })
     this.#statusChanged(document.status)
     const handed = room && takeInvitationFromUrl()
-    if (room !== null && handed !== null) this.#host.acceptInvitation(room, handed)
+    if (handed !== null) this.#host.offerInvitation(handed)
   }
 
   #disconnect(): void {

@@ -38,12 +38,11 @@ export class InvitationPanel {
     this.#host.requestUpdate()
   }
 
-  /** Accepts an invitation from the URL, and shows the answer that the inviting user needs. */
-  async accept(room: Room, language: string, handed: string): Promise<void> {
+  /** Shows an invitation from the URL, for the user to accept. */
+  async offer(language: string, handed: string): Promise<void> {
     await this.#loadTexts(language)
     await this.#host.updateComplete
-    this.#invitation.open()
-    await this.#invitation.accept(room, handed)
+    this.#invitation.offer(handed)
   }
 }
 

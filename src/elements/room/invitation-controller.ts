@@ -10,6 +10,7 @@ import { isLocalUrl, sharedPageUrl } from './shared-page-url.ts'
 type ManualSignalingState =
   | { readonly type: 'idle' }
   | { readonly type: 'busy' }
+  | { readonly type: 'received' }
   | { readonly type: 'connected' }
   | { readonly type: 'invitation' | 'answer'; readonly text: string; readonly isCopied: boolean }
   | { readonly type: 'trouble'; readonly trouble: InvitationErrorKey }
@@ -38,8 +39,15 @@ export class InvitationController implements ReactiveController {
     this.#dialog()?.showModal()
   }
 
-  /** Accepts an invitation or an answer, typed or from the URL. */
-  async accept(room: Room, text: string): Promise<void> {
+  /** Fills in the invitation of a link. The user has to accept it: that alone connects this page with its author. */
+  offer(text: string): void {
+    this.#setState({ type: 'received' })
+    this.open()
+    const field = this.#dialog()?.querySelector<HTMLTextAreaElement>('form textarea')
+    if (field != null) field.value = text
+  }
+
+  async #accept(room: Room, text: string): Promise<void> {
     await this.#attempt(async () => {
       const answer = await room.accept(text)
       this.hasAcceptedInvitation = true
@@ -81,6 +89,7 @@ export class InvitationController implements ReactiveController {
   #renderSignaling(link: string, texts: RoomTexts): TemplateResult | typeof nothing {
     const signaling = this.#signaling
     if (signaling.type === 'idle') return nothing
+    if (signaling.type === 'received') return html`<p>${texts.invitationInLink}</p>`
     if (signaling.type === 'busy') return html`<p>${texts.connecting}</p>`
     if (signaling.type === 'connected') return html`<p class="good">${texts.connected}</p>`
     if (signaling.type === 'trouble') return html`<p class="trouble">${texts.invitationError[signaling.trouble]}</p>`
@@ -112,7 +121,7 @@ export class InvitationController implements ReactiveController {
     const form = event.target as HTMLFormElement
     const text = String(new FormData(form).get('handed') ?? '')
     form.reset()
-    void this.accept(room, text)
+    void this.#accept(room, text)
   }
 
   async #createInvitation(room: Room): Promise<void> {

@@ -101,7 +101,7 @@ export class SwarmRoom extends LitElement {
       this.#subscribe(joined)
       this.joinState = { type: 'inside', room: joined }
       dispatchRoomEvent(this, 'swarm-joined', { room: joined })
-      await this.#acceptInvitationFromUrl(joined)
+      await this.#offerInvitationFromUrl()
     } catch (error) {
       const { message } = error as Error
       this.joinState = { type: 'outside', trouble: message }
@@ -109,14 +109,12 @@ export class SwarmRoom extends LitElement {
     }
   }
 
-  /** Accepts an invitation from the URL, and shows the answer that the inviting user needs. */
-  async #acceptInvitationFromUrl(room: Room): Promise<void> {
+  async #offerInvitationFromUrl(): Promise<void> {
     if (this.#invitationFromUrl === '') return
     const handed = this.#invitationFromUrl
     this.#invitationFromUrl = ''
     await this.updateComplete
-    this.#invitation.open()
-    await this.#invitation.accept(room, handed)
+    this.#invitation.offer(handed)
   }
 
   #subscribe(room: Room): void {

@@ -71,6 +71,8 @@ export const en: RoomTexts = {
   manualInvitationHint:
     'Two devices connect by exchanging two texts: an invitation and its answer. Send them by any means, or scan the QR code.',
   createInvitation: 'Create an invitation',
+  invitationInLink:
+    'Your link contains an invitation. Accept it only if you trust its sender, who then sees your IP address and can enter this room.',
   sendInvitation: 'Send this invitation to one other device. It is valid for ten minutes. Then paste the answer below.',
   sendAnswer: 'Send this answer to the person who invited you.',
   invitation: 'Invitation',

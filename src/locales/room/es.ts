@@ -74,6 +74,8 @@ export const es: RoomTexts = {
   manualInvitationHint:
     'Dos dispositivos se conectan al intercambiar dos textos: una invitación y su respuesta. Envíalos por cualquier medio o escanea el código QR.',
   createInvitation: 'Crear una invitación',
+  invitationInLink:
+    'Tu enlace contiene una invitación. Acéptala solo si confías en quien la envió: verá tu dirección IP y podrá entrar en esta sala.',
   sendInvitation:
     'Envía esta invitación a un solo dispositivo. Es válida durante diez minutos. Después pega abajo la respuesta.',
   sendAnswer: 'Envía esta respuesta a la persona que te invitó.',

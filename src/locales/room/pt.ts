@@ -79,6 +79,8 @@ export const pt: RoomTexts = {
   manualInvitationHint:
     'Dois dispositivos se conectam ao trocar dois textos: um convite e sua resposta. Envie-os por qualquer meio ou escaneie o código QR.',
   createInvitation: 'Criar um convite',
+  invitationInLink:
+    'Seu link contém um convite. Aceite-o só se confiar em quem o enviou: essa pessoa verá seu endereço IP e poderá entrar nesta sala.',
   sendInvitation: 'Envie este convite a um só dispositivo. Ele vale por dez minutos. Depois cole a resposta abaixo.',
   sendAnswer: 'Envie esta resposta a quem convidou você.',
   invitation: 'Convite',

@@ -75,6 +75,7 @@ export interface RoomTexts {
   readonly manualInvitation: string
   readonly manualInvitationHint: string
   readonly createInvitation: string
+  readonly invitationInLink: string
   readonly sendInvitation: string
   readonly sendAnswer: string
   readonly invitation: string

@@ -153,6 +153,9 @@ test('two browsers with no server between them meet over a document by what is h
   const invitation = await ann.getByLabel('Invitation', { exact: true }).inputValue()
   const bob = await openAs(elsewhere, 'Bob', `?room=cs101#invitation=${invitation}`)
   const answer = bob.getByLabel('Answer', { exact: true })
+  await expect(bob.getByRole('dialog')).toContainText('Accept it only if you trust its sender')
+  await expect(answer).toHaveCount(0)
+  await bob.getByRole('button', { name: 'Accept' }).press('Enter')
   await expect(answer).toHaveValue(/^swarm1\./)
   for (const colorScheme of ['light', 'dark'] as const) {
     await bob.emulateMedia({ colorScheme })

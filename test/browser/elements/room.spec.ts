@@ -14,9 +14,9 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-async function joinAs(context: BrowserContext, url: string, name: string): Promise<Page> {
+async function joinAs(context: BrowserContext, url: string, name: string, hash = ''): Promise<Page> {
   const page = await openWindow(context)
-  await page.goto(`${url}?room=cs101`)
+  await page.goto(`${url}?room=cs101${hash}`)
   await page.getByLabel('Your name').fill(name)
   await page.getByRole('button', { name: 'Join' }).click()
   await expect(page.getByRole('heading', { name: 'cs101' })).toBeVisible()
@@ -140,12 +140,14 @@ test('two browsers with no server between them meet through the dialog, by keybo
   await other.close()
 })
 
-test('a link that holds an invitation fills in the room, and gives the answer once it is joined', async ({
+test('a link that holds an invitation fills in the room, and gives the answer once it is accepted', async ({
   context,
 }) => {
   const ann = await joinAs(context, origin, 'Ann')
   const invitation = await invitationOf(ann)
-  const bob = await joinAs(context, `${origin}?room=cs101#invitation=${invitation}`, 'Bob')
+  const bob = await joinAs(context, origin, 'Bob', `#invitation=${invitation}`)
+  await expect(bob.getByLabel('Received invitation or answer')).toHaveValue(invitation)
+  await bob.getByRole('button', { name: 'Accept' }).click()
   await expect(bob.getByLabel('Answer', { exact: true })).toHaveValue(/^swarm1\./)
 })
 
