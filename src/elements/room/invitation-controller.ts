@@ -77,7 +77,8 @@ export class InvitationController implements ReactiveController {
       <header><h3 id="by-hand">${texts.manualInvitation}</h3>
         <button class="quiet" part="button" @click=${() => this.#dialog()?.close()}>${texts.close}</button></header>
       <p class="quiet-text">${texts.manualInvitationHint}</p>
-      <button part="button" ?disabled=${isBusy} @click=${() => void this.#createInvitation(room)}>${texts.createInvitation}</button>
+      <button part="button" ?hidden=${this.#signaling.type === 'received'} ?disabled=${isBusy}
+        @click=${() => void this.#createInvitation(room)}>${texts.createInvitation}</button>
       <div class="handed" aria-live="polite">${this.#renderSignaling(link, texts)}</div>
       <form @submit=${(event: SubmitEvent) => this.#acceptTyped(event, room)}>
         <label>${texts.receivedText}<textarea name="handed" rows="3" required spellcheck="false"></textarea></label>
