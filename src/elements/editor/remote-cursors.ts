@@ -2,7 +2,7 @@
 // are validated; invalid ones are ignored. Cursors are drawn above the text, not in it: on a slow computer, CodeMirror
 // would take their names for typed text.
 
-import { EditorSelection, type Extension, type Range, StateEffect } from '@codemirror/state'
+import { EditorSelection, type EditorState, type Extension, type Range, StateEffect } from '@codemirror/state'
 import {
   Decoration,
   type DecorationSet,
@@ -57,29 +57,36 @@ class RemoteCursors implements PluginValue {
   carets: readonly Caret[] = []
   readonly #view: EditorView
   readonly #options: RemoteCursorsOptions
+  #frame: number | null = null
 
   constructor(view: EditorView, options: RemoteCursorsOptions) {
     this.#view = view
     this.#options = options
-    this.#locateCursors(view.state.doc.length)
+    this.#locateCursors(view.state)
     options.awareness.on('change', this.#onAwarenessChange)
   }
 
   update(update: ViewUpdate): void {
     const { docChanged, selectionSet, focusChanged, view, state } = update
     if ((docChanged || selectionSet || focusChanged) && view.hasFocus) this.#publishCursor()
-    if (haveCursorsMoved(update)) this.#locateCursors(state.doc.length)
+    if (haveCursorsMoved(update)) this.#locateCursors(state)
   }
 
   destroy(): void {
     const { awareness } = this.#options
     awareness.off('change', this.#onAwarenessChange)
+    if (this.#frame !== null) cancelAnimationFrame(this.#frame)
     if (awareness.getLocalState() !== null) awareness.setLocalStateField('cursor', null)
   }
 
+  /** Once in a frame: locating each cursor takes time in proportion to the history of the text. */
   readonly #onAwarenessChange = ({ added, updated, removed }: AwarenessChange): void => {
     const isOther = (client: number) => client !== this.#options.awareness.clientID
-    if ([...added, ...updated, ...removed].some(isOther)) this.#view.dispatch({ effects: remoteCursorsMoved.of(null) })
+    if (![...added, ...updated, ...removed].some(isOther)) return
+    this.#frame ??= requestAnimationFrame(() => {
+      this.#frame = null
+      this.#view.dispatch({ effects: remoteCursorsMoved.of(null) })
+    })
   }
 
   /** Uses the `cursor` format of y-codemirror.next, so that other bindings can read it. */
@@ -93,16 +100,16 @@ class RemoteCursors implements PluginValue {
     if (awareness.getLocalState() !== null) awareness.setLocalStateField('cursor', { anchor: from, head: to })
   }
 
-  #locateCursors(length: number): void {
+  #locateCursors(state: EditorState): void {
     const selections: Range<Decoration>[] = []
     const carets: Caret[] = []
     for (const collaborator of this.#options.collaborators.list) {
       if (collaborator.isSelf) continue
       const cursor = fieldsOf(collaborator.awarenessState.cursor)
       const headPosition = parseRelativePosition(cursor.head, this.#options.name)
-      const anchor = this.#indexOf(parseRelativePosition(cursor.anchor, this.#options.name))
-      const head = this.#indexOf(headPosition)
-      if (anchor === null || head === null || Math.max(anchor, head) > length) continue
+      const anchor = this.#indexOf(parseRelativePosition(cursor.anchor, this.#options.name), state)
+      const head = this.#indexOf(headPosition, state)
+      if (anchor === null || head === null) continue
       const [from, to] = [Math.min(anchor, head), Math.max(anchor, head)]
       const { colourIndex } = collaborator
       if (from < to) selections.push(Decoration.mark({ class: `peer-selection hue-${colourIndex}` }).range(from, to))
@@ -119,10 +126,14 @@ class RemoteCursors implements PluginValue {
     this.carets = carets
   }
 
-  #indexOf(position: RelativePosition | null): number | null {
+  #indexOf(position: RelativePosition | null, { doc }: EditorState): number | null {
     const { text } = this.#options
     const found = position && text.doc && createAbsolutePositionFromRelativePosition(position, text.doc)
-    return found && found.type === text ? found.index : null
+    if (found?.type !== text || found.index > doc.length) return null
+    // A selection that ends within a surrogate pair would let the user click and type there.
+    return /[\udc00-\udfff]/.test(doc.sliceString(found.index, found.index + 1))
+      ? Math.max(0, found.index - 1)
+      : found.index
   }
 }
 

@@ -1,6 +1,7 @@
 // The element <swarm-editor> in real tabs under a strict policy: they converge, see each other, undo their own, and take nobody's markup.
 
 import { type BrowserContext, chromium, expect, type Page } from '@playwright/test'
+import type { SharedDocument } from '../../../src/documents/public-types.ts'
 import { startRelay } from '../../../src/relay/server.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
 import { DocumentsPageFixture, scrollUntilOpen, test } from './documents-page-fixture.ts'
@@ -34,6 +35,18 @@ async function type(page: Page, text: string): Promise<void> {
   await page.keyboard.press('Control+End')
   await page.keyboard.type(text)
 }
+
+/** Attaches the editor again, which then tells the page its document. */
+const documentOf = (page: Page) =>
+  page.evaluateHandle(
+    () =>
+      new Promise<SharedDocument>(resolve => {
+        const editor = document.querySelector('swarm-editor')!
+        editor.addEventListener('swarm-document-opened', told => resolve((told as CustomEvent).detail.document))
+        editor.remove()
+        document.querySelector('main')!.prepend(editor)
+      }),
+  )
 
 const lettersOf = (text: string) => [...text.replace(/\s/g, '')].sort().join('')
 
@@ -224,20 +237,8 @@ test('presence that lies about places and things that are no text leave the edit
       return stringify(value, ...rest)
     }
   })
-  await eve.evaluate(async () => {
-    const opened = await new Promise<{ document: Document }>(resolve => {
-      const editor = document.querySelector('swarm-editor')!
-      editor.addEventListener('swarm-document-opened', told => resolve((told as CustomEvent).detail), { once: true })
-      editor.setAttribute('password', '') // the same place: nothing opens anew
-      editor.remove()
-      document.querySelector('main')!.prepend(editor)
-    })
-    const { doc, awareness } = opened.document as unknown as {
-      doc: {
-        getText(name: string): { insertEmbed(at: number, thing: object): void; insert(at: number, text: string): void }
-      }
-      awareness: { setLocalStateField(name: string, value: unknown): void }
-    }
+  const shared = await documentOf(eve)
+  await shared.evaluate(({ doc, awareness }) => {
     const places = [
       'here',
       {},
@@ -256,6 +257,17 @@ test('presence that lies about places and things that are no text leave the edit
   await type(ann, '!')
   await expect.poll(async () => (await written(eve)).endsWith('dy!')).toBe(true)
   await expect(ann).not.toHaveTitle('padding was read')
+})
+
+test('the selection of another does not end within a character', async ({ context }) => {
+  const [ann, eve] = [await openAs(context, 'Ann'), await openAs(context, 'Eve')]
+  const shared = await documentOf(eve)
+  await shared.evaluate(({ doc, awareness }) => {
+    doc.getText('text').insert(0, 'ab😀cd')
+    const [anchor, head] = [0, 3].map(clock => ({ item: { client: doc.clientID, clock } }))
+    awareness.setLocalStateField('cursor', { anchor, head })
+  })
+  await expect(editorIn(ann).locator('.peer-selection')).toHaveText('ab')
 })
 
 test('an attribute that cannot be is refused by name, and told to the page', async ({ page, pages }) => {
