@@ -94,7 +94,7 @@ export class AwarenessSync {
     if (client === this.awareness.clientID) return
     const owner = this.peerOf(client) ?? from
     if (owner !== from) {
-      // A peer may only report its own presence. The first claim counts, unless a writer disputes that of a reader.
+      // The first claim of a client id counts, unless a writer disputes that of a reader.
       if (this.#options.mayWrite(owner) || !this.#options.mayWrite(from)) return
       this.handlePeerLeft(owner)
     }
