@@ -8,6 +8,7 @@ import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { acceptElection, createVoter } from '../../src/swarm/voting/election.ts'
 import { voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
 import { SavedVote } from '../../src/swarm/voting/saved-vote.ts'
+import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled } from '../swarm/simulated-time.ts'
 import { countsOn, openPage, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
@@ -106,4 +107,21 @@ it('a voter keeps its key when it is invited to another vote while it reads its 
   const invited = channel.ask(ben.room.self, { type: 'invite' }).catch((error: Error) => error.message)
   expect(await advanceTimeUntilSettled(invited)).toBe('another vote has begun')
   expect(reloaded.session.vote!.isVoter).toBe(true)
+})
+
+it('a page with a fixed question follows no vote on another one', async () => {
+  const network = new InMemoryNetwork()
+  const { question } = zooOrSea
+  const session = new VoteSession(join(network, peerId('ann')), { question, changed() {} })
+  const eve = createVoter(peerId('eve'), 'Eve')
+  const channel = join(network, eve.voter.id).channel(voteChannelName(question), voteChannelSchemas)
+  await vi.advanceTimersByTimeAsync(300)
+  for (const [shown, followed] of [['The exam is cancelled'], [question, question]] as const) {
+    const election = { ...zooOrSea, question: shown, chair: eve.voter.id, startedMs: Date.now(), voters: [eve.voter] }
+    const signed = { election, acceptances: [acceptElection(election, eve)] }
+    await channel.send(peerId('ann'), { type: 'begin', signed })
+    await vi.advanceTimersByTimeAsync(10)
+    expect(session.vote?.election.question).toBe(followed)
+  }
+  session.close()
 })

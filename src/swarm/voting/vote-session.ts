@@ -17,6 +17,7 @@ import {
   cleanText,
   committeeMax,
   createVoter,
+  type Election,
   electionIdOf,
   isSignedElection,
   isVoterOf,
@@ -59,6 +60,7 @@ export class VoteSession {
   readonly #options: VoteSessionOptions
   readonly #saved: SavedVote
   readonly #channel: VoteChannel
+  readonly #isAcceptable: (election: Election) => boolean
   readonly #rollCall: RollCall
   readonly #follower: VoteFollower
   readonly #limiter = new VoteMessageLimiter()
@@ -79,6 +81,7 @@ export class VoteSession {
     this.#room = room
     this.#options = options
     const question = cleanText(options.question, questionBytesMax)
+    this.#isAcceptable = election => question === '' || election.question === question
     const name = voteChannelName(question)
     const store = options.store ?? (id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`))
     this.#saved = new SavedVote(store, name)
@@ -89,7 +92,7 @@ export class VoteSession {
       name: () => this.#ownName(),
       nowMs: () => performance.now(),
       isFree: chair => this.#isFree(chair),
-      isAcceptable: election => question === '' || election.question === question,
+      isAcceptable: this.#isAcceptable,
     })
     this.#follower = new VoteFollower({
       room,
@@ -201,7 +204,7 @@ export class VoteSession {
     const mayWatch = this.#hasResumed && isLatest && startedMs < Date.now() + clockErrorMsMax
     const mayEnter = own === null ? mayWatch : this.#isFree(signed.election.chair)
     const isKnown = [vote?.id, this.previousVote?.id, this.#abandonedId].includes(id)
-    if (isKnown || !mayEnter || !isSignedElection(signed)) return
+    if (isKnown || !mayEnter || !this.#isAcceptable(signed.election) || !isSignedElection(signed)) return
     if (own !== null) this.#rollCall.finish()
     this.#keepResult()
     this.#enter({ signed, own }, this.#saved.save({ signed, own }, this.previousVote))
