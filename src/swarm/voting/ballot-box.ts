@@ -14,6 +14,7 @@ import {
   type Election,
   electionIdOf,
   hash,
+  isVoterOf,
   optionsMax,
   signStatement,
   type Voter,
@@ -174,7 +175,8 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
 
   #isAdmission(latecomer: Voter, signature: Uint8Array): boolean {
     const statement = { electionId: this.electionId, purpose: 'admission', content: encode(voter, latecomer) } as const
-    return this.#isSignedBy(this.#publicKeyOf(emptyBallotBox, this.election.chair), statement, signature)
+    const chairsKey = this.#publicKeyOf(emptyBallotBox, this.election.chair)
+    return isVoterOf(latecomer, latecomer.id) && this.#isSignedBy(chairsKey, statement, signature)
   }
 
   #isGenuineEnding(state: BallotBoxState, { by, phase, signature }: BallotBoxState['endings'][number]): boolean {

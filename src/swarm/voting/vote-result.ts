@@ -51,6 +51,7 @@ function summaryOf({ signed, certified }: VoteRecord): Readonly<Record<string, u
   const { question, options, isSecret, startedMs, chair, traitors } = election
   const result = resultOf(new BallotBox(election), ballotBoxIn(certified))
   const { counts, choices } = result
+  const unlessAnOption = (word: string) => (options.includes(word) ? null : word)
   const nameOf = (id: PeerId) => election.voters.find(voter => voter.id === id)!.name
   return {
     format,
@@ -58,7 +59,7 @@ function summaryOf({ signed, certified }: VoteRecord): Readonly<Record<string, u
     votes: options.map((option, index) => ({ option, votes: counts[index]! })),
     ballots: choices.map(({ voter, choice }) => ({
       voter: voter.name,
-      choice: typeof choice === 'number' ? options[choice]! : choice,
+      choice: typeof choice === 'number' ? options[choice]! : unlessAnOption(choice),
     })),
     isSecret,
     started: new Date(startedMs).toISOString(),

@@ -27,7 +27,7 @@ const votes = voters.map(({ voter, secretKey }, index) =>
 const finalState = votes.reduce((state, command) => box.apply(state, command).state, box.initialState)
 
 /** What the committee signs, whether it is true or not. */
-function signedRecord(machine: BallotBoxState, signers = voters): VoteRecord {
+function signedRecord(machine: BallotBoxState, signers = voters, { election } = box): VoteRecord {
   const state = { machine, clients: [] }
   const checkpoint = { sequenceNumber: 4, digest: sha256Hex(encode(replicatedState, state)) }
   const endorsements = signers.map(({ voter: { id }, secretKey }) => {
@@ -128,4 +128,22 @@ it.each([
   ['a deeply nested file', '['.repeat(200_000) + ']'.repeat(200_000)],
 ])('%s cannot be read', (_, text) => {
   expect(problemIn(text)).toEqual({ type: 'unreadable' })
+})
+
+it('a voter without a ballot is not listed under an option that is called "none"', () => {
+  const other = new BallotBox({ ...election, options: ['all', 'none'] })
+  const { voter, secretKey } = voters[0]!
+  const { state } = other.apply(other.initialState, new VoterCommands(other, voter.id, secretKey).vote(1))
+  const { ballots } = JSON.parse(resultFileText(signedRecord(state, voters, other)))
+  expect(ballots).toMatchObject([{ choice: 'none' }, { choice: null }, { choice: null }, { choice: null }])
+})
+
+it.each([
+  ['Eve', 1],
+  ['Eve\u202e', 0],
+  ['', 0],
+])('the chair admits a latecomer only with a name that the roll could contain: %j', (name, admittedCount) => {
+  const latecomer = { ...createVoter(peerId('eve'), 'Eve').voter, name }
+  const admission = new VoterCommands(box, election.chair, voters[0]!.secretKey).admit(latecomer)
+  expect(box.votersIn(box.apply(box.initialState, admission).state)).toHaveLength(voters.length + admittedCount)
 })
