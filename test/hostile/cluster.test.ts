@@ -80,6 +80,38 @@ describe('a member that claims', () => {
     expect(bob.cluster.epoch).toEqual(ann.cluster.epoch)
   })
 
+  it('generations whose order has a cycle does not keep the others apart', async () => {
+    const [ann, bob, cleo, dan] = [
+      await pages.open('ann', raft),
+      await pages.open('bob', raft),
+      await pages.open('cleo', raft),
+      await pages.open('dan', raft),
+    ]
+    const { room, channel } = joinEve()
+    const epochOf = (generation: number) => ({ generation, startedMs: 1, id: `invented ${generation}` })
+    const [third, twoThirds] = [1_431_655_765, 2_863_311_530]
+    let served = 0
+    channel.answer(question => {
+      if (question.type === 'time') return { type: 'time', nowUs: 0 }
+      const [epoch, members] = [epochOf(served), [peerId('n1')]]
+      return { type: 'mergedLog', epoch, config: '', members, initialMembers: members, entries: [], isLastPage: true }
+    })
+    await eventually(() => room.peers.size).toBe(4)
+    for (const [page, claimed, generation] of [
+      [dan, third, twoThirds],
+      [cleo, third, third],
+      [ann, 100, 100],
+    ] as const) {
+      served = generation
+      const joined = new Promise(resolve => page.cluster.on('epoch', resolve))
+      await channel.send(page.room.self, { ...status, epoch: epochOf(claimed) })
+      await joined
+    }
+    await room.leave()
+    const epochIds = () => new Set([ann, bob, cleo, dan].map(({ cluster }) => cluster.epoch.id))
+    await eventually(() => epochIds().size, { timeout: 15_000 }).toBe(1)
+  })
+
   it('another epoch than it is in moves nobody there', async () => {
     const ann = await pages.open('ann', raft)
     const epochs: unknown[] = []

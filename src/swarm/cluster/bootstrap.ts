@@ -125,8 +125,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     let unsupported: Error | null = null
     const state = await firstSuccess(() => {
       const winner = this.#winningEpoch(askedPeers)
-      const current = this.#options.replica()?.options.epoch
-      if (winner === null || (current !== undefined && compareEpochs(winner.epoch, current) >= 0)) return null
+      if (winner === null) return null
       askedPeers.add(winner.peer)
       return this.#fetchState(winner, found.signal).catch(error => {
         if (!(error instanceof AskError)) unsupported ??= error
@@ -150,10 +149,14 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     return state
   }
 
-  /** The winning epoch of all known ones, and a participant of it. */
+  /** The best of the epochs that beat this page's own. The best of all may not: generations wrap around, so their order has cycles. */
   #winningEpoch(askedPeers: ReadonlySet<PeerId> = new Set()): ClaimedEpoch | null {
     const trusted = this.#options.clusterOptions.permissions?.trustedParticipant() ?? null
-    return this.#claims.winner(peer => !askedPeers.has(peer) && (trusted === null || peer === trusted))
+    const own = this.#options.replica()?.options.epoch
+    const beatsOwn = (epoch: ClusterEpoch) => own === undefined || compareEpochs(epoch, own) < 0
+    return this.#claims.winner(
+      ({ peer, epoch }) => beatsOwn(epoch) && !askedPeers.has(peer) && (trusted === null || peer === trusted),
+    )
   }
 
   #mayJoin(epoch: ClusterEpoch): boolean {

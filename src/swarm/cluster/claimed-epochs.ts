@@ -28,11 +28,11 @@ export class ClaimedEpochs {
     this.#statuses.delete(peer)
   }
 
-  /** The winning epoch of these participants, and one who is in it. */
-  winner(isCandidate: (peer: PeerId) => boolean): ClaimedEpoch | null {
+  /** The winning epoch of these claims, and one who is in it. */
+  winner(isCandidate: (claim: ClaimedEpoch) => boolean): ClaimedEpoch | null {
     let winner: ClaimedEpoch | null = null
     for (const [peer, { epoch }] of this.#statuses) {
-      if (epoch === null || !isCandidate(peer)) continue
+      if (epoch === null || !isCandidate({ peer, epoch })) continue
       if (winner === null || compareEpochs(epoch, winner.epoch) < 0) winner = { peer, epoch }
     }
     return winner
