@@ -24,9 +24,22 @@ const axeSource = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js'
 export async function runAxe(page: Page, options: RunOptions, part?: Part, without?: Part): Promise<AxeResults> {
   for (const frame of page.frames().filter(frame => frame.url() !== ''))
     if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(axeSource)
+  await page.evaluate(finishShortAnimations)
   const context = { include: [part ?? ':root'], exclude: without === undefined ? [] : [without] }
   const run = ([context, options]: readonly [unknown, RunOptions]) => axe.run(context, options).then(JSON.stringify)
   return JSON.parse(await page.evaluate(run, [context, options] as const)) // Playwright serializes large objects slowly
+}
+
+/** Axe would measure the contrast of colours that are still changing. The end of a transition can start another, of what inherits it. */
+function finishShortAnimations(): void {
+  const animationsIn = (root: Document | ShadowRoot): Animation[] => [
+    ...root.getAnimations(),
+    ...[...root.querySelectorAll('*')].flatMap(({ shadowRoot }) => (shadowRoot ? animationsIn(shadowRoot) : [])),
+  ]
+  const isShort = ({ playState, effect }: Animation) =>
+    playState === 'running' && Number(effect?.getComputedTiming().endTime) <= 1000
+  const running = () => animationsIn(document).filter(isShort)
+  for (let left = running(); left.length > 0; left = running()) for (const animation of left) animation.finish()
 }
 
 /** Each broken rule, with an element that breaks it. */
