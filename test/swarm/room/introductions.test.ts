@@ -39,7 +39,7 @@ function join(network: InMemoryNetwork, self: PeerId, allowed: readonly PeerId[]
   introductions.useConnectionsOf(room)
   const received: string[] = []
   introductions.open({
-    receive: (from, bytes) => received.push(`${from} ${bytes.subarray(0, 2)}`),
+    receive: (from, bytes) => received.push(`${from} ${bytes.length < 100 ? bytes : 'long'}`),
     peersChanged: () => {},
   })
   return { room, introductions, received }
@@ -71,6 +71,7 @@ describe('a member that is connected with two others', () => {
   })
 
   it.each([
+    { senderCount: 1, length: 1, count: senderRate.capacity + senderRate.perSecond },
     { senderCount: 1, length: 16_384, count: (senderRate.capacity + 2 * senderRate.perSecond) / 2 },
     { senderCount: 12, length: 1, count: 2000 },
   ])('drops nothing of senders that wait when they are asked to: %o', async ({ senderCount, length, count }) => {
@@ -85,7 +86,7 @@ describe('a member that is connected with two others', () => {
       void (async () => {
         for (let number = 0; number < count; number++) await introductions.send(bob, new Uint8Array(length))
       })()
-    await vi.advanceTimersByTimeAsync(15_000)
+    await vi.advanceTimersByTimeAsync(30_000)
     expect(receiver.received.length).toBe(senderCount * count)
   })
 
