@@ -1,6 +1,7 @@
 // The page of documents as somebody opens it, with an ear for what the browser complains of: a strict policy forbids much.
 
 import { type BrowserContext, test as base, expect, type Locator, type Page } from '@playwright/test'
+import type { SharedDocument } from '../../../src/documents/public-types.ts'
 import { openWindow } from '../open-window.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -58,3 +59,15 @@ export const test = base.extend<{ documents: DocumentsPageFixture }, { pages: Se
     expect(documents.complaints).toEqual([])
   },
 })
+
+/** Attaches the editor again, which then tells the page its document. */
+export const documentOf = (page: Page) =>
+  page.evaluateHandle(
+    () =>
+      new Promise<SharedDocument>(resolve => {
+        const editor = document.querySelector('swarm-editor')!
+        editor.addEventListener('swarm-document-opened', told => resolve((told as CustomEvent).detail.document))
+        editor.remove()
+        document.querySelector('main')!.prepend(editor)
+      }),
+  )

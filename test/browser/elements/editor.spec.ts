@@ -1,10 +1,9 @@
 // The element <swarm-editor> in real tabs under a strict policy: they converge, see each other, undo their own, and take nobody's markup.
 
 import { type BrowserContext, chromium, expect, type Page } from '@playwright/test'
-import type { SharedDocument } from '../../../src/documents/public-types.ts'
 import { startRelay } from '../../../src/relay/server.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
-import { DocumentsPageFixture, scrollUntilOpen, test } from './documents-page-fixture.ts'
+import { DocumentsPageFixture, documentOf, scrollUntilOpen, test } from './documents-page-fixture.ts'
 
 let documents: DocumentsPageFixture
 test.beforeEach(({ documents: opened }) => {
@@ -35,18 +34,6 @@ async function type(page: Page, text: string): Promise<void> {
   await page.keyboard.press('Control+End')
   await page.keyboard.type(text)
 }
-
-/** Attaches the editor again, which then tells the page its document. */
-const documentOf = (page: Page) =>
-  page.evaluateHandle(
-    () =>
-      new Promise<SharedDocument>(resolve => {
-        const editor = document.querySelector('swarm-editor')!
-        editor.addEventListener('swarm-document-opened', told => resolve((told as CustomEvent).detail.document))
-        editor.remove()
-        document.querySelector('main')!.prepend(editor)
-      }),
-  )
 
 const lettersOf = (text: string) => [...text.replace(/\s/g, '')].sort().join('')
 

@@ -1,23 +1,15 @@
 // The element <swarm-editor> with a text that a malicious peer has written: the page of another stays usable.
 
 import { expect, type Page } from '@playwright/test'
-import type { SharedDocument } from '../../../src/documents/public-types.ts'
-import { test } from './documents-page-fixture.ts'
+import { documentOf, test } from './documents-page-fixture.ts'
 
 const textIn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })
 
 /** Writes past the editor, which is opened anew to get at its document. */
 async function write(page: Page, markdown: string): Promise<void> {
   await expect(textIn(page)).toBeVisible()
-  await page.evaluate(async markdown => {
-    const { doc } = await new Promise<SharedDocument>(resolve => {
-      const editor = document.querySelector('swarm-editor')!
-      editor.addEventListener('swarm-document-opened', event => resolve((event as CustomEvent).detail.document))
-      editor.remove()
-      document.querySelector('main')!.prepend(editor)
-    })
-    doc.getText('text').insert(0, markdown)
-  }, markdown)
+  const shared = await documentOf(page)
+  await shared.evaluate(({ doc }, markdown) => doc.getText('text').insert(0, markdown), markdown)
 }
 
 const emphasis = (depth: number) => `${'*'.repeat(2 * depth)}deep${'*'.repeat(2 * depth)}\n\n`
