@@ -47,6 +47,12 @@ export class InvitationController implements ReactiveController {
     if (field != null) field.value = text
   }
 
+  #discardOffer(): void {
+    if (this.#signaling.type !== 'received') return
+    this.#dialog()?.querySelector('form')?.reset()
+    this.#setState({ type: 'idle' })
+  }
+
   async #accept(room: Room, text: string): Promise<void> {
     await this.#attempt(async () => {
       const answer = await room.accept(text)
@@ -73,7 +79,7 @@ export class InvitationController implements ReactiveController {
 
   #renderDialog(link: string, room: Room, texts: RoomTexts): TemplateResult {
     const isBusy = this.#signaling.type === 'busy'
-    return html`<dialog part="dialog" aria-labelledby="by-hand">
+    return html`<dialog part="dialog" aria-labelledby="by-hand" @close=${() => this.#discardOffer()}>
       <header><h3 id="by-hand">${texts.manualInvitation}</h3>
         <button class="quiet" part="button" @click=${() => this.#dialog()?.close()}>${texts.close}</button></header>
       <p class="quiet-text">${texts.manualInvitationHint}</p>

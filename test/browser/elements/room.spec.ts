@@ -151,6 +151,14 @@ test('a link that holds an invitation fills in the room, and gives the answer on
   await expect(bob.getByLabel('Answer', { exact: true })).toHaveValue(/^swarm1\./)
 })
 
+test('who closes the invitation of a link without accepting it can create one', async ({ context }) => {
+  const page = await joinAs(context, origin, 'Bob', '#invitation=swarm1.unwanted')
+  await expect(page.getByLabel('Received invitation or answer')).toHaveValue('swarm1.unwanted')
+  await page.keyboard.press('Escape')
+  expect(await invitationOf(page)).toMatch(/^swarm1\./)
+  await expect(page.getByLabel('Received invitation or answer')).toHaveValue('')
+})
+
 test('the page hears who joined, came and left, and what went wrong', async ({ context }) => {
   const page = await openWindow(context)
   await page.goto(origin)
