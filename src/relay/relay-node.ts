@@ -43,6 +43,7 @@ export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimit
   })
   forgetDisconnectedPeers(libp2p)
   libp2p.addEventListener('connection:open', ({ detail: connection }) => {
+    if (connection.status !== 'open') return // it ended with its handshake, and will not report that again
     const timer = setInterval(() => {
       if (connection.streams.length === 0) connection.abort(new Error('it is in no room'))
     }, limits.joinTimeoutMs)

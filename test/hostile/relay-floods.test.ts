@@ -200,6 +200,33 @@ describe('[R3] a frame with thousands of messages', () => {
   })
 })
 
+it.each([
+  { kind: 'cannot be decrypted', bytes: Uint8Array.of(0, 20, ...new Uint8Array(20)) },
+  { kind: 'are too many', bytes: new Uint8Array(handshakeBytesMax) },
+])('a relay keeps no timer for a client whose handshake ends with bytes that $kind', async ({ bytes }) => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const relay = await start({})
+  const socket = openSocket(urlOf(relay), hostileNetwork)
+  const send = socket.send.bind(socket)
+  let sentCount = 0
+  socket.send = (message: Uint8Array) => {
+    const { _socket: tcp } = socket as unknown as { _socket: Socket }
+    tcp.cork() // the relay reads both in one turn
+    send(message)
+    if (++sentCount === 3) send(bytes)
+    tcp.uncork()
+  }
+  const node = await createLibp2pNode({
+    privateKey: await generateKeyPair(),
+    signalingAdapters: () => [],
+    relayTransport: webSocketTransport(() => socket as unknown as WebSocketLike),
+  })
+  undo.push(() => node.stop())
+  const timerCount = vi.getTimerCount()
+  await Promise.allSettled([node.libp2p.dial(multiaddrFromUrl(urlOf(relay))), once(socket, 'close')])
+  expect([sentCount, vi.getTimerCount()]).toEqual([3, timerCount])
+})
+
 describe('[R3] above the rate of HTTP requests', () => {
   const limits = { requestsPerSecondMax: 0, requestBurstMax: 3 }
   const status = ({ port }: Relay, address: string): Promise<unknown> =>

@@ -103,3 +103,11 @@ it('a window that is returned in tiny parts is not filled with tiny frames', asy
   await returnWindow(streamWindowBytes / 8)
   expect(sent.length - sentBytes).toBeGreaterThan(streamWindowBytes / 8)
 })
+
+it('a connection that has ended before its muxer was created can be aborted', () => {
+  const { connection } = connect()
+  connection.abort(new Error('the handshake ended with garbage'))
+  const muxer = yamuxMuxer().createStreamMuxer(connection)
+  muxer.abort(new Error('it is not used'))
+  expect(muxer.status).toBe('closed')
+})

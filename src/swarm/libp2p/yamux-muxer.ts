@@ -84,6 +84,7 @@ function limitSending(muxer: AbstractStreamMuxer, connection: AbstractMessageStr
   const windowUpdates = new WindowUpdateCombiner()
   const send = muxer.send.bind(muxer)
   muxer.send = bytes => {
+    if (connection.writeStatus === 'closed') return true // the library would throw, also in `abort()`
     const frame = windowUpdates.filter(bytes, muxer.streams)
     return frame === null || send(frame)
   }
