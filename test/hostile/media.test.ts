@@ -11,6 +11,7 @@ import { AskError } from '../../src/swarm/messaging/request-response.ts'
 const openConnections = vi.hoisted(() => new Set<object>())
 /** Remote descriptions and candidates that the browser was given. */
 const parsed = vi.hoisted((): string[] => [])
+const replacedTracks = vi.hoisted((): null[] => [])
 vi.mock('../../src/swarm/invitations/manual-signaling.ts', () => ({ iceGatheringCompleted: async () => {} }))
 vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
   PreparedPeerConnection: class {
@@ -21,6 +22,7 @@ vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
       },
       setRemoteDescription: async ({ sdp }: { sdp: string }) => parsed.push(sdp),
       createAnswer: async () => {},
+      getSenders: () => [{ replaceTrack: (track: null) => replacedTracks.push(track) }],
       close: () => openConnections.delete(this),
     }
     offer = async () => void openConnections.add(this)
@@ -30,7 +32,9 @@ vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
 }))
 afterEach(() => {
   vi.useRealTimers()
+  vi.unstubAllGlobals()
   parsed.length = 0
+  replacedTracks.length = 0
 })
 
 /** A page that shares an empty stream with one member. */
@@ -68,6 +72,17 @@ it('a member that leaves, returns and refuses its earlier offer keeps no connect
   await acceptInvitations()
   expect(openConnections.size).toBe(1)
   stop()
+  expect(openConnections.size).toBe(0)
+})
+
+it('a page that is too busy to close a connection stops sending at once', async () => {
+  const backgroundTasks: (() => void)[] = []
+  vi.stubGlobal('scheduler', { postTask: (task: () => void) => backgroundTasks.push(task) })
+  const { stop, acceptInvitations } = shareWithMember()
+  await acceptInvitations()
+  stop()
+  expect([openConnections.size, replacedTracks]).toEqual([1, [null]])
+  for (const task of backgroundTasks) task()
   expect(openConnections.size).toBe(0)
 })
 

@@ -171,7 +171,9 @@ class MediaConnection {
   close(): void {
     if (this.#isClosed) return
     this.#isClosed = true
-    closePeerConnection(this.#prepared.connection, this.#prepared.channel)
+    const { connection, channel } = this.#prepared
+    for (const sender of connection.getSenders()) void sender.replaceTrack(null) // a busy page closes it late
+    closePeerConnection(connection, channel)
     this.#closed()
   }
 
