@@ -20,7 +20,7 @@ export class MessageOrder<Message> {
   receive(number: number, message: Message): void {
     if (number < this.#next || this.#waiting.size === waitingMessagesMax) return
     this.#waiting.set(number, message)
-    this.#deliverNext()
+    if (number === this.#next || this.#cancelSkip === null) this.#deliverNext() // others must not restart the timeout
   }
 
   close(): void {

@@ -1,0 +1,18 @@
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { MessageOrder, missingMessageTimeoutMs } from '../../../src/swarm/nostr/message-order.ts'
+
+it.each([
+  { kind: 'repeated', numbers: [1, 1, 1, 1], expected: [1] },
+  { kind: 'later', numbers: [1, 2, 3, 4], expected: [1, 2, 3, 4] },
+])('$kind messages do not prolong the wait for a lost one', ({ numbers, expected }) => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const delivered: number[] = []
+  const order = new MessageOrder<number>(message => delivered.push(message))
+  for (const number of numbers) {
+    expect(delivered).toEqual([])
+    order.receive(number, number)
+    vi.advanceTimersByTime(missingMessageTimeoutMs / numbers.length)
+  }
+  expect(delivered).toEqual(expected)
+})
