@@ -110,6 +110,7 @@ describe('an edit', () => {
     const rooms = new InMemoryRooms(wrap)
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     await allSynced(ann, bob).toEqual(['synced', 'synced'])
+    vi.useFakeTimers() // on a busy machine, fifty edits take many frames
     insertText(ann, 'a')
     await Promise.resolve()
     expect(count(isUpdate)).toBe(1)
@@ -117,8 +118,8 @@ describe('an edit', () => {
       insertText(ann, 'b')
       await Promise.resolve()
     }
-    await eventually(() => textOf(bob).length).toBe(51)
-    expect(count(isUpdate)).toBeLessThan(6) // fifty edits, in a frame or a few
+    await vi.advanceTimersByTimeAsync(100)
+    expect([textOf(bob).length, count(isUpdate)]).toEqual([51, 2])
   })
   it('of an observer in response to a remote one is sent like other local edits', async () => {
     const rooms = new InMemoryRooms()
