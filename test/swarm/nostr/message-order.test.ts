@@ -1,3 +1,5 @@
+// Goal: a lost message delays those after it by a bounded time. Method: simulated time.
+
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { MessageOrder, missingMessageTimeoutMs } from '../../../src/swarm/nostr/message-order.ts'
 
