@@ -1,6 +1,6 @@
 // The relay server: built pages, the relay itself, health and metrics, on one HTTP port.
 
-import { createServer, type IncomingMessage, type RequestListener, type Server } from 'node:http'
+import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
 import { peerIdOfKey } from '../swarm/identity/ed25519-key-pair.ts'
@@ -107,7 +107,9 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   )
   const acceptor = new Acceptor({ limits, metrics, isBehindProxy, allowedOrigins, onAccepted: accept })
   const httpHandler = stripPrefix(pathPrefix, createHttpHandler({ siteHandler, acceptor, rooms, metrics }))
+  const latestResponses = new WeakMap<object, ServerResponse>()
   server.on('request', (request, response) => {
+    latestResponses.set(request.socket, response)
     // Node handles pipelined requests at once, and queues the answers. Browsers do not pipeline.
     if (response.socket === null) request.socket.destroy()
     else if (!isPlain(request)) refuseAtOnce(request.socket)
@@ -115,7 +117,10 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   })
   server.on('checkExpectation', request => request.socket.destroy()) // Node would answer by itself, without a limit
   server.on('upgrade', (request, socket, head) => {
-    if (!isPlain(request)) refuseAtOnce(request.socket)
+    // Node no longer watches this socket: it has no timeout, and an error on it would end the process.
+    const isPipelined = !socket.writable || latestResponses.get(socket)?.socket === socket
+    if (isPipelined) socket.destroy()
+    else if (!isPlain(request)) refuseAtOnce(request.socket)
     else if (isRelayPath(request)) acceptor.handleUpgrade(request, socket, head)
     else {
       // A server may ignore the header (RFC 9110 §7.8): curl and Java ask for HTTP/2 with it, and take HTTP/1.1.

@@ -79,6 +79,25 @@ it('parses nothing after the first pipelined request', async () => {
   expect((await parsedRequests('GET /health HTTP/1.1\r\n\r\n'.repeat(1000))).length).toBe(2)
 })
 
+const ignoredUpgrade = 'GET /health HTTP/1.1\r\nConnection: upgrade\r\nUpgrade: h2c\r\n'
+
+it('writes nothing to a connection that it has ended, which would end the process', async () => {
+  await start()
+  const last = 'GET /health HTTP/1.0\r\nConnection: keep-alive\r\n\r\n'
+  const requests = await parsedRequests(`${last}${ignoredUpgrade}\r\n${ignoredUpgrade}Content-Length: 1\r\n\r\n`)
+  const { socket } = requests[0]!
+  await eventually(() => socket.destroyed).toBe(true)
+  expect(socket.errored).toBeNull()
+})
+
+it('closes a connection whose upgrade follows a download that nobody reads', async () => {
+  await start()
+  const [{ socket }] = (await parsedRequests(download)) as [IncomingMessage]
+  await eventually(() => socket.writableLength).toBeGreaterThan(0) // the buffers of the system are full
+  clients[0]!.write('GET /relay HTTP/1.1\r\nConnection: upgrade\r\nUpgrade: x\r\n\r\n')
+  await eventually(() => socket.destroyed).toBe(true)
+})
+
 const chunks = `Transfer-Encoding: chunked\r\n\r\n${'1\r\na\r\n'.repeat(1000)}0\r\n\r\n`
 const manyHeaders = 'a:b\r\n'.repeat(2100)
 
