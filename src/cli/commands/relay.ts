@@ -2,6 +2,7 @@
 
 import { readFileSync } from 'node:fs'
 import { networkInterfaces } from 'node:os'
+import { inspect } from 'node:util'
 import type { Relay } from '../../relay/server.ts'
 import type { Command } from '../command-definition.ts'
 import type { ProcessIo } from '../process-io.ts'
@@ -25,12 +26,19 @@ export const runRelay: Command = {
       io.writeError(formatStartError(error as NodeJS.ErrnoException))
       return 1
     }
+    continueAfterExceptions(io)
     printStartup(settings, started, io)
     await stopped
     if (!settings.isJson) io.writeOutput('Stopping.')
     await started.stop()
     return 0
   },
+}
+
+/** Strangers can provoke them, in the libraries too. They concern one connection, and the end of the process would concern all rooms. */
+function continueAfterExceptions(io: ProcessIo): void {
+  process.on('uncaughtException', error => io.writeError(`The relay continues after an exception: ${inspect(error)}`))
+  process.stderr.on('error', () => {}) // or the report would cause the next exception
 }
 
 /** Listens once, so that a second signal ends the process at once. */

@@ -28,8 +28,10 @@ interface Started {
   err(): string
 }
 
-function run(...options: string[]): Started {
-  const child = spawn(process.execPath, ['--import', 'tsx', main, 'relay', ...options])
+const run = (...options: string[]) => runWith([], ...options)
+
+function runWith(nodeOptions: readonly string[], ...options: string[]): Started {
+  const child = spawn(process.execPath, ['--import', 'tsx', ...nodeOptions, main, 'relay', ...options])
   running.push(child)
   let [out, err] = ['', '']
   child.stdout.on('data', text => (out += text))
@@ -54,6 +56,15 @@ describe('tabswarm relay', () => {
     started.child.kill('SIGTERM')
     expect(await started.ended).toBe(0)
     await expect(fetch(`${origin}/health`)).rejects.toThrow()
+  }, 30_000)
+
+  it('reports an exception that nothing has caught, and goes on', async () => {
+    const defect = "data:text/javascript,process.on('SIGUSR2', () => { throw new Error('a defect') })"
+    const started = runWith(['--import', defect], '--host', '127.0.0.1', '--port', '0', '--pages', folder)
+    const origin = await originOf(started)
+    started.child.kill('SIGUSR2')
+    await expect.poll(started.err, { timeout: 15_000 }).toContain('Error: a defect')
+    expect(await (await fetch(`${origin}/health`)).json()).toMatchObject({ status: 'ok' })
   }, 30_000)
 
   it('keeps its identity over a restart, works with and without its path prefix, and logs JSON on request', async () => {
