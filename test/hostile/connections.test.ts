@@ -1,19 +1,46 @@
-// Goal: nobody can keep newcomers from connecting with a member. Method: strangers that open connections and never complete them.
+// Goal: nobody can keep newcomers from connecting with a member. Method: connections that are never completed, and streams that end
+// before they are handed over.
 
-import type { PrivateKey } from '@libp2p/interface'
-import { afterEach, it } from 'vitest'
+import type { Connection, PrivateKey } from '@libp2p/interface'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
 import { Room } from '../../src/swarm/room/room.ts'
 import { sessionsPerPeerMax } from '../../src/swarm/webrtc/dialer.ts'
 import { newSessionNumber, signalingMessage } from '../../src/swarm/webrtc/signaling-messages.ts'
 import { eventually } from '../swarm/eventually.ts'
+import { MemoryStream } from './memory-stream.ts'
 
 const rooms: Room[] = []
 afterEach(async () => void (await Promise.all(rooms.splice(0).map(room => room.leave()))))
+
+async function enter(network: InMemoryNetwork, privateKey: PrivateKey) {
+  const signaling = { name: 'memory', adapter: network.adapter(peerIdOfKey(privateKey)) }
+  const node = await createLibp2pNode({ privateKey, signalingAdapters: () => [signaling] })
+  const handle = vi.spyOn(node.libp2p, 'handle')
+  const adapter = libp2pNetworkAdapter({ node })
+  const room = new Room({ adapter })
+  room.onLeave(() => node.stop())
+  rooms.push(room)
+  return { room, adapter, node, handleStream: handle.mock.calls[0]![1] }
+}
+
+it('a stream that was reset before libp2p handed it over does not count as a connection', async () => {
+  const network = new InMemoryNetwork()
+  const [ann, eve] = [await enter(network, await generateKeyPair()), await enter(network, await generateKeyPair())]
+  await eventually(() => ann.room.peers.size).toBe(1)
+  const [connection] = ann.node.libp2p.getConnections()
+  const [stream] = connection!.streams
+  await eve.room.leave()
+  await eventually(() => [stream!.status === 'open', ann.adapter.peers()]).toEqual([false, []])
+  await ann.handleStream(stream!, connection!)
+  expect(ann.adapter.peers()).toEqual([])
+})
 
 it('a newcomer connects with a member to whom thirty strangers open as many connections as they may', async () => {
   const network = new InMemoryNetwork()
@@ -21,16 +48,7 @@ it('a newcomer connects with a member to whom thirty strangers open as many conn
   const [dialling, dialled, ...strangers] = keys.sort((left, right) =>
     peerIdOfKey(left) < peerIdOfKey(right) ? -1 : 1,
   )
-  const enter = async (privateKey: PrivateKey) => {
-    const signaling = { name: 'memory', adapter: network.adapter(peerIdOfKey(privateKey)) }
-    const node = await createLibp2pNode({ privateKey, signalingAdapters: () => [signaling] })
-    const adapter = libp2pNetworkAdapter({ node })
-    const room = new Room({ adapter })
-    room.onLeave(() => node.stop())
-    rooms.push(room)
-    return { room, adapter }
-  }
-  const { room: ann } = await enter(dialled!)
+  const { room: ann } = await enter(network, dialled!)
   const message = () => encodeWithSchema(signalingMessage, { type: 'openTunnel', session: newSessionNumber() })
   const adapters = strangers.map(stranger => network.adapter(peerIdOfKey(stranger)))
   for (const adapter of adapters) adapter.open({ receive: () => {}, peersChanged: () => {} })
@@ -42,7 +60,16 @@ it('a newcomer connects with a member to whom thirty strangers open as many conn
   const timer = setInterval(openAll, 1000)
   ann.onLeave(() => clearInterval(timer))
   await new Promise(resolve => setTimeout(resolve, 100)) // they come before the newcomer
-  const { room: bob, adapter } = await enter(dialling!)
+  const { room: bob, adapter } = await enter(network, dialling!)
   await eventually(() => adapter.keepConnected(ann.self)).toBe(true)
   await eventually(() => bob.peers.size).toBe(1)
+})
+
+it('a page reports a relay that resets its stream together with accepting it, and does not wait for ever', async () => {
+  const stream = Object.assign(new MemoryStream(), { status: 'reset', writeStatus: 'closed' })
+  const connect = async () => ({ newStream: async () => stream }) as unknown as Connection
+  const onStatus = vi.fn()
+  const adapter = relayAdapter({ self: peerId('ann'), rendezvousId: '00'.repeat(32), connect, onStatus })
+  onTestFinished(adapter.open({ receive() {}, peersChanged() {} }))
+  await eventually(() => onStatus.mock.calls[0]).toEqual(['the relay closed the connection'])
 })

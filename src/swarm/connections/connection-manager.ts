@@ -62,6 +62,7 @@ export class ConnectionManager {
     void node.libp2p.handle(
       peerStreamProtocol,
       (stream, connection) => {
+        if (stream.status !== 'open') return // it has ended before this call, and will not report that again
         // A relay has a connection with this peer as well, but has not proven that it knows the room's password.
         if (!isPeerAddress(connection.remoteAddr)) return stream.abort(new Error('a relay is not a member'))
         const connector = this.#connectorFor(peerOf(connection))

@@ -100,6 +100,7 @@ class RelaySession {
   async #joinOnce(joined: () => void): Promise<void> {
     const stream = await this.#openStream()
     if (this.#closed.signal.aborted) return stream.abort(new Error('closed meanwhile'))
+    if (stream.status !== 'open') return // it has ended already, and will not report that again
     const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
     const ended = new Promise<void>(resolve => {
       const end = () => resolve()
