@@ -11,6 +11,7 @@ import { customElementsManifest, vsCodeHtmlData } from './test/manifest/custom-e
 import { playgroundPlugin } from './test/package/playground-plugin.ts'
 import { trimLibp2pPlugin } from './test/package/trim-libp2p-plugin.ts'
 import { LongestFirstSequencer } from './test/run/longest-first-sequencer.ts'
+import { isSoak } from './test/soak.ts'
 
 const chromium = findHeadlessShell() ?? findChromium()
 
@@ -90,6 +91,7 @@ const modulesWithoutBundler =
 const nodeTests = {
   include: ['test/**/*.test.ts'],
   testTimeout: 30_000, // a busy machine is slow, not wrong
+  tags: [{ name: 'soak', skip: !isSoak }],
 }
 
 export default defineConfig({

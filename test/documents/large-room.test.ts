@@ -14,7 +14,10 @@ const count = 17
 /** Three seconds on an idle machine. */
 const patience = { timeout: 60_000 }
 
-it('all readers get the long document of the only writer, who is connected with half of them', async () => {
+it('all readers get the long document of the only writer, who is connected with half of them', {
+  tags: ['soak'],
+  timeout: 120_000,
+}, async () => {
   const all = await enter(new PartialMeshNetwork(), count)
   await eventually(() => all.map(({ room }) => room.peers.size), patience).toEqual(all.map(() => count - 1))
   const bans: string[] = []
@@ -29,7 +32,7 @@ it('all readers get the long document of the only writer, who is connected with 
   )
   expect(bans).toEqual([])
   await Promise.all([lesson, ...copies].map(document => document.close()))
-}, 120_000)
+})
 
 it('an edit made just before closing does not reach the document that is opened next', async () => {
   const all = await enter(new PartialMeshNetwork(), count)

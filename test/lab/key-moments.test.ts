@@ -1,4 +1,4 @@
-// Goal: a scenario is told in key moments that happen in its run. Method: all labs, with several seeds.
+// Goal: a scenario is told in key moments that happen in its run. Method: all labs, with two seeds in the soak test.
 
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
@@ -13,9 +13,10 @@ import lostWrites from '../../src/protocols/lost-writes/lab.ts'
 import ping from '../../src/protocols/ping/lab.ts'
 import raft from '../../src/protocols/raft/lab.ts'
 import { labFolders, withoutRules } from '../protocols/all-labs.ts'
+import { isSoak } from '../soak.ts'
 
 const wordsMax = 30
-const seeds = [1, 2]
+const seeds = isSoak ? [1, 2] : [1]
 
 const stories = labFolders.flatMap(({ lab }) =>
   lab.scenarios.flatMap(({ name, keyMoments }) => (keyMoments ? [[lab.name, name, { lab, keyMoments }] as const] : [])),

@@ -9,11 +9,11 @@ import { LabSession } from '../../src/lab/interactive/session.ts'
 import { momentsOf, violationsOf } from '../../src/lab/player-moments.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
 import { loadLabTexts, translatedEvidence } from '../../src/lab/texts.ts'
-import { labFolders } from '../protocols/all-labs.ts'
+import { sampleLabFolders } from '../protocols/all-labs.ts'
 
 const seedsMax = 40
 
-describe.each(labFolders.map(({ lab }) => [lab.name, lab] as const))('%s', (_, lab) => {
+describe.each(sampleLabFolders.map(({ lab }) => [lab.name, lab] as const))('%s', (_, lab) => {
   test.each(lab.mutants.map(({ name, breaks }) => [name, breaks] as const))(
     '%s opens at the first rule that breaks, which holds without the bug, and says why in each language; %s breaks in that run',
     async (name, breaks) => {

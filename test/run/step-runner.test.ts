@@ -1,6 +1,7 @@
 // Goal: a test run never looks better than it was. Method: made-up steps, and what gets printed about them.
 
 import { describe, expect, test } from 'vitest'
+import { soakOnly } from '../soak.ts'
 import { runSteps } from './step-runner.ts'
 import type { TestRunStep } from './steps.ts'
 import {
@@ -50,6 +51,16 @@ describe('a run of steps', () => {
     expect(printed).toContain('skipped: hash: vectors (absent)')
     expect(printed.at(-1)).toBe('0 passed, 1 failed, 1 skipped')
     expect(exitCode(total)).toBe(1)
+  })
+
+  test('counts the long tests that it skipped in one line', async () => {
+    const skipped = [`first (${soakOnly})`, 'vectors (absent)', `second (${soakOnly})`]
+    const { printed } = await runOf(tests('unit', { ...onePassed, skipped }))
+    expect(printed.slice(-3)).toEqual([
+      'skipped: vectors (absent)',
+      `skipped: 2 times ${soakOnly}`,
+      '1 passed, 0 failed, 3 skipped',
+    ])
   })
 
   test('says that it was narrowed, and to what', async () => {

@@ -1,5 +1,6 @@
 // Performs steps one after the other and concludes. It does not know what a step does, so its promises can be tested.
 
+import { soakOnly } from '../soak.ts'
 import type { StepOptions, TestRunStep } from './steps.ts'
 import { mergeResults, oneFailed, summaryLine, type TestResults } from './test-results.ts'
 
@@ -29,7 +30,10 @@ export async function runSteps({ steps, filters, limitMs, print }: TestRunOption
   }
   const total = mergeResults(results)
   for (const failed of total.failed) print(`failed: ${failed}`)
-  for (const skipped of total.skipped) print(`skipped: ${skipped}`)
+  const others = total.skipped.filter(skipped => !skipped.endsWith(`(${soakOnly})`))
+  for (const skipped of others) print(`skipped: ${skipped}`)
+  const soakCount = total.skipped.length - others.length
+  if (soakCount > 0) print(`skipped: ${soakCount} times ${soakOnly}`)
   print(summaryLine(total))
   return total
 }

@@ -1,6 +1,7 @@
 // Counts what vitest ran, beside its own reporter, and prints how far it is. An error outside any test counts as a failed test.
 
 import type { Reporter, SerializedError, TestCase, TestModule, TestSpecification } from 'vitest/node'
+import { isSoak, soakOnly } from '../soak.ts'
 import { mergeResults, noResults, oneFailed, onePassed, type TestResults } from './test-results.ts'
 import { writeResultsFile } from './test-results-file.ts'
 
@@ -44,7 +45,10 @@ function resultsOfTest(file: string, test: TestCase): TestResults {
     case 'passed':
       return onePassed
     case 'skipped':
-      return { ...noResults, skipped: [`${name}${notice(result.note)}`] }
+      return {
+        ...noResults,
+        skipped: [`${name}${notice(test.tags.includes('soak') && !isSoak ? soakOnly : result.note)}`],
+      }
     case 'failed':
       return oneFailed(name, toldBy(result.errors))
     case 'pending':

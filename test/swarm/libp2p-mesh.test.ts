@@ -76,19 +76,18 @@ describe('sixteen nodes', () => {
     },
     testTimeoutMs,
   )
-  it(
-    'detect a partition, find each other when it heals, and receive broadcasts once',
-    async () => {
-      const network = new InMemoryNetwork()
-      const all = await enterLarge(network, null)
-      const [left, right] = [all.slice(0, 5), all.slice(5)]
-      network.partition(left.map(({ room }) => room.self))
-      await eventually(() => seen(left), patience).toEqual(others(left))
-      await eventually(() => seen(right), patience).toEqual(others(right))
-      network.heal()
-      await eventually(() => seen(all), patience).toEqual(others(all))
-      await expectAllHeard(all)
-    },
-    testTimeoutMs,
-  )
+  it('detect a partition, find each other when it heals, and receive broadcasts once', {
+    tags: ['soak'],
+    timeout: testTimeoutMs,
+  }, async () => {
+    const network = new InMemoryNetwork()
+    const all = await enterLarge(network, null)
+    const [left, right] = [all.slice(0, 5), all.slice(5)]
+    network.partition(left.map(({ room }) => room.self))
+    await eventually(() => seen(left), patience).toEqual(others(left))
+    await eventually(() => seen(right), patience).toEqual(others(right))
+    network.heal()
+    await eventually(() => seen(all), patience).toEqual(others(all))
+    await expectAllHeard(all)
+  })
 })

@@ -2,6 +2,7 @@
 // some crash, reload and go away; and the editors that others bound to yjs, unchanged.
 
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { serveTestPages, type TestPageServer } from '../swarm/test-page-server.ts'
 import type {} from './pages/document.ts'
@@ -34,6 +35,7 @@ const synced = (tabs: readonly Page[]) =>
 test('six tabs type at once; one crashes, one reloads, one leaves and comes back: equal bytes, no acknowledged edit lost', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const acknowledged = new Set<string>()
   await context.exposeFunction('acknowledge', (mark: string) => acknowledged.add(mark))
   const crashing = await context.newPage() // before the others: `openWindow` needs the latest page alive

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { chromium, expect, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { findChromium } from '../find-chromium.ts'
 import { loopbackLaunch, serveTestPages, type TestPageServer } from '../swarm/test-page-server.ts'
 import type {} from './pages/document.ts'
@@ -81,6 +82,7 @@ async function databaseLogs(): Promise<string> {
 }
 
 test('every edit that was acknowledged is there after the browser was killed', async () => {
+  test.skip(!isSoak, soakOnly)
   const acknowledged: string[] = []
   for (const life of ['first', 'second', 'third']) {
     const { page, kill } = await launch()

@@ -11,8 +11,8 @@ const appearances = [
   ['pt', 'light'],
 ] as const
 
-/** Those that axe checks: both colour schemes, and the third language only in the soak test. */
-export const languagesAndColorSchemes = appearances.slice(0, isSoak ? 3 : 2)
+/** Those that axe checks. */
+export const languagesAndColorSchemes = isSoak ? appearances.slice() : appearances.slice(1, 2)
 
 type Language = (typeof appearances)[number][0]
 type Part = Exclude<Selector, Node>

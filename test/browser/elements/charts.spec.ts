@@ -1,6 +1,7 @@
 // What is counted of a run, in the built pages: lines, the table that says the same, and the way from both into the run.
 
 import { expect, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -20,6 +21,7 @@ async function openCharts(page: Page, query: string): Promise<void> {
 test('the run goes to its end although its rules arrive on the way, and is counted as far as that', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await openCharts(page, 'protocol=raft&scenario=stale-leader&seed=12')
   const panel = page.locator('swarm-charts')
   await panel.getByText('Table', { exact: true }).click()

@@ -2,6 +2,7 @@
 // three languages.
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -73,6 +74,7 @@ test('replicas are synchronized by dragging one onto the other, or by a button',
 })
 
 test('replicas are synchronized by dragging on a touch screen', async ({ browser }) => {
+  test.skip(!isSoak, soakOnly)
   const context = await browser.newContext({ hasTouch: true })
   const page = await context.newPage()
   await openUnsynchronized(page)
@@ -91,6 +93,7 @@ test('replicas are synchronized by dragging on a touch screen', async ({ browser
 })
 
 test('a replica that is dropped on itself and foreign content have no effect', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openUnsynchronized(page)
   const besideButton = { x: 6, y: 6 }
   await replica(page, 'n2').dragTo(replica(page, 'n2'), {

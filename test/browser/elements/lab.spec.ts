@@ -4,6 +4,7 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, type Page, type Route, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { findAccessibilityViolations, languagesAndColorSchemes, runAxe } from './accessibility-checks.ts'
 import { openSection, sectionButton } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -130,6 +131,7 @@ test('keys can be switched off, by the page or by the reader, and on again', asy
 })
 
 test('what stands below the picture comes last, and nothing that comes later moves it', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   const session = await page.context().newCDPSession(page)
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 })
   await page.addInitScript(() => {
@@ -328,6 +330,7 @@ test('another protocol for the same problem stands beside the lab, in the scenar
 test('the same attributes give the same run in two pages, and another language leaves it as it is', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const query = 'protocol=raft&scenario=busy&seed=11'
   const stories: (string | null)[] = []
   for (const language of ['en', 'en', 'pt']) {

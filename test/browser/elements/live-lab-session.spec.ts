@@ -4,6 +4,7 @@
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
@@ -145,6 +146,7 @@ test.describe('on laptops', () => {
   })
 
   test('two browsers that met at the relay run one cluster, say so, and a reload finds its nodes again', async () => {
+    test.skip(!isSoak, soakOnly)
     const origin = `http://127.0.0.1:${relay.port}/`
     const open = async (browser: Browser) => await openLab(await browser.newContext(), 'class', '', origin)
     const [ann, bob] = [await open(browsers[0]!), await open(browsers[1]!)]

@@ -4,6 +4,7 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { compileHintComment } from '../v8-compile-hints-plugin.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -108,6 +109,7 @@ test('a lab needs less than 400 ms of the main thread until it can be used', asy
 test('twelve labs on one page load their code once, and none that is out of sight asks for frames', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const asked: string[] = []
   page.on('request', request => asked.push(new URL(request.url()).pathname))
   await page.addInitScript(() => {

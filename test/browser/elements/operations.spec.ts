@@ -1,6 +1,7 @@
 // What clients saw, in the built pages: bars, the verdict at the reader's place, its evidence, and the list that says the same.
 
 import { expect, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -36,6 +37,7 @@ test('[R12] a stale read: its verdict, the way to it, and before it nothing is w
 })
 
 test('the list is the twin of the bars, is accessible, and leads to the same places', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(180_000)
   await openOperations(page, stale)
   const panel = page.locator('swarm-operations')

@@ -2,6 +2,7 @@
 // not pixels, so that it holds on a machine with other fonts, too.
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -81,6 +82,7 @@ test('on a phone twelve nodes are a ring still, and each has its name', async ({
 test('the front page shows a lab at rest, and on every card the whole picture, as large as its frame allows', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const complaints: string[] = []
   page.on('console', message => message.type() === 'error' && complaints.push(message.text()))
   await page.goto(pages.origin)

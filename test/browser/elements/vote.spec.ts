@@ -87,6 +87,7 @@ test('seven tabs agree although one lies, one is closed and one is reloaded; the
 })
 
 test('four tabs agree although one is closed, and save the result', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const tabs = await joinAll(context, 'outing', ['Ben', 'Cleo', 'Dan', 'Gina'])
   const [ben, cleo, dan, gina] = tabs as [Page, Page, Page, Page]
   await start(cleo, 3)

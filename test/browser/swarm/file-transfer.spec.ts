@@ -1,7 +1,7 @@
 // Files among real tabs that help each other, while some of them leave and reload.
 
 import { expect, test } from '@playwright/test'
-import { isSoak } from '../../soak.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectPeers, joinRoomIn, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -13,7 +13,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-const size = isSoak ? 25_000_000 : 12_000_000
+const size = 25_000_000
 
 const share = ({ page }: RoomTab): Promise<string> =>
   page.evaluate(size => window.room.files.share(window.fileOf(size), { name: 'lecture.mp4' }), size)
@@ -31,6 +31,7 @@ const digestOfFile = ({ page }: RoomTab): Promise<string> =>
 test('a large file reaches four tabs, although the one that shared them leaves and another reloads', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(240_000)
   const options = { room: 'file' }
   const tabs = await Promise.all(Array.from({ length: 5 }, () => openRoomTab(context, url, options)))

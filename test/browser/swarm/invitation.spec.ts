@@ -1,6 +1,7 @@
 // Invitations between separate browser processes without a server: the test transfers the texts.
 
 import { type Browser, chromium, expect, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -56,6 +57,7 @@ test('two browsers connect directly by an invitation, and detect when the other 
 })
 
 test('an answer accepted after twenty seconds, when all connectivity checks have failed, still connects', async () => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(90_000)
   const [left, right] = (await openLaptops(2)) as [RoomTab, RoomTab]
   await meet(left, right, 20_000)

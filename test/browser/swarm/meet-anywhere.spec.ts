@@ -1,6 +1,7 @@
 // Visitors of a static page meet over Nostr relays. Each browser context is a computer: it shares no channel with the others.
 
 import { type Browser, expect, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { startNostrRelay, type TestNostrRelay } from '../../swarm/nostr/nostr-relay.ts'
 import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { loopbackPermissions, serveTestPages, type TestPageServer } from './test-page-server.ts'
@@ -59,6 +60,7 @@ test('a password keeps out those who only know the name of the room', async ({ b
 })
 
 test('a newcomer reaches all members, of which only three stay on the relays', async ({ browser }) => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(180_000)
   const tabs = await Promise.all(Array.from({ length: 5 }, () => visit(browser, 'mesh')))
   for (const tab of tabs) {

@@ -1,6 +1,7 @@
 // Rooms during network outages, between computers in network namespaces whose links are taken down and up again.
 
 import { expect, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import {
   canCreateNetworkNamespaces,
@@ -37,6 +38,7 @@ test('where a firewall drops UDP, the relay tunnels ten megabytes, and both room
 })
 
 test('a disconnected computer is detected within ten seconds, and reconnected within five seconds of its return', async () => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(90_000)
   const [first, second] = [await school.laptop(1), await school.laptop(2)]
   const url = `${school.origin}/room.html`

@@ -2,6 +2,7 @@
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 let pages: TestPageServer
@@ -82,6 +83,7 @@ test('elects a leader, commits, survives the loss of the leader’s tab, and sta
 })
 
 test('a reloaded tab hosts its nodes again, with the content of their disks', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [first, second, third] = await openThree(context, 'reload')
   await first.page.evaluate(() => window.startClients(2))
   await expect.poll(() => answeredIn(first)).toBeGreaterThan(10)

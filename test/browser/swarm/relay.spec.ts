@@ -2,7 +2,7 @@
 
 import { type Browser, type BrowserContext, chromium, expect, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
-import { repetitions } from '../../soak.ts'
+import { isSoak, repetitions, soakOnly } from '../../soak.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 
@@ -78,6 +78,7 @@ test('where UDP is dropped, the relay tunnels megabytes, and the room reports it
 })
 
 test('when one of two relays fails, the other takes over its tunnels, and new members are found through it', async () => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(90_000)
   const second = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder: builtTestPagesFolder() })
   const relays = [relay, second].map(({ port }) => `ws://127.0.0.1:${port}/relay`)

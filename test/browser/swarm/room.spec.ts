@@ -1,7 +1,7 @@
 // Rooms between real tabs of one browser, without any server but the one that served the page.
 
 import { expect, test } from '@playwright/test'
-import { repetitions } from '../../soak.ts'
+import { isSoak, repetitions, soakOnly } from '../../soak.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, joinRoomIn, openRoomTab } from './room-tabs.ts'
 import { insecureHost, serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -157,6 +157,7 @@ test('six tabs form a full mesh, and each receives a broadcast once', async ({ c
 })
 
 test('twenty megabytes stream between two tabs intact', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [left, right] = [
     await openRoomTab(context, url, { room: 'file' }),
     await openRoomTab(context, url, { room: 'file' }),
@@ -182,6 +183,7 @@ test('on plain http, without secure-context APIs, tabs connect, keep their ids a
 })
 
 test('many joins and leaves do not leak connections, listeners or memory', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   // The page leaves as soon as it is connected with one of them, and so closes a connection that is still being set up.
   const [left, right] = [
     await openRoomTab(context, url, { room: 'leak' }),

@@ -26,7 +26,7 @@ const published: readonly (readonly [RumorMongeringVariant, k: number, agrees: r
 describe('the tables of the paper', { timeout: limitMs }, () => {
   for (const [variant, k, figures] of published) {
     const settings = { variant, k, n, fanout: 1 }
-    test(`${variant} with k = ${k}: ${figures.join(', ')} (tables 1 to 3)`, () => {
+    test(`${variant} with k = ${k}: ${figures.join(', ')} (tables 1 to 3)`, { tags: ['soak'] }, () => {
       const paper = demers.published(settings) as DemersFigures
       const published = Object.fromEntries(figures.map(figure => [figure, paper[figure]]))
       expect(checkEpidemics([{ settings, published }]).filter(({ type }) => type !== 'right')).toEqual([])

@@ -66,7 +66,7 @@ describe('a room of thirty', longSimulation, () => {
     await eventually(() => received.length).toBe(large - 1)
     expect(new Set(received)).toEqual(new Set([`${all[3]!.room.self} 9`]))
   })
-  it('each member knows over whom a broadcast came, and forwards to few others', async () => {
+  it('each member knows over whom a broadcast came, and forwards to few others', { tags: ['soak'] }, async () => {
     const all = await enterLarge()
     await eventually(() => all.every(({ room }) => room.meshNeighbours()!.size > 0)).toBe(true)
     const copies = new Map<PeerId, RoomEvents['delivery']>()
@@ -95,7 +95,9 @@ describe('a room of thirty', longSimulation, () => {
     expect(received).toEqual([`${first.room.self} 5`])
     expect(first.room.peers.get(far)?.route).toBe('memory')
   })
-  it('a leaving member is missed by unconnected ones sooner than a silent one, and nobody else is missed meanwhile', async () => {
+  it('a leaving member is missed by unconnected ones sooner than a silent one, and nobody else is missed meanwhile', {
+    tags: ['soak'],
+  }, async () => {
     const [first, ...rest] = (await enterLarge()) as [Guest, ...Guest[]]
     const left: string[] = []
     for (const { room } of rest) room.on('left', ({ id }) => left.push(id))
@@ -103,7 +105,9 @@ describe('a room of thirty', longSimulation, () => {
     expect(await msUntilMissed(rest)).toBeLessThan(6000)
     expect(new Set(left)).toEqual(new Set([first.room.self]))
   })
-  it('a silent member is missed by everyone; one that is silent towards a single peer is missed by no other', async () => {
+  it('a silent member is missed by everyone; one that is silent towards a single peer is missed by no other', {
+    tags: ['soak'],
+  }, async () => {
     const place = new PartialMeshNetwork()
     const [first, ...rest] = (await enterLarge(place)) as [Guest, ...Guest[]]
     const one = rest[0]!.room.self

@@ -1,4 +1,4 @@
-// Goal: every lab can be drawn at any moment. Method: all scenarios at several times, and the two leaders of Raft in detail.
+// Goal: every lab can be drawn at any moment. Method: all scenarios of a sample of labs at several times, and the two leaders of Raft in detail.
 
 import { expect, test } from 'vitest'
 import { LabSession } from '../../../../src/lab/interactive/session.ts'
@@ -6,10 +6,10 @@ import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import type { CellsPart, NetworkPart, RowPart } from '../../../../src/pictures/model/parts.ts'
 import ping from '../../../../src/protocols/ping/lab.ts'
 import raft from '../../../../src/protocols/raft/lab.ts'
-import { labFolders, withoutRules } from '../../../protocols/all-labs.ts'
+import { sampleLabFolders, withoutRules } from '../../../protocols/all-labs.ts'
 import { drawSession } from './draw-session.ts'
 
-test.each(labFolders.map(({ lab }) => [lab.name, withoutRules(lab)] as const))(
+test.each(sampleLabFolders.map(({ lab }) => [lab.name, withoutRules(lab)] as const))(
   '%s can be drawn at any time',
   (_, lab) => {
     for (const { name } of lab.scenarios) {
@@ -25,7 +25,7 @@ test.each(labFolders.map(({ lab }) => [lab.name, withoutRules(lab)] as const))(
   },
 )
 
-test.each(labFolders.map(({ lab }) => [lab.name, withoutRules(lab)] as const))(
+test.each(sampleLabFolders.map(({ lab }) => [lab.name, withoutRules(lab)] as const))(
   'in %s, nodes that have not started yet are not drawn as crashed',
   (_, lab) => {
     for (const { name } of lab.scenarios) {

@@ -17,7 +17,7 @@ import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { layoutFor, ringNodesMax } from '../../../../src/lab/layout/ring-or-sunflower.ts'
 import { SimulatedRun } from '../../../../src/lab/simulated-run.ts'
 import pingLab from '../../../../src/protocols/ping/lab.ts'
-import { labFolders } from '../../../protocols/all-labs.ts'
+import { sampleLabFolders } from '../../../protocols/all-labs.ts'
 
 const five = ['n1', 'n2', 'n3', 'n4', 'n5'].map(peerId)
 const [n1, n2, n3] = five as [never, never, never]
@@ -27,7 +27,7 @@ const trafficOf = (session: LabSession) => {
   return networkTrafficAt(session, message => arrivalTimes.arrivalMsOf(session.run, message))
 }
 
-describe.each(labFolders.map(({ lab }) => [lab.name, lab] as const))('%s', (_, lab) => {
+describe.each(sampleLabFolders.map(({ lab }) => [lab.name, lab] as const))('%s', (_, lab) => {
   test('every message in flight is drawn once, with progress proportional to time', () => {
     const session = new LabSession(new SimulatedRun({ lab, seed: 11 }))
     session.play(1_000)
