@@ -15,7 +15,7 @@ const limit = { timeout: 120_000 }
 describe('in the checkout', limit, () => {
   const main = join(root, 'src/cli/main.ts')
 
-  test('the output does not depend on the number of processes', async () => {
+  test('the output does not depend on the number of processes', { tags: ['soak'] }, async () => {
     const typed = ['simulate', 'ping', '--seeds', '20', '--faults', 'random', '--mutant', 'neverSuspects', '--json']
     const alone = await runCommand(...typed)
     expect(await call(tsx, [main, ...typed])).toEqual({ ...alone, code: 1 })

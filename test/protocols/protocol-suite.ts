@@ -17,6 +17,7 @@ import { baseScenarioOf, type Lab } from '../../src/lab/define-lab.ts'
 import { type Experiment, prepareExperiment, runExperiment } from '../../src/lab/experiment.ts'
 import { withFaultSchedule } from '../../src/lab/find-counterexample.ts'
 import { worstFaultScheduleOf } from '../../src/lab/full-lab.ts'
+import { repetitions } from '../soak.ts'
 import { requiredProtocolFiles } from '../tidy/protocol-folders.ts'
 import { fuzzNodes, withFuzzingPeers } from './message-fuzzer.ts'
 import { isMutantDetected } from './mutant-seed-search.ts'
@@ -46,6 +47,7 @@ export function describeContract(folder: string): void {
     const { vocabulary } = protocol
     const faultSchedule = worstFaultScheduleOf(lab)
     const sweep = once(() => sweepSeeds(lab))
+    const robustnessSeeds = seedsFor(lab).slice(0, repetitions(seedCountOf(lab)))
 
     test('[1] has the required files, and the name of its folder', () => {
       expect(readdirSync(sourceFolder)).toEqual(expect.arrayContaining([...requiredProtocolFiles]))
@@ -107,19 +109,19 @@ export function describeContract(folder: string): void {
     })
 
     test('[6] is never stopped by a random message of the right schema', () => {
-      for (const seed of seedsFor(lab)) expect(fuzzNodes({ lab, seed })).toBeGreaterThan(0)
+      for (const seed of robustnessSeeds) expect(fuzzNodes({ lab, seed })).toBeGreaterThan(0)
     })
 
     if (faultSchedule.weights.duplicate !== undefined) {
       test('[6] breaks no `always` rule when messages are duplicated and delayed', () => {
-        expect(brokenAlways(seedsFor(lab).map(seed => ({ lab, seed, faults: echoes })))).toEqual([])
+        expect(brokenAlways(robustnessSeeds.map(seed => ({ lab, seed, faults: echoes })))).toEqual([])
       })
     }
 
     const { byzantineNodesMax = 0 } = faultSchedule
     if (byzantineNodesMax > 0) {
       test('[6] breaks no `always` rule with as many fuzzing peers as it tolerates', () => {
-        const experiments = seedsFor(lab).map(seed => {
+        const experiments = robustnessSeeds.map(seed => {
           const fuzzingPeers = namesOf(lab, seed).slice(-byzantineNodesMax)
           return { lab: withFuzzingPeers(lab, fuzzingPeers, seed), seed, faults: fuzzingPeers.map(byzantine) }
         })
@@ -130,7 +132,7 @@ export function describeContract(folder: string): void {
     if (faultSchedule.weights.crash !== undefined) {
       test('[7] continues after a crash at any step and a restart', () => {
         const broken: string[] = []
-        for (const seed of seedsFor(lab)) runAndCollectFailures(crashedAfterSomeStep(lab, seed), broken)
+        for (const seed of robustnessSeeds) runAndCollectFailures(crashedAfterSomeStep(lab, seed), broken)
         expect(broken).toEqual([])
       })
     }

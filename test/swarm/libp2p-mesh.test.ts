@@ -68,18 +68,11 @@ async function expectAllHeard(all: readonly Guest[]): Promise<void> {
   }
 }
 
-describe('sixteen nodes', () => {
-  it(
-    'see each other in a room with a password, with twelve connections at most, and receive broadcasts once',
-    async () => {
-      await expectAllHeard(await enterLarge(new InMemoryNetwork(), new Uint8Array(32).fill(7)))
-    },
-    testTimeoutMs,
-  )
-  it('detect a partition, find each other when it heals, and receive broadcasts once', {
-    tags: ['soak'],
-    timeout: testTimeoutMs,
-  }, async () => {
+describe('sixteen nodes', { tags: ['soak'], timeout: testTimeoutMs }, () => {
+  it('see each other in a room with a password, with twelve connections at most, and receive broadcasts once', async () => {
+    await expectAllHeard(await enterLarge(new InMemoryNetwork(), new Uint8Array(32).fill(7)))
+  })
+  it('detect a partition, find each other when it heals, and receive broadcasts once', async () => {
     const network = new InMemoryNetwork()
     const all = await enterLarge(network, null)
     const [left, right] = [all.slice(0, 5), all.slice(5)]

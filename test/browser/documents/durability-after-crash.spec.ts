@@ -11,6 +11,8 @@ import { findChromium } from '../find-chromium.ts'
 import { loopbackLaunch, serveTestPages, type TestPageServer } from '../swarm/test-page-server.ts'
 import type {} from './pages/document.ts'
 
+test.skip(!isSoak, soakOnly)
+
 let pages: TestPageServer
 let profile: string
 test.beforeAll(async () => {
@@ -82,7 +84,6 @@ async function databaseLogs(): Promise<string> {
 }
 
 test('every edit that was acknowledged is there after the browser was killed', async () => {
-  test.skip(!isSoak, soakOnly)
   const acknowledged: string[] = []
   for (const life of ['first', 'second', 'third']) {
     const { page, kill } = await launch()

@@ -2,8 +2,11 @@
 
 import { type Browser, chromium, expect, type Page, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import type {} from './pages/document.ts'
+
+test.skip(!isSoak, soakOnly)
 
 let browsers: Browser[]
 let relay: Relay

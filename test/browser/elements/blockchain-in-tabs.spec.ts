@@ -130,6 +130,7 @@ test('three miners agree, write two histories while they are partitioned, and ag
 test('the payee stays selected while other nodes come and go, and nobody takes the place of one who leaves', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const page = await joinAs('Ann', context)
   await clickAll([page], 'Stop mining')
   const payee = page.locator('swarm-wallet').getByLabel('Pay to')
@@ -146,6 +147,7 @@ test('the payee stays selected while other nodes come and go, and nobody takes t
 })
 
 test('the wallet is accessible, also translated', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const page = await joinAs('Ann', context)
   const title = { en: 'Your miner and your coins', es: 'Tu minero y tus monedas', pt: 'Seu minerador e suas moedas' }
   await expectAccessible(page, {

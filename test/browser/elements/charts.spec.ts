@@ -55,6 +55,7 @@ test('a row of the table and a place on a line lead there', async ({ page }) => 
 })
 
 test('axe finds nothing, with the table open, light and dark, also translated', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(180_000)
   await openCharts(page, 'protocol=ping&seed=3')
   await page.locator('swarm-charts details summary').click()

@@ -1,6 +1,7 @@
 // The course, in the built pages: its languages, questions and exercises, and the elements that need no lab.
 
 import { expect, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -45,6 +46,7 @@ test('a late read is forbidden until it overlaps the write, or returns what was 
 test('a half-seen transaction is linearizable while it overlaps the reader, and no longer once it has ended before', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/course/en/consistency.html`)
   const transactions = page.locator('swarm-transactions')
   await transactions.scrollIntoViewIfNeeded()
@@ -81,6 +83,7 @@ test('orders that are sharded by product are spread evenly only without a bestse
 })
 
 test('at busy tills, a guest who looks at two queues is done much sooner', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/course/en/sharding.html`)
   const element = page.locator('swarm-queues')
   await element.scrollIntoViewIfNeeded()

@@ -114,6 +114,7 @@ test('a replica that is dropped on itself and foreign content have no effect', a
 test('the cart shows lost edits; both views are translated and accessible, in light and dark mode', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await openUnsynchronized(page)
   await expectAccessible(page, '.crdt')
   await openLab(page, 'protocol=lost-writes&scenario=last-writer-wins')

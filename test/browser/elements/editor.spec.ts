@@ -2,6 +2,7 @@
 
 import { type BrowserContext, chromium, expect, type Page } from '@playwright/test'
 import { startRelay } from '../../../src/relay/server.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
 import { DocumentsPageFixture, documentOf, scrollUntilOpen, test } from './documents-page-fixture.ts'
 
@@ -143,6 +144,7 @@ test('two browsers that a relay helps to meet write one text, and what one wrote
 })
 
 test('two browsers with no server between them meet over a document by what is handed over', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const other = await chromium.launch()
   const elsewhere = await other.newContext()
   const ann = await openAs(context, 'Ann')

@@ -282,6 +282,7 @@ test('runs beside each other show the same time, with one player', async ({ page
 })
 
 test('a name that a reader types is stored on the nodes closest to it', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/lab.html?protocol=kademlia`)
   const lab = page.locator('swarm-lab')
   await lab.getByLabel('key', { exact: true }).fill('Zoe')

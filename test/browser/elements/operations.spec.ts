@@ -50,6 +50,7 @@ test('the list is the twin of the bars, is accessible, and leads to the same pla
 })
 
 test('while it is judged the page answers, and the search can be stopped and taken up again', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openLabAtEnd(page, `${pages.origin}demo/lab.html?protocol=raft&scenario=busy&seed=1`)
   const panel = page.locator('swarm-operations')
   const stop = panel.getByRole('button', { name: 'Stop' })

@@ -5,6 +5,8 @@ import { isSoak, soakOnly } from '../../soak.ts'
 import { expectPeers, joinRoomIn, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
+test.skip(!isSoak, soakOnly)
+
 let pages: TestPageServer
 let url: string
 test.beforeAll(async () => {
@@ -31,7 +33,6 @@ const digestOfFile = ({ page }: RoomTab): Promise<string> =>
 test('a large file reaches four tabs, although the one that shared them leaves and another reloads', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   test.setTimeout(240_000)
   const options = { room: 'file' }
   const tabs = await Promise.all(Array.from({ length: 5 }, () => openRoomTab(context, url, options)))

@@ -11,6 +11,8 @@ import {
 } from './network-namespaces.ts'
 import { eventsSeenBy, expectPeers, openRoomTab } from './room-tabs.ts'
 
+test.skip(!isSoak, soakOnly)
+
 test.use({ permissions: [] }) // these computers have a network, and need no loopback candidates
 test.skip(!canCreateNetworkNamespaces(), 'network namespaces need root')
 
@@ -38,7 +40,6 @@ test('where a firewall drops UDP, the relay tunnels ten megabytes, and both room
 })
 
 test('a disconnected computer is detected within ten seconds, and reconnected within five seconds of its return', async () => {
-  test.skip(!isSoak, soakOnly)
   test.setTimeout(90_000)
   const [first, second] = [await school.laptop(1), await school.laptop(2)]
   const url = `${school.origin}/room.html`

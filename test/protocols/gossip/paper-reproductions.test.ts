@@ -54,7 +54,7 @@ describe('the tables of the paper', { timeout: limitMs }, () => {
 
 testGroundTruth('table 1, as others wrote it down', epidemics, cases => cases.slice(0, 1))
 
-describe('every variant', { timeout: limitMs }, () => {
+describe('every variant', { tags: ['soak'], timeout: limitMs }, () => {
   const few = (variant: RumorMongeringVariant, k: number, fanout = 1): DemersFigures => {
     const all = [1, 2, 3].map(seed => demers.measure({ variant, k, n: 300, fanout }, seed))
     return { ...all[0]!, residue: mean(all, 'residue'), traffic: mean(all, 'traffic') }

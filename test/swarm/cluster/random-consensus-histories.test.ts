@@ -30,8 +30,9 @@ for (const { lab, options, seedsWithGap } of protocols) {
   const { name: scenario, nodeCount, workload } = baseScenarioOf(lab)
   const parameters = { scenario, mutant: null, options }
   const seeds = [...new Set([...seedsWithGap, ...historySeeds(isSoak ? 40 : seedsWithGap.length === 0 ? 1 : 0)])]
+  const testOptions = { ...longSimulation, tags: lab === raft ? [] : ['soak'] }
 
-  it.each(seeds)(`no page shows a violation of ${lab.name} with seed %i`, longSimulation, async seed => {
+  it.each(seeds)(`no page shows a violation of ${lab.name} with seed %i`, testOptions, async seed => {
     const { allPages, story } = await runHistory(seed, {
       protocol: lab.protocol(protocolOptionsOf(lab, parameters)),
       nodeCount,
