@@ -11,7 +11,7 @@ import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
 import { PortMultiaddrConnection } from '../../src/swarm/libp2p/port-multiaddr-connection.ts'
 import { frameHeaderBytes, streamWindowBytes } from '../../src/swarm/libp2p/yamux-frame-limits.ts'
 import { yamuxMuxer } from '../../src/swarm/libp2p/yamux-muxer.ts'
-import { dataFrame, header, syn, windowUpdate } from '../swarm/libp2p/yamux-frames.ts'
+import { dataFrame, goAway, header, syn, windowUpdate } from '../swarm/libp2p/yamux-frames.ts'
 
 /** With one stream that the remote side has opened. */
 function connect({ bufferedBytes = 0 } = {}) {
@@ -110,4 +110,10 @@ it('a connection that has ended before its muxer was created can be aborted', ()
   const muxer = yamuxMuxer().createStreamMuxer(connection)
   muxer.abort(new Error('it is not used'))
   expect(muxer.status).toBe('closed')
+})
+
+it('a peer that has ended the session opens no stream, which nothing would close', () => {
+  const { connection, muxer } = connect()
+  connection.onData(concatBytes(header(goAway, 0, 0, 0), header(windowUpdate, syn, 3, 0)))
+  expect(muxer.streams.filter(({ status }) => status === 'open')).toEqual([])
 })

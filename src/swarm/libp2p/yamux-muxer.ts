@@ -92,7 +92,10 @@ function limitSending(muxer: AbstractStreamMuxer, connection: AbstractMessageStr
 
 function limitNegotiations(muxer: AbstractStreamMuxer): void {
   const [accept, create] = [muxer.onRemoteStream.bind(muxer), muxer.onCreateStream.bind(muxer)]
-  muxer.onRemoteStream = stream => accept(limitNegotiation(stream))
+  muxer.onRemoteStream = stream => {
+    if (muxer.status === 'open') accept(limitNegotiation(stream))
+    else stream.abort(new Error('its connection has ended')) // the library would accept it, and never close it
+  }
   muxer.onCreateStream = options => limitNegotiation(create(options) as AbstractStream)
 }
 

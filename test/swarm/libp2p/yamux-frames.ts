@@ -2,7 +2,7 @@
 
 import { concatBytes } from '../../../src/core/bytes.ts'
 
-export const [data, windowUpdate] = [0, 1]
+export const [data, windowUpdate, goAway] = [0, 1, 3]
 export const [syn, reset] = [1, 8]
 
 export function header(type: number, flags: number, stream: number, length: number): Uint8Array {
