@@ -143,7 +143,7 @@ export class CatchUpScheduler {
     const { peerStates, peers, now, lastUpdateMs } = this.#options
     const hasNeverSynced = ![...peerStates.values()].some(({ hasSynced }) => hasSynced)
     if (hasNeverSynced) return peers().size > peerStates.size ? peerDiscoveryMs : 0
-    if (!this.#nextSource()!.hasSynced) return 0 // it may have edits from before it joined
+    if (!this.#nextSource()?.hasSynced) return 0 // it may have edits from before it joined
     const settledMs = lastUpdateMs() + quietPeriodMs
     return Math.min(settledMs, (this.#differsSinceMs ?? now()) + quietPeriodWaitMaxMs) - now()
   }
