@@ -245,8 +245,9 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const position = { writer: this.writer, index: event.index }
     const isCrash = event.type === 'fault' && event.fault.type === 'crash'
     const offeredTo = isCrash ? this.offers.receiverAt(event.fault.node, position) : null
-    const text = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber), offeredTo)
-    this.ownLog.append(sendableEntry(text, event.atMs))
+    const encoded = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber), offeredTo)
+    const text = sendableEntry(encoded, event.atMs)
+    this.ownLog.append(text)
     this.mergedLog.appendOwn(this.writer, event.index, text, event)
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)
   }

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import type { Protocol, Vocabulary } from '../../../src/core/protocol.ts'
 import { textOf } from '../../../src/core/schema.ts'
-import type { ClusterAsk } from '../../../src/swarm/cluster/messages.ts'
+import { type ClusterAsk, logEntryBytesMax } from '../../../src/swarm/cluster/messages.ts'
 import { payloadBytesMax } from '../../../src/swarm/messaging/messages.ts'
 import { AskError, type AskOptions } from '../../../src/swarm/messaging/request-response.ts'
 import { effectsProtocol } from '../../host/effects-on-request-protocol.ts'
@@ -82,7 +82,7 @@ describe('a node whose disk exceeds one message', () => {
     timers: {},
     requests: {},
     events: {},
-    durable: textOf(1_000_000),
+    durable: textOf(4_000_000),
   } satisfies Vocabulary
   const content = 'x'.repeat(3 * payloadBytesMax)
   const protocol: Protocol<typeof vocabulary, { readonly found: number }> = {
@@ -113,6 +113,23 @@ describe('a node whose disk exceeds one message', () => {
     const again = await pages.open('ann', { ...options, store: first.store })
     expect(again.cluster.nowMs).toBeGreaterThan(1000)
     await eventually(() => again.cluster.node(node)?.found).toBe(content.length)
+  })
+
+  it('keeps no newcomer out if the entry of its restart is too long for the log', async () => {
+    const escaped = '\u0001'.repeat(logEntryBytesMax / 5) // six bytes each in JSON
+    const start: typeof protocol.start = ctx => {
+      ctx.save(escaped)
+      return { found: 0 }
+    }
+    const larger = { ...options, protocol: () => ({ ...protocol, start }) }
+    const ann = await pages.open('ann', larger)
+    await eventually(async () => (await ann.store.load('test'))?.disks.has(node)).toBe(true)
+    ann.cluster.injectFault({ type: 'crash', node, disk: 'synced' })
+    ann.cluster.injectFault({ type: 'restart', node })
+    const bob = await pages.open('bob', larger)
+    expect(bob.cluster.epoch).toEqual(ann.cluster.epoch)
+    await eventually(() => bob.cluster.events).toEqual(ann.cluster.events)
+    expect([ann, bob].flatMap(({ troubles }) => troubles)).toEqual([])
   })
 
   it('is seen by all pages after it restarts, also by one that joins later', async () => {
