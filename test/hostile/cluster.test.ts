@@ -8,6 +8,7 @@ import { encode, schemasOf } from '../../src/core/codec.ts'
 import { peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import raftLab from '../../src/protocols/raft/lab.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
 import { logPageRate } from '../../src/swarm/cluster/log-transfer.ts'
 import {
   type ClusterAnswer,
@@ -351,6 +352,22 @@ describe('newcomers take part, and the others see their nodes, although a member
     await expectWorking(ann)
   })
 
+  it('has given the latest of all times to the only other page, and has left', async () => {
+    const ann = await pages.open('ann', raft)
+    const { room, channel } = joinEve()
+    const [epoch, members] = [{ generation: 7, startedMs: 1, id: 'invented' }, ann.cluster.members]
+    channel.answer(question =>
+      question.type === 'time'
+        ? { type: 'time', nowUs: runTimeUsMax }
+        : { type: 'mergedLog', epoch, config: '', members, initialMembers: members, entries: [], isLastPage: true },
+    )
+    await eventually(() => room.peers.size).toBe(1)
+    await channel.broadcast({ ...status, epoch })
+    await eventually(() => epochOf(ann)).toEqual(epoch)
+    await room.leave()
+    expect(epochOf(await pages.open('bob', raft))).toEqual(epoch)
+  })
+
   it('lets a thousand nodes join', async () => {
     const ann = await pages.open('ann', raft)
     const { room, channel } = joinEve()
@@ -365,6 +382,27 @@ describe('newcomers take part, and the others see their nodes, although a member
 })
 
 /** An entry of a log. */
+it('a node that leaves while its new page saves its disk does not start there', async () => {
+  const store = memoryClusterStore()
+  const ann = await pages.open('ann', { ...raft, store })
+  const { room, channel } = joinEve()
+  await eventually(() => room.peers.size).toBe(1)
+  const [{ epoch }, { writer }, node] = [ann.cluster, status, peerId('new')]
+  const log = (first: number, type: 'join' | 'leave') =>
+    channel.broadcast({ type: 'logEntries', epoch, writer, first, entries: [fault({ type, node })], watermarkUs: 0 })
+  await channel.broadcast({ ...status, isObserver: true, epoch })
+  await log(0, 'join')
+  await eventually(() => ann.cluster.members).toContain(node)
+  store.saveDisk = async (_name, _epoch, saved) => {
+    if (saved !== node) return
+    await log(1, 'leave')
+    await eventually(() => ann.cluster.members).not.toContain(node)
+  }
+  const position = { writer, index: 0 }
+  const answer = await channel.ask(ann.room.self, { type: 'acceptNode', epoch, node, position, disk: null })
+  expect([answer, ann.cluster.node(node)]).toMatchObject([{ isTaken: false }, undefined])
+})
+
 const fault = (about: Fault): string => JSON.stringify({ atMs: 0, cause: null, type: 'fault', fault: about })
 
 const isHealed = ({ cluster }: ClusterPage<any, any>): boolean =>

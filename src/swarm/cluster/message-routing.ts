@@ -23,6 +23,7 @@ import {
   type ClusterMessage,
   isWriterOf,
   type ParticipantStatus,
+  runTimeUsMax,
 } from './messages.ts'
 import { NodeMigrator } from './node-migration.ts'
 import { NodePlacement } from './node-placement.ts'
@@ -232,7 +233,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
         if (this.#placement.statusOf(from) === undefined) this.status.send(from, true)
         return await this.#logTransfer.answer(replica, from, request)
       case 'time':
-        return { type: 'time', nowUs: replica.options.clock.nowUs }
+        return { type: 'time', nowUs: Math.min(replica.options.clock.nowUs, runTimeUsMax) }
       case 'request': {
         if (request.epoch.id !== replica.options.epoch.id)
           throw new AskError('refused', 'this page is in another epoch')

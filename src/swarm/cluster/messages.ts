@@ -49,7 +49,7 @@ export const participantOfWriter = (writer: string): string => writer.split(' ',
 
 const generationMax = 0xffff_ffff
 
-/** A century. A page that takes its time from a member that lies can still count on. */
+/** A century. A page that takes its time from a member that lies can still count on, but tells others no later time. */
 export const runTimeUsMax = 100 * 365 * 24 * 3_600_000_000
 
 /**

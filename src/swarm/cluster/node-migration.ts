@@ -251,7 +251,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       return false
     }
     await this.#options.store.saveDisk(this.#options.name, epoch.id, node, disk)
-    if (this.#isClosing || this.#options.replica() !== replica) {
+    if (this.#isClosing || this.#options.replica() !== replica || replica.members.indexOf(node) < 0) {
       await this.#options.store.deleteDisk(this.#options.name, epoch.id, node)
       return false
     }
