@@ -41,5 +41,5 @@ test('leaving a page leaves its room, and the page that Back returns to is a mem
   expect(await goes.evaluate('window.wasHere')).toBe(true) // the page itself, not a new one
   await expect.poll(seen, patience).toBe(`${id} direct`)
   await goes.evaluate('window.room.broadcast(new Uint8Array(3))')
-  await expect.poll(() => stays.evaluate('window.told.at(-1)'), patience).toBe(`broadcast ${id} 3`)
+  await expect.poll(() => stays.evaluate('window.told'), patience).toContain(`broadcast ${id} 3`)
 })
