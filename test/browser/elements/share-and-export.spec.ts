@@ -246,6 +246,17 @@ test('in a challenge, a wrong option is refused by name, and the run begins anew
   await expect(lab.locator('.challenge')).toContainText('in progress')
 })
 
+test('two options that are changed before the next run has loaded both count', async ({ page }) => {
+  const lab = await beginChallengeOfThrift(page)
+  const interval = await lab.getByLabel('Interval of heartbeats').elementHandle()
+  await lab.getByLabel('How a leader may read').evaluate((select: HTMLSelectElement, input) => {
+    select.selectedIndex = [...select.options].findIndex(({ text }) => text === 'it trusts its lease')
+    Object.assign(input!, { value: '100' })
+    for (const control of [select, input!]) control.dispatchEvent(new Event('change', { bubbles: true }))
+  }, interval)
+  await expect(lab).toHaveAttribute('options', '{"readMode":"lease","heartbeatIntervalMs":100}')
+})
+
 test('a challenge of thrift is missed, and then met by options', async ({ page }) => {
   test.skip(!isSoak, soakOnly)
   test.setTimeout(150_000) // ten simulated seconds, twice, which take long on a busy machine
