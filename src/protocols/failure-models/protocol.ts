@@ -7,7 +7,7 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'
-import { type Alarm, type Phase, type Siren, vocabulary } from './schemas.ts'
+import { type Alarm, entriesMax, type Phase, type Siren, vocabulary } from './schemas.ts'
 
 export interface SirenNode {
   saved: Durable<Siren>
@@ -113,6 +113,7 @@ export function failureModels(
     from: PeerId,
     ctx: SirenContext,
   ): void {
+    if (!node.saved.alarms.has(source) && node.saved.alarms.size === entriesMax) return
     const known = node.saved.alarms.get(source) ?? emptyAlarm(0)
     if (number < known.number) return
     const before = number > known.number ? emptyAlarm(number) : known

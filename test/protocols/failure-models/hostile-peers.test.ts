@@ -1,0 +1,21 @@
+// Whatever others tell a node, its disk stays valid: otherwise the pages of a live cluster reject the log of its honest host.
+
+import { expect, test } from 'vitest'
+import { peerId } from '../../../src/core/ids.ts'
+import { failureModels, methods } from '../../../src/protocols/failure-models/protocol.ts'
+import { alarm, entriesMax } from '../../../src/protocols/failure-models/schemas.ts'
+import { SingleNode } from '../single-node.ts'
+
+const eve = peerId('eve')
+
+test.each(methods)('a node remembers no more sources than its disk holds: %s', method => {
+  const node = new SingleNode<any, any>(failureModels({ method }), [eve])
+  for (let callId = 0; callId <= entriesMax; callId++)
+    node.receive(eve, { type: 'tell', callId, phase: 'siren', source: `source ${callId}`, number: 1, reason: 'fire' })
+  expect(node.state.saved.alarms.size).toBe(method === 'agreed' ? 0 : entriesMax)
+})
+
+test('the successor of the largest number that can be told is valid', () => {
+  const next = { number: 1_000_001, siren: null, echoes: new Map(), ready: new Map(), heard: null }
+  expect(alarm.check(next, 'alarm')).toEqual(next)
+})
