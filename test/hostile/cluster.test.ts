@@ -403,6 +403,23 @@ it('a node that leaves while its new page saves its disk does not start there', 
   expect([answer, ann.cluster.node(node)]).toMatchObject([{ isTaken: false }, undefined])
 })
 
+it('a page that reloads into a full cluster of other nodes does not start its stored ones', async () => {
+  const first = await pages.open('ann', raft)
+  const { epoch } = first.cluster
+  await eventually(async () => (await first.store.load('raft'))?.disks.size).toBe(raft.nodes)
+  await first.room.leave()
+  const { room, channel } = joinEve()
+  const members = Array.from({ length: clusterNodesMax }, (_, number) => peerId(`other ${number}`))
+  room.on('peer', ({ id }) => void channel.send(id, { ...status, epoch }))
+  channel.answer(question =>
+    question.type === 'time'
+      ? { type: 'time', nowUs: 0 }
+      : { type: 'mergedLog', epoch, config: '', members, initialMembers: members, entries: [], isLastPage: true },
+  )
+  const { cluster } = await pages.open('ann', { ...raft, store: first.store })
+  expect([cluster.members, cluster.node(peerId('n1'))]).toEqual([members, undefined])
+})
+
 const fault = (about: Fault): string => JSON.stringify({ atMs: 0, cause: null, type: 'fault', fault: about })
 
 const isHealed = ({ cluster }: ClusterPage<any, any>): boolean =>

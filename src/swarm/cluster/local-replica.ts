@@ -205,7 +205,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.environment.injectFault(fault, index => {
       this.#pausedNodes.apply(fault)
       this.#applyFault(fault, index)
-      if (fault.type === 'join' && !this.environment.hosts.has(fault.node)) {
+      if (fault.type === 'join' && this.#members.indexOf(fault.node) >= 0 && !this.environment.hosts.has(fault.node)) {
         this.storeDisk(fault.node, disk) // or a reload loses a node that has saved nothing
         this.startNode(fault.node, disk, null)
       }

@@ -8,8 +8,8 @@ import type { LocalReplica } from './local-replica.ts'
 import { mergedLogPage } from './log-pagination.ts'
 import type { ClusterAnswer, ClusterAsk, ClusterMessage } from './messages.ts'
 
-/** Pages of the log for one participant: a newcomer needs a hundred. Each takes some milliseconds. */
-export const logPageRate = { perSecond: 10, capacity: 300 } as const
+/** Pages of the log for one participant: a newcomer needs up to 400, if they are half empty. Each takes some milliseconds. */
+export const logPageRate = { perSecond: 10, capacity: 400 } as const
 
 export class LogTransfer {
   readonly #channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>

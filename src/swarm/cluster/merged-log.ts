@@ -170,6 +170,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   #append(ready: ReadyLogEntry): void {
+    if (!this.#usage.canMerge) return // it has waited while the log became full
     const { writer, index, text } = ready
     const event = this.#decodeEvent(ready)
     if (event === null) return

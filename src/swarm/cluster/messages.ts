@@ -29,7 +29,7 @@ export const configBytesMax = 16_384
 /** Entries in one message, which also contains the configuration and the node names. */
 export const logPageBytesMax = channelPayloadBytesMax - 32_768
 /** An entry may contain the whole durable state of a node. One that exceeds a page fits into an answer of its own. */
-export const logEntryBytesMax = multipartBytesMax - 32_768
+export const logEntryBytesMax = multipartBytesMax - 65_536
 const writerNameBytesMax = 64
 /** Every page load of a participant has a writer of its own. */
 export const writersMax = 1024

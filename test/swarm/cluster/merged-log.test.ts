@@ -1,6 +1,7 @@
 // Merged log: order, causality and validation of the entries of several writers.
 
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { utf8Length } from '../../../src/core/bytes.ts'
 import { MemberList } from '../../../src/core/cluster-members.ts'
 import { peerId } from '../../../src/core/ids.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
@@ -299,6 +300,17 @@ describe('entries that are not merged', () => {
       mergedLog.mergeReady(true)
     }
     expect([times().length, mergedLog.isFull]).toEqual([mergedLogEntriesMax, true])
+  })
+  it.each([
+    { kind: 'that have waited for the first', character: 'x' },
+    { kind: 'of characters with three bytes', character: '€' },
+  ])('entries beyond the limit of bytes, $kind', ({ character }) => {
+    const padding = character.repeat(mergedLogLengthMax / 8 / utf8Length(character) + 1)
+    const text = `{"type":"${padding}",${skew(900).slice(1)}` // the last of two equal keys counts
+    mergedLog.receiveBatch('red', 1, Array(9).fill(text))
+    mergedLog.receiveBatch('red', 0, [text])
+    mergedLog.mergeReady(true)
+    expect([times().length, mergedLog.isFull, refusals]).toEqual([8, true, []])
   })
   it('own entries beyond the limit, also while the earlier ones wait', () => {
     const text = JSON.stringify({ ...JSON.parse(skew(900)), padding: 'x'.repeat(mergedLogLengthMax / 4) })

@@ -1,0 +1,25 @@
+// The pages of a log fit into the messages that carry them, whatever the cluster.
+
+import { expect, it } from 'vitest'
+import { MemberList } from '../../../src/core/cluster-members.ts'
+import { peerId } from '../../../src/core/ids.ts'
+import { mergedLogPage } from '../../../src/swarm/cluster/log-pagination.ts'
+import {
+  clusterAnswer,
+  clusterNodesMax,
+  configBytesMax,
+  logEntryBytesMax,
+} from '../../../src/swarm/cluster/messages.ts'
+import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
+import { multipartBytesMax } from '../../../src/swarm/messaging/multipart-payload.ts'
+
+it('the longest entry fits beside the longest names and configuration', () => {
+  const names = Array.from({ length: clusterNodesMax }, (_, number) => peerId(`${number}`.padEnd(128, 'n')))
+  const cluster = {
+    epoch: { generation: 0, startedMs: 0, id: 'epoch' },
+    config: 'c'.repeat(configBytesMax),
+    members: new MemberList(names),
+    entries: [{ writer: 'ann 1', index: 0, text: 'x'.repeat(logEntryBytesMax) }],
+  }
+  expect(encodeWithSchema(clusterAnswer, mergedLogPage(cluster, 0)).length).toBeLessThanOrEqual(multipartBytesMax)
+})
