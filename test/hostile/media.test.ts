@@ -22,7 +22,7 @@ vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
       },
       setRemoteDescription: async ({ sdp }: { sdp: string }) => parsed.push(sdp),
       createAnswer: async () => {},
-      getSenders: () => [{ replaceTrack: (track: null) => replacedTracks.push(track) }],
+      getSenders: () => [{ replaceTrack: async (track: null) => replacedTracks.push(track) }],
       close: () => openConnections.delete(this),
     }
     offer = async () => void openConnections.add(this)

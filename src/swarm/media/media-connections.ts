@@ -172,7 +172,8 @@ class MediaConnection {
     if (this.#isClosed) return
     this.#isClosed = true
     const { connection, channel } = this.#prepared
-    for (const sender of connection.getSenders()) void sender.replaceTrack(null) // a busy page closes it late
+    // A busy page closes the connection late.
+    for (const sender of connection.getSenders()) sender.replaceTrack(null).catch(() => {}) // the browser has closed it
     closePeerConnection(connection, channel)
     this.#closed()
   }
