@@ -91,7 +91,8 @@ export function failureModels(
         const isGenuine = method !== 'agreed' || decisions.isGenuine(phase, caller.peer, source)
         const isHearsay = method === 'agreed' && phase !== 'siren' && caller.peer !== source
         if (isHearsay && !isNumberBelieved(node, source, number, caller.peer, ctx)) return // unanswered, so it comes again
-        if (isGenuine) receive(node, phase, source, number, reason, caller.peer, ctx)
+        const isInventedOwn = source === ctx.self && number > (node.saved.alarms.get(source)?.number ?? 0)
+        if (isGenuine && !isInventedOwn) receive(node, phase, source, number, reason, caller.peer, ctx)
         ctx.reply(caller, undefined)
       },
     },

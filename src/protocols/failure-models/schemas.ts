@@ -2,13 +2,13 @@
 
 import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
-import { countUpTo, empty, enumOf, type Infer, nullable, peer, record, textOf } from '../../core/schema.ts'
+import { empty, enumOf, type Infer, intBetween, nullable, peer, record, textOf } from '../../core/schema.ts'
 
 /** Of sources, and of the votes for one alarm. */
 export const entriesMax = 50
 
 const reason = textOf(40)
-const number = countUpTo(1_000_000)
+const number = intBetween(0, 1_000_000)
 const votes = mapOf(peer, reason, entriesMax)
 
 /** The latest alarm of one source: who has said what of it, and what this node has heard in the end. */

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { failureModels, methods } from '../../../src/protocols/failure-models/protocol.ts'
-import { alarm, entriesMax } from '../../../src/protocols/failure-models/schemas.ts'
+import { entriesMax } from '../../../src/protocols/failure-models/schemas.ts'
 import { SingleNode } from '../single-node.ts'
 
 const eve = peerId('eve')
@@ -15,7 +15,8 @@ test.each(methods)('a node remembers no more sources than its disk holds: %s', m
   expect(node.state.saved.alarms.size).toBe(method === 'agreed' ? 0 : entriesMax)
 })
 
-test('the successor of the largest number that can be told is valid', () => {
-  const next = { number: 1_000_001, siren: null, echoes: new Map(), ready: new Map(), heard: null }
-  expect(alarm.check(next, 'alarm')).toEqual(next)
+test.each(methods)('nobody else chooses the number from which a node counts its alarms: %s', method => {
+  const node = new SingleNode<any, any>(failureModels({ method }), [eve])
+  node.receive(eve, { type: 'tell', callId: 0, phase: 'siren', source: 'n1', number: 1_000_000, reason: 'fire' })
+  expect(node.state.saved.alarms.size).toBe(0)
 })
