@@ -21,7 +21,15 @@ it('files that a member downloads in vain leave its places to those that it shar
   await vi.dynamicImportSettled()
   await vi.advanceTimersByTimeAsync(1000)
   const channel = eve.channel(filesChannelName, { message: filesMessage })
-  const offer = { type: 'offer', root: 'none', name: 'a', mimeType: '', isComplete: true, isPrivate: false } as const
+  const offer = {
+    type: 'offer',
+    root: 'none',
+    name: 'a',
+    mimeType: '',
+    isComplete: true,
+    isPrivate: false,
+    isOwn: true,
+  } as const
   for (let size = 0; size < offersPerMemberMax; size++) await channel.send(ann.self, { ...offer, size })
   await vi.advanceTimersByTimeAsync(1000)
   for (const { id } of annsList()) ann.files.download(id).catch(() => {}) // as `<swarm-files>` does without a click
@@ -60,4 +68,20 @@ it('files that never arrive do not become more with each reload of the page', as
   const id = await join(network, peerId('bob')).files.share(testFile(10))
   await eventually(() => list().map(file => file.id)).toContain(id)
   expect(list()).toHaveLength(offersMax)
+})
+
+it('tiny files that a member has downloaded and passes on leave their places to those that it shares later', async () => {
+  const network = new InMemoryNetwork()
+  const [ann, bob, eve] = [join(network, peerId('ann')), join(network, peerId('bob')), join(network, peerId('eve'))]
+  const [annsList, bobsList] = [watchFiles(ann), watchFiles(bob)]
+  await eventually(() => eve.peers.size).toBe(2)
+  bob.ban(eve.self, 'so that he learns of her files from Ann')
+  const tiny = Array.from({ length: offersPerMemberMax }, (_, number) => new Blob([`${number}`]))
+  const ids = await Promise.all(tiny.map(file => eve.files.share(file)))
+  await eventually(() => annsList().length).toBe(offersPerMemberMax)
+  await Promise.all(ids.map(id => ann.files.download(id))) // as `<swarm-files>` does without a click
+  await eventually(() => bobsList().filter(({ copies }) => copies > 0).length).toBe(offersPerMemberMax)
+  const id = await ann.files.share(testFile(10))
+  await eventually(() => bobsList().map(file => file.id)).toContain(id)
+  expect(bobsList()).toHaveLength(offersPerMemberMax)
 })

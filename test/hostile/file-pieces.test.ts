@@ -41,7 +41,15 @@ async function downloadOffered() {
   const eve = attacker.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
   const list = watchFiles(room)
   await eventually(async () => {
-    await eve.broadcast({ type: 'offer', ...key, name: 'a', mimeType: '', isComplete: true, isPrivate: false })
+    await eve.broadcast({
+      type: 'offer',
+      ...key,
+      name: 'a',
+      mimeType: '',
+      isComplete: true,
+      isPrivate: false,
+      isOwn: true,
+    })
     return list().length
   }).toBe(1)
   const download = room.files.download(list()[0]!.id)
@@ -97,7 +105,9 @@ it('in a list full of half-sent files, an offer replaces the one of the largest 
   const others = Array.from({ length: offersMax - 2 }, (_, index) =>
     halfSent(`eve ${Math.floor((index + 1) / offersPerMemberMax)}`, 20),
   )
-  expect(placeForOffer([halfSent('ann', 0), ...others.toSpliced(5, 0, stalled)], bob, true)).toBe(stalled)
+  expect(
+    placeForOffer([halfSent('ann', 0), ...others.toSpliced(5, 0, stalled)], bob, { isComplete: true, isOwn: true }),
+  ).toBe(stalled)
 })
 
 it('a member that refuses a piece again and again, just before it is late, does not keep it from arriving', async () => {
@@ -115,7 +125,15 @@ it('a member that refuses a piece again and again, just before it is late, does 
   })
   await vi.dynamicImportSettled()
   await vi.advanceTimersByTimeAsync(1000)
-  await eve.send(bob, { type: 'offer', ...key, name: 'a', mimeType: '', isComplete: true, isPrivate: false })
+  await eve.send(bob, {
+    type: 'offer',
+    ...key,
+    name: 'a',
+    mimeType: '',
+    isComplete: true,
+    isPrivate: false,
+    isOwn: true,
+  })
   await advanceTimeUntil(() => list().length === 1)
   room.files.download(list()[0]!.id).catch(() => {})
   await advanceTimeUntil(() => list()[0]!.status === 'downloading')

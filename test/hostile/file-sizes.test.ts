@@ -34,7 +34,15 @@ it('a piece of a wrong length is forged, whatever the hash tree of the file cont
   const channel = eve.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
   channel.answer(() => ({ proof: [], bytes: new Uint8Array(pieceBytesMax), isPrivate: false }))
   const key = { root: fileOf(['']).metainfo.root, size: 1 }
-  await channel.send(ann.self, { type: 'offer', ...key, name: 'a', mimeType: '', isComplete: true, isPrivate: false })
+  await channel.send(ann.self, {
+    type: 'offer',
+    ...key,
+    name: 'a',
+    mimeType: '',
+    isComplete: true,
+    isPrivate: false,
+    isOwn: true,
+  })
   await vi.advanceTimersByTimeAsync(1000)
   ann.files.download(list()[0]!.id).catch(() => {}) // it ends when Ann leaves
   await vi.advanceTimersByTimeAsync(1000)

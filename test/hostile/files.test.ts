@@ -38,7 +38,7 @@ function joinAsAttacker(network: InMemoryNetwork, name = 'eve'): FilesChannel {
 }
 
 const offer = (root: string, size = file.size) =>
-  ({ type: 'offer', root, size, name: 'a', mimeType: '', isComplete: true, isPrivate: false }) as const
+  ({ type: 'offer', root, size, name: 'a', mimeType: '', isComplete: true, isPrivate: false, isOwn: true }) as const
 
 const allPieces = new Set(Array.from({ length: pieceCountOf(file.size) }, (_, index) => index + 1))
 

@@ -14,6 +14,7 @@ import { type FileDescription, type FileStore, noFileStore, type StoredPiece } f
 import {
   bitfieldOf,
   type FileKey,
+  type FileOffer,
   type FilesChannel,
   type FilesMessage,
   filesChannelName,
@@ -214,19 +215,18 @@ export class FileSharing {
     else if (this.#connectedPeers.has(from)) file.announceTo(from)
   }
 
-  #listOffered(from: PeerId, offer: Extract<FilesMessage, { type: 'offer' }>): void {
-    if (this.#files.has(idOf(offer))) return
-    if (!this.#makePlaceFor(from, offer.isComplete)) return
+  #listOffered(from: PeerId, offer: FileOffer): void {
+    if (this.#files.has(idOf(offer)) || !this.#makePlaceFor(from, offer)) return
     const { root, size, name, mimeType, isPrivate } = offer
     const readers = isPrivate ? [from] : null
     const file = { root, size, name: sanitizeFileName(name), mimeType: safeFileType(mimeType), readers }
-    this.#replace(undefined, file, from)
+    this.#replace(undefined, file, from).isPassedOn = !offer.isOwn
   }
 
-  #makePlaceFor(offerer: PeerId, hasAll: boolean): boolean {
+  #makePlaceFor(offerer: PeerId, offer: FileOffer): boolean {
     const files = [...this.#files.values()]
-    if (hasAll) reassignOneOffer(files, offerer)
-    const replaced = placeForOffer(files, offerer, hasAll)
+    reassignOneOffer(files, offerer, offer)
+    const replaced = placeForOffer(files, offerer, offer)
     if (replaced === 'free' || replaced === 'none') return replaced === 'free'
     this.remove(idOf(replaced.file))
     this.#files.delete(idOf(replaced.file))
@@ -277,9 +277,9 @@ const idOf = ({ root, size }: FileKey): string => `${root} ${size}`
 
 const mayRead = (peer: PeerId, { file: { readers } }: SharedFile): boolean => readers?.includes(peer) ?? true
 
-function offerOf({ file, isComplete }: SharedFile): FilesMessage {
+function offerOf({ file, isComplete, offeredBy }: SharedFile): FilesMessage {
   const { readers, ...description } = file
-  return { type: 'offer', ...description, isComplete, isPrivate: readers !== null }
+  return { type: 'offer', ...description, isComplete, isPrivate: readers !== null, isOwn: offeredBy === null }
 }
 
 function viewOf(id: string, { file, isWanted, isComplete, byteCount, members, forgers }: SharedFile): RoomFile {

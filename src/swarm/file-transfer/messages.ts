@@ -19,13 +19,16 @@ export const filesMessage = variantOf({
     mimeType: textOf(fileTypeBytesMax),
     isComplete: bool,
     isPrivate: bool,
+    /** The sender shares it itself, and does not only pass it on. */
+    isOwn: bool,
   },
   withdraw: fileKey,
   /** All pieces that the sender has, one bit for each, as in BitTorrent (BEP 3). */
   have: { ...fileKey, bitfield: bytesOf(piecesMax / 8) },
 })
 export type FilesMessage = Infer<typeof filesMessage>
-export type FileKey = Pick<Extract<FilesMessage, { type: 'offer' }>, 'root' | 'size'>
+export type FileOffer = Extract<FilesMessage, { type: 'offer' }>
+export type FileKey = Pick<FileOffer, 'root' | 'size'>
 
 export const pieceRequest = record({ ...fileKey, number })
 export type PieceRequest = Infer<typeof pieceRequest>

@@ -48,6 +48,8 @@ export interface SharedFileOptions {
 export class SharedFile {
   file: FileDescription
   offeredBy: PeerId | null
+  /** That member has it from another one. */
+  isPassedOn = false
   readonly members: Map<PeerId, boolean>
   /** They have sent forged pieces. */
   readonly forgers = new Set<PeerId>()
