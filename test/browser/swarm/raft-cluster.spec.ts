@@ -31,6 +31,12 @@ const leaderOf = ({ page }: Tab) => page.evaluate(() => window.leader())
 const judgedBy = ({ page }: Tab) => page.evaluate(() => window.judge())
 const answeredIn = ({ page }: Tab) => page.evaluate(() => window.answered())
 
+/** With lost messages, or on a busy machine, an election can be under way at any time. */
+async function electedLeaderOf({ page }: Tab) {
+  const leader = await page.waitForFunction(() => window.leader(), null, { polling: 50 })
+  return (await leader.jsonValue())!
+}
+
 /** Number of nodes of each page, in ascending order. */
 const sharesIn = (participants: Record<string, PeerId>): number[] => {
   const all = Object.values(participants)
@@ -54,7 +60,7 @@ test('elects a leader, commits, survives the loss of the leader’s tab, and sta
   await expect.poll(() => answeredIn(tabs[0])).toBeGreaterThan(20)
 
   await tabs[1].page.evaluate(() => window.cluster.injectFault({ type: 'loss', perMille: 100, from: null, to: null }))
-  const leader = (await leaderOf(tabs[0]))!
+  const leader = await electedLeaderOf(tabs[0])
   const others = ['n1', 'n2', 'n3', 'n4', 'n5'].filter(node => node !== leader.node).map(peerId)
   await tabs[0].page.evaluate(
     ([leader, others]) => window.cluster.injectFault({ type: 'partition', groups: [[leader], others] }),
@@ -65,7 +71,7 @@ test('elects a leader, commits, survives the loss of the leader’s tab, and sta
   const before = await answeredIn(tabs[0])
   await expect.poll(() => answeredIn(tabs[0])).toBeGreaterThan(before + 20)
 
-  const next = (await leaderOf(tabs[0]))!
+  const next = await electedLeaderOf(tabs[0])
   const gone = tabs.find(({ id }) => id === next.home)!
   const left = tabs.filter(tab => tab !== gone)
   await gone.page.close({ runBeforeUnload: true })
