@@ -29,7 +29,7 @@ describe('in the checkout', limit, () => {
     })
   })
 
-  test('long work shows its progress on request, and an interrupt ends it cleanly', async () => {
+  test('long work shows its progress on request, and an interrupt ends it cleanly', { tags: ['soak'] }, async () => {
     const typed = [main, 'simulate', 'ping', '--seeds', '1000000', '--faults', 'random', '--progress']
     const ended = await call(process.execPath, ['--import', 'tsx', ...typed], root, /\d+ of 1000000 seeds/)
     expect(ended.err).toMatch(/interrupted after \d+ of 1000000 seeds\n$/)

@@ -34,7 +34,10 @@ it('all readers get the long document of the only writer, who is connected with 
   await Promise.all([lesson, ...copies].map(document => document.close()))
 })
 
-it('an edit made just before closing does not reach the document that is opened next', async () => {
+it('an edit made just before closing does not reach the document that is opened next', {
+  tags: ['soak'],
+  timeout: 120_000,
+}, async () => {
   const all = await enter(new PartialMeshNetwork(), count)
   await eventually(() => all.map(({ room }) => room.peers.size), patience).toEqual(all.map(() => count - 1))
   const [ann, ...others] = all.map(({ room }) => room) as [Room, ...Room[]]
@@ -51,4 +54,4 @@ it('an edit made just before closing does not reach the document that is opened 
   await eventually(() => textsOf(firsts), patience).toEqual(others.map(() => 'answer'))
   expect(textsOf(seconds)).toEqual(others.map(() => ''))
   await Promise.all([second!, ...firsts, ...seconds].map(document => document.close()))
-}, 120_000)
+})

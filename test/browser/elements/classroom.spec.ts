@@ -3,6 +3,7 @@
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -129,6 +130,7 @@ test('students follow the lecturer, predict and host a run, which outlives the p
 })
 
 test('a share link from a class shows its run to somebody who is in none', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const lecturer = await open(context, '?protocol=ping')
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
   await lecturer.getByRole('button', { name: 'Share' }).press('Enter')

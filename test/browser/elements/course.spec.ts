@@ -12,6 +12,7 @@ test.beforeAll(async () => {
 test.afterAll(() => pages.close())
 
 test('a late read is forbidden until it overlaps the write, or returns what was written', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/course/en/consistency.html`)
   const element = page.locator('swarm-consistency')
   await element.scrollIntoViewIfNeeded()

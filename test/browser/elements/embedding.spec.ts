@@ -11,6 +11,7 @@ import sirv from 'sirv'
 import { build } from 'vite'
 import { bundleLibrary } from '../../package/bundle-library.ts'
 import { embeddingSnippet } from '../../package/snippets.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -112,6 +113,7 @@ test('a frame that may keep nothing works all the same: stepped, broken, rewound
 })
 
 test.describe('in a project with a bundler', () => {
+  test.skip(!isSoak, soakOnly)
   let project: string
   /** As `npm install` leaves it: the package with what it depends on beside it. */
   test.beforeAll(async () => {

@@ -440,6 +440,7 @@ test.describe('accessible', () => {
     })
 
   test('axe finds nothing in any section of a lab', async ({ page }) => {
+    test.skip(!isSoak, soakOnly)
     await openLab(page, 'protocol=raft&scenario=busy')
     const lab = page.locator('swarm-lab')
     for (const section of ['Every message', 'Look inside', 'Break something', 'Share'] as const) {

@@ -79,7 +79,9 @@ describe('the merged log', longSimulation, () => {
     const [first, last] = [all[0]!, all[3]!].map(({ cluster }) => cluster.events.slice(0, 40))
     expect(last).toEqual(first)
   })
-  it('contains the operations of clients on all pages under faults, and is linearizable', async () => {
+  it('contains the operations of clients on all pages under faults, and is linearizable', {
+    tags: ['soak'],
+  }, async () => {
     const all = await advanceTimeUntilSettled(openAll('ann', 'bob', 'cyd'))
     await advanceTimeUntil(() => leaders(all[0]!.cluster).length === 1)
     for (const { cluster } of all) cluster.startLoad(keyValueWorkload(2))

@@ -58,7 +58,7 @@ describe('a room of thirty', longSimulation, () => {
     await all[0]!.room.broadcast(Uint8Array.of(100)) // a duplicate would have arrived by now
     for (const { broadcasts } of all.slice(1)) await eventually(() => broadcasts.length).toBe(large)
   })
-  it('a channel broadcast reaches everyone once, with its author', async () => {
+  it('a channel broadcast reaches everyone once, with its author', { tags: ['soak'] }, async () => {
     const all = await enterLarge()
     const received: string[] = []
     for (const { room } of all) room.channel('x').onMessage((from, bytes) => received.push(`${from} ${bytes}`))
@@ -83,7 +83,9 @@ describe('a room of thirty', longSimulation, () => {
       expect(room.meshNeighbours()!.size).toBeLessThan(others.length)
     }
   })
-  it('a message to an unconnected peer opens a connection, and only that peer receives it', async () => {
+  it('a message to an unconnected peer opens a connection, and only that peer receives it', {
+    tags: ['soak'],
+  }, async () => {
     const [first, ...rest] = (await enterLarge()) as [Guest, ...Guest[]]
     const far = farFrom(first)
     const other = rest.find(({ room }) => room.self === far)!.room
