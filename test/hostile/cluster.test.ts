@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
 import { MalformedError } from '../../src/core/byte-reader-writer.ts'
 import { encode, schemasOf } from '../../src/core/codec.ts'
-import { peerId } from '../../src/core/ids.ts'
+import { type PeerId, peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import raftLab from '../../src/protocols/raft/lab.ts'
 import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
@@ -13,6 +13,7 @@ import { logPageRate } from '../../src/swarm/cluster/log-transfer.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,
+  type ClusterEpoch,
   type ClusterMessage,
   clusterAnswer,
   clusterAsk,
@@ -41,6 +42,16 @@ function joinEve(name = 'a-eve') {
   })
   return { room, channel }
 }
+
+const answerWithEmptyLog = (
+  question: ClusterAsk,
+  epoch: ClusterEpoch,
+  members: readonly PeerId[],
+  nowUs = 0,
+): ClusterAnswer =>
+  question.type === 'time'
+    ? { type: 'time', nowUs }
+    : { type: 'mergedLog', epoch, config: '', members, initialMembers: members, entries: [], isLastPage: true }
 
 const status = {
   type: 'status',
@@ -92,11 +103,7 @@ describe('a member that claims', () => {
     const epochOf = (generation: number) => ({ generation, startedMs: 1, id: `invented ${generation}` })
     const [third, twoThirds] = [1_431_655_765, 2_863_311_530]
     let served = 0
-    channel.answer(question => {
-      if (question.type === 'time') return { type: 'time', nowUs: 0 }
-      const [epoch, members] = [epochOf(served), [peerId('n1')]]
-      return { type: 'mergedLog', epoch, config: '', members, initialMembers: members, entries: [], isLastPage: true }
-    })
+    channel.answer(question => answerWithEmptyLog(question, epochOf(served), [peerId('n1')]))
     await eventually(() => room.peers.size).toBe(4)
     for (const [page, claimed, generation] of [
       [dan, third, twoThirds],
@@ -356,11 +363,7 @@ describe('newcomers take part, and the others see their nodes, although a member
     const ann = await pages.open('ann', raft)
     const { room, channel } = joinEve()
     const [epoch, members] = [{ generation: 7, startedMs: 1, id: 'invented' }, ann.cluster.members]
-    channel.answer(question =>
-      question.type === 'time'
-        ? { type: 'time', nowUs: runTimeUsMax }
-        : { type: 'mergedLog', epoch, config: '', members, initialMembers: members, entries: [], isLastPage: true },
-    )
+    channel.answer(question => answerWithEmptyLog(question, epoch, members, runTimeUsMax))
     await eventually(() => room.peers.size).toBe(1)
     await channel.broadcast({ ...status, epoch })
     await eventually(() => epochOf(ann)).toEqual(epoch)
@@ -381,7 +384,6 @@ describe('newcomers take part, and the others see their nodes, although a member
   })
 })
 
-/** An entry of a log. */
 it('a node that leaves while its new page saves its disk does not start there', async () => {
   const store = memoryClusterStore()
   const ann = await pages.open('ann', { ...raft, store })
@@ -411,15 +413,12 @@ it('a page that reloads into a full cluster of other nodes does not start its st
   const { room, channel } = joinEve()
   const members = Array.from({ length: clusterNodesMax }, (_, number) => peerId(`other ${number}`))
   room.on('peer', ({ id }) => void channel.send(id, { ...status, epoch }))
-  channel.answer(question =>
-    question.type === 'time'
-      ? { type: 'time', nowUs: 0 }
-      : { type: 'mergedLog', epoch, config: '', members, initialMembers: members, entries: [], isLastPage: true },
-  )
+  channel.answer(question => answerWithEmptyLog(question, epoch, members))
   const { cluster } = await pages.open('ann', { ...raft, store: first.store })
   expect([cluster.members, cluster.node(peerId('n1'))]).toEqual([members, undefined])
 })
 
+/** An entry of a log. */
 const fault = (about: Fault): string => JSON.stringify({ atMs: 0, cause: null, type: 'fault', fault: about })
 
 const isHealed = ({ cluster }: ClusterPage<any, any>): boolean =>

@@ -8,7 +8,7 @@ import { filesChannelName, filesMessage } from '../../src/swarm/file-transfer/me
 import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/offer-limits.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
+import { publicOffer, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)
@@ -21,16 +21,8 @@ it('files that a member downloads in vain leave its places to those that it shar
   await vi.dynamicImportSettled()
   await vi.advanceTimersByTimeAsync(1000)
   const channel = eve.channel(filesChannelName, { message: filesMessage })
-  const offer = {
-    type: 'offer',
-    root: 'none',
-    name: 'a',
-    mimeType: '',
-    isComplete: true,
-    isPrivate: false,
-    isOwn: true,
-  } as const
-  for (let size = 0; size < offersPerMemberMax; size++) await channel.send(ann.self, { ...offer, size })
+  for (let size = 0; size < offersPerMemberMax; size++)
+    await channel.send(ann.self, publicOffer({ root: 'none', size }))
   await vi.advanceTimersByTimeAsync(1000)
   for (const { id } of annsList()) ann.files.download(id).catch(() => {}) // as `<swarm-files>` does without a click
   await vi.advanceTimersByTimeAsync(1000)

@@ -21,7 +21,7 @@ import { pieceBytesOf, pieceDigestsOf } from '../../src/swarm/file-transfer/piec
 import type { SharedFile } from '../../src/swarm/file-transfer/shared-file.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
+import { publicOffer, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil } from '../swarm/simulated-time.ts'
 
@@ -41,15 +41,7 @@ async function downloadOffered() {
   const eve = attacker.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
   const list = watchFiles(room)
   await eventually(async () => {
-    await eve.broadcast({
-      type: 'offer',
-      ...key,
-      name: 'a',
-      mimeType: '',
-      isComplete: true,
-      isPrivate: false,
-      isOwn: true,
-    })
+    await eve.broadcast(publicOffer(key))
     return list().length
   }).toBe(1)
   const download = room.files.download(list()[0]!.id)
@@ -125,15 +117,7 @@ it('a member that refuses a piece again and again, just before it is late, does 
   })
   await vi.dynamicImportSettled()
   await vi.advanceTimersByTimeAsync(1000)
-  await eve.send(bob, {
-    type: 'offer',
-    ...key,
-    name: 'a',
-    mimeType: '',
-    isComplete: true,
-    isPrivate: false,
-    isOwn: true,
-  })
+  await eve.send(bob, publicOffer(key))
   await advanceTimeUntil(() => list().length === 1)
   room.files.download(list()[0]!.id).catch(() => {})
   await advanceTimeUntil(() => list()[0]!.status === 'downloading')

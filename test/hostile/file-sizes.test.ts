@@ -16,7 +16,7 @@ import {
 } from '../../src/swarm/file-transfer/messages.ts'
 import { fileBytesMax, pieceBytesMax } from '../../src/swarm/file-transfer/pieces.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import { testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
+import { publicOffer, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
 afterEach(async () => {
@@ -34,15 +34,7 @@ it('a piece of a wrong length is forged, whatever the hash tree of the file cont
   const channel = eve.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
   channel.answer(() => ({ proof: [], bytes: new Uint8Array(pieceBytesMax), isPrivate: false }))
   const key = { root: fileOf(['']).metainfo.root, size: 1 }
-  await channel.send(ann.self, {
-    type: 'offer',
-    ...key,
-    name: 'a',
-    mimeType: '',
-    isComplete: true,
-    isPrivate: false,
-    isOwn: true,
-  })
+  await channel.send(ann.self, publicOffer(key))
   await vi.advanceTimersByTimeAsync(1000)
   ann.files.download(list()[0]!.id).catch(() => {}) // it ends when Ann leaves
   await vi.advanceTimersByTimeAsync(1000)

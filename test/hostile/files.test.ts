@@ -18,7 +18,7 @@ import type { RoomFile } from '../../src/swarm/file-transfer/room-files.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { bytesIn, offerIn, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
+import { bytesIn, offerIn, publicOffer, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
 const [ann, bob] = [peerId('ann'), peerId('bob')]
@@ -37,8 +37,7 @@ function joinAsAttacker(network: InMemoryNetwork, name = 'eve'): FilesChannel {
   return room.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
 }
 
-const offer = (root: string, size = file.size) =>
-  ({ type: 'offer', root, size, name: 'a', mimeType: '', isComplete: true, isPrivate: false, isOwn: true }) as const
+const offer = (root: string, size = file.size) => publicOffer({ root, size })
 
 const allPieces = new Set(Array.from({ length: pieceCountOf(file.size) }, (_, index) => index + 1))
 

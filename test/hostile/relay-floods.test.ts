@@ -71,13 +71,18 @@ interface EncryptedStream {
   readonly handshake: { encrypt(bytes: Uint8Array): Uint8Array }
 }
 
-async function dial(relay: Relay, address: string): Promise<OpenedConnection> {
+async function startClient(openWebSocket: (url: string) => WebSocket) {
   const node = await createLibp2pNode({
     privateKey: await generateKeyPair(),
     signalingAdapters: () => [],
-    relayTransport: webSocketTransport(url => openSocket(url, address) as unknown as WebSocketLike),
+    relayTransport: webSocketTransport(url => openWebSocket(url) as unknown as WebSocketLike),
   })
   undo.push(() => node.stop())
+  return node
+}
+
+async function dial(relay: Relay, address: string): Promise<OpenedConnection> {
+  const node = await startClient(url => openSocket(url, address))
   const connection = await node.libp2p.dial(multiaddrFromUrl(urlOf(relay)))
   await connection.newStream(relayProtocol) // the handshake has then ended at the relay, too
   return connection as OpenedConnection
@@ -216,12 +221,7 @@ it.each([
     if (++sentCount === 3) send(bytes)
     tcp.uncork()
   }
-  const node = await createLibp2pNode({
-    privateKey: await generateKeyPair(),
-    signalingAdapters: () => [],
-    relayTransport: webSocketTransport(() => socket as unknown as WebSocketLike),
-  })
-  undo.push(() => node.stop())
+  const node = await startClient(() => socket)
   const timerCount = vi.getTimerCount()
   await Promise.allSettled([node.libp2p.dial(multiaddrFromUrl(urlOf(relay))), once(socket, 'close')])
   expect([sentCount, vi.getTimerCount()]).toEqual([3, timerCount])

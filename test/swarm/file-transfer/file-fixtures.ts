@@ -1,5 +1,6 @@
 // Files for tests, and what a room lists.
 
+import type { FileKey, FileOffer } from '../../../src/swarm/file-transfer/messages.ts'
 import type { RoomFile } from '../../../src/swarm/file-transfer/room-files.ts'
 import type { Room } from '../../../src/swarm/room/room.ts'
 
@@ -9,6 +10,17 @@ export const testFile = (length: number, seed = 7): Blob =>
 
 /** Compared as text, because vitest takes seconds to compare millions of bytes. */
 export const bytesIn = async (file: Blob): Promise<string> => Buffer.from(await file.arrayBuffer()).toString('latin1')
+
+/** Of a complete file that its sender shares with everybody. */
+export const publicOffer = (key: FileKey): FileOffer => ({
+  type: 'offer',
+  ...key,
+  name: 'a',
+  mimeType: '',
+  isComplete: true,
+  isPrivate: false,
+  isOwn: true,
+})
 
 /** Reads the latest list of the room. */
 export function watchFiles(room: Room): () => readonly RoomFile[] {
