@@ -4,6 +4,8 @@
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../core/ids.ts'
+import { raceWithSignal } from '../async/deadline.ts'
+import { sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { FramedPort } from '../message-ports/framed.ts'
@@ -58,17 +60,25 @@ export function invitationAdapter(options: InvitationAdapterOptions): NetworkAda
     adapterMessageBytesMax,
     listener => new InvitationSession(options, listener),
   )
-  const opened = (): InvitationSession => {
+  // The promises of a peer connection never settle once it is closed.
+  const whileOpen = async <Result>(run: (open: InvitationSession) => Promise<Result>): Promise<Result> => {
     const current = session()
-    if (current === null) throw new InvitationError('expired', 'invitation: the room was left')
-    return current
+    if (current === null) throw roomLeftError()
+    return await raceWithSignal(current.closed, run(current))
   }
-  return { ...adapter, invite: async () => await opened().invite(), accept: async text => await opened().accept(text) }
+  return {
+    ...adapter,
+    invite: () => whileOpen(open => open.invite()),
+    accept: text => whileOpen(open => open.accept(text)),
+  }
 }
+
+const roomLeftError = () => new InvitationError('expired', 'invitation: the room was left')
 
 interface PendingInvitation {
   readonly terms: InvitationTerms
   readonly connection: ManualConnection
+  readonly cancelExpiry: () => void
 }
 
 class InvitationSession {
@@ -76,13 +86,16 @@ class InvitationSession {
   readonly #forwarder: MessageForwarder
   readonly #ports = new Map<PeerId, FramedPort>()
   readonly #pendingInvitations = new Map<number, PendingInvitation>()
-  readonly #timers = new Set<() => void>()
   readonly #usedInvitations = new Set<number>()
-  #isOpen = true
+  readonly #closed = new AbortController()
 
   constructor(options: InvitationAdapterOptions, listener: NetworkAdapterListener) {
     this.#options = options
     this.#forwarder = new MessageForwarder(options.self, listener)
+  }
+
+  get closed(): AbortSignal {
+    return this.#closed.signal
   }
 
   peers(): PeerId[] {
@@ -112,11 +125,9 @@ class InvitationSession {
   }
 
   close(): void {
-    this.#isOpen = false
-    for (const stop of this.#timers) stop()
-    for (const { connection } of this.#pendingInvitations.values()) connection.close()
+    this.#closed.abort(roomLeftError())
+    for (const session of this.#pendingInvitations.keys()) this.#discardInvitation(session)
     for (const port of this.#ports.values()) port.close()
-    this.#pendingInvitations.clear()
     this.#ports.clear()
   }
 
@@ -146,37 +157,36 @@ class InvitationSession {
     if (this.#usedInvitations.has(session)) throw new InvitationError('used', 'answer.session: already accepted')
     this.#usedInvitations.add(session)
     await pending.connection.acceptAnswer(endpoint)
-    await new Promise<void>((resolve, reject) => {
-      const stopWaiting = this.#startTimeout(invitedConnectTimeoutMs, () => {
-        this.#discardInvitation(session)
-        reject(new InvitationError('noWay', `invitation: ${from} was not reached within ${invitedConnectTimeoutMs} ms`))
-      })
-      void pending.connection.port.then(port => {
-        stopWaiting()
-        this.#addNeighbour(session, from, new FramedPort(port))
-        resolve()
-      })
-    })
+    const port = await Promise.race([pending.connection.port, sleep(invitedConnectTimeoutMs, this.closed)])
+    if (port !== undefined) return this.#addNeighbour(session, from, new FramedPort(port))
+    this.#discardInvitation(session)
+    throw new InvitationError('noWay', `invitation: ${from} was not reached within ${invitedConnectTimeoutMs} ms`)
   }
 
   /** Creates a connection that is closed unless it opens before the invitation expires. */
   #createConnection(terms: InvitationTerms): ManualConnection {
+    this.closed.throwIfAborted()
     if (this.#pendingInvitations.size >= pendingInvitationsMax)
       throw new InvitationError('tooMany', `${pendingInvitationsMax} invitations are open`)
     const connection = this.#options.createConnection()
-    this.#pendingInvitations.set(terms.session, { terms, connection })
-    this.#startTimeout(invitationLifetimeS * 1000, () => this.#discardInvitation(terms.session))
+    const cancelExpiry = startTimeout(invitationLifetimeS * 1000, () => this.#discardInvitation(terms.session))
+    this.#pendingInvitations.set(terms.session, { terms, connection, cancelExpiry })
     return connection
   }
 
   #discardInvitation(session: number): void {
     this.#pendingInvitations.get(session)?.connection.close()
+    this.#removePending(session)
+  }
+
+  #removePending(session: number): void {
+    this.#pendingInvitations.get(session)?.cancelExpiry()
     this.#pendingInvitations.delete(session)
   }
 
   #addNeighbour(session: number, id: PeerId, port: FramedPort): void {
-    this.#pendingInvitations.delete(session)
-    if (!this.#isOpen) return port.close()
+    this.#removePending(session)
+    if (this.closed.aborted) return port.close()
     const former = this.#ports.get(id)
     this.#ports.set(id, port)
     former?.close()
@@ -193,16 +203,6 @@ class InvitationSession {
     if (this.#ports.get(id) !== port) return // replaced by a newer connection, or the adapter is closed
     this.#ports.delete(id)
     this.#forwarder.removeNeighbour(id)
-  }
-
-  /** Timer that is cancelled when the adapter closes. */
-  #startTimeout(ms: number, run: () => void): () => void {
-    const stop = startTimeout(ms, () => {
-      this.#timers.delete(stop)
-      run()
-    })
-    this.#timers.add(stop)
-    return stop
   }
 
   #nowMs(): number {

@@ -164,6 +164,16 @@ describe('an invitation', () => {
     await vi.advanceTimersByTimeAsync(invitedConnectTimeoutMs)
     expect(await taken).toBe('noWay')
   })
+  it('fails when the room is left before its connection opens', async () => {
+    const calls = new InMemorySignaling()
+    const [ann, bob] = [await open(calls, 1), await open(calls, 2)]
+    const answer = await bob.link.accept(await ann.link.invite())
+    calls.isCut = true
+    const attempts = [ann.link.accept(answer!), ann.link.accept(answer!)].map(errorCodeOf)
+    expect(await Promise.race(attempts)).toBe('used') // so the other one waits for the connection
+    closers[0]!()
+    expect((await Promise.all(attempts)).sort()).toEqual(['expired', 'used'])
+  })
 })
 
 describe('a peer with several invited connections', () => {
