@@ -8,7 +8,7 @@ import { inviteIntervalMs, MediaConnections, offerRate } from '../../src/swarm/m
 import { expandAnswer, type MediaOffer, mediaOffer } from '../../src/swarm/media/media-description.ts'
 import { AskError } from '../../src/swarm/messaging/request-response.ts'
 
-const openConnections = vi.hoisted(() => new Set<object>())
+const openConnections = vi.hoisted(() => new Set<{ channel: Partial<RTCDataChannel> }>())
 /** Remote descriptions and candidates that the browser was given. */
 const parsed = vi.hoisted((): string[] => [])
 const replacedTracks = vi.hoisted((): null[] => [])
@@ -73,6 +73,15 @@ it('a member that leaves, returns and refuses its earlier offer keeps no connect
   expect(openConnections.size).toBe(1)
   stop()
   expect(openConnections.size).toBe(0)
+})
+
+it('a viewer that floods the data channel loses its connection', async () => {
+  const { stop, acceptInvitations } = shareWithMember()
+  await acceptInvitations()
+  const [{ channel }] = [...openConnections] as [{ channel: RTCDataChannel }]
+  channel.onmessage?.(new MessageEvent('message'))
+  expect(openConnections.size).toBe(0)
+  stop()
 })
 
 it('a page that is too busy to close a connection stops sending at once', async () => {

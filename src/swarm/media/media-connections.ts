@@ -132,7 +132,7 @@ export class MediaConnections {
   }
 }
 
-/** Its data channel tells at once when the other side closes the connection. */
+/** Its data channel carries no messages: it tells at once when the other side closes the connection. */
 class MediaConnection {
   readonly #prepared: PreparedPeerConnection
   readonly #closed: () => void
@@ -142,7 +142,7 @@ class MediaConnection {
     this.#closed = closed
     this.#prepared = new PreparedPeerConnection(ice)
     const { connection, channel } = this.#prepared
-    channel.onclose = () => this.close()
+    channel.onclose = channel.onmessage = () => this.close()
     connection.ondatachannel = () => this.close() // each further one would take memory
     connection.onconnectionstatechange = () => {
       if (connection.connectionState === 'failed') this.close()
