@@ -148,6 +148,22 @@ describe('a member that claims', () => {
     expect([questions > 0, epochs]).toEqual([true, []])
   })
 
+  it('one epoch, and goes on with the log of another, moves nobody there', async () => {
+    const ann = await pages.open('ann', raft)
+    const { epoch, members } = ann.cluster
+    const { room, channel } = joinEve()
+    const entries = [{ writer: 'a-eve 1', index: 0, text: fault({ type: 'heal' }) }]
+    channel.answer(question => {
+      const isFirstPage = question.type === 'mergedLog' && question.from === 0
+      const answer = answerWithEmptyLog(question, { ...epoch, generation: 7, id: `${isFirstPage}` }, members)
+      return isFirstPage && answer.type === 'mergedLog' ? { ...answer, entries, isLastPage: false } : answer
+    })
+    await eventually(() => room.peers.size).toBe(1)
+    await channel.broadcast({ ...status, epoch: { ...epoch, generation: 6 } })
+    await eventually(() => ann.troubles).toContain('a-eve: could not fetch its log: it has changed to another epoch')
+    expect(ann.cluster.epoch).toEqual(epoch)
+  })
+
   it('the nodes of others neither gets them nor speaks for them', async () => {
     const [ann, bob] = [await pages.open('ann', raft), await pages.open('bob', raft)]
     await eventually(() => [ann, bob].map(page => nodePlacementOf(page).match(/@bob/g)?.length)).toEqual([2, 2])

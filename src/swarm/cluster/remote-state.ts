@@ -1,5 +1,6 @@
 // Fetches what another page knows of a cluster: its merged log and the time of the run.
 
+import { utf8Length } from '../../core/bytes.ts'
 import { MemberList } from '../../core/cluster-members.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { deadline } from '../async/deadline.ts'
@@ -35,6 +36,7 @@ export async function fetchClusterState(
 ): Promise<RemoteClusterState> {
   const entries: MergedLogEntry[] = []
   let length = 0
+  let epochId: string | undefined
   const { signal, clear } = deadline(stateTimeoutMs, cancelled)
   try {
     for (;;) {
@@ -44,8 +46,10 @@ export async function fetchClusterState(
         { signal, timeoutMs: stateTimeoutMs },
       )
       if (page.type !== 'mergedLog') throw new AskError('unknown', 'unexpected answer')
+      epochId ??= page.epoch.id
+      if (page.epoch.id !== epochId) throw new AskError('refused', 'it has changed to another epoch')
       entries.push(...page.entries)
-      length += page.entries.reduce((sum, { text }) => sum + text.length, 0)
+      length += page.entries.reduce((sum, { text }) => sum + utf8Length(text), 0)
       // A log is full when an entry exceeds the limit.
       if (length > mergedLogLengthMax + logEntryBytesMax) throw new AskError('unknown', 'its log is too long')
       if (!page.isLastPage && page.entries.length > 0 && entries.length < mergedLogEntriesMax) continue
