@@ -9,6 +9,7 @@ import { type Fault, fault as faultSchema } from '../../faults/fault.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { Throttle } from '../limits/throttle.ts'
+import { AskError } from '../messaging/request-response.ts'
 import { CauseNumbers } from './cause-numbers.ts'
 import type { ClusterStore } from './durable-store.ts'
 import { type ForwardingResult, LiveHostEnvironment } from './host-environment.ts'
@@ -74,6 +75,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   readonly ownLog: OwnLog
   readonly mergedLog: MergedLog<V, Node>
   readonly offers: NodeOffers
+  readonly closed = new AbortController()
   #members: MemberList
   readonly #membersChanges = new Throttle<'members', number>(membersIntervalMs, cause =>
     this.environment.sendPeersToNodes(cause),
@@ -237,6 +239,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   }
 
   close(): void {
+    this.closed.abort(new AskError('refused', 'this page has left the epoch'))
     for (const node of this.hostedNodes) this.environment.removeNode(node)
   }
 

@@ -1,6 +1,7 @@
 // Log transfer on request: fetches the entries that did not arrive here from the page that wrote them, and answers such questions.
 
 import type { PeerId } from '../../core/ids.ts'
+import { raceWithSignal } from '../async/deadline.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
@@ -32,7 +33,7 @@ export class LogTransfer {
       return { type: 'logEntries', ...replica.ownLog.batchFrom(request.first) }
     }
     // A fault that the new participant received only later would be applied to the next run of its nodes.
-    if (request.from === 0) await replica.mergedLog.caughtUp()
+    if (request.from === 0) await raceWithSignal(replica.closed.signal, replica.mergedLog.caughtUp())
     return mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
   }
 

@@ -5,8 +5,9 @@ import { peerId } from '../../../src/core/ids.ts'
 import raftLab from '../../../src/protocols/raft/lab.ts'
 import { sleep } from '../../../src/swarm/async/sleep.ts'
 import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
+import { clusterAnswer, clusterAsk } from '../../../src/swarm/cluster/messages.ts'
 import { advanceTimeUntilSettled as settled } from '../simulated-time.ts'
-import { type ClusterPage, InMemoryPages, nodePlacementOf } from './in-memory-pages.ts'
+import { type ClusterPage, InMemoryPages, lateLog, nodePlacementOf } from './in-memory-pages.ts'
 
 const pages = new InMemoryPages()
 beforeEach(() => void vi.useFakeTimers())
@@ -56,6 +57,20 @@ it.each([{ type: 'crash', node: n5, disk: 'synced' } as const, { type: 'pause', 
     expect(ann.cluster.livenessCore).not.toContain(n5)
   },
 )
+
+it('a newcomer does not wait for the log of an epoch that is replaced meanwhile', async () => {
+  const ann = await open('ann')
+  const bob = await settled(pages.open('bob', raft, lateLog(2000))) // so the entries of Ann wait to be merged
+  await vi.advanceTimersByTimeAsync(500)
+  const channel = pages.join('cyd').channel('cluster raft', { ask: clusterAsk, answer: clusterAnswer })
+  await vi.advanceTimersByTimeAsync(100)
+  const outcomes: string[] = []
+  channel.ask(ann.room.self, { type: 'mergedLog', from: 0 }).catch(({ message }) => outcomes.push(message))
+  await vi.advanceTimersByTimeAsync(10)
+  await settled(bob.cluster.startNewEpoch())
+  await vi.advanceTimersByTimeAsync(500)
+  expect(outcomes).toEqual([expect.stringContaining('this page has left the epoch')])
+})
 
 it('a page that leaves the room during discovery starts no nodes, and keeps what it has stored', async () => {
   const store = memoryClusterStore()
