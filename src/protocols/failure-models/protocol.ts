@@ -7,7 +7,7 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Durable, Protocol } from '../../core/protocol.ts'
 import { protocolOptions } from '../../core/protocol-options.ts'
 import { enumOf, intBetween } from '../../core/schema.ts'
-import { type Alarm, entriesMax, type Phase, type Siren, vocabulary } from './schemas.ts'
+import { type Alarm, type Phase, type Siren, sourcesMax, vocabulary } from './schemas.ts'
 
 export interface SirenNode {
   saved: Durable<Siren>
@@ -114,7 +114,7 @@ export function failureModels(
     from: PeerId,
     ctx: SirenContext,
   ): void {
-    if (!node.saved.alarms.has(source) && node.saved.alarms.size === entriesMax) return
+    if (!node.saved.alarms.has(source) && node.saved.alarms.size === sourcesMax) return
     const known = node.saved.alarms.get(source) ?? emptyAlarm(0)
     if (number < known.number) return
     const before = number > known.number ? emptyAlarm(number) : known

@@ -4,12 +4,11 @@ import { mapOf } from '../../core/map-and-set-schemas.ts'
 import type { Vocabulary } from '../../core/protocol.ts'
 import { empty, enumOf, type Infer, intBetween, nullable, peer, record, textOf } from '../../core/schema.ts'
 
-/** Of sources, and of the votes for one alarm. */
-export const entriesMax = 50
+export const sourcesMax = 50
 
 const reason = textOf(40)
 const number = intBetween(0, 1_000_000)
-const votes = mapOf(peer, reason, entriesMax)
+const votes = mapOf(peer, reason)
 
 /** The latest alarm of one source: who has said what of it, and what this node has heard in the end. */
 export const alarm = record({ number, siren: nullable(reason), echoes: votes, ready: votes, heard: nullable(reason) })
@@ -33,7 +32,7 @@ export const vocabulary = {
     sounds: { number, reason },
     hears: { source: peer, number, reason },
   },
-  durable: record({ alarms: mapOf(peer, alarm, entriesMax) }),
+  durable: record({ alarms: mapOf(peer, alarm, sourcesMax) }),
 } as const satisfies Vocabulary
 
 export type Siren = typeof vocabulary
