@@ -57,7 +57,7 @@ export class LabOverview {
         @swarm-node=${(event: NodeSelected) => selectNode(session, event, openNodeMenu)}
         @swarm-option=${({ detail: { name, value, isFinal } }: OptionChanged) => {
           // A live run is restarted for all participants, so not while the pointer moves.
-          if (session.isLive === isFinal) changeOption({ options: optionsWith(session, { [name]: value }) })
+          if (session.isLive === isFinal) changeOption({ options: optionsWith(session, name, value) })
         }}></swarm-picture>
       <div class=${caption.isCurrent ? 'caption' : 'caption past'} part="caption">
         <p class="about"><time class="clock">${secondsText(session.atMs, language)}</time>

@@ -146,19 +146,10 @@ function changeField(
   for (const control of form.querySelectorAll('input')) if (fieldOf(control) === name) control.setCustomValidity('')
   try {
     const { [name]: value } = readSchemaControls(form, { [name]: fields[name]! }, controls)
-    changeAttributes(name in runFields ? { [name]: `${value}` } : { options: changeOption(session, name, value) })
+    changeAttributes(name in runFields ? { [name]: `${value}` } : { options: optionsWith(session, name, value) })
   } catch (error) {
     if (!(error instanceof InvalidFieldError)) throw error
     changed.setCustomValidity(error.message)
     changed.reportValidity()
   }
-}
-
-/** A simulated session is shown until the run with the changed option has loaded, and the reader can change another meanwhile. */
-const changesBySession = new WeakMap<LabSession, object>()
-
-function changeOption(session: LabSession, name: string, value: unknown): string | null {
-  const changes = { ...changesBySession.get(session), [name]: value }
-  if (!session.isLive) changesBySession.set(session, changes)
-  return optionsWith(session, changes)
 }
