@@ -4,9 +4,10 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { noFileStore } from '../../src/swarm/file-transfer/file-store.ts'
-import { filesChannelName, filesMessage } from '../../src/swarm/file-transfer/messages.ts'
+import { type FilePossession, filesChannelName, filesMessage } from '../../src/swarm/file-transfer/messages.ts'
 import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/offer-limits.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import type { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { publicOffer, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
@@ -76,4 +77,25 @@ it('tiny files that a member has downloaded and passes on leave their places to 
   const id = await ann.files.share(testFile(10))
   await eventually(() => bobsList().map(file => file.id)).toContain(id)
   expect(bobsList()).toHaveLength(offersPerMemberMax)
+})
+
+it('tiny files that are counted for a member who passes them on do not become its own', async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const [ann, bob, eve] = [join(network, peerId('ann')), join(network, peerId('bob')), join(network, peerId('eve'))]
+  const annsList = watchFiles(ann)
+  await vi.dynamicImportSettled()
+  await vi.advanceTimersByTimeAsync(1000)
+  const offerToAnn = async (room: Room, root: string, count: number, possession: FilePossession) => {
+    const channel = room.channel(filesChannelName, { message: filesMessage })
+    for (let size = 0; size < count; size++)
+      await channel.send(ann.self, { ...publicOffer({ root, size }), ...possession })
+    await vi.advanceTimersByTimeAsync(1000)
+  }
+  await offerToAnn(eve, 'tiny', offersPerMemberMax, { isComplete: false, isOwn: true })
+  await offerToAnn(bob, 'tiny', offersPerMemberMax, { isComplete: true, isOwn: false })
+  await offerToAnn(eve, 'invented', offersPerMemberMax, { isComplete: true, isOwn: true })
+  expect(annsList()).toHaveLength(2 * offersPerMemberMax)
+  await offerToAnn(bob, 'homework', 1, { isComplete: true, isOwn: true })
+  expect(annsList().map(file => file.id)).toContain('homework 0')
 })

@@ -92,7 +92,12 @@ it('a private piece of a public file does not keep a member from passing it on',
 
 it('in a list full of half-sent files, an offer replaces the one of the largest offerer that has stalled longest', () => {
   const halfSent = (offerer: string, latestPieceMs: number) =>
-    ({ offeredBy: peerId(offerer), members: new Map([[offerer, true]]), byteCount: 1, latestPieceMs }) as SharedFile
+    ({
+      offeredBy: peerId(offerer),
+      members: new Map([[offerer, { isComplete: true, isOwn: true }]]),
+      byteCount: 1,
+      latestPieceMs,
+    }) as SharedFile
   const stalled = halfSent('eve 0', 10)
   const others = Array.from({ length: offersMax - 2 }, (_, index) =>
     halfSent(`eve ${Math.floor((index + 1) / offersPerMemberMax)}`, 20),

@@ -109,7 +109,7 @@ export class FileSharing {
     const known = this.#files.get(idOf(key))
     const readersBefore = known?.isComplete ? known.file.readers : [] // an offer alone does not prove that it is public
     const readers = to === undefined || readersBefore === null ? null : [...new Set([...readersBefore, to])]
-    const file = this.#replace(known, { ...key, name: safeName, mimeType: safeFileType(blob.type), readers })
+    const file = this.#replace(known, { ...key, name: safeName, mimeType: safeFileType(blob.type), readers }, null)
     const ownPieces = new Map(
       [...pieces].map(([number, piece]) => [number, { ...piece, bytes: pieceOf(blob, number) }]),
     )
@@ -207,7 +207,7 @@ export class FileSharing {
     if (!isPublic && !file.members.has(from) && !mayRead(from, file)) return
     if (message.type === 'withdraw') return this.#memberLeft(file, from)
     if (message.type === 'offer' || !file.members.has(from)) {
-      file.members.set(from, message.type === 'offer' && message.isComplete)
+      file.members.set(from, message.type === 'offer' ? message : { isComplete: false, isOwn: false })
       this.#updatePeers(file)
       this.#report()
     }
@@ -220,7 +220,7 @@ export class FileSharing {
     const { root, size, name, mimeType, isPrivate } = offer
     const readers = isPrivate ? [from] : null
     const file = { root, size, name: sanitizeFileName(name), mimeType: safeFileType(mimeType), readers }
-    this.#replace(undefined, file, from).isPassedOn = !offer.isOwn
+    this.#replace(undefined, file, from)
   }
 
   #makePlaceFor(offerer: PeerId, offer: FileOffer): boolean {
@@ -283,7 +283,7 @@ function offerOf({ file, isComplete, offeredBy }: SharedFile): FilesMessage {
 }
 
 function viewOf(id: string, { file, isWanted, isComplete, byteCount, members, forgers }: SharedFile): RoomFile {
-  const seeders = [...members].flatMap(([peer, hasAll]) => (hasAll ? [peer] : []))
+  const seeders = [...members].flatMap(([peer, { isComplete }]) => (isComplete ? [peer] : []))
   return {
     id,
     name: file.name,

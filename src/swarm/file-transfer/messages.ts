@@ -28,6 +28,8 @@ export const filesMessage = variantOf({
 })
 export type FilesMessage = Infer<typeof filesMessage>
 export type FileOffer = Extract<FilesMessage, { type: 'offer' }>
+/** What a member says it has of a file. */
+export type FilePossession = Pick<FileOffer, 'isComplete' | 'isOwn'>
 export type FileKey = Pick<FileOffer, 'root' | 'size'>
 
 export const pieceRequest = record({ ...fileKey, number })

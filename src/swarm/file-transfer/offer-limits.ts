@@ -2,20 +2,18 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { evictable } from '../limits/eviction.ts'
-import type { FileOffer } from './messages.ts'
+import type { FilePossession } from './messages.ts'
 import type { SharedFile } from './shared-file.ts'
 
 /** Listed because of the offers of one member, and of all. */
 export const offersPerMemberMax = 16
 export const offersMax = 64
 
-type OfferRank = Pick<FileOffer, 'isComplete' | 'isOwn'>
-
 /** The file that the offer replaces, unless a place is free, or there is none for it. */
 export function placeForOffer(
   files: readonly SharedFile[],
   offerer: PeerId,
-  offer: OfferRank,
+  offer: FilePossession,
 ): SharedFile | 'free' | 'none' {
   const offered = files.filter(({ offeredBy, isComplete }) => offeredBy !== null && !isComplete)
   const own = offersOf(offerer, files)
@@ -36,22 +34,25 @@ export function placeForOffer(
  * Before a further offer replaces a file that the offerer only downloads or passes on, such a file is counted for a member that has all of it.
  * Otherwise somebody could offer the file of another member first, and then remove it from the list.
  */
-export function reassignOneOffer(files: readonly SharedFile[], offerer: PeerId, offer: OfferRank): void {
+export function reassignOneOffer(files: readonly SharedFile[], offerer: PeerId, offer: FilePossession): void {
   const own = offersOf(offerer, files)
   if (own.length < offersPerMemberMax) return
   for (const file of outrankedBy(offer, offerer, own)) {
     const [seeder] =
-      [...file.members].find(([peer, hasAll]) => hasAll && offersOf(peer, files).length < offersPerMemberMax) ?? []
+      [...file.members].find(
+        ([peer, { isComplete }]) => isComplete && offersOf(peer, files).length < offersPerMemberMax,
+      ) ?? []
     if (seeder === undefined) continue
     file.offeredBy = seeder
-    file.isPassedOn = false // as far as this page knows
     return
   }
 }
 
 /** A member also offers what it downloads, and somebody can have given it files that never arrive, or many tiny ones. */
-const outrankedBy = ({ isComplete, isOwn }: OfferRank, offerer: PeerId, files: readonly SharedFile[]): SharedFile[] =>
-  files.filter(({ members, isPassedOn }) => isComplete && (members.get(offerer) !== true || (isOwn && isPassedOn)))
+const outrankedBy = (offer: FilePossession, offerer: PeerId, files: readonly SharedFile[]): SharedFile[] =>
+  files.filter(({ members }) => rankOf(offer) > rankOf(members.get(offerer)))
+
+const rankOf = (possession?: FilePossession): number => (possession?.isComplete ? (possession.isOwn ? 2 : 1) : 0)
 
 const offersOf = (member: PeerId, files: readonly SharedFile[]): SharedFile[] =>
   files.filter(({ offeredBy, isComplete }) => offeredBy === member && !isComplete)

@@ -14,7 +14,7 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { FileDescription, FileStore, StoredPiece } from './file-store.ts'
-import type { PieceAnswer } from './messages.ts'
+import type { FilePossession, PieceAnswer } from './messages.ts'
 import { digestOf, pieceBytesOf, pieceCountOf, pieceLengthOf } from './pieces.ts'
 
 /**
@@ -36,8 +36,8 @@ export interface SharedFileOptions {
   readonly file: FileDescription
   /** The member among whose offers the file counts, or this one after a reload; null if this page shares it. */
   readonly offeredBy: PeerId | null
-  /** The other members that have the file or download it, and whether they have all of it. */
-  readonly members: Map<PeerId, boolean>
+  /** The other members that have the file or download it. */
+  readonly members: Map<PeerId, FilePossession>
   readonly store: FileStore
   readonly request: (to: PeerId, number: number) => Promise<PieceAnswer>
   readonly announce: (to: PeerId, pieces: ReadonlySet<number>) => void
@@ -48,9 +48,7 @@ export interface SharedFileOptions {
 export class SharedFile {
   file: FileDescription
   offeredBy: PeerId | null
-  /** That member has it from another one. */
-  isPassedOn = false
-  readonly members: Map<PeerId, boolean>
+  readonly members: Map<PeerId, FilePossession>
   /** They have sent forged pieces. */
   readonly forgers = new Set<PeerId>()
   /** When the latest verified piece arrived. */
@@ -207,7 +205,7 @@ export class SharedFile {
    * owner sends nearly every piece only once.
    */
   #firstOfOwnPart(numbers: readonly number[]): number {
-    const receivers = [...this.members].flatMap(([peer, isComplete]) => (isComplete ? [] : [peer]))
+    const receivers = [...this.members].flatMap(([peer, { isComplete }]) => (isComplete ? [] : [peer]))
     const place = receivers.filter(peer => peer < this.#context.self).length
     return numbers.find(number => number % (receivers.length + 1) === place) ?? numbers.at(-1)!
   }
