@@ -22,6 +22,8 @@ export const stateVectorBytesMax = 2 * 16 * documentClientsMax
 export const nestingDepthMax = 200
 /** Unfinished transfers of all peers together: one person can be many of them. */
 export const unfinishedBytesMax = 4 * documentBytesMax
+/** Those that readers send, which are state vectors, count separately: they must not displace the edits of writers. */
+export const unfinishedReaderBytesMax = 10 * stateVectorBytesMax
 /** An update waits this long for the edits of others that it refers to. Then its sender is asked for all of them. */
 export const transitTimeoutMs = 3000
 /** Updates of one peer that may wait. */

@@ -7,8 +7,10 @@ import {
   announcementRate,
   bytesPerItem,
   readerItemRate,
+  stateVectorBytesMax,
   syncResponseTimeoutMs,
   unfinishedBytesMax,
+  unfinishedReaderBytesMax,
 } from '../../src/documents/limits.ts'
 import {
   announcementDelayMs,
@@ -16,8 +18,14 @@ import {
   documentsChannelName,
   openDocumentChannel,
 } from '../../src/documents/network/document-mux.ts'
-import { chunkBytesMax, type DocumentMessage, muxedMessage } from '../../src/documents/network/messages.ts'
+import {
+  chunkBytesMax,
+  type DocumentMessage,
+  muxedMessage,
+  type SyncStep,
+} from '../../src/documents/network/messages.ts'
 import { EncodedStateCache } from '../../src/documents/sync/encoded-state-cache.ts'
+import { limitUnfinishedTransfers, PeerSyncState } from '../../src/documents/sync/peer-state.ts'
 import { documentIdOf, newDocumentKeys } from '../../src/documents/write-permission.ts'
 import { InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { ann, attackStoredDocument, bytesOf, heartbeat, times } from './malicious-document-peer.ts'
@@ -117,6 +125,23 @@ it('the state vector of a reader, and the tiny chunks of a writer, do not make a
   await open.post({ ...chunk, step: 'update', bytes: new Uint8Array(1) })
   await vi.advanceTimersByTimeAsync(100)
   expect(onProgress).not.toHaveBeenCalled()
+})
+
+it('unfinished state vectors of readers do not displace a large edit', () => {
+  const transferOf = (name: string, step: SyncStep, size: number) => {
+    const state = Object.assign(new PeerSyncState(peerId(name), 0), { mayWrite: step === 'update' })
+    state.chunkReassembler.add({ type: 'chunk', transfer: 0, step, at: 0, size, bytes: new Uint8Array(size - 1) })
+    return state
+  }
+  const writer = transferOf('ann', 'update', 2 * stateVectorBytesMax)
+  const readers = Array.from({ length: unfinishedBytesMax / stateVectorBytesMax + 1 }, (_, number) =>
+    transferOf(`eve ${number}`, 'stateVector', stateVectorBytesMax),
+  )
+  for (const ofWriters of [false, true]) limitUnfinishedTransfers([writer, ...readers], ofWriters)
+  const bytesOfAll = (states: PeerSyncState[]) =>
+    states.reduce((sum, state) => sum + state.chunkReassembler.bufferedBytes, 0)
+  expect(bytesOfAll([writer])).toBeGreaterThan(stateVectorBytesMax)
+  expect(bytesOfAll(readers)).toBeLessThanOrEqual(unfinishedReaderBytesMax)
 })
 
 it('a hundred queries for presence at once get two answers', async () => {

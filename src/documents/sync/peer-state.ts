@@ -1,7 +1,8 @@
 // What is known about a peer that has the same document open.
 
 import type { PeerId } from '../../core/ids.ts'
-import { refusalRetryMs } from '../limits.ts'
+import { largestAbove } from '../../swarm/limits/memory-budget.ts'
+import { refusalRetryMs, unfinishedBytesMax, unfinishedReaderBytesMax } from '../limits.ts'
 import { ChunkReassembler } from '../network/chunking.ts'
 
 export class PeerSyncState {
@@ -52,4 +53,11 @@ export class PeerSyncState {
     this.#refusal = null
     this.isResponseIncomplete = true
   }
+}
+
+/** Drops the largest unfinished transfers of the writers, or of the readers, above their limit. */
+export function limitUnfinishedTransfers(peerStates: Iterable<PeerSyncState>, ofWriters: boolean): void {
+  const reassemblers = [...peerStates].flatMap(peer => (peer.mayWrite === ofWriters ? [peer.chunkReassembler] : []))
+  for (const largest of largestAbove(reassemblers, ofWriters ? unfinishedBytesMax : unfinishedReaderBytesMax))
+    largest.clear()
 }

@@ -5,7 +5,6 @@ import { type Doc, encodeStateVector, parseUpdateMeta } from 'yjs'
 import { toHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
-import { largestAbove } from '../../swarm/limits/memory-budget.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
   documentHeartbeatIntervalMs,
@@ -13,7 +12,6 @@ import {
   stateVectorBytesMax,
   syncRequestRate,
   transferBytesMax,
-  unfinishedBytesMax,
 } from '../limits.ts'
 import { type ChunkMessage, showsProgress, syncMessages } from '../network/chunking.ts'
 import type { DocumentChannel, DocumentRoomPeers } from '../network/document-mux.ts'
@@ -23,7 +21,7 @@ import { CatchUpScheduler } from './catch-up-scheduler.ts'
 import { isTooLargeToShare } from './document-size.ts'
 import { EncodedStateCache } from './encoded-state-cache.ts'
 import { IncomingUpdates } from './incoming-updates.ts'
-import { PeerSyncState } from './peer-state.ts'
+import { limitUnfinishedTransfers, PeerSyncState } from './peer-state.ts'
 import { QuietPeriod } from './quiet-period.ts'
 import { SyncResponder } from './sync-responder.ts'
 import { UpdateBatcher } from './update-batcher.ts'
@@ -221,8 +219,7 @@ export class DocumentSynchronizer {
     if (chunk.size > transferBytesMax) return this.#ignoreUnmergeable(peerState.id, 'tooLarge')
     const result = peerState.chunkReassembler.add(chunk)
     if (result.type === 'malformed') return this.#options.onHostilePeer(peerState.id, result.reason)
-    const reassemblers = [...this.peerStates.values()].map(({ chunkReassembler }) => chunkReassembler)
-    for (const largest of largestAbove(reassemblers, unfinishedBytesMax)) largest.clear()
+    limitUnfinishedTransfers(this.peerStates.values(), peerState.mayWrite)
     this.#catchUp.extendResponseTimeout(peerState)
     if (result.type === 'complete') this.#handleSync(peerState, result.step, result.bytes)
     else if (showsProgress(chunk)) this.#options.onProgress(result)
