@@ -3,11 +3,15 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
+import { ClassCluster } from '../../src/elements/classroom/class-cluster.ts'
+import { emptyLesson } from '../../src/elements/classroom/signed-lesson.ts'
+import { requireLab } from '../../src/elements/lab/session/load-changed-experiment.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import { mergeTimeoutMs } from '../../src/swarm/cluster/log-merger.ts'
 import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
 import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
+import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
 import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
 
 const pages = new InMemoryPages()
@@ -75,6 +79,40 @@ it('a student who claims the epoch of the run does not move the page of the lect
   expect(page.cluster.epoch).toEqual(epoch)
   expect(page.troubles).toContain('eve: could not fetch its log: it is in another epoch than it claims')
 })
+
+it.each([
+  { lecturerIs: 'connected later', awayMs: 8000, faults: [] },
+  { lecturerIs: 'away', awayMs: 20_000, faults: ['partition'] },
+])(
+  'a newcomer takes the log of a student only after waiting for the lecturer, who is $lecturerIs',
+  async ({ awayMs, faults }) => {
+    await requireLab('raft')
+    vi.useFakeTimers()
+    const openRun = (name: string, leader: PeerId) =>
+      ClassCluster.open({
+        room: pages.join(name),
+        epoch,
+        attributes: { protocol: 'raft', scenario: null, mutant: null, nodes: '1', options: null },
+        isLecturer: name === leader,
+        isFounder: name === leader,
+        lesson: () => ({ ...emptyLesson, lecturers: [leader] }),
+        changed() {},
+        trouble() {},
+      })
+    pages.cut(lecturer)
+    await settled(openRun(lecturer, lecturer))
+    const forged = await settled(openRun('eve', peerId('eve')))
+    forged.cluster.injectFault({ type: 'partition', groups: [[n1]] })
+    const opening = openRun('ann', lecturer)
+    await vi.advanceTimersByTimeAsync(awayMs)
+    pages.cut()
+    const { events } = (await settled(opening)).cluster
+    const partitions = events.flatMap(event =>
+      event.type === 'fault' && event.fault.type === 'partition' ? ['partition'] : [],
+    )
+    expect(partitions).toEqual(faults)
+  },
+)
 
 it('a newcomer applies the faults of a participant whose permission was taken back since', async () => {
   vi.useFakeTimers()

@@ -17,6 +17,8 @@ import { type Lesson, mayUseLab, type RunAttributes, type ShownRun } from './sig
 
 /** How long students look for the page that founds the run, or for others who are in it. */
 const discoveryMs = 10_000
+/** For so long they wait for the lecturer alone, whom a large room hears every eight seconds. */
+const lecturerDiscoveryMs = 9500
 
 export interface ClassClusterOptions extends Pick<Extract<ShownRun, { type: 'live' }>, 'epoch' | 'attributes'> {
   readonly room: Room
@@ -52,8 +54,7 @@ export class ClassCluster {
     const hasNodePerParticipant = lab.onRealPeers?.hasNodePerParticipant === true
     const injectorsOf = (fault: Fault) =>
       fault.type === 'join' && hasNodePerParticipant ? null : injectorsIn(lesson(), fault)
-    const trustedParticipant = () =>
-      isLecturer ? null : (lesson().lecturers.findLast(page => room.peers.has(page)) ?? null)
+    const trustedParticipant = isLecturer ? () => null : trustLecturer(room, lesson)
     const mayAsk = (page: PeerId) => lesson().lecturers.includes(page) || mayUseLab(lesson(), page)
     const listeners = { clusterStarted: () => {}, changed, trouble }
     const live = await LiveLabSession.open(lab, room, attributes, listeners, {
@@ -167,6 +168,16 @@ export class ClassCluster {
 
   #inject(fault: Fault): void {
     this.cluster.injectFault(fault)
+  }
+}
+
+/** The page from which a student takes the log. Another student can be connected before the lecturer, and would forge it. */
+function trustLecturer(room: Room, lesson: () => Lesson): ClusterPermissions['trustedParticipant'] {
+  const expectedUntilMs = performance.now() + lecturerDiscoveryMs
+  return () => {
+    const { lecturers } = lesson()
+    const expected = performance.now() < expectedUntilMs ? lecturers.at(-1) : null
+    return lecturers.findLast(page => room.peers.has(page)) ?? expected ?? null
   }
 }
 
