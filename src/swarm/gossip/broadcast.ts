@@ -41,7 +41,7 @@ export interface BroadcasterOptions {
   /** Null where a full mesh is always possible, as in memory. */
   readonly openGossip: OpenGossipNetwork | null
   readonly send: (to: PeerId, bytes: Uint8Array) => Promise<void> | undefined
-  /** Whether the author was ever discovered or connected. Broadcasts of others are invented: anyone can sign with a new key. */
+  /** Whether the author has been discovered. Broadcasts of others are invented: anyone can sign with a new key. */
   readonly hasMet: (author: PeerId) => boolean
   /** Whether a broadcast of this author is delivered and forwarded: it exceeds no limit, and the room is not full. */
   readonly accepts: (author: PeerId, length: number, path: BroadcastPath) => boolean

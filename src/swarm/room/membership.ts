@@ -34,7 +34,7 @@ export interface RoomNetworkAdapter extends NetworkAdapter {
   ban?(peer: PeerId): void
   /** Discovered peers without a connection. */
   unconnectedPeers?(): readonly PeerId[]
-  /** Whether the peer was ever discovered or connected. */
+  /** Whether the peer has been discovered, even if it has left since. */
   hasMet?(peer: PeerId): boolean
   /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
   keepConnected?(peer: PeerId): boolean
