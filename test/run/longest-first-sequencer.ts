@@ -4,7 +4,7 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /** By name, because a fresh checkout has no durations of earlier runs. */
 const longTests =
-  /\/(contract|process|every-protocol|hostile\/cluster(-log)?|vote-session|large-room|relay\/server)\.test\.ts$/
+  /\/(contract|process|every-protocol|hostile\/cluster(-log)?|vote-session|large-room|editing-traces|relay\/server)\.test\.ts$/
 
 export class LongestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -40,6 +40,14 @@ describe('a run of steps', () => {
     expect(end).toEqual(expect.arrayContaining(['failed: sums\n    expected 3', 'failed: lint']))
   })
 
+  test('waits for a step that overlaps the next one before it goes on, and counts its failure', async () => {
+    const run = () => new Promise<TestResults>(resolve => setTimeout(resolve, 0, oneFailed('types')))
+    const slow: TestRunStep = { title: 'types', type: 'check', overlapsNext: true, run }
+    const { printed } = await runOf(slow, tests('unit', onePassed), tests('browser', onePassed))
+    const ended = printed.filter(line => line.startsWith('---')).map(line => line.split(/\W+/)[1])
+    expect([ended, printed.at(-1)]).toEqual([['unit', 'types', 'browser'], '2 passed, 1 failed'])
+  })
+
   test('fails when no test ran, even if every check passed', async () => {
     const { printed, total } = await runOf(check('lint', onePassed), tests('unit', noResults))
     expect(printed).toContain('failed: no test ran, and that is a failure')

@@ -1,4 +1,4 @@
-// Performs steps one after the other and concludes. It does not know what a step does, so its promises can be tested.
+// Performs steps in their order and concludes. It does not know what a step does, so its promises can be tested.
 
 import { soakOnly } from '../soak.ts'
 import type { StepOptions, TestRunStep } from './steps.ts'
@@ -14,15 +14,20 @@ export interface TestRunOptions {
 /** Every step runs, whatever became of those before it; at the end stand all failures, and last the closing line. */
 export async function runSteps({ steps, filters, limitMs, print }: TestRunOptions): Promise<TestResults> {
   const deadline = Date.now() + limitMs
-  const results: TestResults[] = []
   let testCount = 0
-  for (const [index, step] of steps.entries()) {
-    print(`\n=== ${index + 1} of ${steps.length}: ${step.title}`)
+  const runStep = async (step: TestRunStep): Promise<TestResults> => {
+    print(`\n=== ${steps.indexOf(step) + 1} of ${steps.length}: ${step.title}`)
     const result = await perform(step, { filters, limitMs: Math.max(1, deadline - Date.now()) })
     print(`--- ${step.title}: ${summaryLine(result)}`)
-    results.push(result)
     if (step.type === 'tests') testCount += result.passed + result.failed.length
+    return result
   }
+  const started: Promise<TestResults>[] = []
+  for (const step of steps) {
+    started.push(runStep(step))
+    if (!step.overlapsNext) await Promise.all(started)
+  }
+  const results = await Promise.all(started)
   print('\n=== All together')
   if (filters.length > 0) print(`only test files whose path contains: ${filters.join(', ')}`)
   if (testCount === 0) {

@@ -13,6 +13,8 @@ export interface TestRunStep {
   readonly title: string
   /** A check counts as one; a test step counts its tests. */
   readonly type: 'check' | 'tests'
+  /** The next step starts at once: each of the two keeps only one core busy. */
+  readonly overlapsNext?: true
   run(options: StepOptions): Promise<TestResults>
 }
 
@@ -24,9 +26,14 @@ export interface StepOptions {
 
 export const testRunSteps: readonly TestRunStep[] = [
   { title: 'Format and lint', type: 'check', run: options => script('check', options) },
-  { title: 'Types, of all code and of the pure modules', type: 'check', run: options => script('types', options) },
-  { title: 'Unit tests, in Node', type: 'tests', run: options => vitest('node*', options) },
+  {
+    title: 'Types, of all code and of the pure modules',
+    type: 'check',
+    overlapsNext: true,
+    run: options => script('types', options),
+  },
   { title: 'Unit tests, in Chromium', type: 'tests', run: options => withChromium(() => vitest('chromium', options)) },
+  { title: 'Unit tests, in Node', type: 'tests', run: options => vitest('node*', options) },
   { title: 'Browser tests', type: 'tests', run: options => playwright(options) },
 ]
 
