@@ -110,6 +110,29 @@ it('what a neighbour sends faster than a page verifies it does not pile up, also
   expect(keptCount * 500_000).toBeLessThan(35_000_000)
 })
 
+it('a newcomer is heard while other neighbours have filled all the space for what is not verified', async () => {
+  const [ann, bob] = [await join(), await join()]
+  const eves = await Promise.all(Array.from({ length: 10 }, () => join()))
+  for (const neighbour of [bob, ...eves]) await connect(ann, neighbour)
+  const [large, small] = [{ topic: 'another', data: new Uint8Array(500_000) }, await bob.sign(1)]
+  for (const [index, eve] of eves.entries())
+    for (let count = 0; count < 1 + 70 / 2 ** index; count++) write(eve, ann, large)
+  write(bob, ann, small)
+  await eventually(() => ann.receivedSizes).toEqual([1])
+})
+
+it('a neighbour that has left is not kept as a subscriber for the RPCs that it had sent before', async () => {
+  const [ann, bob, eve] = [await join(), await join(), await join()]
+  await connect(ann, eve)
+  const control = { ihave: [], iwant: [], graft: [{ topicID: 'room' }], prune: [], idontwant: [] }
+  const [first, last] = [await bob.sign(1), await bob.sign(2)]
+  writeRpc(eve, ann, { subscriptions: [{ subscribe: true, topic: 'room' }], messages: [first], control })
+  write(eve, ann, last)
+  ann.gossip.disconnected(eve.self)
+  await eventually(() => ann.receivedSizes).toEqual([1, 2])
+  expect([...ann.gossip.subscribers(), ...ann.gossip.meshNeighbours()]).toEqual([])
+})
+
 it('a neighbour that begins a new stream for each RPC still has one of them verified at a time', async () => {
   const verifiedSizes: number[] = []
   const ann = await join({

@@ -171,7 +171,12 @@ class GossipsubNetwork implements GossipNetwork {
       const entryCount = rpc.subscriptions.length + rpc.messages.length + controls.length + messageIds.length
       const waitMs = this.#entryRate.overdraw(from.toString(), entryCount, performance.now())
       if (waitMs > 0 || messageIds.some(id => id.length > messageIdBytes)) return
-      await handleReceivedRpc.call(this.#gossipsub, from, rpc)
+      // Gossipsub would keep a neighbour that has left meanwhile as a subscriber, and in its mesh.
+      const isConnected = () => this.#connections.has(peerId(from.toString()))
+      const handle = (part: Partial<RPC>) =>
+        handleReceivedRpc.call(this.#gossipsub, from, { subscriptions: [], messages: [], ...part })
+      await handle({ subscriptions: isConnected() ? rpc.subscriptions : [], messages: rpc.messages })
+      if (rpc.control !== undefined && isConnected()) await handle({ control: rpc.control })
     }
     const validate = this.#gossipsub.validateReceivedMessage.bind(this.#gossipsub)
     this.#gossipsub.validateReceivedMessage = yieldingToEventLoop(penalizingOnlyForgeries(validate))
@@ -218,7 +223,9 @@ class GossipsubNetwork implements GossipNetwork {
     const gossipConnection = this.#connections.get(from)
     if (gossipConnection === undefined) return // its connection was lost meanwhile
     if (!isFirst) return gossipConnection.receive(bytes)
-    const isAccepted = () => this.#unreadBytes.remainingOf(from) > 0 && this.#entryRate.take(from, 1, performance.now())
+    // The others can have exceeded their shares by an RPC each.
+    const hasRoom = () => !this.#busyQueues.has(from) || this.#unreadBytes.remainingOf(from) > 0
+    const isAccepted = () => hasRoom() && this.#entryRate.take(from, 1, performance.now())
     const queue = this.#busyQueues.get(from) ?? this.#openQueue(from, gossipConnection)
     gossipConnection.openInboundStream(queue, new RpcFilter(rpcBytesMax, isAccepted))
   }
