@@ -152,6 +152,7 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
         const voters = this.votersIn(state)
         if (voters.some(({ id }) => id === command.voter.id)) return 'repeated'
         if (phase !== 'voting') return 'tooLate'
+        if (voters.some(({ publicKey }) => deepEqual(publicKey, command.voter.publicKey))) return 'invalid' // it could copy a ballot
         return voters.length < votersMax && this.#isAdmission(command.voter, command.signature) ? 'accepted' : 'invalid'
       }
       case 'end': {

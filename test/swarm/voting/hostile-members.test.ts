@@ -3,6 +3,7 @@
 import { expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import type { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
+import { BallotBox, emptyBallotBox, VoterCommands } from '../../../src/swarm/voting/ballot-box.ts'
 import { acceptElection, createVoter, type Election } from '../../../src/swarm/voting/election.ts'
 import {
   type VoteAnswerMessage,
@@ -41,6 +42,14 @@ it('who sends the key of another voter, or a false signature, is left out', asyn
   await eventually(() => ann.room.peers.size).toBe(2)
   expect(await ann.session.start(zooOrSea, [...ann.room.peers.keys()])).toBe(true)
   expect(ann.session.vote!.voters.map(({ id }) => id)).toEqual(['ann', 'ben'])
+})
+
+it('a latecomer with the key of a voter, whose ballot it could copy, is not admitted', () => {
+  const ann = createVoter(peerId('ann'), 'Ann')
+  const box = new BallotBox({ ...zooOrSea, chair: ann.voter.id, startedMs: 1, voters: [ann.voter] })
+  const chair = new VoterCommands(box, ann.voter.id, ann.secretKey)
+  const latecomers = [hers.voter, { ...hers.voter, publicKey: ann.voter.publicKey }]
+  expect(latecomers.map(voter => box.apply(emptyBallotBox, chair.admit(voter)).answer)).toEqual(['accepted', 'invalid'])
 })
 
 it('a page signs only a roll with the key that it has sent to this chair', async () => {
