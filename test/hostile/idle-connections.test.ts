@@ -70,7 +70,8 @@ async function joinRoom() {
     await vi.advanceTimersByTimeAsync(0)
     return port
   }
-  return { adapter, dial, node, requestDial: (peer: PeerId) => open.mock.lastCall![0].dialRequested(peer) }
+  const { dialRequested, peersChanged } = open.mock.lastCall![0]
+  return { adapter, dial, node, requestDial: dialRequested, reportPeers: peersChanged }
 }
 
 const openCount = (ports: readonly DirectPort[]): number => ports.filter(({ isOpen }) => isOpen).length
@@ -198,6 +199,16 @@ it('peers that a relay invents do not replace a connected one that it no longer 
   for (const peer of crowd) requestDial(peer)
   await vi.advanceTimersByTimeAsync(maintenanceIntervalMs)
   expect(port.isOpen).toBe(true)
+})
+
+it('a change of the discovered peers does not list them again for each one that has asked to be dialled', async () => {
+  const { node, requestDial, reportPeers } = await joinRoom()
+  const discovered = vi.spyOn(node.dialer, 'peers').mockReturnValue(crowd)
+  vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
+  for (const peer of crowd) requestDial(peer)
+  discovered.mockClear()
+  reportPeers(crowd)
+  expect(discovered).not.toHaveBeenCalled()
 })
 
 it('a lecturer keeps the connections of a full class while it writes, and only her neighbours afterwards', async () => {

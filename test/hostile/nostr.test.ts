@@ -14,6 +14,7 @@ import { answerDelayMs, eventAgeMsMax, nostrAdapter } from '../../src/swarm/nost
 import * as pageSignature from '../../src/swarm/nostr/page-signature.ts'
 import { signPage } from '../../src/swarm/nostr/page-signature.ts'
 import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
+import * as remotePage from '../../src/swarm/nostr/remote-page.ts'
 
 const rendezvousId = 'ab'.repeat(32)
 const [relay, otherRelay] = ['wss://relay.example', 'wss://other.example']
@@ -162,6 +163,25 @@ it('a page that invented ones have displaced does not get numbers again that it 
   await vi.advanceTimersByTimeAsync(0)
   await announceAndWrite(1)
   expect(batchNumbers).toEqual([0, 1])
+})
+
+it('a page that is no host lists those who write to it without searching all pages for each of them', async () => {
+  const { adapter, codec, receive, announcement, ownPage } = await joinOverRelay()
+  vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true)
+  vi.spyOn(pageSignature, 'isPageOf').mockResolvedValue(true)
+  await vi.advanceTimersByTimeAsync(0)
+  const lowIds = Array.from({ length: 20 }, (_, number) => peerId(`0${number}`))
+  for (const from of lowIds) {
+    const pubkey = from.padStart(64, '0')
+    const batch = { page: ownPage(), number: 0, messages: [] }
+    const content = codec.encode({ type: 'messages', from, signature: new Uint8Array(0), ...batch }, pubkey)
+    const invented = { ...announcement, pubkey, content }
+    receive({ ...invented, id: eventIdOf(invented) })
+  }
+  await vi.advanceTimersByTimeAsync(0)
+  const searchPages = vi.spyOn(remotePage, 'latestPage')
+  expect(adapter.peers()).toEqual(lowIds)
+  expect(searchPages).not.toHaveBeenCalled()
 })
 
 it('a repeated announcement of a page that was closed does not divert the messages to its peer', async () => {

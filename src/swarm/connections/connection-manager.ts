@@ -149,7 +149,7 @@ export class ConnectionManager {
         this.#cancelJoinBurstDelay = null
         this.#selectNeighbours()
       })
-    for (const peer of this.connectors.keys()) this.#removeIfUnreachable(peer)
+    for (const peer of this.connectors.keys()) if (!peers.includes(peer)) this.#removeIfUnreachable(peer)
   }
 
   #selectNeighbours(): void {

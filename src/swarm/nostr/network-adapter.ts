@@ -105,13 +105,14 @@ class NostrSession {
     })
   }
 
-  /** Hosts connect with everybody, others only with hosts. */
+  /** Hosts connect with everybody, others only with hosts and with those who write to them. */
   peers(): PeerId[] {
     if (this.#pool === null) return []
     const heard = this.#heardPeers()
     if (this.#isHost()) return heard
-    const hosts = new Set(hostsAmong(heard, this.#hostCount))
-    return heard.filter(peer => hosts.has(peer) || this.#pageOf(peer)?.hasWritten)
+    const writers = [...this.#pages.values()].filter(page => page.hasWritten).map(page => page.peer)
+    const listed = new Set([...hostsAmong(heard, this.#hostCount), ...writers])
+    return heard.filter(peer => listed.has(peer))
   }
 
   setMembers(members: readonly PeerId[]): void {
