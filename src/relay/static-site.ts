@@ -23,7 +23,7 @@ export interface SiteOptions {
  */
 export async function createSiteHandler({ folder, site, sharedAddress }: SiteOptions): Promise<PageHandler> {
   const files = await readdir(folder, { recursive: true })
-  const pages = new Set(files.map(file => `/${relative('', file).split(sep).join('/')}`).filter(isHtml))
+  const pages = new Set(files.map(file => `/${relative('', file).split(sep).join('/')}`).filter(isPage))
   const serveFile = sirv(folder, {
     etag: true,
     extensions: [],
@@ -99,4 +99,5 @@ const relayMetaTag = (page: string): string =>
 const sharedAddressMetaTag = (address: string | null, page: string): string =>
   address === null ? '' : `<meta name="tabswarm-shared-address" content="${address}${page.slice(1)}">`
 
-const isHtml = (path: string): boolean => path.endsWith('.html')
+/** Hidden files and folders are not served, as sirv does not serve them. */
+const isPage = (path: string): boolean => path.endsWith('.html') && !path.includes('/.')

@@ -288,6 +288,7 @@ describe('a relay', () => {
     const folder = join(parent, 'site')
     await mkdir(folder)
     await writeFile(join(folder, 'index.html'), '<!doctype html><html><head><title>t</title></head></html>')
+    await writeFile(join(folder, '.hidden.html'), '')
     await writeFile(join(folder, 'a.js'), 'export {}')
     await writeFile(join(parent, 'outside'), 'secret')
     const relay = await start({ pagesFolder: folder })
@@ -304,6 +305,7 @@ describe('a relay', () => {
     expect(script.headers.get('access-control-allow-origin')).toBe('*') // for elements in pages of other sites
     expect(await get('/%2e%2e/outside')).toMatch(/^404/)
     expect(await get('/nothing.html')).toMatch(/^404/)
+    expect(await get('/.hidden.html')).toMatch(/^404/)
     expect(await get('/health')).toBe('200 {"status":"ok","connections":0,"rooms":0,"members":0}\n')
     expect(await get('/metrics')).toContain('# TYPE tabswarm_relay_connections gauge\ntabswarm_relay_connections 0\n')
   })
