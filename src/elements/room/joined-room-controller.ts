@@ -1,4 +1,4 @@
-// Reactive controller that sets `joinedRoom` of an element to the room that a <swarm-room> of the page joins.
+// Reactive controller that sets `joinedRoom` of an element to the room that a <swarm-room> beside it joins.
 
 import type { LitElement, ReactiveController } from 'lit'
 import type { Room } from '../../swarm/room/room.ts'
@@ -12,21 +12,23 @@ export class JoinedRoomController implements ReactiveController {
   }
 
   hostConnected(): void {
-    document.addEventListener('swarm-joined', this.#showJoinedRoom)
-    document.addEventListener('swarm-left', this.#hideRoom)
+    document.addEventListener('swarm-joined', this.#followRoom)
     this.#host.requestUpdate('joinedRoom')
   }
 
   hostDisconnected(): void {
-    document.removeEventListener('swarm-joined', this.#showJoinedRoom)
-    document.removeEventListener('swarm-left', this.#hideRoom)
+    document.removeEventListener('swarm-joined', this.#followRoom)
   }
 
-  readonly #showJoinedRoom = ({ detail }: HTMLElementEventMap['swarm-joined']): void => {
-    this.#host.joinedRoom = detail.room
-  }
-
-  readonly #hideRoom = (): void => {
-    this.#host.joinedRoom = null
+  /** Another room of the page, such as that of a lab, must not get the files that are meant for this one. */
+  readonly #followRoom = (event: HTMLElementEventMap['swarm-joined']): void => {
+    const source = event.composedPath()[0] as HTMLElement
+    if (source.getRootNode() !== this.#host.getRootNode()) return
+    const { room } = event.detail
+    this.#host.joinedRoom ??= room
+    const forgetRoom = () => {
+      if (this.#host.joinedRoom === room) this.#host.joinedRoom = null
+    }
+    source.addEventListener('swarm-left', forgetRoom, { once: true })
   }
 }

@@ -1,7 +1,8 @@
 // The element <swarm-files> in real tabs: a dropped file reaches the others, who save it, by keyboard and in three languages.
 
 import { readFile } from 'node:fs/promises'
-import { type BrowserContext, expect, type Page, test } from '@playwright/test'
+import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
+import type { SwarmFiles } from '../../../src/elements/files/swarm-files.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -56,4 +57,32 @@ test('a dropped file reaches the other member, who saves it by keyboard, and a c
       expect(await eve.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
     },
   })
+})
+
+test('the element stays with its room while the page joins and leaves others', async ({ context }) => {
+  const ann = await joinAs(context, 'Ann')
+  const nameInRoom = () => ann.locator('swarm-files').evaluate((files: SwarmFiles) => files.joinedRoom?.name ?? null)
+  await expect.poll(nameInRoom).toBe('Ann')
+  await ann.evaluate(() => {
+    const [second, lab] = [document.createElement('swarm-room'), document.createElement('aside')]
+    second.setAttribute('room', 'second')
+    second.setAttribute('name', 'Annie')
+    lab.attachShadow({ mode: 'open' }).innerHTML = '<swarm-room room="lab"></swarm-room>'
+    document.querySelector('main')!.append(second, lab)
+  })
+  const press = (room: Locator, name: string) => room.getByRole('button', { name, exact: true }).click()
+  const [second, lab] = [ann.locator('swarm-room[room=second]'), ann.locator('aside swarm-room')]
+  await press(second, 'Join')
+  await expect(second.getByRole('heading', { name: 'second' })).toBeVisible()
+  expect(await nameInRoom()).toBe('Ann')
+  await press(second, 'Leave')
+  await expect(second.getByRole('button', { name: 'Join' })).toBeVisible()
+  expect(await nameInRoom()).toBe('Ann')
+
+  await ann.evaluate(() => document.querySelector('swarm-room')!.remove())
+  await press(lab, 'Join')
+  await expect(lab.getByRole('heading', { name: 'lab' })).toBeVisible()
+  expect(await nameInRoom()).toBeNull()
+  await press(second, 'Join')
+  await expect.poll(nameInRoom).toBe('Annie')
 })
