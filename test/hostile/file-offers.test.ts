@@ -99,3 +99,24 @@ it('tiny files that are counted for a member who passes them on do not become it
   await offerToAnn(bob, 'homework', 1, { isComplete: true, isOwn: true })
   expect(annsList().map(file => file.id)).toContain('homework 0')
 })
+
+it('files beyond the limit of a member, and those that they replace, are listed once others have arrived', async () => {
+  const network = new InMemoryNetwork()
+  const [ann, dan] = [join(network, peerId('ann')), join(network, peerId('dan'))]
+  const annsList = watchFiles(ann)
+  const shareMany = (room: Room, count: number) =>
+    Promise.all(Array.from({ length: count }, (_, number) => room.files.share(new Blob([`${room.self} ${number}`]))))
+  const passedOn = await shareMany(dan, offersPerMemberMax)
+  await eventually(() => annsList().length).toBe(offersPerMemberMax)
+  await Promise.all(passedOn.map(id => ann.files.download(id)))
+  await dan.leave()
+  const bob = join(network, peerId('bob'))
+  const bobsList = watchFiles(bob)
+  await eventually(() => bobsList().length).toBe(offersPerMemberMax)
+  const own = await shareMany(ann, offersPerMemberMax + 3)
+  await eventually(() => bobsList().filter(({ id }) => own.includes(id)).length).toBe(offersPerMemberMax)
+  await eventually(() => {
+    for (const { id } of bobsList()) bob.files.download(id).catch(() => {}) // as `<swarm-files>` does without a click
+    return bobsList().filter(({ status }) => status === 'complete').length
+  }).toBe(passedOn.length + own.length)
+})

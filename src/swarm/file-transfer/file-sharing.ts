@@ -11,6 +11,7 @@ import { AskError } from '../messaging/request-response.ts'
 import { viaOtherPeers } from '../network-adapters/peer-route.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
 import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
+import { offerOf, viewOf } from './file-views.ts'
 import {
   bitfieldOf,
   type FileKey,
@@ -23,7 +24,7 @@ import {
   pieceRequest,
   piecesIn,
 } from './messages.ts'
-import { offersMax, placeForOffer, reassignOneOffer } from './offer-limits.ts'
+import { hasManyFreePlaces, offersMax, placeForOffer, reassignOneOffer } from './offer-limits.ts'
 import { PieceReads } from './piece-reads.ts'
 import { fileBytesMax, pieceDigestsOf, pieceOf } from './pieces.ts'
 import { FileError, type FilesRoom, type OpenFileStore, type RoomFile, type ShareOptions } from './room-files.ts'
@@ -70,6 +71,8 @@ export class FileSharing {
   readonly #announcements = new Throttle<string, PiecesAnnouncement>(announcementIntervalMs, ({ from, message }) =>
     this.#files.get(idOf(message))?.receiveAnnouncement(from, piecesIn(message.bitfield)),
   )
+  /** Members that have offered more files than are listed. */
+  readonly #partlyListed = new Set<PeerId>()
   #connectedPeers: ReadonlySet<PeerId> = new Set()
   #isReportDue = false
 
@@ -89,6 +92,7 @@ export class FileSharing {
     room.on('changed', () => this.greetPeers())
     room.on('left', ({ id }) => {
       this.#reads.forget(id)
+      this.#partlyListed.delete(id)
       for (const file of this.#files.values()) this.#memberLeft(file, id)
       this.greetPeers()
     })
@@ -189,11 +193,18 @@ export class FileSharing {
           size,
           bitfield: bitfieldOf(mayRead(to, file) ? pieces : new Set()),
         }),
-      completed: () => this.#tellReaders(file, offerOf(file)),
+      completed: () => this.#completed(file),
       changed: () => this.#report(),
     })
     this.#files.set(idOf(description), file)
     return file
+  }
+
+  #completed(file: SharedFile): void {
+    this.#tellReaders(file, offerOf(file))
+    const { offeredBy } = file
+    if (offeredBy === null || !hasManyFreePlaces([...this.#files.values()], offeredBy)) return
+    if (this.#partlyListed.delete(offeredBy)) void this.#channel.send(offeredBy, { type: 'hello' })
   }
 
   #receive(from: PeerId, message: FilesMessage): void {
@@ -227,7 +238,9 @@ export class FileSharing {
     const files = [...this.#files.values()]
     reassignOneOffer(files, offerer, offer)
     const replaced = placeForOffer(files, offerer, offer)
-    if (replaced === 'free' || replaced === 'none') return replaced === 'free'
+    if (replaced === 'free') return true
+    if (replaced === 'none' || replaced.offeredBy === offerer) this.#partlyListed.add(offerer)
+    if (replaced === 'none') return false
     this.remove(idOf(replaced.file))
     this.#files.delete(idOf(replaced.file))
     return true
@@ -276,23 +289,3 @@ export class FileSharing {
 const idOf = ({ root, size }: FileKey): string => `${root} ${size}`
 
 const mayRead = (peer: PeerId, { file: { readers } }: SharedFile): boolean => readers?.includes(peer) ?? true
-
-function offerOf({ file, isComplete, offeredBy }: SharedFile): FilesMessage {
-  const { readers, ...description } = file
-  return { type: 'offer', ...description, isComplete, isPrivate: readers !== null, isOwn: offeredBy === null }
-}
-
-function viewOf(id: string, { file, isWanted, isComplete, byteCount, members, forgers }: SharedFile): RoomFile {
-  const seeders = [...members].flatMap(([peer, { isComplete }]) => (isComplete ? [peer] : []))
-  return {
-    id,
-    name: file.name,
-    size: file.size,
-    type: file.mimeType,
-    status: isComplete ? 'complete' : isWanted ? 'downloading' : 'offered',
-    bytes: byteCount,
-    copies: seeders.length + (isComplete ? 1 : 0),
-    seeders,
-    forgers: [...forgers],
-  }
-}

@@ -48,6 +48,10 @@ export function reassignOneOffer(files: readonly SharedFile[], offerer: PeerId, 
   }
 }
 
+/** Enough to ask the member for all of its offers again. */
+export const hasManyFreePlaces = (files: readonly SharedFile[], member: PeerId): boolean =>
+  offersOf(member, files).length <= offersPerMemberMax / 2
+
 /** A member also offers what it downloads, and somebody can have given it files that never arrive, or many tiny ones. */
 const outrankedBy = (offer: FilePossession, offerer: PeerId, files: readonly SharedFile[]): SharedFile[] =>
   files.filter(({ members }) => rankOf(offer) > rankOf(members.get(offerer)))
