@@ -10,6 +10,7 @@ import type { Fault } from '../../src/faults/fault.ts'
 import { mergeTimeoutMs } from '../../src/swarm/cluster/log-merger.ts'
 import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
 import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
+import type { Room } from '../../src/swarm/room/room.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
 import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
@@ -80,6 +81,18 @@ it('a student who claims the epoch of the run does not move the page of the lect
   expect(page.troubles).toContain('eve: could not fetch its log: it is in another epoch than it claims')
 })
 
+const openRun = (room: Room, leader: PeerId) =>
+  ClassCluster.open({
+    room,
+    epoch,
+    attributes: { protocol: 'raft', scenario: null, mutant: null, nodes: '1', options: null },
+    isLecturer: room.self === leader,
+    isFounder: room.self === leader,
+    lesson: () => ({ ...emptyLesson, lecturers: [leader] }),
+    changed() {},
+    trouble() {},
+  })
+
 it.each([
   { lecturerIs: 'connected later', awayMs: 8000, faults: [] },
   { lecturerIs: 'away', awayMs: 20_000, faults: ['partition'] },
@@ -88,22 +101,11 @@ it.each([
   async ({ awayMs, faults }) => {
     await requireLab('raft')
     vi.useFakeTimers()
-    const openRun = (name: string, leader: PeerId) =>
-      ClassCluster.open({
-        room: pages.join(name),
-        epoch,
-        attributes: { protocol: 'raft', scenario: null, mutant: null, nodes: '1', options: null },
-        isLecturer: name === leader,
-        isFounder: name === leader,
-        lesson: () => ({ ...emptyLesson, lecturers: [leader] }),
-        changed() {},
-        trouble() {},
-      })
     pages.cut(lecturer)
-    await settled(openRun(lecturer, lecturer))
-    const forged = await settled(openRun('eve', peerId('eve')))
+    await settled(openRun(pages.join(lecturer), lecturer))
+    const forged = await settled(openRun(pages.join('eve'), peerId('eve')))
     forged.cluster.injectFault({ type: 'partition', groups: [[n1]] })
-    const opening = openRun('ann', lecturer)
+    const opening = openRun(pages.join('ann'), lecturer)
     await vi.advanceTimersByTimeAsync(awayMs)
     pages.cut()
     const { events } = (await settled(opening)).cluster
@@ -113,6 +115,30 @@ it.each([
     expect(partitions).toEqual(faults)
   },
 )
+
+it('a newcomer does not wait for a lecturer who leaves while it asks for the log', async () => {
+  await requireLab('raft')
+  vi.useFakeTimers()
+  const lecturersRoom = pages.join(lecturer)
+  await settled(openRun(lecturersRoom, lecturer))
+  await settled(openRun(pages.join('bob'), lecturer))
+  const ann = pages.join('ann')
+  await vi.advanceTimersByTimeAsync(1000)
+  const openChannel = ann.channel.bind(ann)
+  vi.spyOn(ann, 'channel').mockImplementation((name, schemas) => {
+    const channel = openChannel(name, schemas)
+    const ask = channel.ask.bind(channel)
+    vi.spyOn(channel, 'ask').mockImplementation(async (to, question, options) => {
+      if (to === lecturer && (question as { type?: string }).type === 'mergedLog') await lecturersRoom.leave()
+      return ask(to, question, options)
+    })
+    return channel
+  })
+  const startMs = performance.now()
+  await settled(openRun(ann, lecturer))
+  expect(ann.peers.has(lecturer)).toBe(false)
+  expect(performance.now() - startMs).toBeLessThan(2000)
+})
 
 it('a newcomer applies the faults of a participant whose permission was taken back since', async () => {
   vi.useFakeTimers()

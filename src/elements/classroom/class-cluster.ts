@@ -173,11 +173,13 @@ export class ClassCluster {
 
 /** The page from which a student takes the log. Another student can be connected before the lecturer, and would forge it. */
 function trustLecturer(room: Room, lesson: () => Lesson): ClusterPermissions['trustedParticipant'] {
-  const expectedUntilMs = performance.now() + lecturerDiscoveryMs
+  let expectedUntilMs = performance.now() + lecturerDiscoveryMs
   return () => {
     const { lecturers } = lesson()
+    const present = lecturers.findLast(page => room.peers.has(page))
+    if (present !== undefined) expectedUntilMs = 0 // one who leaves now is not waited for
     const expected = performance.now() < expectedUntilMs ? lecturers.at(-1) : null
-    return lecturers.findLast(page => room.peers.has(page)) ?? expected ?? null
+    return present ?? expected ?? null
   }
 }
 
