@@ -26,7 +26,7 @@ export class SwarmFiles extends LitElement {
     isDropping: { state: true },
   }
 
-  /** The room whose files are shown; by default the one that a `<swarm-room>` of the page joins. */
+  /** The room whose files are shown; by default the one that a `<swarm-room>` beside it joins. */
   declare joinedRoom: Room | null
   declare private files: readonly RoomFile[]
   declare private message: string

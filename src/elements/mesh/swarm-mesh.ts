@@ -28,7 +28,7 @@ export class SwarmMesh extends LitElement {
     },
   }
 
-  /** The room that is shown; by default the one that a `<swarm-room>` of the page joins. */
+  /** The room that is shown; by default the one that a `<swarm-room>` beside it joins. */
   declare joinedRoom: Room | null
   declare private view: MeshView | null
   readonly #language = new LocalizeController<MeshTexts>(this, en, loadMeshTexts)

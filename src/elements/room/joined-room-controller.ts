@@ -5,6 +5,7 @@ import type { Room } from '../../swarm/room/room.ts'
 
 export class JoinedRoomController implements ReactiveController {
   readonly #host: LitElement & { joinedRoom: Room | null }
+  #connection = new AbortController()
 
   constructor(host: LitElement & { joinedRoom: Room | null }) {
     this.#host = host
@@ -12,12 +13,14 @@ export class JoinedRoomController implements ReactiveController {
   }
 
   hostConnected(): void {
-    document.addEventListener('swarm-joined', this.#followRoom)
+    this.#connection = new AbortController()
+    const root = this.#host.getRootNode() as Document // or a shadow root, which gets the same events
+    root.addEventListener('swarm-joined', this.#followRoom, { signal: this.#connection.signal })
     this.#host.requestUpdate('joinedRoom')
   }
 
   hostDisconnected(): void {
-    document.removeEventListener('swarm-joined', this.#followRoom)
+    this.#connection.abort()
   }
 
   /** Another room of the page, such as that of a lab, must not get the files that are meant for this one. */

@@ -43,7 +43,7 @@ export class SwarmVote extends LitElement {
     isDraftOpen: { state: true },
   }
 
-  /** Name of the room; by default, the element belongs to the `<swarm-room>` of the page. */
+  /** Name of the room; by default, the element belongs to the `<swarm-room>` beside it. */
   declare room: string
   /** Display name for the other voters. */
   declare name: string

@@ -59,6 +59,20 @@ test('a dropped file reaches the other member, who saves it by keyboard, and a c
   })
 })
 
+test('the element gets the room that is joined beside it in a closed shadow root', async ({ context }) => {
+  const ann = await joinAs(context, 'Ann')
+  const root = await ann.evaluateHandle(() => {
+    const root = document.body.appendChild(document.createElement('aside')).attachShadow({ mode: 'closed' })
+    root.innerHTML = '<swarm-room room="closed" name="Annie"></swarm-room><swarm-files></swarm-files>'
+    return root
+  })
+  const form = await ann.waitForFunction(root => root.firstElementChild!.shadowRoot?.querySelector('form'), root)
+  await form.evaluate(form => form!.requestSubmit())
+  await expect
+    .poll(() => root.evaluate(root => root.querySelector<SwarmFiles>('swarm-files')!.joinedRoom?.name))
+    .toBe('Annie')
+})
+
 test('the element stays with its room while the page joins and leaves others', async ({ context }) => {
   const ann = await joinAs(context, 'Ann')
   const nameInRoom = () => ann.locator('swarm-files').evaluate((files: SwarmFiles) => files.joinedRoom?.name ?? null)
