@@ -48,6 +48,18 @@ const finishedStream = (stream: number): RoomMessage[] => [
   { type: 'finish', stream },
 ]
 
+it('a stream that has arrived in single bytes is read at once, not in a step for each', async () => {
+  const { ann, send } = await attack()
+  const streams: IncomingStream[] = []
+  ann.on('stream', stream => streams.push(stream))
+  const content = Uint8Array.from({ length: 1000 }, (_, index) => index)
+  const chunks = [...content].map((byte): RoomMessage => ({ type: 'chunk', stream: 0, bytes: Uint8Array.of(byte) }))
+  await send({ type: 'open', stream: 0, name: 'tiny', size: null }, ...chunks, { type: 'finish', stream: 0 })
+  const read: Uint8Array[] = []
+  await streams[0]!.readable.pipeTo(new WritableStream({ write: bytes => void read.push(bytes) }))
+  expect(read).toEqual([content])
+})
+
 it('finished streams count until they are read, also after a reconnection', async () => {
   const { ann, send } = await attack({ limits: { concurrentStreamsMax: 1 } })
   const streams: IncomingStream[] = []

@@ -1,5 +1,6 @@
 // Byte streams between two members as web streams, with credit-based flow control.
 
+import { ByteWriter } from '../../core/byte-reader-writer.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { type RoomMessage, reasonBytesMax, streamChunkBytesMax, truncateText } from './messages.ts'
 
@@ -186,10 +187,11 @@ export class ByteStreams {
               pulled = resolve
             })
           }
-          const chunk = incoming.chunks.shift()
-          if (chunk !== undefined) {
-            controller.enqueue(chunk)
-            grantCredit(chunk.length)
+          if (incoming.chunks.length > 0) {
+            const received = new ByteWriter() // all at once: reading a million chunks of one byte would block the page
+            for (const chunk of incoming.chunks.splice(0)) received.rawBytes(chunk)
+            controller.enqueue(received.finish())
+            grantCredit(received.length)
           } else if (incoming.isFinished) {
             if (isListed()) this.#incoming.delete(stream)
             this.#unread.delete(incoming)
