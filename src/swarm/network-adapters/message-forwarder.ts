@@ -3,8 +3,10 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf, type Infer, list, peer, variantOf } from '../../core/schema.ts'
+import { startTimeout } from '../async/unthrottled-timers.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
+import { TokenBucket } from '../limits/token-bucket.ts'
 import { adapterMessageBytesMax, adapterPeersMax, type NetworkAdapterListener } from './network-adapter.ts'
 
 /** `neighbours` announces the peers that the sender can forward messages to. */
@@ -20,6 +22,10 @@ export const answerTimeoutMs = 8000
 export const announcementRate = { perSecond: 10, capacity: 2 * adapterPeersMax } as const
 /** Of the peers that one neighbour adds to its announcements. Each can cost a key exchange, and ids cost nothing. */
 export const announcedPeerRate = { perSecond: 10, capacity: 2 * adapterPeersMax } as const
+/** Of this peer's own announcements: below what its neighbours accept. Changes beyond it are announced together, later. */
+const ownAnnouncementRate = { perSecond: 0.9 * announcementRate.perSecond, capacity: 64 } as const
+/** Each neighbour is told all others, so an announcement to many counts as several: one for about 25 kB. */
+const idsPerAnnouncement = 512
 
 interface Route {
   readonly neighbour: PeerId
@@ -41,8 +47,10 @@ export class MessageForwarder {
   readonly #announced = new Map<PeerId, readonly PeerId[]>()
   readonly #announcementRate = new RateLimiter<PeerId>(announcementRate)
   readonly #announcedPeerRate = new RateLimiter<PeerId>(announcedPeerRate)
+  readonly #ownAnnouncementRate = new TokenBucket({ ...ownAnnouncementRate, nowMs: performance.now() })
   readonly #routes = new Map<PeerId, Route>()
   #peers: PeerId[] = []
+  #isAnnouncementDue = false
 
   constructor(self: PeerId, listener: NetworkAdapterListener) {
     this.#self = self
@@ -121,11 +129,22 @@ export class MessageForwarder {
   }
 
   #neighboursChanged(): void {
+    if (!this.#isAnnouncementDue) {
+      const cost = Math.ceil(this.#links.size ** 2 / idsPerAnnouncement)
+      const waitMs = this.#ownAnnouncementRate.overdraw(cost, performance.now())
+      this.#isAnnouncementDue = true
+      if (waitMs === 0) this.#announce()
+      else startTimeout(waitMs, () => this.#announce())
+    }
+    this.#peersChanged()
+  }
+
+  #announce(): void {
+    this.#isAnnouncementDue = false
     for (const [id, link] of this.#links) {
       const peers = [...this.#links.keys()].filter(other => other !== id).slice(0, adapterPeersMax)
       void link.send(encodeWithSchema(forwardingMessage, { type: 'neighbours', peers }))
     }
-    this.#peersChanged()
   }
 
   /** The neighbours first. Each of them may announce as many peers as the others, so that none crowds out theirs. */

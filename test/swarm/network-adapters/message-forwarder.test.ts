@@ -1,6 +1,6 @@
 // Forwarding between the neighbours of a peer, one of which lies about its own.
 
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import {
   announcedPeerRate,
@@ -13,6 +13,7 @@ import { adapterPeersMax } from '../../../src/swarm/network-adapters/network-ada
 const [ann, bob, eve, host] = [peerId('ann'), peerId('bob'), peerId('eve'), peerId('host')] as const
 const invented = Array.from({ length: adapterPeersMax }, (_, number) => peerId(`invented${number}`))
 
+beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 /** Ann is connected with Eve and the host, Bob with the host only. Eve announces others as well, without a connection. */
@@ -37,11 +38,11 @@ function connectWithLiar(announced: readonly PeerId[]) {
     addNeighbour(left, right)
     addNeighbour(right, left)
   }
+  vi.runAllTimers() // many changes are announced later
   return { peers, received }
 }
 
 it('tries another neighbour when the first forwards nothing', () => {
-  vi.useFakeTimers({ toFake: ['performance'] })
   const { peers, received } = connectWithLiar([bob])
   const send = (from: PeerId, to: PeerId, ...bytes: number[]) => peers.get(from)!.send(to, Uint8Array.from(bytes))
   send(ann, bob, 1)
@@ -75,7 +76,6 @@ it('compares its peers a limited number of times for a neighbour that announces 
 })
 
 it('takes a limited number of new peers from a neighbour that announces and withdraws them', () => {
-  vi.useFakeTimers({ toFake: ['performance'] })
   let addedCount = 0
   const peersChanged = (peers: readonly PeerId[]) => void (addedCount += Number(peers.includes(invented[0]!)))
   const forwarder = new MessageForwarder(ann, { receive: () => {}, peersChanged })
@@ -83,7 +83,25 @@ it('takes a limited number of new peers from a neighbour that announces and with
   const liar = new MessageForwarder(eve, { receive: () => {}, peersChanged: () => {} })
   liar.addNeighbour(ann, { send: bytes => void announcements.push(bytes.slice()), forward: () => {} })
   for (const peer of invented.slice(0, 100)) liar.addNeighbour(peer, { send: () => undefined, forward: () => {} })
+  vi.runAllTimers()
   forwarder.addNeighbour(eve, { send: () => undefined, forward: () => {} })
   for (let round = 0; round < 50; round++) for (const at of [0, -1]) forwarder.receive(eve, announcements.at(at)!)
   expect(addedCount).toBe(Math.ceil(announcedPeerRate.capacity / 100))
+})
+
+it('announces together that many neighbours have left, and its other neighbours hear of the newcomer after them', () => {
+  let sentBytes = 0
+  const counting = { send: (bytes: Uint8Array) => void (sentBytes += bytes.length), forward: () => {} }
+  const ofAnn = new MessageForwarder(ann, { receive: () => {}, peersChanged: () => {} })
+  const ofHost = new MessageForwarder(host, { receive: () => {}, peersChanged: () => {} })
+  ofAnn.addNeighbour(host, { send: () => undefined, forward: () => {} })
+  ofHost.addNeighbour(ann, { send: bytes => void ofAnn.receive(host, bytes), forward: () => {} })
+  for (let round = 0; round < 2; round++) {
+    for (const peer of invented.slice(0, 120)) ofHost.addNeighbour(peer, counting)
+    for (const peer of invented.slice(0, 120)) ofHost.removeNeighbour(peer)
+  }
+  ofHost.addNeighbour(bob, counting)
+  vi.advanceTimersByTime(4000)
+  expect(sentBytes).toBeLessThan(1_000_000)
+  expect(ofAnn.peers()).toEqual([host, bob])
 })
