@@ -2,6 +2,7 @@
 // hosted; messages to them are passed on.
 
 import type { MemberList } from '../../core/cluster-members.ts'
+import { FifoQueue } from '../../core/fifo-queue.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Durable, Job, JobDefinition, Message, Protocol, Request, Vocabulary } from '../../core/protocol.ts'
 import type { Outcome } from '../../core/request-outcome.ts'
@@ -13,7 +14,6 @@ import { linkKey, type NetworkConditions } from '../../faults/network-conditions
 import { applyFault } from '../../host/apply-fault.ts'
 import type { HostEnvironment } from '../../host/environment.ts'
 import { FaultInjector } from '../../host/fault-injector.ts'
-import { FifoQueue } from '../../host/fifo-queue.ts'
 import { Host } from '../../host/host.ts'
 import { type OnOutcome, PendingRequests } from '../../host/pending-requests.ts'
 import type { ActiveTimer } from '../../host/timers.ts'

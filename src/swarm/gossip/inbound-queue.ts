@@ -1,6 +1,7 @@
 // The bytes of a neighbour that gossipsub has not read yet. It takes this for a stream: from one of libp2p, it would move them at
 // once to a queue of its own, which has no limit.
 
+import { FifoQueue } from '../../core/fifo-queue.ts'
 import { nextTask } from '../async/sleep.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 
@@ -9,7 +10,7 @@ const bytesPerTaskMax = 524_288
 
 export class InboundQueue {
   readonly #count: (bytes: number) => void
-  readonly #chunks: Uint8Array[] = []
+  readonly #chunks = new FifoQueue<Uint8Array>()
   #wake = () => {}
   #hasReaderFailed = false
 
@@ -36,8 +37,8 @@ export class InboundQueue {
     try {
       for (;;) {
         for (let readBytes = 0; this.#chunks.length > 0 && readBytes < bytesPerTaskMax; ) {
-          readBytes += this.#chunks[0]!.length
-          yield this.#chunks[0]!
+          readBytes += this.#chunks.first!.length
+          yield this.#chunks.first!
           this.#removeFirst() // gossipsub asks for the next chunk when it has handled this one
         }
         await (this.#chunks.length > 0 ? nextTask() : new Promise<void>(resolve => (this.#wake = resolve)))

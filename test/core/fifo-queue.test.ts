@@ -1,8 +1,8 @@
 // Goal: a queue keeps the order of its items. Method: random additions and removals, compared with an array.
 
 import { expect, test } from 'vitest'
+import { FifoQueue } from '../../src/core/fifo-queue.ts'
 import { SeededRandom } from '../../src/core/seeded-random.ts'
-import { FifoQueue } from '../../src/host/fifo-queue.ts'
 
 test('a queue returns its items in the order in which they were added', () => {
   const random = new SeededRandom(1)

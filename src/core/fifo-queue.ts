@@ -22,7 +22,7 @@ export class FifoQueue<T> {
   /** Undefined if it is empty. */
   shift(): T | undefined {
     if (this.#oldest.length === 0) {
-      if (this.#newest.length <= 1) return this.#newest.pop() // the usual case: the node is not busy
+      if (this.#newest.length <= 1) return this.#newest.pop() // the usual case: the reader keeps up
       this.#oldest = this.#newest.reverse()
       this.#newest = []
     }
