@@ -117,11 +117,8 @@ describe('the others notice nothing of a member that', () => {
     })
     expect(await Promise.race(ends)).toMatch('no memory left')
     await writer.write(Uint8Array.of(2))
-    const reader = streams.get(bob.self)!.getReader()
-    expect([await reader.read(), await reader.read()].map(({ value }) => value)).toEqual([
-      Uint8Array.of(1),
-      Uint8Array.of(2),
-    ])
+    await writer.close()
+    expect(new Uint8Array(await new Response(streams.get(bob.self)).arrayBuffer())).toEqual(Uint8Array.of(1, 2))
   })
 
   it('asks for large answers and reads none of them: they are dropped, and others get theirs', async () => {
