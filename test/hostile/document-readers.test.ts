@@ -2,6 +2,7 @@
 // time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { parseUpdateMeta } from 'yjs'
 import { peerId } from '../../src/core/ids.ts'
 import {
   announcementRate,
@@ -220,6 +221,23 @@ it('a reader cannot keep the writer of a small document busy with decoding large
   for (let clock = 1; clock <= 12; clock++) await send({ type: 'sync', step: 'stateVector', bytes: vectorOf(clock) })
   await send({ type: 'sync', step: 'stateVector', bytes: vectorOf(0).slice(0, -1) }) // invalid, if it were decoded
   expect([encode.mock.calls.length, writer.troubles]).toEqual([2, []])
+})
+
+it('the client ids that a reader invents do not become keys of a map, in which they could all collide', async () => {
+  const { writer, send, channel } = await joinReader()
+  insertText(writer, 'known')
+  const known = writer.document.doc.clientID
+  const invented = known + 1
+  const responses: Uint8Array[] = []
+  channel.onMessage((_from, { message }) => {
+    if (message.type === 'sync' && message.step === 'missing') responses.push(message.bytes)
+  })
+  const set = vi.spyOn(Map.prototype, 'set')
+  onTestFinished(() => set.mockRestore())
+  await send({ type: 'sync', step: 'stateVector', bytes: bytesOf(2, invented, 1, known, 2) })
+  const keys = set.mock.calls.map(([key]) => key)
+  expect([keys.includes(known), keys.includes(invented)]).toEqual([true, false])
+  expect(responses.map(update => parseUpdateMeta(update).from.get(known))).toEqual([2])
 })
 
 it('a reader without a direct link causes few broadcasts, and others are still answered', async () => {

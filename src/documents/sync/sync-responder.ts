@@ -1,6 +1,7 @@
 // Answers requests for the document: each peer is sent one response at a time.
 
-import { type Doc, decodeStateVector } from 'yjs'
+import { type Doc, encodeStateVector } from 'yjs'
+import { ByteReader } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { bytesPerItem, itemsPerMs, readerItemRate, unfinishedBytesMax } from '../limits.ts'
@@ -39,15 +40,16 @@ export class SyncResponder {
       const items = Math.min(structCountOf(doc) + stateVector.length, readerItemRate.capacity)
       if (!this.#readerRate.take(id, items, now())) return
     }
+    let knownClocks: Map<number, number>
     try {
-      decodeStateVector(stateVector)
+      knownClocks = readKnownClocks(stateVector, doc)
     } catch (error) {
-      return onHostilePeer(id, `state vector: ${(error as Error).message}`)
+      return onHostilePeer(id, (error as Error).message)
     }
     const startMs = now()
     let missing: Uint8Array
     try {
-      missing = encodedState.diffFor(stateVector)
+      missing = encodedState.diffFor(encodeStateVector(knownClocks))
     } catch (error) {
       if (this.#isDamageReported) return // peers ask again and again
       this.#isDamageReported = true
@@ -61,4 +63,18 @@ export class SyncResponder {
     this.#unreadBytes.set(id, missing.length)
     void send(peerState, missing).finally(() => this.#unreadBytes.delete(id))
   }
+}
+
+/**
+ * The entries of a state vector for the clients of the document. yjs would put all into a `Map`, whose hash of integers has no
+ * secret: ids that are chosen to collide would block the page for minutes.
+ */
+function readKnownClocks(stateVector: Uint8Array, doc: Doc): Map<number, number> {
+  const from = new ByteReader(stateVector, 'state vector')
+  const clocks = new Map<number, number>()
+  for (let count = from.varUint(); count > 0; count--) {
+    const [client, clock] = [from.varUint(), from.varUint()]
+    if (doc.store.clients.has(client)) clocks.set(client, clock)
+  }
+  return clocks
 }
