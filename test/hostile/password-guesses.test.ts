@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { utf8Encode } from '../../src/core/bytes.ts'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import type { NetworkAdapter } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { GuessLimit, guessesAtOnceMax, guessIntervalMs } from '../../src/swarm/password/guess-limit.ts'
 import { passwordAdapter, startRate } from '../../src/swarm/password/password-adapter.ts'
 import { openGuesser } from '../swarm/password/guesser.ts'
@@ -21,12 +22,12 @@ const max = peerId('max')
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-function join(network: InMemoryNetwork, self: PeerId) {
+function join(network: InMemoryNetwork, self: PeerId, guessLimit = new GuessLimit()) {
   const delays: PeerId[] = []
   const adapter = passwordAdapter({
     adapter: network.adapter(self),
     password: utf8Encode('correct horse'),
-    guessLimit: new GuessLimit(),
+    guessLimit,
     onDelay: peer => void delays.push(peer),
   })
   onTestFinished(adapter.open({ receive() {}, peersChanged() {} }))
@@ -35,6 +36,11 @@ function join(network: InMemoryNetwork, self: PeerId) {
 
 const adaptersOf = (network: InMemoryNetwork, prefix: string, count: number) =>
   Array.from({ length: count }, (_, number) => network.adapter(peerId(`${prefix}${number}`)))
+
+const delayed = (adapter: NetworkAdapter, delayMs: number): NetworkAdapter => ({
+  ...adapter,
+  send: (to, bytes) => void setTimeout(() => adapter.send(to, bytes), delayMs),
+})
 
 describe.each([
   { role: 'initiators', prefix: 'eve' },
@@ -85,6 +91,23 @@ describe.each([
   )
 })
 
+it('members that meet on several relays at once do not use up the guesses', async () => {
+  const relays = Array.from({ length: 3 }, () => new InMemoryNetwork())
+  const guessLimit = new GuessLimit()
+  const adapters = relays.map(relay => join(relay, max, guessLimit))
+  for (let number = 0; number < guessesAtOnceMax; number++) {
+    const newcomer = peerId(`ben${number}`)
+    const closers = relays.map(relay => {
+      const adapter = delayed(relay.adapter(newcomer), 20) // the three exchanges overlap
+      const options = { adapter, password: utf8Encode('correct horse'), guessLimit: new GuessLimit() }
+      return passwordAdapter(options).open({ receive() {}, peersChanged() {} })
+    })
+    await vi.advanceTimersByTimeAsync(100)
+    expect(adapters.flatMap(({ peers }) => peers())).toEqual([newcomer, newcomer, newcomer])
+    for (const close of closers) close()
+  }
+})
+
 it('ids that come and go cannot make a member compute shares without a limit', async () => {
   const network = new InMemoryNetwork()
   join(network, max)
@@ -117,9 +140,7 @@ it.each([
   const network = new InMemoryNetwork()
   const peersChanged = vi.fn()
   const members = [peerId('ben'), max].map(self => {
-    const fast = network.adapter(self)
-    const send = (to: PeerId, bytes: Uint8Array) => void setTimeout(() => fast.send(to, bytes), delayMs)
-    const adapter = { ...fast, send, ...(hasAcceptance && { acceptPeer() {} }) }
+    const adapter = { ...delayed(network.adapter(self), delayMs), ...(hasAcceptance && { acceptPeer() {} }) }
     return passwordAdapter({ adapter, password: utf8Encode('correct horse'), guessLimit: new GuessLimit() })
   })
   for (const member of members) onTestFinished(member.open({ receive() {}, peersChanged }))

@@ -40,7 +40,7 @@ export class GuessLimit {
   /** The peer has proven that it knows the password. That forgives one exchange only: the others may be guesses of a relay. */
   proven(peer: PeerId): void {
     const unfinished = this.#unfinishedExchanges.get(peer) ?? 0
-    if (!this.#unfinishedExchanges.delete(peer)) this.#queue.refund() // it was no guess
+    if (unfinished === 0) this.#queue.refund() // the exchange began before the first proof, as one does on each adapter
     setAsLatest(this.#unfinishedExchanges, peer, Math.max(0, unfinished - 1), provenPeersMax)
   }
 
