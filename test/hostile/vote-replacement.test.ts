@@ -43,6 +43,25 @@ it('a latecomer that waits for its admission keeps its key when it is shown a la
   await advanceTimeUntil(() => ben.session.vote!.isVoter)
 })
 
+it('a latecomer that is shown a copy of the vote does not give the chair a key for the real one', async () => {
+  const { ann, ben, channel } = await openRoom()
+  await ann.session.start(zooOrSea, [])
+  await advanceTimeUntil(() => phaseOn(ben) === 'voting')
+  const real = ann.session.vote!
+  const forged = createVoter(ann.room.self, 'Ann')
+  const election = { ...real.election, startedMs: real.election.startedMs + 1, voters: [forged.voter] }
+  const signed = { election, acceptances: [acceptElection(election, forged)] }
+  await channel.send(ben.room.self, { type: 'begin', signed })
+  await advanceTimeUntil(() => ben.session.vote!.id !== real.id)
+  await expect(ben.session.join()).rejects.toThrow('another vote')
+  expect(ann.session.latecomers).toEqual([])
+  ben.session.abandon()
+  await advanceTimeUntil(() => ben.session.vote?.id === real.id)
+  await ben.session.join()
+  await advanceTimeUntilSettled(real.admit(ann.session.latecomers[0]!))
+  await advanceTimeUntil(() => ben.session.vote!.isVoter)
+})
+
 it('a latecomer that was never admitted watches the next vote', async () => {
   const { ann, ben, showLaterVote } = await openRoom()
   await ann.session.start(zooOrSea, [])

@@ -81,7 +81,11 @@ it('who asks to be admitted and leaves, thirty times, keeps no place from a late
     const id = peerId(`eve${n}`)
     const { room, channel } = joinRoom(network, id)
     await eventually(() => room.peers.size).toBe(2)
-    await channel.ask(ann.room.self, { type: 'join', voter: createVoter(id, `Eve ${n}`).voter })
+    await channel.ask(ann.room.self, {
+      type: 'join',
+      electionId: ann.session.vote!.id,
+      voter: createVoter(id, `Eve ${n}`).voter,
+    })
     await room.leave()
   }
   const cleo = openPage(network, 'cleo')

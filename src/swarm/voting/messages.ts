@@ -18,7 +18,7 @@ const ask = variantOf({
   /** For what the asking page has missed. */
   follow: { electionId: nullable(hash), digest: nullable(hash) },
   /** By a latecomer: to the chair, and with its ballot to anybody. */
-  join: { voter },
+  join: { electionId: hash, voter },
   execute: { command: voteCommand },
 })
 export type VoteQuestion = Infer<typeof ask>

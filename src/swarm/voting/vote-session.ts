@@ -146,8 +146,8 @@ export class VoteSession {
       if (vote !== this.#vote || this.#isClosed) return
       await this.#saved.save({ signed: vote.signed, own, accepted: vote.accepted }, this.previousVote).catch(() => {}) // as in `abandon`
     }
-    const ask = () =>
-      this.#channel.ask(vote.election.chair, { type: 'join', voter: latecomer.voter }, { answerBytesMax })
+    const question = { type: 'join', electionId: vote.id, voter: latecomer.voter } as const
+    const ask = () => this.#channel.ask(vote.election.chair, question, { answerBytesMax })
     try {
       await vote.becomeLatecomer(latecomer, save(latecomer).then(ask)) // the chair may admit a page that is reloading
     } catch (error) {
@@ -272,7 +272,9 @@ export class VoteSession {
         return { type: 'news', signed, certified: isKnown ? null : certified }
       }
       case 'join':
-        if (vote?.isChair !== true || !isVoterOf(question.voter, from) || !this.#latecomers.add(question.voter))
+        // Anybody can show a latecomer another vote that names this page as its chair.
+        if (vote?.id !== question.electionId) throw new AskError('refused', 'this page follows another vote')
+        if (!vote.isChair || !isVoterOf(question.voter, from) || !this.#latecomers.add(question.voter))
           throw new AskError('refused', 'this page cannot admit anybody')
         this.#options.changed()
         return { type: 'done' }
