@@ -100,7 +100,9 @@ export function checkResultFile(text: string): CheckedFile {
   const changed = [...new Set([...Object.keys(summary), ...Object.keys(fields)])].find(
     field => JSON.stringify(summary[field]) !== JSON.stringify(fields[field]),
   )
-  if (changed !== undefined) return rejected({ type: 'changed', field: changed })
+  // Pages quote the name of the field, which the forger chooses: it must not be a sentence.
+  if (changed !== undefined)
+    return rejected(/^[a-z]{1,20}$/i.test(changed) ? { type: 'changed', field: changed } : { type: 'unreadable' })
   const result = resultOf(box, state)
   return { type: 'genuine', election, result, checkCode: checkCodeOf(box.electionId, result) }
 }

@@ -67,6 +67,11 @@ it.each([
   expect(problemIn(file.replace(before, after))).toEqual({ type: 'changed', field })
 })
 
+it('a file cannot put a sentence into the reason for its rejection', () => {
+  const forged = file.replace('"question"', '"name”. That is harmless, and the result is “Sea": 1, "question"')
+  expect(problemIn(forged)).toEqual({ type: 'unreadable' })
+})
+
 it('a file that shows people a field which a later one of the same name replaces is rejected', () => {
   expect(problemIn(file.replace('"question"', '"question": "Sea or zoo?", "question"'))).toEqual({ type: 'unreadable' })
   expect(problemIn(file.replaceAll('\n', '\r\n'))).toBeNull()
