@@ -1,5 +1,6 @@
 // Recorded run: a trace file, simulated or from real peers, that can be inspected and checked but not continued.
 
+import { RuleError } from '../checkers/rules/rule-error.ts'
 import type { Vocabulary } from '../core/protocol.ts'
 import { healthyNetwork } from '../faults/network-conditions.ts'
 import { parseTrace, parseTraceHeader } from '../trace/json-lines.ts'
@@ -31,7 +32,7 @@ export class RecordedRun<V extends Vocabulary = any, Node = any> implements Run<
   readonly endMs: number
   readonly divergence: ReplayDivergence | null
 
-  /** Throws `NotInLab` if the trace names a scenario or mutant that the lab lacks. */
+  /** Throws `NotInLab` if the trace names a scenario or mutant that the lab lacks, and `MalformedTraceError`. */
   constructor(lab: Lab, { header, events }: Trace<V>) {
     const protocol = protocolFromTraceHeader(header, lab)
     const isSimulated = header.backend === 'simulated'
@@ -53,7 +54,14 @@ export class RecordedRun<V extends Vocabulary = any, Node = any> implements Run<
       isSimulated,
       isOver: () => true,
     })
-    for (const event of events) this.ruleVerdicts.recordAndObserve(event, this.history)
+    for (const event of events) {
+      try {
+        this.ruleVerdicts.recordAndObserve(event, this.history)
+      } catch (error) {
+        // Rules rely on what holds in every run, such as that a node has started before it takes a step.
+        throw error instanceof RuleError ? new MalformedTraceError(event.index + 2, 'event', error.message) : error
+      }
+    }
     this.divergence = this.history.divergence
     this.endMs = this.history.timeAt(this.history.length)
   }

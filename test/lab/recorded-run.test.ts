@@ -95,6 +95,8 @@ describe('an invalid file is refused with line and field', () => {
   const changed = (line: number, change: (source: string) => string) =>
     lines.map((source, index) => (index === line - 1 ? change(source) : source)).join('\n')
 
+  const pong = lines.findIndex(source => source.includes('"type":"trusted"')) + 1
+
   test.each([
     ['nothing', '', 'line 1: trace: expected a header'],
     ['no JSON', 'hello', 'line 1: line: expected JSON'],
@@ -105,6 +107,11 @@ describe('an invalid file is refused with line and field', () => {
     ['a torn line', changed(5, source => source.slice(0, 20)), 'line 5: line: expected JSON'],
     ['a step left out', lines.filter((_, index) => index !== 4).join('\n'), 'line 5: index'],
     ['a strange kind', changed(3, source => source.replace('"type":"step"', '"type":"leap"')), 'line 3: type'],
+    [
+      'a step of a node that has not started',
+      changed(pong, source => source.replace(/"node":"n\d"/, '"node":"n99"')),
+      `line ${pong}: event`,
+    ],
     [
       'a node that says what it would not',
       changed(2, source => source.replace(/"delayMs":\d+/, '"delayMs":77')),
