@@ -14,8 +14,7 @@ import { frameHeaderBytes, writeFrameHeader } from '../../src/swarm/libp2p/muxer
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { BufferedPortListener, type Port, type PortListener } from '../../src/swarm/message-ports/message-port.ts'
 import { connectTimeoutMs } from '../../src/swarm/messaging/outbox.ts'
-import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
-import { directRoute } from '../../src/swarm/network-adapters/peer-route.ts'
+import { adapterPeersMax, directRoute } from '../../src/swarm/network-adapters/network-adapter.ts'
 
 const newPeer = async () => peerIdOfKey(await generateKeyPair())
 const [bob, eve] = [await newPeer(), await newPeer()]

@@ -12,7 +12,7 @@ const openConnections = vi.hoisted(() => new Set<{ channel: Partial<RTCDataChann
 /** Remote descriptions and candidates that the browser was given. */
 const parsed = vi.hoisted((): string[] => [])
 const replacedTracks = vi.hoisted((): null[] => [])
-vi.mock('../../src/swarm/invitations/manual-signaling.ts', () => ({ iceGatheringCompleted: async () => {} }))
+vi.mock('../../src/swarm/webrtc/ice-gathering.ts', () => ({ iceGatheringCompleted: async () => {} }))
 vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
   PreparedPeerConnection: class {
     channel = { close: () => {} }

@@ -10,7 +10,7 @@ import { replicatedState } from '../../src/protocol-families/byzantine-replicas/
 import { createSigner } from '../../src/protocols/pbft/server/signatures.ts'
 import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import { viaOtherPeers } from '../../src/swarm/network-adapters/peer-route.ts'
+import { viaOtherPeers } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { Room } from '../../src/swarm/room/room.ts'
 import { BallotBox, VoterCommands } from '../../src/swarm/voting/ballot-box.ts'
 import { acceptElection, createVoter, type Election, type OwnVoter } from '../../src/swarm/voting/election.ts'

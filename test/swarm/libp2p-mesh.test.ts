@@ -3,11 +3,11 @@
 
 import { afterEach, describe, it } from 'vitest'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
-import { fullMeshNeighboursMax } from '../../src/swarm/connections/topology.ts'
 import { openGossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { fullMeshNeighboursMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { signalingProtection } from '../../src/swarm/password/signaling-protection.ts'
 import { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from './eventually.ts'

@@ -12,7 +12,7 @@ import { TokenBucket } from '../../swarm/limits/token-bucket.ts'
 import { AskError } from '../../swarm/messaging/request-response.ts'
 import type { RoomPeer } from '../../swarm/messaging/room-peer.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
-import { viaOtherPeers } from '../../swarm/network-adapters/peer-route.ts'
+import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import {
   currentQuestionOf,

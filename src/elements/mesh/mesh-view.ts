@@ -4,7 +4,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import type { DiagramNode, PictureMessage } from '../../pictures/model/marks.ts'
 import type { NetworkPart } from '../../pictures/model/parts.ts'
-import { viaOtherPeers } from '../../swarm/network-adapters/peer-route.ts'
+import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
 import type { Room, RoomEvents } from '../../swarm/room/room.ts'
 import { hopCounts, type TestBroadcast } from './test-broadcasts.ts'
 

@@ -5,7 +5,7 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { en } from '../../locales/mesh/en.ts'
 import { loadMeshTexts } from '../../locales/mesh/load-texts.ts'
 import type { MeshTexts } from '../../locales/mesh/texts.ts'
-import { fullMeshNeighboursMax } from '../../swarm/connections/topology.ts'
+import { fullMeshNeighboursMax } from '../../swarm/network-adapters/network-adapter.ts'
 import type { Room, RoomEvents } from '../../swarm/room/room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { cardStyles } from '../card-styles.ts'

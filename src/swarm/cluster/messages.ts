@@ -18,10 +18,10 @@ import {
   variantOf,
 } from '../../core/schema.ts'
 import { type Fault, fault } from '../../faults/fault.ts'
-import { longTextOf } from '../encoding/value-schemas.ts'
 import { randomId } from '../identity/random-id.ts'
 import { channelPayloadBytesMax } from '../messaging/messages.ts'
 import { multipartBytesMax } from '../messaging/multipart-payload.ts'
+import { longTextOf } from './long-text-schema.ts'
 
 /** More than the computers of a class. */
 export const clusterNodesMax = 128

@@ -8,11 +8,14 @@ import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import { isPeerAddress, routeOf } from '../libp2p/dialer-transport.ts'
 import { concurrentDialsMax, type Libp2pNode, largeRoomConcurrentDialsMax } from '../libp2p/node.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
-import { adapterPeersMax, type NetworkAdapterListener } from '../network-adapters/network-adapter.ts'
-import { directRoute } from '../network-adapters/peer-route.ts'
+import {
+  adapterPeersMax,
+  directRoute,
+  fullMeshNeighboursMax,
+  type NetworkAdapterListener,
+} from '../network-adapters/network-adapter.ts'
 import { NeighbourSelection } from './neighbour-selection.ts'
 import { ConnectError, PeerConnector, peerStreamProtocol } from './peer-connector.ts'
-import { fullMeshNeighboursMax } from './topology.ts'
 import { UnusedConnections } from './unused-connections.ts'
 
 /** Peers can disagree about the membership for a moment, so a new connection is kept at least this long. */

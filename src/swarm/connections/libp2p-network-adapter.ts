@@ -5,6 +5,7 @@ import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Libp2pNode } from '../libp2p/node.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
+import type { PeerRoute } from '../network-adapters/network-adapter.ts'
 import {
   adapterMessageBytesMax,
   adapterPeersMax,
@@ -12,7 +13,6 @@ import {
   type NetworkAdapter,
   type NetworkAdapterListener,
 } from '../network-adapters/network-adapter.ts'
-import type { PeerRoute } from '../network-adapters/peer-route.ts'
 import { ConnectionManager } from './connection-manager.ts'
 import type { ConnectError } from './peer-connector.ts'
 

@@ -4,9 +4,8 @@
 
 import { utf8Encode } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
+import { fullMeshNeighboursMax } from '../network-adapters/network-adapter.ts'
 
-/** Up to thirteen members form a full mesh, with twelve connections each. */
-export const fullMeshNeighboursMax = 12
 /**
  * Degree of the graph in larger rooms. With 128 members its diameter is at most four, and thirty that join at once open
  * 120 connections.

@@ -1,7 +1,7 @@
-// Schemas of values that pages send, but protocols do not: floating-point numbers, long texts, JSON, and a choice of JSON or bytes.
+// Schemas of values that pages send, but protocols do not: floating-point numbers, JSON, and a choice of JSON or bytes.
 
 import { failCheck } from '../../core/failed-check.ts'
-import { isRecord, type Schema, textOf } from '../../core/schema.ts'
+import { isRecord, type Schema } from '../../core/schema.ts'
 import { multipartBytesMax } from '../messaging/multipart-payload.ts'
 
 /** Any number, also a fraction, NaN or infinite. */
@@ -18,20 +18,6 @@ export const float: Schema<number> = {
 // The UTF-8 of `core` is made for short texts. Measured for 16 MB: four seconds and 500 MB in each direction.
 const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
-
-/** The same encoding as `textOf`, for texts of megabytes. */
-export const longTextOf = (bytesMax: number): Schema<string> => ({
-  ...textOf(bytesMax),
-  write: (value, to) => to.bytes(encoder.encode(value)),
-  read(from) {
-    const bytes = from.bytes(bytesMax)
-    try {
-      return decoder.decode(bytes)
-    } catch {
-      return from.fail('malformed UTF-8')
-    }
-  },
-})
 
 /** Null, booleans, finite numbers, strings, and arrays and objects of these. The type of received values is not checked. */
 export const json: Schema<any> = {

@@ -5,6 +5,7 @@ import { DataChannelPort } from '../message-ports/data-channel.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
 import { compactSdp, expandSdp } from '../webrtc/compact-sdp.ts'
+import { iceGatheringCompleted } from '../webrtc/ice-gathering.ts'
 import { type IceOptions, isWebRtcAvailable, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
 import { formatCandidate, parseCandidates } from './ice-candidate-format.ts'
 import { type ConnectionEndpoint, InvitationError } from './text-format.ts'
@@ -17,12 +18,6 @@ export interface ManualConnection {
   acceptAnswer(answer: ConnectionEndpoint): Promise<void>
   close(): void
 }
-
-/**
- * Without STUN servers a browser finds its candidates at once; this limits the wait for a STUN server that does not
- * answer.
- */
-const iceGatheringTimeoutMs = 3000
 
 export function createManualConnection(ice: IceOptions): ManualConnection {
   if (!isWebRtcAvailable()) throw new InvitationError('noWay', 'invitation: this browser has no WebRTC')
@@ -56,17 +51,4 @@ export function createManualConnection(ice: IceOptions): ManualConnection {
     acceptAnswer: answer => applyRemoteDescription('answer', answer),
     close: () => closePeerConnection(connection, channel),
   }
-}
-
-export function iceGatheringCompleted(connection: RTCPeerConnection): Promise<void> {
-  return new Promise(resolve => {
-    const timeout = setTimeout(resolve, iceGatheringTimeoutMs)
-    const checkState = () => {
-      if (connection.iceGatheringState !== 'complete') return
-      clearTimeout(timeout)
-      resolve()
-    }
-    connection.onicegatheringstatechange = checkState
-    checkState()
-  })
 }

@@ -5,11 +5,11 @@ import type { PeerId } from '../../core/ids.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
-import { iceGatheringCompleted } from '../invitations/manual-signaling.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
+import { iceGatheringCompleted } from '../webrtc/ice-gathering.ts'
 import { PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
 import {
   compactAnswer,

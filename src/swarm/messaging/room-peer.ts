@@ -1,7 +1,7 @@
 // Member of a room as applications see it: id, name, route and round-trip time.
 
 import type { PeerId } from '../../core/ids.ts'
-import type { PeerRoute } from '../network-adapters/peer-route.ts'
+import type { PeerRoute } from '../network-adapters/network-adapter.ts'
 
 /** What a member tells the others about itself. It can change while the member is in the room. */
 export interface MemberProfile {

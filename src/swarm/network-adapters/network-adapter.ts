@@ -9,6 +9,18 @@ export const adapterMessageBytesMax = 262_144
 /** A class of sixty, with a second tab each. */
 export const adapterPeersMax = 128
 
+/** How the messages of a peer travel: `direct`, `others`, or the name of the signaling adapter that tunnels the data: `tabs`, `relay`, `invitation`, `member`. */
+export type PeerRoute = string
+
+export const directRoute: PeerRoute = 'direct'
+/** No connection: broadcasts are forwarded by other members, and a message to the peer opens a connection. */
+export const viaOtherPeers: PeerRoute = 'others'
+/** A connection that is tunnelled through a member with which both peers are connected. */
+export const viaMember: PeerRoute = 'member'
+
+/** Up to thirteen members form a full mesh, with twelve connections each: nobody is reached `viaOtherPeers`. */
+export const fullMeshNeighboursMax = 12
+
 export interface NetworkAdapterListener {
   receive(from: PeerId, bytes: Uint8Array): void
   /** Called with all other members whenever they change. */

@@ -4,7 +4,7 @@
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../core/ids.ts'
 import { createBrowserWebSocket, type WebSocketFactory } from '../libp2p/web-socket-transport.ts'
-import { viaMember } from '../network-adapters/peer-route.ts'
+import { viaMember } from '../network-adapters/network-adapter.ts'
 import type { SignalingProtection } from '../password/signaling-protection.ts'
 import { introductionAdapter } from '../room/introductions.ts'
 import type { Room } from '../room/room.ts'

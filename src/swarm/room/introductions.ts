@@ -13,8 +13,9 @@ import {
   assertMessageFits,
   type NetworkAdapter,
   type NetworkAdapterListener,
+  viaMember,
+  viaOtherPeers,
 } from '../network-adapters/network-adapter.ts'
-import { viaMember, viaOtherPeers } from '../network-adapters/peer-route.ts'
 import { defaultLimits } from './limits.ts'
 import type { Room } from './room.ts'
 

@@ -9,7 +9,7 @@ import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import { Outbox } from '../messaging/outbox.ts'
 import { type AskHandler, RequestResponse } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
-import { type PeerRoute, viaOtherPeers } from '../network-adapters/peer-route.ts'
+import { type PeerRoute, viaOtherPeers } from '../network-adapters/network-adapter.ts'
 import type { RoomLimits } from './limits.ts'
 
 export interface MemberSessionOptions {

@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { randomInteger } from '../identity/random-id.ts'
-import { viaOtherPeers } from '../network-adapters/peer-route.ts'
+import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
 import type { Room } from '../room/room.ts'
 import type { CurrentVote } from './current-vote.ts'
 import type { SignedElection } from './election.ts'

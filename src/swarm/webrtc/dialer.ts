@@ -9,7 +9,7 @@ import { TokenBucket } from '../limits/token-bucket.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { TunnelPort } from '../message-ports/tunnel.ts'
 import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
-import { directRoute, type PeerRoute } from '../network-adapters/peer-route.ts'
+import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
 import { Negotiation } from './negotiation.ts'
 import {
   createPeerConnection,

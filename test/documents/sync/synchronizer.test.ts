@@ -20,7 +20,7 @@ import { type DocumentMessage, messageWithId, muxedMessage } from '../../../src/
 import { MemoryDatabase } from '../../../src/documents/storage/in-memory-store.ts'
 import { decodeOrNull } from '../../../src/swarm/encoding/schema-codec.ts'
 import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
-import { viaOtherPeers } from '../../../src/swarm/network-adapters/peer-route.ts'
+import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import type { Room, RoomNetworkAdapter } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../../swarm/eventually.ts'
 import { encodedStateOf, InMemoryRooms, insertText, type RoomDocument, textOf } from '../in-memory-rooms.ts'

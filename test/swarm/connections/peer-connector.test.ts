@@ -10,7 +10,7 @@ import { createLibp2pNode, type Libp2pNode } from '../../../src/swarm/libp2p/nod
 import { multiaddrFromUrl } from '../../../src/swarm/libp2p/web-socket-transport.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import type { NetworkAdapter } from '../../../src/swarm/network-adapters/network-adapter.ts'
-import { directRoute, type PeerRoute } from '../../../src/swarm/network-adapters/peer-route.ts'
+import { directRoute, type PeerRoute } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { eventually } from '../eventually.ts'
 
 type Member = Awaited<ReturnType<typeof pair>>['members'][number]

@@ -3,7 +3,8 @@
 
 import { describe, expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
-import { fullMeshNeighboursMax, largeRoomNeighboursMax, neighboursOf } from '../../../src/swarm/connections/topology.ts'
+import { largeRoomNeighboursMax, neighboursOf } from '../../../src/swarm/connections/topology.ts'
+import { fullMeshNeighboursMax } from '../../../src/swarm/network-adapters/network-adapter.ts'
 
 const roomSizes = [14, 30, 60, 128] as const
 const seeds = [1, 2, 3] as const

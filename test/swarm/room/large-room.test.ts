@@ -2,8 +2,9 @@
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
-import { fullMeshNeighboursMax, largeRoomNeighboursMax } from '../../../src/swarm/connections/topology.ts'
+import { largeRoomNeighboursMax } from '../../../src/swarm/connections/topology.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
+import { fullMeshNeighboursMax } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import type { RoomEvents, RoomOptions } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
