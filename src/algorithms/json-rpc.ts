@@ -3,6 +3,7 @@
 
 import { MalformedError } from '../core/byte-reader-writer.ts'
 import { isRecord } from '../core/schema.ts'
+import { parseUntrustedJson } from '../core/untrusted-json.ts'
 
 export type JsonRpcId = string | number | null
 
@@ -141,7 +142,7 @@ const isId = (id: unknown): id is JsonRpcId => id === null || typeof id === 'str
 
 function parseJson(text: string): unknown {
   try {
-    return JSON.parse(text)
+    return parseUntrustedJson(text)
   } catch {
     return undefined
   }

@@ -1,16 +1,11 @@
 // Presence by the awareness protocol of y-protocols. Unlike there, each peer may only report its own state, and the state of
 // a peer that leaves is removed at once.
 
-import {
-  Awareness,
-  applyAwarenessUpdate,
-  encodeAwarenessUpdate,
-  outdatedTimeout,
-  removeAwarenessStates,
-} from 'y-protocols/awareness'
+import { Awareness, encodeAwarenessUpdate, outdatedTimeout, removeAwarenessStates } from 'y-protocols/awareness'
 import type { Doc } from 'yjs'
 import { ByteReader } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
+import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { throwLater } from '../../swarm/async/throw-later.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
@@ -27,6 +22,7 @@ export interface AwarenessSyncOptions {
 }
 
 type AwarenessChange = { readonly added: number[]; readonly updated: number[]; readonly removed: number[] }
+type AwarenessUpdate = { readonly client: number; readonly clock: number; readonly state: object | null }
 
 export class AwarenessSync {
   readonly awareness: Awareness
@@ -85,12 +81,13 @@ export class AwarenessSync {
   }
 
   #applyRemoteState(from: PeerId, bytes: Uint8Array): void {
-    let client: number
+    let update: AwarenessUpdate
     try {
-      client = readClientId(bytes)
+      update = readUpdate(bytes)
     } catch (error) {
       return this.#options.onHostilePeer(from, `awareness: ${(error as Error).message}`)
     }
+    const { client } = update
     if (client === this.awareness.clientID) return
     const owner = this.peerOf(client) ?? from
     if (owner !== from) {
@@ -102,7 +99,7 @@ export class AwarenessSync {
     const isReloaded = previous !== undefined && previous !== client
     try {
       if (isReloaded) this.handlePeerLeft(from) // before its disconnection was noticed
-      applyAwarenessUpdate(this.awareness, bytes, from)
+      applyUpdate(this.awareness, update, from)
     } catch (error) {
       throwLater(error) // thrown by a listener in the page, which may have read the state of another peer
     }
@@ -128,17 +125,33 @@ export class AwarenessSync {
   }
 }
 
-/** Decodes an awareness update completely, and expects it to contain one client. */
-function readClientId(bytes: Uint8Array): number {
+/** Like `applyAwarenessUpdate` of y-protocols, which would give the text of the peer to `JSON.parse`. */
+function applyUpdate(awareness: Awareness, { client, clock, state }: AwarenessUpdate, origin: PeerId): void {
+  const { states, meta } = awareness
+  const previous = states.get(client) ?? null
+  const knownClock = meta.get(client)?.clock ?? 0
+  if (clock < knownClock || (clock === knownClock && state !== null)) return
+  meta.set(client, { clock, lastUpdated: Date.now() })
+  if (state === null && previous === null) return
+  if (state === null) states.delete(client)
+  else states.set(client, state)
+  const change: AwarenessChange = { added: [], updated: [], removed: [] }
+  if (previous === null) change.added.push(client)
+  else change[state === null ? 'removed' : 'updated'].push(client)
+  if (JSON.stringify(state) !== JSON.stringify(previous)) awareness.emit('change', [change, origin])
+  awareness.emit('update', [change, origin])
+}
+
+/** Expects the update to contain one client. */
+function readUpdate(bytes: Uint8Array): AwarenessUpdate {
   const from = new ByteReader(bytes, 'awareness')
   const count = from.varUint()
   if (count !== 1) from.fail(`expected one client, got ${count}`)
-  const client = from.varUint()
-  from.varUint() // clock
-  const state: unknown = JSON.parse(from.text(awarenessBytesMax))
+  const [client, clock] = [from.varUint(), from.varUint()]
+  const state = parseUntrustedJson(from.text(awarenessBytesMax)) as AwarenessUpdate['state']
   if (isDeeperThan(nestingDepthMax, state)) from.fail(`nesting deeper than ${nestingDepthMax}`) // states are compared recursively
   from.expectEnd()
-  return client
+  return { client, clock, state }
 }
 
 const isDeeperThan = (depth: number, value: unknown): boolean =>

@@ -7,10 +7,17 @@ import { failCheck } from '../../core/failed-check.ts'
 import type { Digest } from '../../core/ids.ts'
 import { isRecord, text, uint } from '../../core/schema.ts'
 import { digest } from '../../core/state-digest.ts'
+import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { fromJson, toJson } from '../../trace/extended-json.ts'
+import { fromJson, jsonDepthMax, toJson } from '../../trace/extended-json.ts'
 import { timestampMs } from '../../trace/timestamp-schema.ts'
 import { type ClusterLogCause, logEntryBytesMax } from './messages.ts'
+
+/**
+ * In all maps and sets of an entry. Numbers and strings of digits can be chosen to collide in the hash tables of V8: so many
+ * take a second. A node that is given one key for each request fills the log first.
+ */
+export const numericKeysMax = 20_000
 
 export interface ClusterLogEntry {
   readonly atMs: number
@@ -41,7 +48,10 @@ export const sendableEntry = (text: string, atMs: number): string =>
 
 /** Throws `MalformedError`. */
 export function decodeLogEntry(source: string): ClusterLogEntry {
-  const value = fromJson(parseJson(source))
+  const json = parseJson(source)
+  if (source.length > numericKeysMax && numericKeyCountOf(json) > numericKeysMax)
+    throw new MalformedError(`entry: expected at most ${numericKeysMax} numbers as keys`)
+  const value = fromJson(json)
   if (!isRecord(value)) return failCheck('entry', 'record', value)
   const { atMs, cause, effects, offeredTo, ...event } = value
   return {
@@ -66,8 +76,18 @@ function decodeCause(value: unknown): ClusterLogCause {
 
 function parseJson(source: string): unknown {
   try {
-    return JSON.parse(source)
+    return parseUntrustedJson(source)
   } catch {
     throw new MalformedError('entry: expected JSON')
   }
+}
+
+/** Of extended JSON. `fromJson` refuses what is nested deeper. */
+function numericKeyCountOf(json: unknown, depth = 3 * jsonDepthMax): number {
+  if (typeof json !== 'object' || json === null || depth === 0) return 0
+  const { $set, $map, $record } = json as Record<string, unknown>
+  const items = $set ?? $map ?? $record
+  const keys: unknown[] = Array.isArray(items) ? items.map(item => (Array.isArray(item) ? item[0] : item)) : []
+  const { length } = keys.filter(key => typeof key === 'number' || (typeof key === 'string' && /^\d+$/.test(key)))
+  return Object.values(json).reduce<number>((count, part) => count + numericKeyCountOf(part, depth - 1), length)
 }

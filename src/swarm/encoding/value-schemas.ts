@@ -2,6 +2,7 @@
 
 import { failCheck } from '../../core/failed-check.ts'
 import { isRecord, type Schema } from '../../core/schema.ts'
+import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { multipartBytesMax } from '../messaging/multipart-payload.ts'
 
 /** Any number, also a fraction, NaN or infinite. */
@@ -30,7 +31,7 @@ export const json: Schema<any> = {
   read(from) {
     const bytes = from.bytes(multipartBytesMax)
     try {
-      return JSON.parse(decoder.decode(bytes))
+      return parseUntrustedJson(decoder.decode(bytes))
     } catch {
       return from.fail('expected JSON')
     }

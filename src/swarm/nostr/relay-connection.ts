@@ -1,5 +1,6 @@
 // Connection to one Nostr relay: publishes events, and subscribes to those of one topic.
 
+import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../message-ports/web-socket.ts'
 import { contentLengthMax, isNostrEvent, type NostrEvent, signalingKind, topicTag } from './events.ts'
@@ -77,7 +78,7 @@ const reasonIn = (value: unknown): string => (typeof value === 'string' ? value 
 function parseMessage(data: unknown): unknown[] | null {
   if (typeof data !== 'string' || data.length > messageLengthMax) return null
   try {
-    const message = JSON.parse(data)
+    const message = parseUntrustedJson(data)
     return Array.isArray(message) ? message : null
   } catch {
     return null

@@ -2,6 +2,7 @@
 // with it.
 
 import type { PeerId } from '../../core/ids.ts'
+import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import type { SequenceNumber } from '../gossip/dedup-window.ts'
 import { ByteStreams, type IncomingStream } from '../messaging/byte-streams.ts'
@@ -179,7 +180,7 @@ export class MemberSession {
 
 function parseJsonOrNull(text: string): unknown {
   try {
-    return text === '' ? null : JSON.parse(text)
+    return text === '' ? null : parseUntrustedJson(text)
   } catch {
     return null
   }

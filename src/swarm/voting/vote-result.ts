@@ -6,6 +6,7 @@ import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { toHex, utf8Encode } from '../../core/bytes.ts'
 import { decode, encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
+import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { BallotBox } from './ballot-box.ts'
 import { type Election, electionIdOf, type Voter, voter as voterSchema } from './election.ts'
@@ -110,7 +111,7 @@ export function checkResultFile(text: string): CheckedFile {
 function parseFile(text: string): { readonly record: VoteRecord; readonly fields: Record<string, unknown> } | null {
   if (text.length > resultFileBytesMax) return null
   try {
-    const parsed = JSON.parse(text) as Record<string, unknown>
+    const parsed = parseUntrustedJson(text) as Record<string, unknown>
     // Of two fields with one name, people read the first, and the parser keeps the last.
     if (withoutSpace(text) !== withoutSpace(JSON.stringify(parsed))) return null
     const { proof, ...fields } = parsed

@@ -7,7 +7,7 @@ import {
 import { generateKeyPair, peerIdOfKey } from '../../../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../../../src/swarm/libp2p/node.ts'
 import { broadcastChannelAdapter } from '../../../../src/swarm/network-adapters/broadcast-channel.ts'
-import { directRoute } from '../../../../src/swarm/network-adapters/peer-route.ts'
+import { directRoute } from '../../../../src/swarm/network-adapters/network-adapter.ts'
 import { type AdapterTestRoom, adapterAcceptance } from '../../../swarm/network-adapters/network-adapter.acceptance.ts'
 
 type Kind = 'direct' | 'carried'

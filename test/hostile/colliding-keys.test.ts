@@ -1,0 +1,46 @@
+// Goal: a member cannot freeze a page with JSON whose strings or numbers collide in the hash tables of the browser. Method: which
+// ones collide depends on the engine, so these tests check that `JSON.parse` gets no string of digits, and that keys are limited.
+
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { readRequests } from '../../src/algorithms/json-rpc.ts'
+import { decodeLogEntry, numericKeysMax } from '../../src/swarm/cluster/log-entry.ts'
+import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
+import { json } from '../../src/swarm/encoding/value-schemas.ts'
+import { checkResultFile } from '../../src/swarm/voting/vote-result.ts'
+import { entryOf } from './class-pages.ts'
+import { attackStoredDocument, bytesOf } from './malicious-document-peer.ts'
+
+const text = entryOf({ type: 'oversized', digits: '4711' })
+
+async function sendPresence(): Promise<void> {
+  onTestFinished(() => void vi.useRealTimers())
+  const { member, post } = await attackStoredDocument()
+  await post({ type: 'awareness', bytes: bytesOf(1, 7, 1, text) })
+  await vi.advanceTimersByTimeAsync(100)
+  expect(member.document.awareness.getStates().get(7)).toMatchObject({ digits: '4711' })
+}
+
+it.each([
+  ['a log entry', () => decodeLogEntry(text)],
+  ['a value without a schema', () => decodeOrNull(json, bytesOf(text), 'value')],
+  ['a JSON-RPC request', () => readRequests(text)],
+  ['a result file', () => checkResultFile(text)],
+  ['the presence in a document', sendPresence],
+])('the strings of digits in %s do not reach JSON.parse', async (_, receive) => {
+  const parse = vi.spyOn(JSON, 'parse')
+  onTestFinished(() => parse.mockRestore())
+  await receive()
+  const parsed = parse.mock.calls.map(([source]) => source).filter(source => source.includes('4711'))
+  expect(parsed).toEqual([text.replace('"4711"', '"~4711"')])
+})
+
+it.each([
+  ['$set', (key: number) => key],
+  ['$map', (key: number) => [`${key}`, null]],
+  ['$record', (key: number) => [`${key}`, null]],
+])('the numeric keys of each %s in a log entry count towards one limit', (tag, itemOf) => {
+  const entryWith = (...counts: number[]) =>
+    entryOf({ parts: counts.map(length => ({ [tag]: Array.from({ length }, (_, key) => itemOf(key)) })) })
+  expect(decodeLogEntry(entryWith(numericKeysMax - 1, 1)).event.parts).toHaveLength(2)
+  expect(() => decodeLogEntry(entryWith(numericKeysMax, 1))).toThrow('numbers as keys')
+})
