@@ -3,10 +3,11 @@
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { readRequests } from '../../src/algorithms/json-rpc.ts'
-import { decodeLogEntry, numericKeysMax } from '../../src/swarm/cluster/log-entry.ts'
+import { decodeLogEntry, numericKeysMax, sendableEntry } from '../../src/swarm/cluster/log-entry.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
 import { json } from '../../src/swarm/encoding/value-schemas.ts'
 import { checkResultFile } from '../../src/swarm/voting/vote-result.ts'
+import { toJson } from '../../src/trace/extended-json.ts'
 import { entryOf } from './class-pages.ts'
 import { attackStoredDocument, bytesOf } from './malicious-document-peer.ts'
 
@@ -43,4 +44,9 @@ it.each([
     entryOf({ parts: counts.map(length => ({ [tag]: Array.from({ length }, (_, key) => itemOf(key)) })) })
   expect(decodeLogEntry(entryWith(numericKeysMax - 1, 1)).event.parts).toHaveLength(2)
   expect(() => decodeLogEntry(entryWith(numericKeysMax, 1))).toThrow('numbers as keys')
+})
+
+it('a page that is handed a disk with too many keys writes a placeholder, for which nobody rejects its log', () => {
+  const start = entryOf({ durable: toJson(new Set(Array(numericKeysMax + 1).keys())) })
+  expect(decodeLogEntry(sendableEntry(start, 0)).event).toEqual({ type: 'oversized' })
 })

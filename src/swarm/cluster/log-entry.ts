@@ -15,7 +15,7 @@ import { type ClusterLogCause, logEntryBytesMax } from './messages.ts'
 
 /**
  * In all maps and sets of an entry. Numbers and strings of digits can be chosen to collide in the hash tables of V8: so many
- * take a second. A node that is given one key for each request fills the log first.
+ * take a second.
  */
 export const numericKeysMax = 20_000
 
@@ -42,14 +42,16 @@ export function encodeLogEntry(
   return JSON.stringify(toJson({ ...entry, ...offer, cause: cause === null ? null : encodeCause(causeOf(cause)) }))
 }
 
-/** A placeholder for an entry that is too long to send, so that later ones keep their index. */
-export const sendableEntry = (text: string, atMs: number): string =>
-  utf8Length(text) > logEntryBytesMax ? JSON.stringify({ atMs, cause: null, type: 'oversized' }) : text
+/** A placeholder for an entry that is too large for the others, so that later ones keep their index. */
+export function sendableEntry(text: string, atMs: number): string {
+  const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyKeys(text)
+  return isOversized ? JSON.stringify({ atMs, cause: null, type: 'oversized' }) : text
+}
 
 /** Throws `MalformedError`. */
 export function decodeLogEntry(source: string): ClusterLogEntry {
   const json = parseJson(source)
-  if (source.length > numericKeysMax && numericKeyCountOf(json) > numericKeysMax)
+  if (hasTooManyKeys(source, json))
     throw new MalformedError(`entry: expected at most ${numericKeysMax} numbers as keys`)
   const value = fromJson(json)
   if (!isRecord(value)) return failCheck('entry', 'record', value)
@@ -81,6 +83,9 @@ function parseJson(source: string): unknown {
     throw new MalformedError('entry: expected JSON')
   }
 }
+
+const hasTooManyKeys = (source: string, json?: unknown): boolean =>
+  source.length > numericKeysMax && numericKeyCountOf(json ?? parseJson(source)) > numericKeysMax
 
 /** Of extended JSON. `fromJson` refuses what is nested deeper. */
 function numericKeyCountOf(json: unknown, depth = 3 * jsonDepthMax): number {
