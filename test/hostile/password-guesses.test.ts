@@ -5,9 +5,9 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { utf8Encode } from '../../src/core/bytes.ts'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import type { NetworkAdapter } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { GuessLimit, guessesAtOnceMax, guessIntervalMs } from '../../src/swarm/password/guess-limit.ts'
 import { passwordAdapter, startRate } from '../../src/swarm/password/password-adapter.ts'
+import { delayed } from '../swarm/network-adapters/delayed-adapter.ts'
 import { openGuesser } from '../swarm/password/guesser.ts'
 
 // The curve takes milliseconds for each exchange, and these tests need hundreds: so shares are random, and all secrets the same.
@@ -36,11 +36,6 @@ function join(network: InMemoryNetwork, self: PeerId, guessLimit = new GuessLimi
 
 const adaptersOf = (network: InMemoryNetwork, prefix: string, count: number) =>
   Array.from({ length: count }, (_, number) => network.adapter(peerId(`${prefix}${number}`)))
-
-const delayed = (adapter: NetworkAdapter, delayMs: number): NetworkAdapter => ({
-  ...adapter,
-  send: (to, bytes) => void setTimeout(() => adapter.send(to, bytes), delayMs),
-})
 
 describe.each([
   { role: 'initiators', prefix: 'eve' },

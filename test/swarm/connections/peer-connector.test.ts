@@ -9,9 +9,13 @@ import { multiaddrOf } from '../../../src/swarm/libp2p/dialer-transport.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../../src/swarm/libp2p/node.ts'
 import { multiaddrFromUrl } from '../../../src/swarm/libp2p/web-socket-transport.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
-import type { NetworkAdapter } from '../../../src/swarm/network-adapters/network-adapter.ts'
-import { directRoute, type PeerRoute } from '../../../src/swarm/network-adapters/network-adapter.ts'
+import {
+  directRoute,
+  type NetworkAdapter,
+  type PeerRoute,
+} from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { eventually } from '../eventually.ts'
+import { delayed } from '../network-adapters/delayed-adapter.ts'
 
 type Member = Awaited<ReturnType<typeof pair>>['members'][number]
 
@@ -59,12 +63,8 @@ describe('two routes that open at the same time', () => {
     { slowMs: 185, order: 'both open before either is greeted' },
     { slowMs: 400, order: 'one is replaced remotely before the other is greeted here' },
   ])('become one stream for both sides without losing a message: $order', async ({ slowMs }) => {
-    const slowly = (adapter: NetworkAdapter): NetworkAdapter => ({
-      ...adapter,
-      send: (to, bytes) => void setTimeout(() => adapter.send(to, bytes), slowMs),
-    })
     const { members, dispose } = await pair(
-      (adapter, name) => (name === 'near' ? slowly(adapter) : adapter),
+      (adapter, name) => (name === 'near' ? delayed(adapter, slowMs) : adapter),
       node => standInForDirect(node, 'near'),
     )
     const [left, right] = members as [Member, Member]

@@ -16,6 +16,7 @@ import {
   unansweredPingsMax,
 } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
+import { delayed } from '../network-adapters/delayed-adapter.ts'
 import { join, joinPair, leaveRooms } from './in-memory-rooms.ts'
 
 afterEach(leaveRooms)
@@ -75,11 +76,8 @@ describe('membership', () => {
   it('a peer whose answers arrive later than the next ping stays present', async () => {
     vi.useFakeTimers()
     const network = new InMemoryNetwork()
-    const slow = network.adapter(bob)
     const room = join(network, ann)
-    join(network, bob, {
-      adapter: { ...slow, send: (to, bytes) => void setTimeout(() => slow.send(to, bytes), 1.5 * pingIntervalMs) },
-    })
+    join(network, bob, { adapter: delayed(network.adapter(bob), 1.5 * pingIntervalMs) })
     await vi.advanceTimersByTimeAsync(2 * pingIntervalMs)
     expect(room.peers.size).toBe(1)
     const left = vi.fn()
