@@ -5,13 +5,13 @@ import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Libp2pNode } from '../libp2p/node.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
-import type { PeerRoute } from '../network-adapters/network-adapter.ts'
 import {
   adapterMessageBytesMax,
   adapterPeersMax,
   assertMessageFits,
   type NetworkAdapter,
   type NetworkAdapterListener,
+  type PeerRoute,
 } from '../network-adapters/network-adapter.ts'
 import { ConnectionManager } from './connection-manager.ts'
 import type { ConnectError } from './peer-connector.ts'

@@ -10,8 +10,7 @@ import { DataChannelStream, flowControlWindowBytes } from '../libp2p/data-channe
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import { resumeStream } from '../libp2p/unpause-stream.ts'
 import { sendWithBackpressure } from '../libp2p/when-writable.ts'
-import type { PeerRoute } from '../network-adapters/network-adapter.ts'
-import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
+import { adapterMessageBytesMax, type PeerRoute } from '../network-adapters/network-adapter.ts'
 
 /**
  * A peer with more unsent bytes than this is disconnected: it does not read. In a large room, the eight neighbours of a member can

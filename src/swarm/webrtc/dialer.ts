@@ -8,8 +8,7 @@ import { RateLimiter } from '../limits/rate-limiter.ts'
 import { TokenBucket } from '../limits/token-bucket.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { TunnelPort } from '../message-ports/tunnel.ts'
-import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
-import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { directRoute, type NetworkAdapter, type PeerRoute } from '../network-adapters/network-adapter.ts'
 import { Negotiation } from './negotiation.ts'
 import {
   createPeerConnection,
