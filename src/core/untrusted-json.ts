@@ -1,5 +1,5 @@
-// `JSON.parse` for the text of a peer. V8 keeps the short strings that it parses in one hash table, where the hash of a string
-// of digits is its value: a megabyte of strings that collide there blocks a page of Chromium for a minute.
+// `JSON.parse` for the text of a peer, protected against hash flooding with strings of digits. V8 interns short strings, and
+// hashes those of digits by their value: a megabyte of strings that collide blocks a page of Chromium for a minute.
 
 /** The opening quote of a value, but no key, of two to ten digits after any number of tildes. Each may be escaped. */
 const quoteOfDigits = /(?<!\\)"(?=(?:~|\\u007[eE])*(?:\d|\\u003\d){2,10}"(?!\s*:))/g

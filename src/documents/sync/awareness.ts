@@ -83,7 +83,7 @@ export class AwarenessSync {
   #applyRemoteState(from: PeerId, bytes: Uint8Array): void {
     let update: AwarenessUpdate
     try {
-      update = readUpdate(bytes)
+      update = readAwarenessUpdate(bytes)
     } catch (error) {
       return this.#options.onHostilePeer(from, `awareness: ${(error as Error).message}`)
     }
@@ -99,7 +99,7 @@ export class AwarenessSync {
     const isReloaded = previous !== undefined && previous !== client
     try {
       if (isReloaded) this.handlePeerLeft(from) // before its disconnection was noticed
-      applyUpdate(this.awareness, update, from)
+      applyAwarenessUpdate(this.awareness, update, from)
     } catch (error) {
       throwLater(error) // thrown by a listener in the page, which may have read the state of another peer
     }
@@ -125,8 +125,8 @@ export class AwarenessSync {
   }
 }
 
-/** Like `applyAwarenessUpdate` of y-protocols, which would give the text of the peer to `JSON.parse`. */
-function applyUpdate(awareness: Awareness, { client, clock, state }: AwarenessUpdate, origin: PeerId): void {
+/** Replaces that of y-protocols, which would give the text of the peer to `JSON.parse`. */
+function applyAwarenessUpdate(awareness: Awareness, { client, clock, state }: AwarenessUpdate, origin: PeerId): void {
   const { states, meta } = awareness
   const previous = states.get(client) ?? null
   const knownClock = meta.get(client)?.clock ?? 0
@@ -143,7 +143,7 @@ function applyUpdate(awareness: Awareness, { client, clock, state }: AwarenessUp
 }
 
 /** Expects the update to contain one client. */
-function readUpdate(bytes: Uint8Array): AwarenessUpdate {
+function readAwarenessUpdate(bytes: Uint8Array): AwarenessUpdate {
   const from = new ByteReader(bytes, 'awareness')
   const count = from.varUint()
   if (count !== 1) from.fail(`expected one client, got ${count}`)

@@ -66,8 +66,8 @@ export class SyncResponder {
 }
 
 /**
- * The entries of a state vector for the clients of the document. yjs would put all into a `Map`, whose hash of integers has no
- * secret: ids that are chosen to collide would block the page for minutes.
+ * The entries of a state vector for the clients of the document. yjs would put all into a `Map`, whose hash of integers is not
+ * seeded: hash flooding with chosen ids would block the page for minutes.
  */
 function readKnownClocks(stateVector: Uint8Array, doc: Doc): Map<number, number> {
   const from = new ByteReader(stateVector, 'state vector')
