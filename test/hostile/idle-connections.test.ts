@@ -168,6 +168,23 @@ it('peers that ask to be dialled and stay silent do not make a message to anothe
   expect(dialRoute.mock.calls.filter(([peer]) => peer === honest).map(([, route]) => route)).toEqual(['relay'])
 })
 
+it.each([
+  { room: 'small', discovered: [], dialCount: 5 },
+  { room: 'large', discovered: crowd.slice(1), dialCount: 9 },
+])('a peer that declines each dial is not dialled more often for asking, in a $room room', async room => {
+  const { node, requestDial } = await joinRoom()
+  const declining = peerId('declining') // above the id of this page, which therefore dials
+  vi.spyOn(node.dialer, 'peers').mockReturnValue([declining, ...room.discovered])
+  vi.spyOn(node.dialer, 'routesTo').mockImplementation(peer => (peer === declining ? [directRoute] : []))
+  const dialRoute = vi.spyOn(node.transport, 'dialRoute').mockRejectedValue(new Error('declined'))
+  for (let request = 0; request < 180; request++) {
+    requestDial(declining)
+    await vi.advanceTimersByTimeAsync(50)
+  }
+  expect(dialRoute.mock.calls.length).toBeGreaterThan(1)
+  expect(dialRoute.mock.calls.length).toBeLessThanOrEqual(room.dialCount)
+})
+
 it('a dial that gets its turn while its tunnel is opening opens no second one', async () => {
   const { adapter, node } = await joinRoom()
   const peers = Array.from({ length: 12 }, (_, number) => peerId(`silent${number}`))
