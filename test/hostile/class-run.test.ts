@@ -10,6 +10,7 @@ import type { Fault } from '../../src/faults/fault.ts'
 import { mergeTimeoutMs } from '../../src/swarm/cluster/log-merger.ts'
 import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
 import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
+import { viaOtherPeers } from '../../src/swarm/network-adapters/network-adapter.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
@@ -94,19 +95,27 @@ const openRun = (room: Room, leader: PeerId) =>
   })
 
 it.each([
-  { lecturerIs: 'connected later', awayMs: 8000, faults: [] },
-  { lecturerIs: 'away', awayMs: 20_000, faults: ['partition'] },
+  { lecturerIs: 'connected later', heardMs: 0, awayMs: 8000, faults: [] },
+  { lecturerIs: 'heard through others, and falsely suspected', heardMs: 3000, awayMs: 8000, faults: [] },
+  { lecturerIs: 'away', heardMs: 0, awayMs: 20_000, faults: ['partition'] },
 ])(
   'a newcomer takes the log of a student only after waiting for the lecturer, who is $lecturerIs',
-  async ({ awayMs, faults }) => {
+  async ({ heardMs, awayMs, faults }) => {
     await requireLab('raft')
     vi.useFakeTimers()
     pages.cut(lecturer)
     await settled(openRun(pages.join(lecturer), lecturer))
     const forged = await settled(openRun(pages.join('eve'), peerId('eve')))
     forged.cluster.injectFault({ type: 'partition', groups: [[n1]] })
-    const opening = openRun(pages.join('ann'), lecturer)
-    await vi.advanceTimersByTimeAsync(awayMs)
+    const ann = pages.join('ann')
+    await vi.advanceTimersByTimeAsync(100)
+    const heard = { ...ann.peers.get(peerId('eve'))!, id: lecturer, route: viaOtherPeers }
+    const peers = vi.spyOn(ann, 'peers', 'get')
+    if (heardMs > 0) peers.mockReturnValue(new Map([...ann.peers, [lecturer, heard]]))
+    const opening = openRun(ann, lecturer)
+    await vi.advanceTimersByTimeAsync(heardMs)
+    peers.mockRestore()
+    await vi.advanceTimersByTimeAsync(awayMs - heardMs)
     pages.cut()
     const { events } = (await settled(opening)).cluster
     const partitions = events.flatMap(event =>

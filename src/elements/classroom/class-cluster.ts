@@ -7,6 +7,7 @@ import type { LabSession } from '../../lab/interactive/session.ts'
 import type { RoomCluster } from '../../swarm/cluster/cluster.ts'
 import type { ClusterPermissions } from '../../swarm/cluster/permissions.ts'
 import { pageMiner } from '../../swarm/mining/page-miner.ts'
+import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { traitorFaults } from '../faults/node-fault-actions.ts'
 import { leadersOf } from '../faults/send-request.ts'
@@ -177,7 +178,8 @@ function trustLecturer(room: Room, lesson: () => Lesson): ClusterPermissions['tr
   return () => {
     const { lecturers } = lesson()
     const present = lecturers.findLast(page => room.peers.has(page))
-    if (present !== undefined) expectedUntilMs = 0 // one who leaves now is not waited for
+    // A lecturer who leaves is not waited for. Without a connection, a student could make that up.
+    if (present !== undefined && room.peers.get(present)!.route !== viaOtherPeers) expectedUntilMs = 0
     const expected = performance.now() < expectedUntilMs ? lecturers.at(-1) : null
     return present ?? expected ?? null
   }
