@@ -141,6 +141,7 @@ class InvitationSession {
     if (this.#pendingInvitations.has(terms.session) || this.#ports.has(from))
       throw new InvitationError('used', 'invitation: already accepted')
     const connection = this.#createConnection(terms)
+    this.#usedInvitations.add(terms.session) // or its author could also send an answer to it
     const own = await connection.acceptOffer(endpoint)
     void connection.port.then(port => this.#addNeighbour(terms.session, from, new FramedPort(port)))
     return await encodeInvitationAnswer(privateKey, invitation, own)

@@ -14,6 +14,7 @@ import {
   clockSkewSMax,
   decodeInvitationOrAnswer,
   encodeInvitation,
+  encodeInvitationAnswer,
   InvitationError,
   invitationCandidatesMax,
   invitationTextLengthMax,
@@ -91,6 +92,17 @@ describe('an invitation', () => {
     await ann.link.accept(answer!)
     expect(await errorCodeOf(ann.link.accept(answer!))).toBe('used')
     expect(await errorCodeOf(ann.link.accept(late!))).toBe('used')
+  })
+  it('that a page has answered takes no answer from its author', async () => {
+    const bob = await open(new InMemorySignaling(), 2)
+    const [eve, terms] = [await keyOf(3), { session: 1, room: 'cs101', expiresAtS: nowMs / 1000 }]
+    await bob.link.accept(await encodeInvitation(eve, terms, signalOf('abcd')))
+    const answer = await encodeInvitationAnswer(
+      eve,
+      { from: bob.self, terms, endpoint: signalOf('abcd') },
+      signalOf('efgh'),
+    )
+    expect(await errorCodeOf(bob.link.accept(answer))).toBe('used')
   })
   it('expires by the clock of the inviter, and with a tolerance by any other', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
