@@ -18,6 +18,8 @@ const meetsApart: readonly NetworkLibrary[] = ['y-webrtc']
 /** Those of the targets have more: one round can take twice as long as the next. */
 const roundsOf = (kind: NetworkLibrary): number => (kind === 'raw' || kind === 'tabswarm' ? 11 : 3)
 const meshTabs = 6
+/** New tabs go on starting and compiling after they have loaded: times that are measured meanwhile are longer, and vary more. */
+const tabStartMs = 700
 const idleMs = 10_000
 /** Then it is idle: a room fetches what it may need later, and V8 collects what twenty megabytes left, nine seconds long. */
 const settleMs = 10_000
@@ -102,6 +104,7 @@ async function withTabs(
       await tab.waitForFunction(() => 'swarmBench' in window)
       await tab.evaluate(kind => window.swarmBench.load(kind), kind)
     }
+    await pause(tabStartMs)
     const name = `${kind}-${round}-${count}`
     const connecting = tabs.map((tab, index) =>
       tab.evaluate(place => window.swarmBench.connect(place), { name, index, count, servers }),
