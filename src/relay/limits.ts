@@ -41,6 +41,9 @@ export const relayLimits = {
   /** From one network: sixty pages with four rooms. All members of a room are told who joins and leaves. */
   joinsPerSecondMax: 8,
   joinBurstMax: 240,
+  /** One for each join, also if that is refused. Each takes a fifth of a millisecond. A client that opens more is disconnected. */
+  streamsPerSecondMax: 200,
+  streamBurstMax: 1000,
   /**
    * To one member of a room with a password, from all in one network that it has not accepted. A key exchange takes about 300 bytes,
    * so the burst suffices for a full room, or for sixty slow pages that repeat their requests.
@@ -53,7 +56,7 @@ export const relayLimits = {
    */
   unauthenticatedPeerBytesPerSecondMax: 64,
   unauthenticatedPeerByteBurstMax: 2048,
-  /** A connection that is in no room for that long is closed. */
+  /** A stream that has joined no room by then is closed, and so is a connection without a stream. */
   joinTimeoutMs: 10_000,
   /** A download of which nothing was read for that long is ended. */
   downloadTimeoutMs: 30_000,

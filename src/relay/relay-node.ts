@@ -51,6 +51,7 @@ export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimit
   })
   const log = libp2p.logger.forComponent('tabswarm:relay')
   const frameRate = new RateLimiter<string>({ perSecond: limits.framesPerSecondMax, capacity: limits.frameBurstMax })
+  const streamRate = new RateLimiter<string>({ perSecond: limits.streamsPerSecondMax, capacity: limits.streamBurstMax })
   return {
     libp2p,
     accept(socket, address) {
@@ -59,7 +60,10 @@ export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimit
       const connection = new PortMultiaddrConnection({ port, remoteAddr, direction: 'inbound', log })
       const signal = AbortSignal.timeout(limits.joinTimeoutMs)
       const network = networkOf(address)
-      const muxerFactory = yamuxMuxer(count => frameRate.take(network, count, performance.now()))
+      const muxerFactory = yamuxMuxer((frameCount, openedCount) => {
+        const nowMs = performance.now()
+        return frameRate.take(network, frameCount, nowMs) && streamRate.take(network, openedCount, nowMs)
+      })
       upgradeWithTimeout(connection, signal, options =>
         upgrader!.upgradeInbound(connection, { ...options, muxerFactory }),
       ).catch(() => {}) // it is closed

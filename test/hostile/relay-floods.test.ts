@@ -109,6 +109,18 @@ describe('[R3] a relay disconnects a client', () => {
     expect(await sendFrames(honestNetwork)).toBe(true)
   })
 
+  it('whose network opens too many streams, and serves the streams that are open and other networks', async () => {
+    const relay = await start({ streamsPerSecondMax: 0, streamBurstMax: 10 })
+    const openStreams = async (connection: OpenedConnection, count: number) => {
+      for (let number = 0; number < count; number++) await (await connection.newStream(relayProtocol)).close()
+    }
+    const [first, second] = [await dial(relay, hostileNetwork), await dial(relay, hostileNetwork)]
+    await openStreams(first, 5)
+    await expect(openStreams(second, 5)).rejects.toThrow()
+    await openStreams(await dial(relay, honestNetwork), 5)
+    expect([first.status, second.status === 'open']).toEqual(['open', false])
+  })
+
   it('whose network sends too many bytes outside of rooms, and serves other networks', async () => {
     const relay = await start({ webSocketBytesPerSecondMax: 0, webSocketByteBurstMax: 1000 })
     const sendBytes = async (address: string) => {

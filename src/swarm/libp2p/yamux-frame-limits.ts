@@ -20,8 +20,8 @@ const dataType = 0
 /** Of the first frame of a stream, and of a ping, which no peer sends. */
 const synFlag = 1
 
-/** Counts frames for a limit that several connections share; false above it. */
-export type AdmitFrames = (count: number) => boolean
+/** Counts frames, and the streams that they open, for limits that several connections share; false above them. */
+export type AdmitFrames = (frameCount: number, openedCount: number) => boolean
 
 export class YamuxFrameLimits {
   readonly #admitFrames: AdmitFrames
@@ -41,6 +41,7 @@ export class YamuxFrameLimits {
   check(bytes: Uint8Array | Uint8ArrayList): number {
     this.#unread.append(bytes)
     this.#skipBody()
+    const earlierOpenedCount = this.#openedCount
     let frameCount = 0
     while (this.#unread.byteLength >= frameHeaderBytes) {
       const type = this.#unread.getUint8(1)
@@ -61,7 +62,8 @@ export class YamuxFrameLimits {
     frameCount = Math.max(1, frameCount) // a part of a frame has been decrypted, too
     if (!this.#frameRate.take(frameCount, performance.now()))
       throw new MalformedError(`frame: more than ${frameRate.perSecond} a second`)
-    if (!this.#admitFrames(frameCount)) throw new MalformedError('frame: too many on all connections together')
+    if (!this.#admitFrames(frameCount, this.#openedCount - earlierOpenedCount))
+      throw new MalformedError('frame: too many on all connections together')
     return frameCount
   }
 
