@@ -60,6 +60,7 @@ export class DocumentConnectionController implements ReactiveController {
   #attempt = 0
   #collaboratorsById: ReadonlyMap<number, Collaborator> = new Map()
   #trouble: DocumentTrouble | null = null
+  #requestedFrame: number | null = null
   /** Text of the live region for screen readers. */
   announcement = ''
   /** Progress of a large update, in percent. */
@@ -156,11 +157,11 @@ export class DocumentConnectionController implements ReactiveController {
       document.on('status', status => this.#statusChanged(status)),
       document.on('progress', ({ bytes, size }) => {
         this.receivedPercent = bytes < size ? Math.floor((100 * bytes) / size) : null
-        this.#host.requestUpdate()
+        this.#updateInNextFrame()
       }),
       document.on('trouble', trouble => {
         this.#trouble = trouble
-        this.#host.requestUpdate()
+        this.#updateInNextFrame()
         dispatchDocumentEvent(this.#host, 'swarm-document-trouble', trouble)
       }),
       onDisplayNameChange(() => collaborators.publishDisplayName(savedDisplayName())),
@@ -195,7 +196,7 @@ export class DocumentConnectionController implements ReactiveController {
   #statusChanged(status: DocumentStatus): void {
     if (status.sync !== 'syncing') this.receivedPercent = null
     if (status.storage === 'saved' && isTransient(this.#trouble)) this.#trouble = null
-    this.#host.requestUpdate()
+    this.#updateInNextFrame()
     dispatchDocumentEvent(this.#host, 'swarm-document-status', status)
   }
 
@@ -211,7 +212,16 @@ export class DocumentConnectionController implements ReactiveController {
       ...arrived.map(one => texts.joined(displayNameOf(one, texts.unnamed))),
       ...gone.map(one => texts.left(displayNameOf(one, texts.unnamed))),
     ]
-    this.announce(announcements.length > 0 ? announcements.join(' ') : this.announcement)
+    if (announcements.length > 0) this.announcement = announcements.join(' ')
+    this.#updateInNextFrame()
+  }
+
+  /** For changes that any reader can cause hundreds of times a second: an update may render the whole document. */
+  #updateInNextFrame(): void {
+    this.#requestedFrame ??= requestAnimationFrame(() => {
+      this.#requestedFrame = null
+      this.#host.requestUpdate()
+    })
   }
 
   #setState(state: DocumentConnectionState): void {

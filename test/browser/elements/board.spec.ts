@@ -1,6 +1,8 @@
 // The element <swarm-board> in real tabs under a strict policy: by pointer, by finger and by key, and with several at once.
 
 import { type BrowserContext, expect, type Page } from '@playwright/test'
+import type { LitElement } from 'lit'
+import type { SharedDocument } from '../../../src/documents/public-types.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type DocumentsPageFixture, scrollUntilOpen, test } from './documents-page-fixture.ts'
 
@@ -238,6 +240,30 @@ test('what peers write on cards and columns is text, and a reader can change non
   await ann.evaluate(() => document.querySelector('swarm-board')!.setAttribute('readonly', ''))
   await expect(boardIn(ann).locator('.badge')).toContainText('Read only')
   await expect(boardIn(ann).locator('.board').getByRole('button')).toHaveCount(0)
+})
+
+test('a flood of changes of presence renders the board once for each frame', async ({ context }) => {
+  const ann = await openAs(context, 'Ann')
+  const { renderCount, frameCount } = await boardIn(ann).evaluate(async (board: LitElement) => {
+    const { awareness } = await new Promise<SharedDocument>(resolve => {
+      board.addEventListener('swarm-document-opened', opened => resolve((opened as CustomEvent).detail.document))
+      board.parentElement!.prepend(board)
+    })
+    await board.updateComplete
+    const counts = { renderCount: 0, frameCount: 0 }
+    board.addController({ hostUpdated: () => counts.renderCount++ })
+    for (; counts.frameCount < 5; counts.frameCount++) {
+      for (let number = 0; number < 50; number++) {
+        awareness.states.set(1, { user: { name: `Eve ${number}` } })
+        awareness.emit('change', [{ added: [], updated: [1], removed: [] }, 'eve'])
+        await board.updateComplete
+      }
+      await new Promise(requestAnimationFrame)
+    }
+    return counts
+  })
+  expect(renderCount).toBeGreaterThanOrEqual(frameCount)
+  expect(renderCount).toBeLessThanOrEqual(2 * frameCount) // the board also becomes visible again
 })
 
 test('axe finds nothing, light and dark, also translated, with a menu and a form open', async ({ context }) => {
