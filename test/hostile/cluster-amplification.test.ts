@@ -8,7 +8,7 @@ import { type ClusterMessage, clusterNodesMax } from '../../src/swarm/cluster/me
 import { NodePlacement } from '../../src/swarm/cluster/node-placement.ts'
 import { OwnLog } from '../../src/swarm/cluster/own-log.ts'
 import { RateLimitedSender } from '../../src/swarm/cluster/rate-limited-sender.ts'
-import { TokenBucket } from '../../src/swarm/limits/token-bucket.ts'
+import { TokenBucket } from '../../src/swarm/limits/rate-limiter.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'

@@ -4,7 +4,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import { type Infer, intBetween, peer, record, uint } from '../../core/schema.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
-import { TokenBucket } from '../../swarm/limits/token-bucket.ts'
+import { TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
 import type { Room, RoomEvents } from '../../swarm/room/room.ts'
 

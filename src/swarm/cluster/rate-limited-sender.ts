@@ -2,8 +2,7 @@
 // make the nodes take any number of steps, and this page's other messages must not wait behind these.
 
 import type { PeerId } from '../../core/ids.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
-import { TokenBucket } from '../limits/token-bucket.ts'
+import { RateLimiter, TokenBucket } from '../limits/rate-limiter.ts'
 import type { LocalReplica } from './local-replica.ts'
 import type { ClusterMessage } from './messages.ts'
 

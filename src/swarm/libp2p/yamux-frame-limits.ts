@@ -3,7 +3,7 @@
 
 import { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
-import { TokenBucket } from '../limits/token-bucket.ts'
+import { TokenBucket } from '../limits/rate-limiter.ts'
 import { acceptedStreamsMax } from './data-channel-muxer.ts'
 
 /** Of each stream. Larger frames are invalid. */

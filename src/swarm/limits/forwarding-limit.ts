@@ -2,8 +2,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { FairShares } from './fair-share.ts'
-import { RateLimiter } from './rate-limiter.ts'
-import { type Rate, TokenBucket } from './token-bucket.ts'
+import { type Rate, RateLimiter, TokenBucket } from './rate-limiter.ts'
 
 /** Of the forwarded messages that may wait for a slow receiver. */
 export const forwardedBytesMax = 4_194_304

@@ -1,12 +1,58 @@
-// Rate limiter for many senders: a token bucket for each, which outlives its connection, so that leaving and returning does
-// not fill it. Time is an input.
+// Rate limiters: a token bucket, and one for each of many senders. Time is an input.
 
 import { setAsLatest } from './least-recently-used.ts'
-import { type Rate, TokenBucket } from './token-bucket.ts'
+
+export interface Rate {
+  readonly perSecond: number
+  /** The largest burst. */
+  readonly capacity: number
+}
+
+/** Refills at a constant rate, up to its capacity. */
+export class TokenBucket {
+  readonly #perSecond: number
+  readonly #capacity: number
+  #tokens: number
+  #refilledMs: number
+
+  constructor({ perSecond, capacity, nowMs }: Rate & { readonly nowMs: number }) {
+    this.#perSecond = perSecond
+    this.#capacity = capacity
+    this.#tokens = capacity
+    this.#refilledMs = nowMs
+  }
+
+  /** Takes the tokens and returns true; takes nothing and returns false when there are too few. */
+  take(amount: number, nowMs: number): boolean {
+    this.#refill(nowMs)
+    if (this.#tokens < amount) return false
+    this.#tokens -= amount
+    return true
+  }
+
+  /** Takes the tokens in any case, and returns how long it takes until there are as many again as were missing. */
+  overdraw(amount: number, nowMs: number): number {
+    this.#refill(nowMs)
+    this.#tokens -= amount
+    return this.#tokens < 0 ? (-this.#tokens / this.#perSecond) * 1000 : 0
+  }
+
+  /** Returns tokens that were taken. */
+  refund(amount: number): void {
+    this.#tokens = Math.min(this.#capacity, this.#tokens + amount)
+  }
+
+  #refill(nowMs: number): void {
+    const tokens = (Math.max(0, nowMs - this.#refilledMs) / 1000) * this.#perSecond
+    this.#tokens = Math.min(this.#capacity, this.#tokens + tokens)
+    this.#refilledMs = nowMs
+  }
+}
 
 /** Further senders replace those that have sent nothing for the longest time. */
 export const limitedSendersMax = 512
 
+/** The bucket of a sender outlives its connection, so that leaving and returning does not fill it. */
 export class RateLimiter<Sender> {
   readonly #rate: Rate
   readonly #buckets = new Map<Sender, TokenBucket>()

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { ForwardingLimit } from '../limits/forwarding-limit.ts'
-import { TokenBucket } from '../limits/token-bucket.ts'
+import { TokenBucket } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
 import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from './message-port.ts'
 

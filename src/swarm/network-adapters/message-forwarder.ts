@@ -5,8 +5,7 @@ import type { PeerId } from '../../core/ids.ts'
 import { bytesOf, type Infer, list, peer, variantOf } from '../../core/schema.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
-import { TokenBucket } from '../limits/token-bucket.ts'
+import { RateLimiter, TokenBucket } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax, adapterPeersMax, type NetworkAdapterListener } from './network-adapter.ts'
 
 /** `neighbours` announces the peers that the sender can forward messages to. */

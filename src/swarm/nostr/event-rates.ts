@@ -1,6 +1,6 @@
 // Rates at which a page publishes and verifies Nostr events.
 
-import { TokenBucket } from '../limits/token-bucket.ts'
+import { TokenBucket } from '../limits/rate-limiter.ts'
 
 /** Relays block those that publish too much. One answer serves all newcomers, so that few are enough. */
 export const announcementsPerMinuteMax = 30

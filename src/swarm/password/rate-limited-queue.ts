@@ -1,7 +1,7 @@
 // Queue of tasks that run at a limited rate, in the order of their arrival, so that nobody waits for those who come later.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { type Rate, TokenBucket } from '../limits/token-bucket.ts'
+import { type Rate, TokenBucket } from '../limits/rate-limiter.ts'
 
 /** While the rate is used up. */
 const checkIntervalMs = 250

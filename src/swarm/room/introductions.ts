@@ -6,7 +6,7 @@ import type { PeerId } from '../../core/ids.ts'
 import { bytesOf } from '../../core/schema.ts'
 import { sleep } from '../async/sleep.ts'
 import { ForwardingLimit } from '../limits/forwarding-limit.ts'
-import { TokenBucket } from '../limits/token-bucket.ts'
+import { TokenBucket } from '../limits/rate-limiter.ts'
 import { bufferedBytesHighWaterMark } from '../message-ports/message-port.ts'
 import { MessageForwarder, type NeighbourLink } from '../network-adapters/message-forwarder.ts'
 import {
