@@ -89,6 +89,16 @@ it('a broadcast from before a reload, repeated, does not take from its author th
   expect((await nextHeartbeat()).heard).toContain(current)
 })
 
+it('heartbeats of ids that have left do not take from a newcomer the proof that broadcasts are new', async () => {
+  const { forward, hear, nextHeartbeat } = await joinLargeRoom([bob])
+  const session = 7
+  forward(session, 0)
+  for (const departed of memberIds(adapterPeersMax)) hear(departed, 0, heartbeat)
+  const { heard } = await nextHeartbeat()
+  expect(heard).toHaveLength(adapterPeersMax)
+  expect(heard).toContain(session)
+})
+
 it('broadcasts of many earlier page loads, repeated, neither hide nor double those of the current one', async () => {
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob])
   const received: number[] = []

@@ -52,8 +52,8 @@ export interface BroadcasterOptions {
 
 export class Broadcaster {
   readonly #options: BroadcasterOptions
-  readonly #isPresent = (peer: PeerId): boolean =>
-    this.#connectedPeers.has(peer) || this.#unconnectedPeers.has(peer) || this.#failureDetector.has(peer)
+  readonly #isReachable = (peer: PeerId): boolean => this.#connectedPeers.has(peer) || this.#unconnectedPeers.has(peer)
+  readonly #isPresent = (peer: PeerId): boolean => this.#isReachable(peer) || this.#failureDetector.has(peer)
   readonly #dedupWindow = new DedupWindow(this.#isPresent)
   readonly #proofs = new SessionProofs(this.#isPresent)
   readonly #failureDetector = new FailureDetector()
@@ -207,7 +207,7 @@ export class Broadcaster {
 
   #encode(content: BroadcastContent): Uint8Array {
     const sinceMs = content.type === 'heartbeat' ? Number.NEGATIVE_INFINITY : this.#options.now() - newcomerPeriodMs
-    const heard = this.#isFullMesh() ? [] : this.#proofs.sessionsSince(sinceMs, adapterPeersMax)
+    const heard = this.#isFullMesh() ? [] : this.#proofs.sessionsSince(sinceMs, adapterPeersMax, this.#isReachable)
     const fields = { ...this.sequenceNumber, heard, name: this.#options.profile().name }
     this.#nextNumber++
     return encodeWithSchema(roomMessage, { ...content, ...fields })

@@ -68,12 +68,16 @@ export class SessionProofs {
   }
 
   /**
-   * The sessions that were first heard since then: all of an author, as the one heard last can be a repetition. At most `countMax`,
-   * and rather the latest of each author.
+   * The sessions that were first heard since then: all of an author, as the one heard last can be a repetition. At most `countMax`:
+   * rather those of authors that are reachable, as the owner of ids that have left can still sign for them, and then the latest of each.
    */
-  sessionsSince(sinceMs: number, countMax: number): number[] {
-    const authors = [...this.#sessions.byAuthor.values()].map(sessions => [...sessions])
-    const all = [...authors.flatMap(sessions => sessions.slice(0, -1)), ...authors.map(sessions => sessions.at(-1)!)]
+  sessionsSince(sinceMs: number, countMax: number, isReachable: (author: PeerId) => boolean): number[] {
+    const all = [false, true].flatMap(areReachable => {
+      const authors = [...this.#sessions.byAuthor].flatMap(([author, sessions]) =>
+        isReachable(author) === areReachable ? [[...sessions]] : [],
+      )
+      return [...authors.flatMap(sessions => sessions.slice(0, -1)), ...authors.map(sessions => sessions.at(-1)!)]
+    })
     return all.flatMap(([session, heard]) => (heard.sinceMs >= sinceMs ? [session] : [])).slice(-countMax)
   }
 }
