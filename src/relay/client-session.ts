@@ -165,7 +165,7 @@ export class ClientSession implements RoomMember, BufferingClient {
     else if (message.type === 'requireAcceptance' && this.#unauthenticatedLimit === null)
       this.#unauthenticatedLimit = new UnauthenticatedLimit(this.#options.limits)
     else if (this.#roomId === null || message.type === 'requireAcceptance')
-      this.disconnect('it is in no room, or repeats itself') // new streams have no rate
+      this.disconnect('it is in no room, or repeats itself')
     else if (message.type === 'accept') this.#handleAccept(this.#roomId, message.peer)
     else this.#forward(this.#roomId, message)
   }

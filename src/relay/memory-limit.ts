@@ -23,6 +23,9 @@ interface Allocation {
   readonly isQueued: boolean
 }
 
+/** A network loses this much before it is compared with the others again. Doing so for each client would take quadratic time. */
+const batchShare = 0.1
+
 export class MemoryLimit {
   readonly clients = new Set<BufferingClient>()
   readonly #limits: RelayLimits
@@ -37,8 +40,11 @@ export class MemoryLimit {
       const byNetwork = groupBy([...this.clients].flatMap(allocationsOf), ({ network }) => network)
       const [network, allocations] = largestBy([...byNetwork], ([, all]) => sumOfBytes(all))
       const queued = allocations.filter(({ isQueued }) => isQueued)
-      if (queued.length > 0) dropQueued(network, queued, excessBytes)
-      else this.#disconnect(largestBy(allocations, ({ bytes }) => bytes).client)
+      // The longest queues first: what a class sends to somebody who does not read is lost before what it sends to its members.
+      for (const client of largestClients(queued, excessBytes)) client.unsent.dropFrom(network)
+      if (queued.length > 0) continue
+      const batchBytes = Math.min(excessBytes, batchShare * sumOfBytes(allocations))
+      for (const client of largestClients(allocations, batchBytes)) this.#disconnect(client)
     }
   }
 
@@ -63,13 +69,13 @@ function allocationsOf(client: BufferingClient): Allocation[] {
   return [...queued, { network: client.network, client, bytes: ownBytes, isQueued: false }]
 }
 
-/** The longest queues first, so that what a class sends to somebody who does not read is lost before what it sends to its members. */
-function dropQueued(network: string, queued: readonly Allocation[], excessBytes: number): void {
-  let freedBytes = 0
-  for (const { client, bytes } of queued.toSorted((left, right) => right.bytes - left.bytes)) {
-    if (freedBytes >= excessBytes) return
-    client.unsent.dropFrom(network)
-    freedBytes += bytes
+/** Those of the largest allocations, as many as hold these bytes together. */
+function* largestClients(allocations: readonly Allocation[], bytesMin: number): Generator<BufferingClient> {
+  let sum = 0
+  for (const { client, bytes } of allocations.toSorted((left, right) => right.bytes - left.bytes)) {
+    if (sum >= bytesMin) return
+    sum += bytes
+    yield client
   }
 }
 

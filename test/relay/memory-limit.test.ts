@@ -25,3 +25,25 @@ it('disconnects the largest clients of the network that holds the most, until th
   limit.enforce()
   expect(disconnected).toEqual([22, 21])
 })
+
+it('takes equally from networks with thousands of clients, without counting all bytes again for each client', () => {
+  const limit = new MemoryLimit({ ...relayLimits, bufferedBytesMax: 2000 })
+  const networks = ['192.0.2.1', '198.51.100.1']
+  let readCount = 0
+  for (const network of networks)
+    for (let number = 0; number < 2000; number++)
+      limit.clients.add({
+        network,
+        get bufferedBytes() {
+          readCount++
+          return 1
+        },
+        unsent: new FairQueue(0),
+        disconnect() {},
+      })
+  limit.enforce()
+  const remaining = networks.map(network => [...limit.clients].filter(client => client.network === network).length)
+  expect(limit.clients.size).toBe(2000)
+  expect(Math.min(...remaining)).toBeGreaterThan(900)
+  expect(readCount).toBeLessThan(50 * 4000)
+})
