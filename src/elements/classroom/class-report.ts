@@ -75,9 +75,9 @@ const timeOf = (ms: number): string => new Date(ms).toISOString()
 
 /**
  * By RFC 4180. Students choose their names, and a spreadsheet would run a cell that begins like a formula. In languages with a
- * decimal comma, it begins a cell after each semicolon.
+ * decimal comma, it begins a cell after each semicolon, and some imports do after each tab.
  */
 function csvCell(value: string | number): string {
-  const text = typeof value === 'number' ? `${value}` : value.replace(/(^|[;\r\n])(?=[ "]*[=+\-@\t\r])/g, "$1'")
+  const text = typeof value === 'number' ? `${value}` : value.replace(/(^|[;\t\r\n])(?=[ "]*[=+\-@\t\r])/g, "$1'")
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
