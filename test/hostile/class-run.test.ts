@@ -1,12 +1,17 @@
 // Goal: a student cannot undo the faults that the lecturer injects into the run of a class. Method: a participant without
 // permissions, and simulated time.
 
+import type { LitElement } from 'lit'
 import { afterEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
-import { ClassCluster } from '../../src/elements/classroom/class-cluster.ts'
-import { emptyLesson } from '../../src/elements/classroom/signed-lesson.ts'
+import { ClassCluster, openTimeoutMs } from '../../src/elements/classroom/class-cluster.ts'
+import type { ClassSession } from '../../src/elements/classroom/class-session.ts'
+import { LabSynchronizer } from '../../src/elements/classroom/lab-synchronizer.ts'
+import { emptyLesson, type Lesson } from '../../src/elements/classroom/signed-lesson.ts'
 import { requireLab } from '../../src/elements/lab/session/load-changed-experiment.ts'
+import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
 import type { Fault } from '../../src/faults/fault.ts'
+import { es as spanish } from '../../src/locales/classroom/es.ts'
 import { mergeTimeoutMs } from '../../src/swarm/cluster/log-merger.ts'
 import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
 import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
@@ -92,6 +97,7 @@ const openRun = (room: Room, leader: PeerId) =>
     lesson: () => ({ ...emptyLesson, lecturers: [leader] }),
     changed() {},
     trouble() {},
+    signal: new AbortController().signal,
   })
 
 it.each([
@@ -147,6 +153,56 @@ it('a newcomer does not wait for a lecturer who leaves while it asks for the log
   await settled(openRun(ann, lecturer))
   expect(ann.peers.has(lecturer)).toBe(false)
   expect(performance.now() - startMs).toBeLessThan(2000)
+})
+
+/** The next page of the lecturer, whose lesson names a run that only Eve claims: with a new id every 20 s, which never answers. */
+async function followEndedRun() {
+  await requireLab('raft')
+  vi.useFakeTimers()
+  const attributes = { protocol: 'raft', scenario: null, mutant: null, nodes: '1', options: null }
+  const shown = { type: 'live', epoch, attributes, atMs: null } as const
+  const session = { isLecturer: true, lesson: { ...emptyLesson, lecturers: [lecturer], shown } as Lesson }
+  const trouble = vi.fn()
+  const lab = { addEventListener() {}, addController() {} } as unknown as SwarmLab
+  const synchronizer = new LabSynchronizer({
+    host: { requestUpdate() {} } as LitElement,
+    room: pages.join(lecturer),
+    session: session as ClassSession,
+    texts: () => spanish,
+    trouble,
+  })
+  synchronizer.update(lab)
+  const claimFor = async (durationMs: number) => {
+    for (let atMs = 0; atMs < durationMs; atMs += 20_000) {
+      const eve = pages.join(`eve${atMs}`)
+      const schemas = { ask: clusterAsk, answer: clusterAnswer, message: clusterMessage }
+      const channel = eve.channel(`cluster run ${epoch.id}`, schemas)
+      channel.answer(({ type }) => (type === 'time' ? { type, nowUs: 1 } : new Promise(() => {})))
+      await vi.advanceTimersByTimeAsync(100)
+      const status = { epoch, writer: newWriter(eve.self), entryCount: 0, hostedNodes: [], isObserver: true }
+      await channel.broadcast({ type: 'status', ...status, expectsReply: false })
+      await vi.advanceTimersByTimeAsync(19_900)
+    }
+  }
+  return { synchronizer, session, lab, trouble, claimFor }
+}
+
+it('a student who claims an ended run does not keep the lecturer waiting for it once the lesson is corrected', async () => {
+  const { synchronizer, session, lab, trouble, claimFor } = await followEndedRun()
+  await claimFor(20_000)
+  expect(synchronizer.isBusy).toBe(true)
+  session.lesson = { ...session.lesson, shown: null }
+  synchronizer.update(lab)
+  await vi.advanceTimersByTimeAsync(100)
+  expect(synchronizer.isBusy).toBe(false)
+  expect(trouble.mock.calls).toEqual([[null]])
+})
+
+it('nor for more than a minute if it is not corrected', async () => {
+  const { synchronizer, trouble, claimFor } = await followEndedRun()
+  await claimFor(openTimeoutMs + 20_000)
+  expect(synchronizer.isBusy).toBe(false)
+  expect(trouble).toHaveBeenLastCalledWith(spanish.runNotFound)
 })
 
 it('a newcomer applies the faults of a participant whose permission was taken back since', async () => {

@@ -4,6 +4,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
+import { deadline } from '../../swarm/async/deadline.ts'
 import type { RoomCluster } from '../../swarm/cluster/cluster.ts'
 import type { ClusterPermissions } from '../../swarm/cluster/permissions.ts'
 import { pageMiner } from '../../swarm/mining/page-miner.ts'
@@ -20,6 +21,8 @@ import { type Lesson, mayUseLab, type RunAttributes, type ShownRun } from './sig
 const discoveryMs = 10_000
 /** For so long they wait for the lecturer alone, whom a large room hears every eight seconds. */
 const lecturerDiscoveryMs = 9500
+/** Enough to find the run and to fetch a full log. Each new id that claims the run and stays silent would prolong the wait. */
+export const openTimeoutMs = 60_000
 
 export interface ClassClusterOptions extends Pick<Extract<ShownRun, { type: 'live' }>, 'epoch' | 'attributes'> {
   readonly room: Room
@@ -28,6 +31,8 @@ export interface ClassClusterOptions extends Pick<Extract<ShownRun, { type: 'liv
   readonly lesson: () => Lesson
   readonly changed: () => void
   readonly trouble: (why: string) => void
+  /** Cancels the opening. */
+  readonly signal: AbortSignal
 }
 
 export class ClassCluster {
@@ -58,11 +63,13 @@ export class ClassCluster {
     const trustedParticipant = isLecturer ? () => null : trustLecturer(room, lesson)
     const mayAsk = (page: PeerId) => lesson().lecturers.includes(page) || mayUseLab(lesson(), page)
     const listeners = { clusterStarted: () => {}, changed, trouble }
+    const { signal, clear } = deadline(openTimeoutMs, options.signal)
     const live = await LiveLabSession.open(lab, room, attributes, listeners, {
       permissions: { epoch, isFounder, trustedParticipant, injectorsOf, mayAsk },
       isObserver: isLecturer,
       discoveryMs: isFounder ? 0 : discoveryMs,
-    })
+      signal,
+    }).finally(clear)
     // The page tells of closed lids and of a full recording, also while its lab is paused.
     live.cluster.watch(({ type }) => {
       if (type === 'fault' || live.cluster.isLogFull) changed()

@@ -3,6 +3,7 @@
 
 import type { LitElement } from 'lit'
 import type { LabSession } from '../../lab/interactive/session.ts'
+import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { randomId } from '../../swarm/identity/random-id.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
@@ -10,20 +11,23 @@ import type { Room } from '../../swarm/room/room.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
 import { openFromAttributes } from '../lab/session/open-from-attributes.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
-import { ClassCluster } from './class-cluster.ts'
+import { ClassCluster, type ClassClusterOptions } from './class-cluster.ts'
 import type { ClassSession } from './class-session.ts'
 import { followClassRun, followSimulatedRun, goToFirstKeyMoment, isNews, shownRunOf } from './shown-run.ts'
-import { mayUseLab, type RunAttributes, type ShownRun } from './signed-lesson.ts'
+import { mayUseLab, type ShownRun } from './signed-lesson.ts'
 
 /** Between two changes of the lesson, while the lecturer drags the track of the player. */
 const publishIntervalMs = 100
 /** After this time, a page looks again for a run that it has not found. */
 const retryMs = 5_000
+/** Limits the error texts of other members. */
+const troubleLengthMax = 300
 
 export interface LabSynchronizerOptions {
   readonly host: LitElement
   readonly room: Room
   readonly session: ClassSession
+  readonly texts: () => ClassroomTexts
   readonly trouble: (why: string | null) => void
 }
 
@@ -36,6 +40,8 @@ export class LabSynchronizer {
   #run: ClassCluster | null = null
   #recording: LabSession | null = null
   #isBusy = false
+  /** Of the latest attempt to follow the lesson. */
+  #following = new AbortController()
   #mayUseLab = false
 
   constructor(options: LabSynchronizerOptions) {
@@ -79,6 +85,7 @@ export class LabSynchronizer {
     const mayUse = mayUseLab(lesson, this.#options.room.self)
     if (!isLecturer && this.#mayUseLab && !mayUse) this.#shown = null
     this.#mayUseLab = mayUse
+    if (runIdOf(lesson.shown) !== runIdOf(this.#shown)) this.#following.abort()
     // The lecturer follows only once: the lesson of the page before this one.
     if (!isLecturer || this.#shown === null) void this.#follow(lab)
     if (!isLecturer || this.#run === null) return
@@ -95,7 +102,8 @@ export class LabSynchronizer {
     const attributes = { protocol, scenario: header.scenario, mutant, nodes: nodes?.toString() ?? null, options }
     this.#options.session.change({ sides: [] })
     const epoch = { generation: 0, startedMs: Date.now(), id: randomId() }
-    await this.#attempt(() => this.#openRun(lab, { epoch, attributes }, true))
+    const { signal } = new AbortController()
+    await this.#attempt(() => this.#openRun(lab, { epoch, attributes, signal, isFounder: true }))
     lab.playback.play()
   }
 
@@ -138,7 +146,13 @@ export class LabSynchronizer {
     const { shown } = this.#options.session.lesson
     if (this.#isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown)) return
     this.#shown = shown
-    const isDone = await this.#attempt(() => this.#show(lab, shown))
+    this.#following = new AbortController()
+    const { signal } = this.#following
+    const isDone = await this.#attempt(() =>
+      this.#show(lab, shown, signal).catch(error => {
+        if (error !== signal.reason) throw error // otherwise the lesson no longer names that run
+      }),
+    )
     if (!isDone)
       startTimeout(retryMs, () => {
         if (this.#shown === shown) this.#shown = null
@@ -147,25 +161,25 @@ export class LabSynchronizer {
     else void this.#follow(lab) // it may have changed meanwhile
   }
 
-  async #show(lab: SwarmLab, shown: ShownRun): Promise<void> {
+  async #show(lab: SwarmLab, shown: ShownRun, signal: AbortSignal): Promise<void> {
     if (shown.type === 'simulated') {
       await this.#closeRun()
       return await followSimulatedRun(lab, shown, this.#options.session.isLecturer)
     }
-    if (this.#run?.epoch.id !== shown.epoch.id) await this.#openRun(lab, shown, false)
+    if (this.#run?.epoch.id !== shown.epoch.id) await this.#openRun(lab, { ...shown, signal, isFounder: false })
     else if (lab.session !== this.#run.session) await showRun(lab, this.#run)
     followClassRun(lab, shown.atMs)
   }
 
   async #openRun(
     lab: SwarmLab,
-    about: { readonly epoch: ClassCluster['epoch']; readonly attributes: RunAttributes },
-    isFounder: boolean,
+    about: Pick<ClassClusterOptions, 'epoch' | 'attributes' | 'isFounder' | 'signal'>,
   ): Promise<void> {
-    const { host, room, session, trouble } = this.#options
+    const { host, room, session } = this.#options
     const run = await ClassCluster.open({
       ...about,
-      ...{ room, isFounder, trouble, isLecturer: session.isLecturer },
+      ...{ room, isLecturer: session.isLecturer },
+      trouble: why => this.#showTrouble(why),
       lesson: () => session.lesson,
       changed: () => host.requestUpdate(),
     })
@@ -189,14 +203,23 @@ export class LabSynchronizer {
       await work()
       return true
     } catch (error) {
-      this.#options.trouble((error as Error).message)
+      const { name, message } = error as Error
+      const isRunNotFound = name === 'ClusterError' || name === 'TimeoutError'
+      this.#showTrouble(isRunNotFound ? this.#options.texts().runNotFound : message)
       return false
     } finally {
       this.#isBusy = false
       this.#options.host.requestUpdate()
     }
   }
+
+  #showTrouble(why: string): void {
+    const { texts, trouble } = this.#options
+    trouble(why.startsWith('fault: ') ? texts().onlyLecturer : why.slice(0, troubleLengthMax))
+  }
 }
+
+const runIdOf = (shown: ShownRun | null): string | null => (shown?.type === 'live' ? shown.epoch.id : null)
 
 function showRun(lab: SwarmLab, { session, attributes: { protocol: _, ...attributes } }: ClassCluster): Promise<void> {
   lab.beside = null // only simulated runs can be compared

@@ -160,7 +160,13 @@ export class SwarmClassroom extends LitElement {
     const secretKey = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).secretKey
     const changed = () => this.requestUpdate()
     const session = new ClassSession({ room, keyHashPrefix: keyHash, secretKey, predictions, changed })
-    const lab = new LabSynchronizer({ host: this, room, session, trouble: why => this.#showTrouble(why) })
+    const lab = new LabSynchronizer({
+      host: this,
+      room,
+      session,
+      texts: () => this.#language.texts,
+      trouble: why => (this.trouble = why),
+    })
     return { classCode, keyHash, recoveryCode, room, session, lab, records }
   }
 
@@ -187,11 +193,6 @@ export class SwarmClassroom extends LitElement {
     remember('recovery code', null)
     remember('class code', null)
     void this.#leave()
-  }
-
-  #showTrouble(why: string | null): void {
-    const isForbidden = why?.startsWith('fault: ') === true
-    this.trouble = isForbidden ? this.#language.texts.onlyLecturer : (why?.slice(0, troubleLengthMax) ?? null)
   }
 
   get #lab(): SwarmLab | null {
@@ -248,7 +249,7 @@ export class SwarmClassroom extends LitElement {
       },
       join: classCode => void this.#join(classCode, null),
       recover: recoveryCode => void this.#lead(recoveryCode),
-      showTrouble: why => this.#showTrouble(why),
+      showTrouble: why => (this.trouble = why),
     })
   }
 
@@ -289,9 +290,6 @@ export class SwarmClassroom extends LitElement {
     return renderClassLab({ firstLab: this.#firstLab, isFree, isHidden, changed: () => this.requestUpdate() })
   }
 }
-
-/** Limits the error texts of other members. */
-const troubleLengthMax = 300
 
 const protocolOf = (shown: ShownRun): string =>
   shown.type === 'live' ? shown.attributes.protocol : (new URLSearchParams(shown.link).get('protocol') ?? '')

@@ -25,7 +25,10 @@ export interface LiveLabSessionListeners {
 }
 
 /** A run that somebody leads, such as a lecturer, with the same attributes on all pages. */
-export type LedRun = Required<Pick<RoomClusterOptions<any, any>, 'permissions' | 'isObserver' | 'discoveryMs'>>
+export type LedRun = Required<Pick<RoomClusterOptions<any, any>, 'permissions' | 'isObserver' | 'discoveryMs'>> & {
+  /** Cancels joining it. */
+  readonly signal: AbortSignal
+}
 
 export class LiveLabSession {
   readonly cluster: RoomCluster
@@ -76,18 +79,22 @@ export class LiveLabSession {
   ): Promise<LiveLabSession> {
     const configReader = new LabClusterConfigReader(lab)
     const { text, nodes } = configReader.write(attributes)
-    const cluster = await openCluster({
-      room,
-      name: led === null ? `lab ${lab.name}` : `run ${led.permissions.epoch.id}`,
-      config: text,
-      nodes,
-      hasNodePerParticipant: lab.onRealPeers?.hasNodePerParticipant ?? false,
-      protocol: found => {
-        if (led !== null && found !== text) throw new InvalidAttributeError('cluster config', 'not that of the leader')
-        return configReader.read(found).protocol
+    const cluster = await openCluster(
+      {
+        room,
+        name: led === null ? `lab ${lab.name}` : `run ${led.permissions.epoch.id}`,
+        config: text,
+        nodes,
+        hasNodePerParticipant: lab.onRealPeers?.hasNodePerParticipant ?? false,
+        protocol: found => {
+          if (led !== null && found !== text)
+            throw new InvalidAttributeError('cluster config', 'not that of the leader')
+          return configReader.read(found).protocol
+        },
+        ...led,
       },
-      ...led,
-    })
+      led?.signal,
+    )
     return new LiveLabSession(lab, configReader, room, cluster, events)
   }
 

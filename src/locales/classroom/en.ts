@@ -141,5 +141,6 @@ export const en: ClassroomTexts = {
   yourSide: name => `The network of the class is cut in two. You are on side ${name}.`,
   lecturerHasPaused: 'The lecturer has paused the recording. The run goes on.',
   waitingForRestart: 'The recording is full. The lecturer can restart the run.',
+  runNotFound: 'The run of the class was not found.',
   onlyLecturer: 'Only the lecturer can do this.',
 }

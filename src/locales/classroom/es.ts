@@ -146,5 +146,6 @@ export const es: ClassroomTexts = {
   yourSide: name => `La red de la clase está cortada en dos. Estás en el lado ${name}.`,
   lecturerHasPaused: 'El docente ha pausado la grabación. La ejecución continúa.',
   waitingForRestart: 'La grabación está llena. El docente puede reiniciar la ejecución.',
+  runNotFound: 'No se encontró la ejecución de la clase.',
   onlyLecturer: 'Solo el docente puede hacer esto.',
 }

@@ -145,5 +145,6 @@ export const pt: ClassroomTexts = {
   yourSide: name => `A rede da turma está cortada em duas. Você está no lado ${name}.`,
   lecturerHasPaused: 'O professor pausou a gravação. A execução continua.',
   waitingForRestart: 'A gravação está cheia. O professor pode reiniciar a execução.',
+  runNotFound: 'A execução da turma não foi encontrada.',
   onlyLecturer: 'Só o professor pode fazer isto.',
 }

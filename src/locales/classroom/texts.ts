@@ -108,5 +108,6 @@ export interface ClassroomTexts {
   readonly yourSide: (name: string) => string
   readonly lecturerHasPaused: string
   readonly waitingForRestart: string
+  readonly runNotFound: string
   readonly onlyLecturer: string
 }

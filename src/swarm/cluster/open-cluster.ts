@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import type { Protocol, Vocabulary } from '../../core/protocol.ts'
+import { raceWithSignal } from '../async/deadline.ts'
 import { RoomCluster } from './cluster.ts'
 import { browserClusterStore, memoryClusterStore } from './durable-store.ts'
 import { ClusterError, type ClusterRoom, type RoomClusterOptions } from './options.ts'
@@ -39,11 +40,12 @@ export function openProtocolCluster<V extends Vocabulary, Node>(
 /** Runs the protocol that the configuration text of the starting page selects, if `protocol` supports it. */
 export async function openCluster<V extends Vocabulary, Node>(
   options: Omit<RoomClusterOptions<V, Node>, 'store' | 'room'> & { readonly room: IdentifiedRoom },
+  signal = new AbortController().signal,
 ): Promise<RoomCluster<V, Node>> {
   const { id, self } = options.room
   const store = id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`)
   const cluster = new RoomCluster<V, Node>({ ...options, store })
-  await cluster.open().catch(async error => {
+  await raceWithSignal(signal, cluster.open()).catch(async error => {
     await cluster.close() // frees its channel for another attempt
     throw error
   })
