@@ -203,6 +203,19 @@ it('message ids of any length, which a page would encode, keep and send back, ar
   expect(sentBytes).toBeLessThan(100_000)
 })
 
+it('large broadcasts do not hide a small one that a neighbour requests together with them', async () => {
+  const [ann, bob, eve] = [await join(), await join(), await join()]
+  await connect(ann, eve)
+  const sizes = [200_000, 200_001, 200_002, 1]
+  const messages = await Promise.all(sizes.map(size => eve.sign(size)))
+  for (const message of messages) write(eve, ann, message)
+  await eventually(() => ann.receivedSizes).toEqual(sizes)
+  await connect(ann, bob)
+  const iwant = [{ messageIDs: messages.map(({ seqno }) => concatBytes(eve.key, seqno!)) }]
+  writeRpc(bob, ann, { control: { ihave: [], iwant, graft: [], prune: [], idontwant: [] } })
+  await eventually(() => bob.receivedSizes).toEqual(sizes)
+})
+
 it('a page goes on with other work while it verifies hundreds of messages of one RPC', async () => {
   let verifiedCount = 0
   let countAtTimer: number | undefined

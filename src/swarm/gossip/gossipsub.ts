@@ -11,9 +11,8 @@ import {
 } from '@chainsafe/libp2p-gossipsub'
 import type { RPC } from '@chainsafe/libp2p-gossipsub/message'
 import { createTopicScoreParams } from '@chainsafe/libp2p-gossipsub/score'
-import { publicKeyFromProtobuf } from '@libp2p/crypto/keys'
 import type { PrivateKey, Startable, Stream } from '@libp2p/interface'
-import { peerIdFromPrivateKey, peerIdFromPublicKey } from '@libp2p/peer-id'
+import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { assert } from '../../core/assert.ts'
 import { toHex } from '../../core/bytes.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
@@ -22,6 +21,7 @@ import { noopLogger } from '../libp2p/noop-logger.ts'
 import { FairShares } from '../limits/fair-share.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
+import { peerIdOfMultihash } from './author-id.ts'
 import { type GossipChunk, GossipConnection, GossipsubRegistrar } from './emulated-connection.ts'
 import { InboundQueue } from './inbound-queue.ts'
 import { penalizingOnlyForgeries, type ValidateMessage, yieldingToEventLoop } from './message-validation.ts'
@@ -181,7 +181,7 @@ class GossipsubNetwork implements GossipNetwork {
     const validate = this.#gossipsub.validateReceivedMessage.bind(this.#gossipsub)
     this.#gossipsub.validateReceivedMessage = yieldingToEventLoop(penalizingOnlyForgeries(validate))
     this.#gossipsub.sendRpc = (to, rpc) =>
-      sendRpc.call(this.#gossipsub, to, { ...rpc, messages: this.#admitted(to, rpc.messages) })
+      splitRpc(rpc, this.#admitted(to, rpc.messages)).every(part => sendRpc.call(this.#gossipsub, to, part))
     topicValidators.set(this.#topic, (from, message) => {
       const shouldForward = this.#listener.shouldForward(authorOf(message), message.data, peerId(from.toString()))
       return shouldForward ? TopicValidatorResult.Accept : TopicValidatorResult.Ignore
@@ -266,28 +266,17 @@ class GossipsubNetwork implements GossipNetwork {
   }
 }
 
+/** One for each message. Gossipsub would send all that a neighbour has missed in one RPC, which can be too large for it. */
+const splitRpc = (rpc: RPC, messages: readonly RPC.Message[]): RPC[] => [
+  { ...rpc, messages: messages.slice(0, 1) },
+  ...messages.slice(1).map(message => ({ subscriptions: [], messages: [message] })),
+]
+
 const isPadded = (message: RPC.Message): boolean =>
   (['from', 'seqno', 'signature', 'key'] as const).some(field => (message[field]?.length ?? 0) > fieldBytes[field])
 
 const controlsIn = ({ control }: RPC): Partial<RPC.ControlIWant>[] =>
   Object.values<readonly object[]>({ ...control }).flat()
-
-/** Each message arrives several times, and encoding an id takes a sixth of the time of verifying a signature. */
-const peerIdsByMultihash = new Map<string, PeerId>()
-const cachedPeerIdsMax = 1024
-
-/** The multihash of an Ed25519 peer is its public key after two bytes. */
-function peerIdOfMultihash(bytes: Uint8Array): PeerId {
-  const key = toHex(bytes)
-  const cached = peerIdsByMultihash.get(key)
-  if (cached !== undefined) return cached
-  const author = peerIdFromPublicKey(publicKeyFromProtobuf(bytes.subarray(2)))
-  if (toHex(author.toMultihash().bytes) !== key) throw new Error('non-canonical key') // it would be delivered under another id
-  const id = peerId(author.toString())
-  if (peerIdsByMultihash.size === cachedPeerIdsMax) peerIdsByMultihash.clear()
-  peerIdsByMultihash.set(key, id)
-  return id
-}
 
 function authorOf(message: Message): PeerId {
   assert(message.type === 'signed', 'gossipsub messages are signed')

@@ -1,5 +1,5 @@
 // Leaves whole RPCs out of the byte stream of a gossipsub neighbour: those that are empty, too large, or above its rate. Gossipsub has no
-// rate limit, and stops reading for good after one that is too large, which an honest answer with many missed broadcasts can be.
+// rate limit, and stops reading for good after one that is too large.
 
 import { ByteWriter } from '../../core/byte-reader-writer.ts'
 
