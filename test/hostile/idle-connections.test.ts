@@ -6,7 +6,7 @@ import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../src/swarm/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
-import { PeerConnector, peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
+import { peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
 import { largeRoomNeighboursMax } from '../../src/swarm/connections/topology.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../src/swarm/connections/unused-connections.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
@@ -147,12 +147,15 @@ it('peers that have made a page write to them do not keep it from connecting wit
 })
 
 it('nor from dialling a discovered peer that asks for it', async () => {
-  const { requestDial } = await joinFullRoom()
-  const connect = vi.spyOn(PeerConnector.prototype, 'connect')
-  requestDial(eve)
-  expect(connect).not.toHaveBeenCalled()
-  requestDial(bob)
-  expect(connect).toHaveBeenCalled()
+  const { discovered, node, requestDial } = await joinFullRoom()
+  const [honest, undiscovered] = [peerId('honest'), peerId('undiscovered')] // above the id of this page, which therefore dials
+  discovered.mockReturnValue([honest])
+  vi.spyOn(node.dialer, 'routesTo').mockReturnValue([directRoute])
+  const dialRoute = vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
+  requestDial(undiscovered)
+  requestDial(honest)
+  await vi.advanceTimersByTimeAsync(0)
+  expect(dialRoute.mock.calls.map(([peer]) => peer)).toEqual([honest])
 })
 
 it('peers that ask to be dialled and stay silent do not make a message to another one time out', async () => {
