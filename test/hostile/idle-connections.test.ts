@@ -171,21 +171,37 @@ it('peers that ask to be dialled and stay silent do not make a message to anothe
   expect(dialRoute.mock.calls.filter(([peer]) => peer === honest).map(([, route]) => route)).toEqual(['relay'])
 })
 
-it.each([
-  { room: 'small', discovered: [], dialCount: 5 },
-  { room: 'large', discovered: crowd.slice(1), dialCount: 9 },
-])('a peer that declines each dial is not dialled more often for asking, in a $room room', async room => {
-  const { node, requestDial } = await joinRoom()
+async function joinWithDecliningPeer() {
+  const room = await joinRoom()
   const declining = peerId('declining') // above the id of this page, which therefore dials
-  vi.spyOn(node.dialer, 'peers').mockReturnValue([declining, ...room.discovered])
-  vi.spyOn(node.dialer, 'routesTo').mockImplementation(peer => (peer === declining ? [directRoute] : []))
-  const dialRoute = vi.spyOn(node.transport, 'dialRoute').mockRejectedValue(new Error('declined'))
-  for (let request = 0; request < 180; request++) {
-    requestDial(declining)
-    await vi.advanceTimersByTimeAsync(50)
-  }
-  expect(dialRoute.mock.calls.length).toBeGreaterThan(1)
-  expect(dialRoute.mock.calls.length).toBeLessThanOrEqual(room.dialCount)
+  vi.spyOn(room.node.dialer, 'peers').mockReturnValue([declining])
+  vi.spyOn(room.node.dialer, 'routesTo').mockReturnValue([directRoute])
+  const dialRoute = vi.spyOn(room.node.transport, 'dialRoute').mockRejectedValue(new Error('declined'))
+  return { ...room, declining, dialRoute }
+}
+
+it.each(['its requests', 'changes of the discovered peers'])(
+  'a peer that declines each dial is dialled about once a second at most, despite %s',
+  async cause => {
+    const { declining, dialRoute, reportPeers, requestDial } = await joinWithDecliningPeer()
+    for (let atMs = 0; atMs < 10_000; atMs += 50) {
+      if (cause === 'its requests') requestDial(declining)
+      else reportPeers([declining])
+      await vi.advanceTimersByTimeAsync(50)
+    }
+    expect(dialRoute.mock.calls.length).toBeGreaterThan(1)
+    expect(dialRoute.mock.calls.length).toBeLessThanOrEqual(10)
+  },
+)
+
+it('a peer that was unreachable for long is dialled at once when it asks for it', async () => {
+  const { adapter, declining, dialRoute, requestDial } = await joinWithDecliningPeer()
+  adapter.keepConnected(declining)
+  await vi.advanceTimersByTimeAsync(25_000)
+  dialRoute.mockClear()
+  requestDial(declining)
+  await vi.advanceTimersByTimeAsync(0)
+  expect(dialRoute).toHaveBeenCalledOnce()
 })
 
 it('a dial that gets its turn while its tunnel is opening opens no second one', async () => {

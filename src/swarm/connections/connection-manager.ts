@@ -77,7 +77,7 @@ export class ConnectionManager {
     node.libp2p.addEventListener('connection:open', this.#closeUnusedConnections)
     this.#closeDialer = node.dialer.open({
       peersChanged: peers => this.#peersChanged(peers),
-      dialRequested: peer => void this.keepConnected(peer),
+      dialRequested: peer => void (this.keepConnected(peer) && this.#connectorFor(peer)?.connect()),
       accepted: (peer, route, port) =>
         this.#bannedPeers.has(peer) ? port.close() : void node.transport.accept(peer, route, port),
       notReached: (peer, error) => {

@@ -27,6 +27,8 @@ export const replacedStreamIdleTimeoutMs = 2000
 export const replacedStreamsMax = 2
 /** Delays between attempts to reach a peer, or to find a direct path to a peer that is tunnelled. */
 export const retryDelaysMs = [500, 1000, 2000, 5000, 10_000, 30_000] as const
+/** A change of routes or a request to be dialled shortens the delay, but not below these: any peer can cause both again and again. */
+const retryDelaysMsMin = [0, 500, 1000, 2000] as const
 
 export interface PeerConnectorListener {
   received(bytes: Uint8Array): void
@@ -98,7 +100,10 @@ export class PeerConnector {
       if (!this.#isBetterRouteAvailable()) break
       if (error) this.#listener.failed(error)
       this.#retryDelay = new AbortController()
-      await sleep(retryDelaysMs[Math.min(tries, retryDelaysMs.length - 1)]!, this.#retryDelay.signal)
+      await Promise.all([
+        sleep(retryDelaysMs[tries] ?? retryDelaysMs.at(-1)!, this.#retryDelay.signal),
+        sleep(retryDelaysMsMin[tries] ?? retryDelaysMsMin.at(-1)!, this.#abortController.signal),
+      ])
     }
     this.#isConnecting = false
   }
