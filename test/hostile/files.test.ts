@@ -75,6 +75,18 @@ it('a forged piece is rejected, its sender is named and asked for no more, and t
   expect(requestCount).toBe(requestCountBefore)
 })
 
+it('a member that withdraws the file just before it sends a forged piece is named, too', async () => {
+  const network = new InMemoryNetwork()
+  const eve = joinAsAttacker(network)
+  eve.answer(async ({ root, size }) => {
+    await eve.broadcast({ type: 'withdraw', root, size })
+    return { proof: [new Uint8Array(32)], bytes: new Uint8Array(pieceBytesOf(1)), isPrivate: false }
+  })
+  const { list, download } = await downloadFrom(eve, network)
+  download.catch(() => {}) // the room is left
+  await eventually(() => list()[0]!.forgers).toEqual(['eve'])
+})
+
 it('a member that has sent a forged piece is not asked again after it withdraws the file and offers it anew', async () => {
   const { root } = await keyOfFile
   vi.useFakeTimers()

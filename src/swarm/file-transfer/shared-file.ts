@@ -250,7 +250,9 @@ export class SharedFile {
     if (this.#closed.signal.aborted) return
     const effects = this.#receive(from, { type: 'piece', root: this.file.root, number, ...piece })
     const events = effects.flatMap(effect => (effect.type === 'emit' ? [effect.event.type] : []))
-    if (events.includes('rejected')) this.forgers.add(from)
+    // The node does not verify the piece of a member that has just withdrawn its offer.
+    const isGenuine = events.includes('received') || filesDecisions.isPieceOf(this.#node!.metainfo!, number, piece)
+    if (!isGenuine) this.forgers.add(from)
     if (events.includes('received')) {
       this.latestPieceMs = performance.now()
       this.#updateReaders(from, isPrivate)
