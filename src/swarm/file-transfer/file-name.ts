@@ -15,7 +15,7 @@ export const safeFileType = (type: string): string =>
 export function sanitizeFileName(name: string): string {
   const plain = truncateText(name, fileNameBytesMax)
     .trim()
-    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\ufffd\\/:*?"<>|]/gu, '_')
+    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\u115f\u1160\u2800\u3164\uffa0\ufffd\\/:*?"<>|]/gu, '_')
     .replace(/^\.+|[. ]+$/g, '_')
   return plain === '' ? 'file' : plain
 }

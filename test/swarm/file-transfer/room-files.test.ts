@@ -150,6 +150,7 @@ it.each([
   ['\u202egpj.exe', '_gpj.exe'],
   ['.bashrc', '_bashrc'],
   ['a\u0000b\n', 'a_b'],
+  ['a.pdf\u3164\u2800.exe', 'a.pdf__.exe'],
   ['con. ', 'con_'],
   ['  ', 'file'],
   ['', 'file'],
