@@ -120,3 +120,20 @@ it('files beyond the limit of a member, and those that they replace, are listed 
     return bobsList().filter(({ status }) => status === 'complete').length
   }).toBe(passedOn.length + own.length)
 })
+
+it('a newcomer gets all of the hundreds of tiny files that a member has', { timeout: 60_000 }, async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const annsRoom = join(network, peerId('ann'))
+  const fileCount = 250
+  for (let number = 0; number < fileCount; number++) await annsRoom.files.share(new Blob([`${number}`]))
+  const bobsRoom = join(network, peerId('bob'))
+  let completeCount = 0
+  bobsRoom.files.watch(files => {
+    completeCount = files.filter(({ status }) => status === 'complete').length
+    for (const { id, status } of files) if (status === 'offered') bobsRoom.files.download(id).catch(() => {})
+  })
+  // In small steps, between which pieces are read and hashed in real time.
+  for (let atMs = 0; atMs < 600_000 && completeCount < fileCount; atMs += 20) await vi.advanceTimersByTimeAsync(20)
+  expect(completeCount).toBe(fileCount)
+})

@@ -204,7 +204,10 @@ export class FileSharing {
     this.#tellReaders(file, offerOf(file))
     const { offeredBy } = file
     if (offeredBy === null || !hasManyFreePlaces([...this.#files.values()], offeredBy)) return
-    if (this.#partlyListed.delete(offeredBy)) void this.#channel.send(offeredBy, { type: 'hello' })
+    if (!this.#partlyListed.delete(offeredBy)) return
+    // All of its offers then arrive again, and have to be within its rate.
+    const waitMs = this.#messageRate.waitMsFor(offeredBy, messageRate.capacity / 2, performance.now())
+    startTimeout(waitMs, () => void this.#channel.send(offeredBy, { type: 'hello' }))
   }
 
   #receive(from: PeerId, message: FilesMessage): void {

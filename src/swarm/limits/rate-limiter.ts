@@ -32,9 +32,15 @@ export class TokenBucket {
 
   /** Takes the tokens in any case, and returns how long it takes until there are as many again as were missing. */
   overdraw(amount: number, nowMs: number): number {
-    this.#refill(nowMs)
+    const waitMs = this.waitMsFor(amount, nowMs)
     this.#tokens -= amount
-    return this.#tokens < 0 ? (-this.#tokens / this.#perSecond) * 1000 : 0
+    return waitMs
+  }
+
+  /** How long it takes until there are so many tokens. */
+  waitMsFor(amount: number, nowMs: number): number {
+    this.#refill(nowMs)
+    return this.#tokens < amount ? ((amount - this.#tokens) / this.#perSecond) * 1000 : 0
   }
 
   /** Returns tokens that were taken. */
@@ -69,6 +75,11 @@ export class RateLimiter<Sender> {
   /** Counts what the sender uses, and returns how long it has to wait before it uses more. */
   overdraw(sender: Sender, amount: number, nowMs: number): number {
     return this.#bucketOf(sender, nowMs).overdraw(amount, nowMs)
+  }
+
+  /** How long it takes until the sender may use so much. */
+  waitMsFor(sender: Sender, amount: number, nowMs: number): number {
+    return this.#bucketOf(sender, nowMs).waitMsFor(amount, nowMs)
   }
 
   /** Fills the bucket of the sender. */
