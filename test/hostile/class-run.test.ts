@@ -87,11 +87,13 @@ it('a student who claims the epoch of the run does not move the page of the lect
   expect(page.troubles).toContain('eve: could not fetch its log: it is in another epoch than it claims')
 })
 
+const attributes = { protocol: 'raft', scenario: null, mutant: null, nodes: '1', options: null }
+
 const openRun = (room: Room, leader: PeerId) =>
   ClassCluster.open({
     room,
     epoch,
-    attributes: { protocol: 'raft', scenario: null, mutant: null, nodes: '1', options: null },
+    attributes,
     isLecturer: room.self === leader,
     isFounder: room.self === leader,
     lesson: () => ({ ...emptyLesson, lecturers: [leader] }),
@@ -159,7 +161,6 @@ it('a newcomer does not wait for a lecturer who leaves while it asks for the log
 async function followEndedRun() {
   await requireLab('raft')
   vi.useFakeTimers()
-  const attributes = { protocol: 'raft', scenario: null, mutant: null, nodes: '1', options: null }
   const shown = { type: 'live', epoch, attributes, atMs: null } as const
   const session = { isLecturer: true, lesson: { ...emptyLesson, lecturers: [lecturer], shown } as Lesson }
   const trouble = vi.fn()

@@ -5,8 +5,7 @@ import type { Lab } from '../../lab/define-lab.ts'
 import { LabSession } from '../../lab/interactive/session.ts'
 import { LiveRun } from '../../lab/live-run.ts'
 import type { RoomCluster } from '../../swarm/cluster/cluster.ts'
-import { openCluster } from '../../swarm/cluster/open-cluster.ts'
-import type { RoomClusterOptions } from '../../swarm/cluster/options.ts'
+import { type ConfiguredClusterOptions, openCluster } from '../../swarm/cluster/open-cluster.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import type { LabAttributes } from '../lab/session/experiment-from-attributes.ts'
 import { InvalidAttributeError } from '../lab/session/invalid-attribute-error.ts'
@@ -25,10 +24,9 @@ export interface LiveLabSessionListeners {
 }
 
 /** A run that somebody leads, such as a lecturer, with the same attributes on all pages. */
-export type LedRun = Required<Pick<RoomClusterOptions<any, any>, 'permissions' | 'isObserver' | 'discoveryMs'>> & {
-  /** Cancels joining it. */
-  readonly signal: AbortSignal
-}
+export type LedRun = Required<
+  Pick<ConfiguredClusterOptions<any, any>, 'permissions' | 'isObserver' | 'discoveryMs' | 'signal'>
+>
 
 export class LiveLabSession {
   readonly cluster: RoomCluster
@@ -79,22 +77,18 @@ export class LiveLabSession {
   ): Promise<LiveLabSession> {
     const configReader = new LabClusterConfigReader(lab)
     const { text, nodes } = configReader.write(attributes)
-    const cluster = await openCluster(
-      {
-        room,
-        name: led === null ? `lab ${lab.name}` : `run ${led.permissions.epoch.id}`,
-        config: text,
-        nodes,
-        hasNodePerParticipant: lab.onRealPeers?.hasNodePerParticipant ?? false,
-        protocol: found => {
-          if (led !== null && found !== text)
-            throw new InvalidAttributeError('cluster config', 'not that of the leader')
-          return configReader.read(found).protocol
-        },
-        ...led,
+    const cluster = await openCluster({
+      room,
+      name: led === null ? `lab ${lab.name}` : `run ${led.permissions.epoch.id}`,
+      config: text,
+      nodes,
+      hasNodePerParticipant: lab.onRealPeers?.hasNodePerParticipant ?? false,
+      protocol: found => {
+        if (led !== null && found !== text) throw new InvalidAttributeError('cluster config', 'not that of the leader')
+        return configReader.read(found).protocol
       },
-      led?.signal,
-    )
+      ...led,
+    })
     return new LiveLabSession(lab, configReader, room, cluster, events)
   }
 

@@ -37,11 +37,18 @@ export function openProtocolCluster<V extends Vocabulary, Node>(
   return openCluster({ room, name, protocol: protocolOf, config: protocol.name, nodes, ...others })
 }
 
+export interface ConfiguredClusterOptions<V extends Vocabulary, Node>
+  extends Omit<RoomClusterOptions<V, Node>, 'store'> {
+  readonly room: IdentifiedRoom
+  /** Cancels the opening. */
+  readonly signal?: AbortSignal
+}
+
 /** Runs the protocol that the configuration text of the starting page selects, if `protocol` supports it. */
-export async function openCluster<V extends Vocabulary, Node>(
-  options: Omit<RoomClusterOptions<V, Node>, 'store' | 'room'> & { readonly room: IdentifiedRoom },
+export async function openCluster<V extends Vocabulary, Node>({
   signal = new AbortController().signal,
-): Promise<RoomCluster<V, Node>> {
+  ...options
+}: ConfiguredClusterOptions<V, Node>): Promise<RoomCluster<V, Node>> {
   const { id, self } = options.room
   const store = id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`)
   const cluster = new RoomCluster<V, Node>({ ...options, store })
