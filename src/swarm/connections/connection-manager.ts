@@ -77,7 +77,7 @@ export class ConnectionManager {
     node.libp2p.addEventListener('connection:open', this.#closeUnusedConnections)
     this.#closeDialer = node.dialer.open({
       peersChanged: peers => this.#peersChanged(peers),
-      dialRequested: peer => void (this.keepConnected(peer) && this.#connectorFor(peer)?.connect()),
+      dialRequested: peer => this.#dialRequested(peer),
       accepted: (peer, route, port) =>
         this.#bannedPeers.has(peer) ? port.close() : void node.transport.accept(peer, route, port),
       notReached: (peer, error) => {
@@ -174,6 +174,10 @@ export class ConnectionManager {
     if (connector === null || connector.route !== null) return
     if (this.#node.self > peer) this.#node.dialer.requestDial(peer)
     else void connector.connect()
+  }
+
+  #dialRequested(peer: PeerId): void {
+    if (this.keepConnected(peer)) void this.#connectorFor(peer)?.connect()
   }
 
   /** Repeats unanswered dial requests, and closes connections that are no longer needed. */

@@ -101,8 +101,8 @@ export class PeerConnector {
       if (error) this.#listener.failed(error)
       this.#retryDelay = new AbortController()
       await Promise.all([
-        sleep(retryDelaysMs[tries] ?? retryDelaysMs.at(-1)!, this.#retryDelay.signal),
-        sleep(retryDelaysMsMin[tries] ?? retryDelaysMsMin.at(-1)!, this.#abortController.signal),
+        sleep(retryDelaysMs[Math.min(tries, retryDelaysMs.length - 1)]!, this.#retryDelay.signal),
+        sleep(retryDelaysMsMin[Math.min(tries, retryDelaysMsMin.length - 1)]!, this.#abortController.signal),
       ])
     }
     this.#isConnecting = false
