@@ -149,7 +149,7 @@ it('peers that have made a page write to them do not keep it from connecting wit
 it('nor from dialling a discovered peer that asks for it', async () => {
   const { discovered, node, requestDial } = await joinFullRoom()
   const [honest, undiscovered] = [peerId('honest'), peerId('undiscovered')] // above the id of this page, which therefore dials
-  discovered.mockReturnValue([honest])
+  discovered.mockReturnValue([...crowd, honest])
   vi.spyOn(node.dialer, 'routesTo').mockReturnValue([directRoute])
   const dialRoute = vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
   requestDial(undiscovered)
