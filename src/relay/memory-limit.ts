@@ -40,11 +40,13 @@ export class MemoryLimit {
       const byNetwork = groupBy([...this.clients].flatMap(allocationsOf), ({ network }) => network)
       const [network, allocations] = largestBy([...byNetwork], ([, all]) => sumOfBytes(all))
       const queued = allocations.filter(({ isQueued }) => isQueued)
-      // The longest queues first: what a class sends to somebody who does not read is lost before what it sends to its members.
-      for (const client of largestClients(queued, excessBytes)) client.unsent.dropFrom(network)
-      if (queued.length > 0) continue
-      const batchBytes = Math.min(excessBytes, batchShare * sumOfBytes(allocations))
-      for (const client of largestClients(allocations, batchBytes)) this.#disconnect(client)
+      if (queued.length > 0) {
+        // The longest queues first: what a class sends to somebody who does not read is lost before what it sends to its members.
+        for (const client of largestClients(queued, excessBytes)) client.unsent.dropFrom(network)
+      } else {
+        const batchBytes = Math.min(excessBytes, batchShare * sumOfBytes(allocations))
+        for (const client of largestClients(allocations, batchBytes)) this.#disconnect(client)
+      }
     }
   }
 

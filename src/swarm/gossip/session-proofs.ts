@@ -72,12 +72,15 @@ export class SessionProofs {
    * rather those of authors that are reachable, as the owner of ids that have left can still sign for them, and then the latest of each.
    */
   sessionsSince(sinceMs: number, countMax: number, isReachable: (author: PeerId) => boolean): number[] {
-    const all = [false, true].flatMap(areReachable => {
-      const authors = [...this.#sessions.byAuthor].flatMap(([author, sessions]) =>
-        isReachable(author) === areReachable ? [[...sessions]] : [],
-      )
-      return [...authors.flatMap(sessions => sessions.slice(0, -1)), ...authors.map(sessions => sessions.at(-1)!)]
-    })
+    const all = [...this.#sessionsOf(author => !isReachable(author)), ...this.#sessionsOf(isReachable)]
     return all.flatMap(([session, heard]) => (heard.sinceMs >= sinceMs ? [session] : [])).slice(-countMax)
+  }
+
+  /** The latest session of each author comes after the earlier ones of all. */
+  #sessionsOf(isIncluded: (author: PeerId) => boolean): [number, HeardSession][] {
+    const authors = [...this.#sessions.byAuthor]
+      .filter(([author]) => isIncluded(author))
+      .map(([, sessions]) => [...sessions])
+    return [...authors.flatMap(sessions => sessions.slice(0, -1)), ...authors.map(sessions => sessions.at(-1)!)]
   }
 }
