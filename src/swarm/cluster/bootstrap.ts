@@ -65,11 +65,9 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
 
   open(): Promise<void> {
     return this.#runInOrder(async () => {
-      const { discoveryMs: timeoutMs = discoveryMs } = this.#options.clusterOptions
       await this.#stored.load()
       this.#options.router.status.broadcast(true)
-      if (this.#winningEpoch() === null) await this.#waitForCluster(timeoutMs)
-      if (!(await this.#joinWinningEpoch())) await this.#startAlone()
+      if (!(await this.#discoverAndJoin())) await this.#startAlone()
       this.#isOpen = true
     })
   }
@@ -113,6 +111,19 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     const next = this.#latestTransition.then(run)
     this.#latestTransition = next.catch(() => {})
     return next
+  }
+
+  /** If the participant that is asked first leaves, discovery goes on for the rest of its time. False when no epoch was joined. */
+  async #discoverAndJoin(): Promise<boolean> {
+    const { discoveryMs: timeoutMs = discoveryMs } = this.#options.clusterOptions
+    const endMs = performance.now() + timeoutMs
+    if (this.#winningEpoch() === null) await this.#waitForCluster(timeoutMs)
+    while (!(await this.#joinWinningEpoch())) {
+      const remainingMs = endMs - performance.now()
+      if (remainingMs <= 0 || this.#isStopped) return false
+      await this.#waitForCluster(remainingMs)
+    }
+    return true
   }
 
   /**

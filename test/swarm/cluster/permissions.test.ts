@@ -1,6 +1,6 @@
 // A cluster that somebody leads: the others can neither inject faults nor replace the run, whatever they send.
 
-import { afterEach, expect, it } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import type { Fault } from '../../../src/faults/fault.ts'
 import raftLab from '../../../src/protocols/raft/lab.ts'
@@ -12,24 +12,34 @@ import {
   newWriter,
 } from '../../../src/swarm/cluster/messages.ts'
 import { openCluster } from '../../../src/swarm/cluster/open-cluster.ts'
+import { AskError } from '../../../src/swarm/messaging/request-response.ts'
 import { eventually } from '../eventually.ts'
-import { type ClusterPage, InMemoryPages } from './in-memory-pages.ts'
+import { advanceTimeUntilSettled } from '../simulated-time.ts'
+import { type ClusterPage, InMemoryPages, type RoomOverrides } from './in-memory-pages.ts'
 
 const pages = new InMemoryPages()
-afterEach(() => pages.close())
+afterEach(async () => {
+  await pages.close()
+  vi.useRealTimers()
+})
 
 const [ann, n1] = [peerId('ann'), peerId('n1')]
 const epoch: ClusterEpoch = { generation: 0, startedMs: 5, id: 'run' }
 const cut: Fault = { type: 'cut', from: n1, to: null }
 
-function open(name: string, discoveryMs = name === 'ann' ? 0 : 1_000): Promise<ClusterPage<any, any>> {
-  return pages.open(name, {
+function open(
+  name: string,
+  discoveryMs = name === 'ann' ? 0 : 1_000,
+  overrides?: RoomOverrides,
+): Promise<ClusterPage<any, any>> {
+  const options = {
     nodes: 3,
     discoveryMs,
     protocol: () => raftLab.protocol({}),
     isObserver: name === 'ann',
     permissions: { epoch, isFounder: name === 'ann', trustedParticipant: () => ann, injectorsOf: () => [ann] },
-  })
+  }
+  return pages.open(name, options, overrides)
 }
 
 const faultsIn = ({ cluster }: ClusterPage<any, any>): Fault['type'][] =>
@@ -102,6 +112,21 @@ it('a newcomer asks only the leader for the log, although another participant an
   await open('ann')
   expect((await joining).cluster.epoch).toEqual(epoch)
   expect(asked).not.toContain('mergedLog')
+})
+
+it('a newcomer whose first request for the log is lost asks again when it next hears of the run', async () => {
+  vi.useFakeTimers()
+  await advanceTimeUntilSettled(open('ann'))
+  const loseFirstRequest: RoomOverrides = room => ({
+    channel: (name, schemas) => {
+      const channel = room.channel(name, schemas)
+      vi.spyOn(channel, 'ask').mockRejectedValueOnce(new AskError('unknown', 'it has left'))
+      return channel
+    },
+  })
+  const bob = await advanceTimeUntilSettled(open('bob', 20_000, loseFirstRequest))
+  expect(bob.troubles).toEqual(['ann: could not fetch its log: it has left'])
+  expect(bob.cluster.epoch).toEqual(epoch)
 })
 
 it('nobody else can found it', async () => {
