@@ -9,10 +9,13 @@ export const compileHintComment = '//# allFunctionsCalledOnLoad\n'
 /** Marks each file that holds one of these modules. To other browsers the mark is a comment. */
 export const compileHintsPlugin = (modules: RegExp): Plugin => ({
   name: 'compile-hints',
-  generateBundle(_, bundle) {
-    for (const file of Object.values(bundle)) {
-      if (file.type === 'chunk' && file.moduleIds.some(id => modules.test(id)))
-        file.code = compileHintComment + file.code
-    }
+  generateBundle: {
+    order: 'post', // Vite prepends a list of files to preload, and V8 ignores a hint that follows code
+    handler(_, bundle) {
+      for (const file of Object.values(bundle)) {
+        if (file.type === 'chunk' && file.moduleIds.some(id => modules.test(id)))
+          file.code = compileHintComment + file.code
+      }
+    },
   },
 })
