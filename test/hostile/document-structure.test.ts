@@ -2,7 +2,7 @@
 // yjs can decode, but would not write, and errors injected into its transactions.
 
 import { describe, expect, it, vi } from 'vitest'
-import { getState, type Array as YArray } from 'yjs'
+import { applyUpdate, Doc, getState, type Array as YArray } from 'yjs'
 import { MemoryDatabase } from '../../src/documents/storage/in-memory-store.ts'
 import { insertText, type RoomDocument, textOf } from '../documents/in-memory-rooms.ts'
 import { attackStoredDocument, bytesOf, times } from './malicious-document-peer.ts'
@@ -51,6 +51,21 @@ describe('shared types', () => {
     insertText(member, 'still ')
     expect(textOf(await reload())).toBe('still precious')
   })
+})
+
+it('an item with a neighbour in a deleted map does not take later text with it', async () => {
+  const { member, send, reload } = await attackStoredDocument()
+  const mapWithValue = [7, 1, 'x', 1, 0x28, 0, 7, 0, 'key', 1, 126]
+  const deletedItemInEmptyText = [1, 1, 'empty', 1]
+  const deletedItemBeforeValue = [Uint8Array.of(0xc1), 7, 2, 7, 1, 1]
+  const deletionOfMap = [1, 7, 1, 0, 1]
+  await send('update', bytesOf(1, 4, 7, 0, mapWithValue, deletedItemInEmptyText, deletedItemBeforeValue, deletionOfMap))
+  expect(getState(member.document.doc.store, 7)).toBe(4)
+  member.document.doc.getText('empty').insert(0, 'later')
+  const exported = new Doc()
+  applyUpdate(exported, member.document.export())
+  const texts = [exported, (await reload()).document.doc].map(doc => doc.getText('empty').toString())
+  expect(texts).toEqual(['later', 'later'])
 })
 
 describe('after an error in the cleanup of a transaction', () => {

@@ -33,7 +33,7 @@ export function applyGuarded(doc: Doc, update: Uint8Array): IntegrationResult {
   }
 
   Item.prototype.integrate = function (transaction, offset) {
-    if (isTooDeep(this) || continuesElsewhere(this, transaction, offset)) {
+    if (isTooDeep(this) || hasForeignNeighbour(this) || continuesElsewhere(this, transaction, offset)) {
       result.isAltered = true
       this.parent = null // yjs keeps only its clocks, as for an item in a deleted type
       return integrate.call(this, transaction, offset)
@@ -67,6 +67,11 @@ function isTooDeep(item: Item): boolean {
     if (++depth > nestingDepthMax) return true
   return false
 }
+
+/** If the type of such a neighbour is deleted, whoever decodes the document again drops the item, and all that was typed after it. */
+const hasForeignNeighbour = ({ left, right, parent, parentSub }: Item): boolean =>
+  parent instanceof AbstractType &&
+  [left, right].some(other => other instanceof Item && (other.parent !== parent || other.parentSub !== parentSub))
 
 /** yjs puts the rest of a partly known item after the known part, also if a forged one is in another type, or in none. */
 function continuesElsewhere({ id, parent, parentSub }: Item, { doc }: Transaction, offset: number): boolean {
