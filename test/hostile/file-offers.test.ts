@@ -4,7 +4,14 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { noFileStore } from '../../src/swarm/file-transfer/file-store.ts'
-import { type FilePossession, filesChannelName, filesMessage } from '../../src/swarm/file-transfer/messages.ts'
+import { messageRate } from '../../src/swarm/file-transfer/message-limit.ts'
+import {
+  type FilePossession,
+  type FilesChannel,
+  type FilesMessage,
+  filesChannelName,
+  filesMessage,
+} from '../../src/swarm/file-transfer/messages.ts'
 import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/offer-limits.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
@@ -136,4 +143,41 @@ it('a newcomer gets all of the hundreds of tiny files that a member has', { time
   // In small steps, between which pieces are read and hashed in real time.
   for (let atMs = 0; atMs < 600_000 && completeCount < fileCount; atMs += 20) await vi.advanceTimersByTimeAsync(20)
   expect(completeCount).toBe(fileCount)
+})
+
+it.each(['offer', 'have'] as const)('a file arrives although its `%s` was above the rate of its owner', async type => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const [ann, bob] = [join(network, peerId('ann')), join(network, peerId('bob'))]
+  const openChannel = vi.spyOn(ann, 'channel')
+  watchFiles(ann)
+  let status = 'unlisted'
+  bob.files.watch(([file]) => {
+    status = file?.status ?? status
+    if (file?.status === 'offered') bob.files.download(file.id).catch(() => {})
+  })
+  await vi.dynamicImportSettled()
+  await vi.advanceTimersByTimeAsync(1000)
+  // Other messages use up the rate just before, as when somebody gives Ann hundreds of files.
+  const channel: FilesChannel = openChannel.mock.results[0]!.value
+  const [send, broadcast] = [channel.send.bind(channel), channel.broadcast.bind(channel)]
+  const floodBefore = (message: FilesMessage) => {
+    if (message.type !== type) return
+    for (let size = 0; size < messageRate.capacity; size++)
+      void send(bob.self, { type: 'withdraw', root: 'junk', size })
+  }
+  vi.spyOn(channel, 'send').mockImplementation((to, message) => {
+    floodBefore(message)
+    return send(to, message)
+  })
+  vi.spyOn(channel, 'broadcast').mockImplementation(message => {
+    floodBefore(message)
+    return broadcast(message)
+  })
+  await ann.files.share(testFile(10))
+  await vi.advanceTimersByTimeAsync(2000)
+  expect(status).toBe(type === 'offer' ? 'unlisted' : 'downloading')
+  vi.restoreAllMocks()
+  await vi.advanceTimersByTimeAsync(10_000)
+  await vi.waitFor(() => expect(status).toBe('complete'), { timeout: 10_000 })
 })

@@ -5,13 +5,13 @@ import type { PeerId } from '../../core/ids.ts'
 import { fileOf } from '../../protocols/files/hash-tree.ts'
 import { raceWithSignal } from '../async/deadline.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { AskError } from '../messaging/request-response.ts'
 import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
 import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
 import { offerOf, viewOf } from './file-views.ts'
+import { MessageLimit } from './message-limit.ts'
 import {
   bitfieldOf,
   type FileKey,
@@ -24,14 +24,12 @@ import {
   pieceRequest,
   piecesIn,
 } from './messages.ts'
-import { hasManyFreePlaces, offersMax, placeForOffer, reassignOneOffer } from './offer-limits.ts'
+import { hasManyFreePlaces, placeForOffer, reassignOneOffer } from './offer-limits.ts'
 import { PieceReads } from './piece-reads.ts'
 import { fileBytesMax, pieceDigestsOf, pieceOf } from './pieces.ts'
 import { FileError, type FilesRoom, type OpenFileStore, type RoomFile, type ShareOptions } from './room-files.ts'
 import { SharedFile } from './shared-file.ts'
 
-/** Of one member. Others are ignored, as if they were lost. */
-export const messageRate = { perSecond: 100, capacity: 1000 } as const
 /** Of one member about one file: for a file with thousands of pieces, each takes some milliseconds. */
 const announcementIntervalMs = 100
 /** Without progress. The piece is then requested from others. */
@@ -66,7 +64,7 @@ export class FileSharing {
   readonly #options: FileSharingOptions
   readonly #channel: FilesChannel
   readonly #files = new Map<string, SharedFile>()
-  readonly #messageRate = new RateLimiter<PeerId>(messageRate)
+  readonly #messageLimit = new MessageLimit(to => void this.#channel.send(to, { type: 'hello' }))
   readonly #reads = new PieceReads()
   readonly #announcements = new Throttle<string, PiecesAnnouncement>(announcementIntervalMs, ({ from, message }) =>
     this.#files.get(idOf(message))?.receiveAnnouncement(from, piecesIn(message.bitfield)),
@@ -204,14 +202,11 @@ export class FileSharing {
     this.#tellReaders(file, offerOf(file))
     const { offeredBy } = file
     if (offeredBy === null || !hasManyFreePlaces([...this.#files.values()], offeredBy)) return
-    if (!this.#partlyListed.delete(offeredBy)) return
-    // All of its offers then arrive again, and have to be within its rate.
-    const waitMs = this.#messageRate.waitMsFor(offeredBy, messageRate.capacity / 2, performance.now())
-    startTimeout(waitMs, () => void this.#channel.send(offeredBy, { type: 'hello' }))
+    if (this.#partlyListed.delete(offeredBy)) this.#messageLimit.requestOffers(offeredBy)
   }
 
   #receive(from: PeerId, message: FilesMessage): void {
-    if (!this.#messageRate.take(from, message.type === 'hello' ? offersMax : 1, performance.now())) return
+    if (!this.#messageLimit.take(from, message)) return
     if (message.type === 'hello') return this.#sendOffers(from)
     if (message.type === 'offer') this.#listOffered(from, message)
     const file = this.#files.get(idOf(message))
@@ -269,8 +264,11 @@ export class FileSharing {
   /** The own files first: the receiver lists only some, and others choose what this page passes on. */
   #sendOffers(to: PeerId): void {
     const isPassedOn = ({ offeredBy }: SharedFile) => Number(offeredBy !== null)
-    for (const file of [...this.#files.values()].sort((left, right) => isPassedOn(left) - isPassedOn(right)))
-      if (file.isWanted && mayRead(to, file)) void this.#channel.send(to, offerOf(file))
+    for (const file of [...this.#files.values()].sort((left, right) => isPassedOn(left) - isPassedOn(right))) {
+      if (!file.isWanted || !mayRead(to, file)) continue
+      void this.#channel.send(to, offerOf(file))
+      if (file.members.get(to)?.isComplete === false) file.announceTo(to) // it may have dropped the last announcement
+    }
   }
 
   /** Everybody learns who has all of a file. Who downloads it matters only to those that are connected. */
