@@ -4,14 +4,16 @@
 import type { PeerId } from '../../core/ids.ts'
 import { type Infer, intBetween, peer, record, uint } from '../../core/schema.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
-import { TokenBucket } from '../../swarm/limits/rate-limiter.ts'
+import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
 import type { Room, RoomEvents } from '../../swarm/room/room.ts'
 
 /** Duplicates arrive within this time, and are part of the report. */
 export const reportDelayMs = 300
-/** Every report is a broadcast itself, so that hostile members could multiply their messages. */
+/** Of one member. Every report is a broadcast itself, so that hostile members could multiply their messages. */
 export const answeredTests = { perSecond: 0.5, capacity: 4 }
+/** Of all members together: one of them can use half. */
+const allAnsweredTests = { perSecond: 2 * answeredTests.perSecond, capacity: 2 * answeredTests.capacity }
 /** For so long, the tests of other members do not replace that of this one. */
 const ownTestLifetimeMs = 5000
 export const reportChannelName = 'mesh reports'
@@ -38,7 +40,8 @@ export class TestBroadcasts {
   readonly #room: Room
   readonly #tests: Channel<unknown, unknown, Infer<typeof testNumber>>
   readonly #reports: Channel<unknown, unknown, DeliveryReport>
-  readonly #answeredTests = new TokenBucket({ ...answeredTests, nowMs: performance.now() })
+  readonly #answeredTests = new RateLimiter<PeerId>(answeredTests)
+  readonly #allAnsweredTests = new TokenBucket({ ...allAnsweredTests, nowMs: performance.now() })
   readonly #stopListening: readonly (() => void)[]
   /** Of the broadcast that is being handled. */
   #delivery: RoomEvents['delivery'] | null = null
@@ -70,7 +73,7 @@ export class TestBroadcasts {
   #handleTest(author: PeerId, number: number): void {
     const [delivery, nowMs] = [this.#delivery, performance.now()]
     if (delivery?.author !== author) return // not a broadcast, but sent to this peer alone
-    if (!this.#answeredTests.take(1, nowMs)) return
+    if (!this.#answeredTests.take(author, 1, nowMs) || !this.#allAnsweredTests.take(1, nowMs)) return
     const isOwnShown = this.latest?.author === this.#room.self && nowMs - this.latest.startedMs < ownTestLifetimeMs
     if (!isOwnShown) this.latest = { author, number, startedMs: nowMs, reports: new Map() }
     startTimeout(reportDelayMs, () => {

@@ -75,6 +75,16 @@ it('a flood of tests is answered a few times only', async () => {
   expect(reports).toEqual(Array(answeredTests.capacity).fill(room.self))
 })
 
+it('the test of a member is answered during the flood of another', async () => {
+  const all = await enter(new PartialMeshNetwork(), 3)
+  await eventually(() => all.map(({ room }) => room.peers.size)).toEqual([2, 2, 2])
+  const [own, flooding] = all.map(({ room }) => testsIn(room)) as [TestBroadcasts, TestBroadcasts]
+  for (let number = 0; number < 50; number++) flooding.send()
+  await eventually(() => own.latest).not.toBeNull()
+  own.send()
+  await eventually(() => own.latest?.reports.size).toBe(2)
+})
+
 it('a path ends where a report is missing, and a cycle of invented reports has no length', () => {
   const [ann, bob, cleo, dan, eve] = ['ann', 'bob', 'cleo', 'dan', 'eve'].map(peerId) as PeerId[]
   const report = (firstFrom: PeerId) => ({ firstFrom, duplicateCount: 0 })
