@@ -63,6 +63,12 @@ it('thousands of links that are cut', async () => {
   expect((await faultsAndChangesOfPeers()).faults).toBe(changedLinksMax)
 })
 
+it('partitions into thousands of groups, or of thousands of nodes', async () => {
+  const partitions = [names.map(() => []), [names], [ann.cluster.members]]
+  await writeIntoLog(partitions.map(groups => ({ type: 'partition', groups })))
+  expect((await faultsAndChangesOfPeers()).faults).toBe(1)
+})
+
 it('thousands of nodes that leave', async () => {
   await writeIntoLog(names.map(node => ({ type: 'leave', node })))
   const { faults, changesOfPeers } = await faultsAndChangesOfPeers()

@@ -14,7 +14,7 @@ import { CauseNumbers } from './cause-numbers.ts'
 import type { ClusterStore } from './durable-store.ts'
 import { type ForwardingResult, LiveHostEnvironment } from './host-environment.ts'
 import { encodeLogEntry, sendableEntry } from './log-entry.ts'
-import { isChangedLinkTooMany } from './log-limits.ts'
+import { exceedsNetworkLimits } from './log-limits.ts'
 import { liveNetworkConditions } from './logged-network.ts'
 import { MergedLog, type MergedLogEntry } from './merged-log.ts'
 import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
@@ -272,7 +272,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   }
 
   #applyFault(fault: Fault, cause: number): void {
-    if (isChangedLinkTooMany(this.environment.network.conditions, fault)) return
+    if (exceedsNetworkLimits(this.environment.network.conditions, fault)) return
     this.environment.applyFault(fault, cause)
     switch (fault.type) {
       case 'join':

@@ -3,6 +3,7 @@
 import { utf8Length } from '../../core/bytes.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { NetworkConditions } from '../../faults/network-conditions.ts'
+import { clusterNodesMax } from './messages.ts'
 
 /** Later events are not recorded. */
 export const mergedLogEntriesMax = 100_000
@@ -12,8 +13,11 @@ export const mergedLogLengthMax = 33_554_432
 /** Links that are cut or have conditions of their own. Each fault copies them, and a recording keeps all copies. */
 export const changedLinksMax = 200
 
-export const isChangedLinkTooMany = ({ cuts, links }: NetworkConditions, fault: Fault): boolean =>
-  'from' in fault && fault.type !== 'mend' && cuts.size + links.size >= changedLinksMax
+export function exceedsNetworkLimits({ cuts, links }: NetworkConditions, fault: Fault): boolean {
+  if (fault.type === 'partition')
+    return fault.groups.length > clusterNodesMax || fault.groups.flat().length > clusterNodesMax
+  return 'from' in fault && fault.type !== 'mend' && cuts.size + links.size >= changedLinksMax
+}
 
 const isUsedUp = (used: { readonly count: number; readonly length: number }): boolean =>
   used.count >= mergedLogEntriesMax || used.length >= mergedLogLengthMax

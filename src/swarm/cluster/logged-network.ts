@@ -7,7 +7,7 @@ import {
   type NetworkConditions,
   networkLatency,
 } from '../../faults/network-conditions.ts'
-import { isChangedLinkTooMany } from './log-limits.ts'
+import { exceedsNetworkLimits } from './log-limits.ts'
 
 /** The real network adds its own delays. */
 export const liveNetworkConditions: NetworkConditions = { ...healthyNetwork, ...networkLatency(0, 0) }
@@ -20,7 +20,7 @@ export class LoggedNetwork {
   }
 
   hasPlaceFor(fault: Fault): boolean {
-    return !isChangedLinkTooMany(this.#conditions, fault)
+    return !exceedsNetworkLimits(this.#conditions, fault)
   }
 
   /** False when there is no place for it. */
