@@ -218,6 +218,13 @@ class OpenPut {
 const inner = kademlia(options)
 const protocol: Protocol<Kademlia, KademliaNode> = {
   ...inner,
+  onTimer: {
+    ...inner.onTimer,
+    expire(node, timer, ctx) {
+      ctx.cancelTimer(timer) // it is still set if the value is evicted
+      inner.onTimer.expire(node, timer, ctx)
+    },
+  },
   onPeers(node, peers) {
     node.buckets.clear()
     for (const peer of peers) recordSeen(node, peer, replicationFactor, kademliaDecisions)

@@ -1,12 +1,12 @@
 // Distributed hash table among real libp2p nodes of one process, and with hostile members.
 
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { decode, encode, schemasOf } from '../../../src/core/codec.ts'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import type { Message } from '../../../src/core/protocol.ts'
 import { uintMax } from '../../../src/core/schema.ts'
 import { idOf } from '../../../src/protocol-families/distributed-hash-tables/hashed-id.ts'
-import { kademlia } from '../../../src/protocols/kademlia/protocol.ts'
+import { kademlia, valuesMax } from '../../../src/protocols/kademlia/protocol.ts'
 import type { Kademlia } from '../../../src/protocols/kademlia/schemas.ts'
 import { libp2pNetworkAdapter } from '../../../src/swarm/connections/libp2p-network-adapter.ts'
 import { DistributedHashTable } from '../../../src/swarm/dht/distributed-hash-table.ts'
@@ -173,6 +173,32 @@ const knowsOnly =
         })
       : null
 
+/** So many new members store as many values as they can. */
+async function floodWithValues(table: Table, victim: PeerId, memberCount: number): Promise<void> {
+  const version = { value: 'bGllcw', sequence: 1, signature: null }
+  for (let number = 0; number < memberCount; number++) {
+    const { self, send } = await table.seatLiar(knowsOnly())
+    for (let callId = 0; callId < valuesPerMemberMax; callId++)
+      send(victim, { type: 'store', version, lifetimeMs: 60_000, key: `${self} ${callId}`, callId })
+  }
+}
+
+it('values that members evict leave no timers behind', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const table = new Table()
+  const victim = await table.seat()
+  await victim.dht.closestPeers('lesson') // starts its node
+  const timerCountAfterFlood = async () => {
+    await floodWithValues(table, victim.self, valuesMax / valuesPerMemberMax)
+    await vi.advanceTimersByTimeAsync(10_000)
+    return vi.getTimerCount()
+  }
+  const whenFull = await timerCountAfterFlood()
+  expect(whenFull).toBeGreaterThan(valuesMax)
+  expect(await timerCountAfterFlood()).toBeLessThan(whenFull + valuesPerMemberMax) // a refresh may be running
+})
+
 describe.concurrent('a distributed hash table with hostile members', () => {
   it('times out when one member drops questions, and returns the answer of the others a little later', async () => {
     const table = new Table()
@@ -232,13 +258,7 @@ describe.concurrent('a distributed hash table with hostile members', () => {
   it('has places for the values of others when ten members store as many as they can', async () => {
     const table = new Table()
     const [victim, writer] = [await table.seat(), await table.seat()]
-    const version = { value: 'bGllcw', sequence: 1, signature: null }
-    let callId = 0
-    for (let number = 0; number < 11; number++) {
-      const { send } = await table.seatLiar(knowsOnly())
-      for (let count = 0; count < valuesPerMemberMax; count++)
-        send(victim.self, { type: 'store', version, lifetimeMs: 60_000, key: `spam ${++callId}`, callId })
-    }
+    await floodWithValues(table, victim.self, 11)
     const keyClosestToVictim = victim.self // only eight of the thirteen members store a value
     expect(await writer.dht.put(keyClosestToVictim, bytesOf('raft'))).toEqual([victim.self])
   })
