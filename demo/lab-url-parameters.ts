@@ -2,7 +2,8 @@
 
 /** Those that a class takes over from a lab. */
 export const runAttributes = ['protocol', 'scenario', 'seed', 'nodes', 'mutant', 'options', 'beside'] as const
-const labAttributes = [...runAttributes, 'room', 'relays'] as const
+/** Not `relays`: the author of a link could make the page contact any server. */
+const labAttributes = [...runAttributes, 'room'] as const
 
 /** `lab` is an alias of `protocol`. */
 export function setLabFromUrl(lab: HTMLElement): void {

@@ -449,3 +449,9 @@ test.describe('accessible', () => {
     }
   })
 })
+
+test('a link chooses the room of a lab, but not its relays', async ({ page }) => {
+  await openLab(page, 'protocol=ping&room=cs101&relays=wss://eve.example')
+  await expect(page.locator('swarm-lab')).toHaveAttribute('room', 'cs101')
+  await expect(page.locator('swarm-lab')).not.toHaveAttribute('relays')
+})
