@@ -59,7 +59,6 @@ export class DocumentConnectionController implements ReactiveController {
   /** Number of the latest attempt to open; results of earlier ones are discarded. */
   #attempt = 0
   #collaboratorsById: ReadonlyMap<number, Collaborator> = new Map()
-  #trouble: DocumentTrouble | null = null
   #requestedFrame: number | null = null
   /** Text of the live region for screen readers. */
   announcement = ''
@@ -82,7 +81,8 @@ export class DocumentConnectionController implements ReactiveController {
 
   /** The current error in the user's language; empty if there is none. */
   get trouble(): string {
-    return this.#trouble === null ? '' : troubleText(this.#trouble, this.#host.language.texts)
+    const trouble = this.handle?.shownTrouble()
+    return trouble ? troubleText(trouble, this.#host.language.texts) : ''
   }
 
   hostDisconnected(): void {
@@ -160,7 +160,6 @@ export class DocumentConnectionController implements ReactiveController {
         this.#updateInNextFrame()
       }),
       document.on('trouble', trouble => {
-        this.#trouble = trouble
         this.#updateInNextFrame()
         dispatchDocumentEvent(this.#host, 'swarm-document-trouble', trouble)
       }),
@@ -169,7 +168,6 @@ export class DocumentConnectionController implements ReactiveController {
       () => removeEventListener('offline', network),
     ]
     collaborators.publishDisplayName(this.#host.name || savedDisplayName())
-    this.#trouble = handle.lastTrouble()
     this.#collaboratorsById = byClientId(collaborators)
     this.#setState({ type: 'open', handle })
     this.#host.bindDocument(handle)
@@ -182,7 +180,6 @@ export class DocumentConnectionController implements ReactiveController {
   #disconnect(): void {
     this.#attempt++
     const { handle } = this
-    this.#trouble = null
     this.announcement = ''
     this.receivedPercent = null
     this.#setState({ type: 'waiting' })
@@ -195,7 +192,6 @@ export class DocumentConnectionController implements ReactiveController {
 
   #statusChanged(status: DocumentStatus): void {
     if (status.sync !== 'syncing') this.receivedPercent = null
-    if (status.storage === 'saved' && isTransient(this.#trouble)) this.#trouble = null
     this.#updateInNextFrame()
     dispatchDocumentEvent(this.#host, 'swarm-document-status', status)
   }
@@ -237,10 +233,6 @@ function releaseHandle({ collaborators, release }: DocumentHandle): void {
 
 const byClientId = ({ list }: Collaborators): ReadonlyMap<number, Collaborator> =>
   new Map(list.map(one => [one.clientId, one]))
-
-/** A full or busy disk can recover, damaged data cannot. */
-const isTransient = (trouble: DocumentTrouble | null): boolean =>
-  trouble?.is === 'storage' && trouble.reason !== 'damaged'
 
 function troubleText(trouble: DocumentTrouble, texts: DocumentTexts): string {
   if (trouble.is === 'storage') return texts.storageError[trouble.reason]

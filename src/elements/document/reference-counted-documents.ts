@@ -7,6 +7,7 @@ import type { WritePermit } from '../../documents/write-permission.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { acquireRoom, type CountedReference, ReferenceCountedMap, roomKeyOf } from '../room/reference-counted-rooms.ts'
 import type { RoomAttributes } from '../room/room-from-attributes.ts'
+import { trackShownTrouble } from './shown-trouble.ts'
 
 /** Without a room, the document stays in this browser. */
 export interface DocumentAddress extends RoomAttributes {
@@ -19,15 +20,15 @@ export interface DocumentAddress extends RoomAttributes {
 export interface DocumentReference {
   readonly document: SharedDocument
   readonly room: Room | null
-  /** The latest error, even from before this element subscribed. */
-  lastTrouble(): DocumentTrouble | null
+  /** Even from before this element subscribed. */
+  shownTrouble(): DocumentTrouble | null
   release(): void
 }
 
 interface OpenDocumentEntry {
   readonly document: SharedDocument
   readonly room: CountedReference<Room> | null
-  trouble: DocumentTrouble | null
+  readonly shownTrouble: () => DocumentTrouble | null
 }
 
 const documentsOfThisPage = new ReferenceCountedMap<OpenDocumentEntry>(
@@ -44,16 +45,11 @@ export async function acquireDocument(address: DocumentAddress): Promise<Documen
         ...(owner !== '' && { owner }),
         ...(permit !== null && { permit }),
       })
-      const open: OpenDocumentEntry = { document, room: joined, trouble: null }
-      document.on('trouble', trouble => {
-        open.trouble = trouble
-      })
-      return open
+      return { document, room: joined, shownTrouble: trackShownTrouble(document) }
     } catch (error) {
       joined?.release() // invalid owner key or write permission
       throw error
     }
   })
-  const { document, room: held } = value
-  return { document, room: held?.value ?? null, lastTrouble: () => value.trouble, release }
+  return { ...value, room: value.room?.value ?? null, release }
 }

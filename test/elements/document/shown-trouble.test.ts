@@ -1,0 +1,22 @@
+// Which of the troubles of a document its elements show.
+
+import { expect, it } from 'vitest'
+import { peerId } from '../../../src/core/ids.ts'
+import type { DocumentEvents, DocumentStatus, DocumentTrouble } from '../../../src/documents/public-types.ts'
+import { trackShownTrouble } from '../../../src/elements/document/shown-trouble.ts'
+import { EventEmitter } from '../../../src/swarm/async/event-emitter.ts'
+
+const fullDisk: DocumentTrouble = { is: 'storage', reason: 'full', message: '' }
+const rejectedEdit: DocumentTrouble = { is: 'reader', peer: peerId('eve') }
+
+it('a reader cannot hide the warning about a full disk, which stays until the document is saved', () => {
+  const document = new EventEmitter<DocumentEvents>()
+  const shownTrouble = trackShownTrouble(document)
+  const shown = [rejectedEdit, fullDisk, rejectedEdit].map(trouble => {
+    document.emit('trouble', trouble)
+    return shownTrouble()
+  })
+  expect(shown).toEqual([rejectedEdit, fullDisk, fullDisk])
+  document.emit('status', { storage: 'saved' } as DocumentStatus)
+  expect(shownTrouble()).toBeNull()
+})
