@@ -41,6 +41,13 @@ describe('shared types', () => {
     await send('update', bytesOf(1, 301, 7, 0, nestedTypes(300), 4, 1, 'y', 'new', 0))
     expect([depthOf(member), depthOf(await reload())]).toEqual([1, 1])
   })
+  it('after a gap do not get into an empty store, also if the update ends at the largest clock', async () => {
+    const { send, reload } = await attackStoredDocument(new MemoryDatabase(), '')
+    const [collected, gap, array] = [[0, 1], [10, 1], nestedTypes(1)]
+    await send('missing', bytesOf(1, 4, 7, 0, collected, gap, array, 0, Number.MAX_SAFE_INTEGER - 3, 0))
+    await send('missing', bytesOf(1, 1, 7, 0, 0, 2, 0)) // fills the gap
+    expect(getState((await reload()).document.doc.store, 7)).toBe(2)
+  })
   it('with several values under one key can be deleted', async () => {
     const { member, send, reload } = await attackStoredDocument()
     const map = [7, 1, 'x', 1]
@@ -66,6 +73,17 @@ it('an item with a neighbour in a deleted map does not take later text with it',
   applyUpdate(exported, member.document.export())
   const texts = [exported, (await reload()).document.doc].map(doc => doc.getText('empty').toString())
   expect(texts).toEqual(['later', 'later'])
+})
+
+it('a live update cannot use up the clocks of a third member', async () => {
+  const { member, send, join } = await attackStoredDocument()
+  const bob = await join('bob', 1000)
+  bob.document.awareness.setLocalStateField('name', 'Bob')
+  await vi.advanceTimersByTimeAsync(100)
+  await send('update', bytesOf(1, 1, bob.document.doc.clientID, 0, 0, 1000, 0))
+  insertText(bob, 'still ')
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(textOf(member)).toBe('still precious')
 })
 
 describe('after an error in the cleanup of a transaction', () => {

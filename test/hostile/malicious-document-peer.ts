@@ -35,12 +35,12 @@ export async function joinMaliciousPeer(stateDigest: Uint8Array = heartbeat.stat
 }
 
 /** With fake timers, and a member that stores the document. Nobody asks the malicious peer for edits. */
-export async function attackStoredDocument(database = new MemoryDatabase()) {
+export async function attackStoredDocument(database = new MemoryDatabase(), text = 'precious') {
   vi.useFakeTimers()
   const rooms = new InMemoryRooms()
   const options = { storage: async () => database.open() }
   const member = rooms.join('ann', options)
-  insertText(member, 'precious')
+  insertText(member, text)
   const eve = rooms.room('eve')
   const channel = eve.channel(documentsChannelName, { message: muxedMessage })
   const post = (message: DocumentMessage) => channel.send(ann, { documentNumber: 0, message })

@@ -73,11 +73,12 @@ export class DocumentUpdates {
    */
   applyRemote(update: Uint8Array, from: PeerId): IntegrationResult {
     const { store } = this.doc
-    const wasEmpty = store.clients.size === 0 && store.pendingStructs === null && store.pendingDs === null
+    const hasPending = () => store.pendingStructs !== null || store.pendingDs !== null
+    const wasEmpty = store.clients.size === 0 && !hasPending()
     let result: IntegrationResult = { isComplete: false, isAltered: false, comparisons: 0 }
     this.#transact(from, () => {
       result = applyGuarded(this.doc, update)
-      if (wasEmpty && result.isComplete && !result.isAltered) this.#verbatim = [update]
+      if (wasEmpty && result.isComplete && !result.isAltered && !hasPending()) this.#verbatim = [update]
       // yjs would merge waiting edits with each further update, and apply waiting deletions to whatever somebody writes later.
       store.pendingStructs = null
       store.pendingDs = null

@@ -106,7 +106,7 @@ const skipStructRef = 10
 function readStructLength(from: StructScanner, client: number, clock: number): number {
   const info = from.byte('struct')
   const kind = info & contentRefBits
-  if (info === skipStructRef) from.require(client, Number.MAX_SAFE_INTEGER) // a gap
+  if (info === skipStructRef) from.require(client, Number.POSITIVE_INFINITY) // a gap, which no clock of the update covers
   if (kind === 0 || info === skipStructRef) return from.varUint('length')
   const readContent = contentReaders[kind]
   if (readContent === undefined) throw new UnsupportedUpdate(`update.struct: unknown kind ${kind}`)
