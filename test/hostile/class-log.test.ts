@@ -7,7 +7,7 @@ import { peerId } from '../../src/core/ids.ts'
 import { mergeTimeoutMs } from '../../src/swarm/cluster/log-merger.ts'
 import { effectsVocabulary } from '../host/effects-on-request-protocol.ts'
 import { type ClusterPage, InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
-import { entryOf, faultEntry, joinEve, lecturer, openInClass } from './class-pages.ts'
+import { entryOf, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 const [n1, invented, client] = [peerId('n1'), peerId('invented'), peerId('bob')]
@@ -80,4 +80,14 @@ it('requests, which only clients may send', async () => {
   everybody[2]!.cluster.ask(n1, keep, settled)
   await settle()
   expect(settled.mock.calls[0]![0]).toEqual({ type: 'answered', answer: 1 })
+})
+
+it('a node of a student that the lecturer removes leaves on all pages, and cannot be claimed', async () => {
+  everybody[0]!.cluster.injectFault({ type: 'leave', node: n1 })
+  await settle()
+  eve.claim([n1])
+  eve.write([startEntry(n1)])
+  await settle()
+  expect(everybody.map(({ cluster }) => cluster.members)).toEqual([[], [], []])
+  expect(newEvents()).toMatchObject(everybody.map(() => ({ fault: { type: 'leave', node: n1 } })))
 })

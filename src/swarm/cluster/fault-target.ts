@@ -25,6 +25,7 @@ export function faultTargetOf(
   if (receiver !== undefined) return nowhere(node, 'it is migrating')
   if (type === 'join') return replica.members.indexOf(node) < 0 ? here : nowhere(node, 'it is a member')
   if (replica.environment.hosts.has(node)) return here
+  if (type === 'leave' && replica.options.permissions !== undefined) return here // its host may not log that
   const participant = placement.participantHosting(node)
   if (participant !== undefined) return { type: 'remote', participant }
   // Its page may only be cut off: the node would run on, while the log has it crashed and skips its steps.
