@@ -13,6 +13,7 @@ import {
   clusterAsk,
   clusterMessage,
 } from '../../src/swarm/cluster/messages.ts'
+import { writerChangeRate } from '../../src/swarm/cluster/node-placement.ts'
 import type { Channel } from '../../src/swarm/messaging/typed-channel.ts'
 import { type ClusterPage, InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { eventually } from '../swarm/eventually.ts'
@@ -41,8 +42,8 @@ async function faultsAndChangesOfPeers() {
   }
 }
 
-async function writeIntoLog(faults: readonly Fault[]): Promise<void> {
-  const [epoch, writer] = [ann.cluster.epoch, 'eve 1']
+async function writeIntoLog(faults: readonly Fault[], writer = 'eve 1'): Promise<void> {
+  const { epoch } = ann.cluster
   const entries = faults.map(fault => JSON.stringify({ atMs: 0, cause: null, type: 'fault', fault }))
   await eve.broadcast({
     type: 'status',
@@ -67,6 +68,11 @@ it('partitions into thousands of groups, or of thousands of nodes', async () => 
   const partitions = [names.map(() => []), [names], [ann.cluster.members]]
   await writeIntoLog(partitions.map(groups => ({ type: 'partition', groups })))
   expect((await faultsAndChangesOfPeers()).faults).toBe(1)
+})
+
+it('hundreds of logs of one member', async () => {
+  for (const name of names.slice(0, 200)) await writeIntoLog([{ type: 'heal' }], `eve ${name}`)
+  expect((await faultsAndChangesOfPeers()).faults).toBe(writerChangeRate.capacity)
 })
 
 it('thousands of nodes that leave', async () => {

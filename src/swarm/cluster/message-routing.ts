@@ -144,7 +144,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
   updateStatus(replica: LocalReplica<V, Node>, from: PeerId, status: ParticipantStatus): void {
     const previous = this.#placement.statusOf(from)
     if (!isWriterOf(status.writer, from)) return this.#options.reportProblem(from, 'status.writer: of another page')
-    this.#placement.updateStatus(from, status)
+    if (!this.#placement.updateStatus(from, status)) return
     for (const node of new Set(status.hostedNodes)) {
       if (this.#migrator.mayHaveMovedTo(node, from)) this.#migrator.removeNode(replica, node)
       if (!this.#absentNodes.isAbsent(replica, node)) continue // before the claims of all participants are searched for it

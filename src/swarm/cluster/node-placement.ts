@@ -2,8 +2,12 @@
 
 import type { MemberList } from '../../core/cluster-members.ts'
 import { memberIds, type PeerId } from '../../core/ids.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { LocalReplica } from './local-replica.ts'
 import { clusterNodesMax, isWriterOf, type ParticipantStatus } from './messages.ts'
+
+/** Of one participant, which has a new writer after each reload. Each waiting log slows down the merging of all others. */
+export const writerChangeRate = { perSecond: 0.2, capacity: 32 } as const
 
 export interface ReceiverOptions {
   readonly members: readonly PeerId[]
@@ -16,14 +20,19 @@ export class NodePlacement {
   readonly #self: PeerId
   readonly #replica: () => LocalReplica<any, any> | null
   readonly #statuses = new Map<PeerId, ParticipantStatus>()
+  readonly #writerChanges = new RateLimiter<PeerId>(writerChangeRate)
 
   constructor(self: PeerId, replica: () => LocalReplica<any, any> | null) {
     this.#self = self
     this.#replica = replica
   }
 
-  updateStatus(participant: PeerId, status: ParticipantStatus): void {
+  /** False if the status is ignored. */
+  updateStatus(participant: PeerId, status: ParticipantStatus): boolean {
+    const isNewWriter = this.#statuses.get(participant)?.writer !== status.writer
+    if (isNewWriter && !this.#writerChanges.take(participant, 1, performance.now())) return false
     this.#statuses.set(participant, status)
+    return true
   }
 
   /** Returns the nodes that were hosted there. */
