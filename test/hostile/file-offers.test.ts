@@ -4,7 +4,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { noFileStore } from '../../src/swarm/file-transfer/file-store.ts'
-import { messageRate } from '../../src/swarm/file-transfer/message-limit.ts'
+import { MessageLimit, messageRate } from '../../src/swarm/file-transfer/message-limit.ts'
 import {
   type FilePossession,
   type FilesChannel,
@@ -180,4 +180,17 @@ it.each(['offer', 'have'] as const)('a file arrives although its `%s` was above 
   vi.restoreAllMocks()
   await vi.advanceTimersByTimeAsync(10_000)
   await vi.waitFor(() => expect(status).toBe('complete'), { timeout: 10_000 })
+})
+
+it('a member whose answer exceeds its rate each time is asked again three times', async () => {
+  vi.useFakeTimers()
+  const flood = () => {
+    for (let size = 0; size <= messageRate.capacity; size++)
+      limit.take(peerId('ann'), { type: 'withdraw', root: 'junk', size })
+  }
+  const sendHello = vi.fn(flood)
+  const limit: MessageLimit = new MessageLimit(sendHello)
+  flood()
+  await vi.advanceTimersByTimeAsync(600_000)
+  expect(sendHello).toHaveBeenCalledTimes(3)
 })

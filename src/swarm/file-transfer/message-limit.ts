@@ -9,9 +9,12 @@ import { offersMax } from './offer-limits.ts'
 
 /** Of one member. */
 export const messageRate = { perSecond: 100, capacity: 1000 } as const
+/** The answer of a member with very many files exceeds that rate each time. */
+const retryRate = { perSecond: 1 / 3600, capacity: 3 } as const
 
 export class MessageLimit {
   readonly #rate = new RateLimiter<PeerId>(messageRate)
+  readonly #retries = new RateLimiter<PeerId>(retryRate)
   readonly #sendHello: (to: PeerId) => void
   readonly #membersWithDrops = new Set<PeerId>()
 
@@ -22,7 +25,7 @@ export class MessageLimit {
   /** False if the message has to be dropped. */
   take(from: PeerId, { type }: FilesMessage): boolean {
     if (this.#rate.take(from, type === 'hello' ? offersMax : 1, performance.now())) return true
-    if (this.#membersWithDrops.has(from)) return false
+    if (this.#membersWithDrops.has(from) || !this.#retries.take(from, 1, performance.now())) return false
     this.#membersWithDrops.add(from)
     startTimeout(this.#rate.waitMsFor(from, messageRate.capacity, performance.now()), () => {
       this.#membersWithDrops.delete(from)
