@@ -33,7 +33,7 @@ export type {
   SharedDocument,
   VersionHistory,
 } from './documents/public-types.ts'
-export type { DocumentStore } from './documents/storage/document-store.ts'
+export { type DocumentStore, StoreError } from './documents/storage/document-store.ts'
 export { VersionError } from './documents/storage/version-history.ts'
 export {
   type DocumentKeys,
@@ -49,6 +49,7 @@ export type { DistributedHashTable } from './swarm/dht/distributed-hash-table.ts
 export { DhtError } from './swarm/dht/limits.ts'
 export { float, json } from './swarm/encoding/value-schemas.ts'
 export { FileError, type RoomFile, type RoomFiles, type ShareOptions } from './swarm/file-transfer/room-files.ts'
+export { TabIdentityError } from './swarm/identity/tab-identity.ts'
 export { InvitationError } from './swarm/invitations/text-format.ts'
 export { type CommonJoinOptions, type JoinOptions, joinRoom } from './swarm/join-room.ts'
 export type { IncomingMedia } from './swarm/media/shared-media.ts'
