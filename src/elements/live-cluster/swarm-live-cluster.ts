@@ -72,8 +72,15 @@ export class SwarmLiveCluster extends LitElement {
     this.#leave() // the room element inside leaves the room itself
   }
 
-  /** Restarts the cluster for all participants, with the current attributes. */
-  async restartCluster(): Promise<void> {
+  /** Restarts the cluster with the current attributes: if others take part, only after the user has confirmed it. */
+  async requestRestart(): Promise<void> {
+    if (this.#liveSession?.cluster.otherParticipants.length === 0) return await this.#restartCluster()
+    this.isConfirmingRestart = true
+    await this.updateComplete
+    this.renderRoot.querySelector<HTMLElement>('.confirmation')?.focus()
+  }
+
+  async #restartCluster(): Promise<void> {
     this.isConfirmingRestart = false
     await this.#attempt(async () => await this.#liveSession?.restartCluster(this.labAttributes))
   }
@@ -148,8 +155,8 @@ export class SwarmLiveCluster extends LitElement {
           @click=${() => void ((this.isConfirmingRestart = !this.isConfirmingRestart))}>${texts.restart}</button></p>
       ${
         this.isConfirmingRestart
-          ? html`<p class="row" role="alert">${texts.restartHint}
-            <button type="button" @click=${() => void this.restartCluster()}>${texts.confirmRestart(everyone.length)}</button></p>`
+          ? html`<p class="row confirmation" role="alert" tabindex="-1">${texts.restartHint}
+            <button type="button" @click=${() => void this.#restartCluster()}>${texts.confirmRestart(everyone.length)}</button></p>`
           : nothing
       }`
   }

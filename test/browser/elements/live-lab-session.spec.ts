@@ -106,6 +106,9 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   const nodes = bob.locator('.setup label', { hasText: 'Nodes' }).locator('input')
   await nodes.fill('3')
   await nodes.dispatchEvent('change')
+  await expect(bob.locator('swarm-live-cluster .confirmation')).toBeFocused()
+  expect(await hostsOf(bob)).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
+  await bob.getByRole('button', { name: 'Restart for all 2 participants' }).click()
   await expect.poll(async () => (await hostsOf(ann)).join(' ').match(/n\d/g)?.sort()).toEqual(['n1', 'n2', 'n3'])
   await expect.poll(async () => (await hostsOf(bob)).join(' ').match(/n\d/g)?.sort()).toEqual(['n1', 'n2', 'n3'])
 

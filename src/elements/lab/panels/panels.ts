@@ -238,12 +238,12 @@ export class LabPanels {
     this.#query('.lab')?.focus() // so that its keyboard shortcuts work
   }
 
-  /** In a live run, a change of the set-up restarts the cluster for all participants. */
+  /** In a live run, a change of the set-up needs a restart for all participants. */
   changeAttributes(session: LabSession, change: LabAttributes, challenge: Challenge | null): void {
     const backendElement = this.#query('swarm-live-cluster') as SwarmLiveCluster | null
     const kept = challenge !== null && isChangeAllowed(challenge, change) ? challenge : null
     if (!session.isLive || backendElement === null) return this.#actions.changeAttributes(change, kept)
-    void this.#followLiveSession(session, change).then(() => backendElement.restartCluster())
+    void this.#followLiveSession(session, change).then(() => backendElement.requestRestart())
   }
 
   /**
