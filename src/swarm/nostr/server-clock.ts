@@ -1,7 +1,8 @@
 // Clock of the server that served the page. Nostr relays refuse events with wrong times, and school computers can be hours
 // off.
 
-export const clockRequestTimeoutMs = 1000
+/** It is asked once, perhaps while a whole class loads the page over one slow link. */
+export const clockRequestTimeoutMs = 5000
 
 /** The difference to this computer's clock; null where the page's server does not tell the time. */
 export async function serverClockOffsetMs(): Promise<number | null> {
