@@ -1,6 +1,7 @@
 // Connection to one Nostr relay: publishes events, and subscribes to those of one topic.
 
 import { parseUntrustedJson } from '../../core/untrusted-json.ts'
+import { startTimeout } from '../async/unthrottled-timers.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../message-ports/web-socket.ts'
 import { contentLengthMax, isNostrEvent, type NostrEvent, signalingKind, topicTag } from './events.ts'
@@ -24,14 +25,21 @@ const subscription = 'room'
 const messageLengthMax = 2 * contentLengthMax
 
 export class RelayConnection {
-  readonly #socket: WebSocketLike
+  readonly #socket: WebSocketLike | null = null
+  readonly #cancelTimeout: () => void = () => {}
   readonly #listener: RelayConnectionListener
   #isOpen = false
   #isEnded = false
 
   constructor({ url, topic, openWebSocket, listener }: RelayConnectionOptions) {
     this.#listener = listener
-    this.#socket = openWebSocket(url)
+    try {
+      this.#socket = openWebSocket(url)
+    } catch (error) {
+      // Not at once: the caller has yet to store this connection.
+      this.#cancelTimeout = startTimeout(0, () => this.#end(`the connection could not be opened: ${error}`))
+      return
+    }
     this.#socket.addEventListener('open', () => {
       if (this.#isEnded) return
       this.#isOpen = true
@@ -49,11 +57,12 @@ export class RelayConnection {
 
   close(): void {
     this.#isEnded = true
-    this.#socket.close()
+    this.#cancelTimeout()
+    this.#socket?.close()
   }
 
   #send(message: readonly unknown[]): void {
-    this.#socket.send(JSON.stringify(message))
+    this.#socket?.send(JSON.stringify(message))
   }
 
   #end(reason: string): void {
