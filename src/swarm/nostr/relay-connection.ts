@@ -20,13 +20,15 @@ export interface RelayConnectionOptions {
   readonly listener: RelayConnectionListener
 }
 
+/** A socket that never opens would keep its place in the pool. */
+const connectTimeoutMs = 10_000
 const subscription = 'room'
 /** An event with its quotation marks escaped, and the fields around its content. */
 const messageLengthMax = 2 * contentLengthMax
 
 export class RelayConnection {
   readonly #socket: WebSocketLike | null = null
-  readonly #cancelTimeout: () => void = () => {}
+  readonly #cancelTimeout: () => void
   readonly #listener: RelayConnectionListener
   #isOpen = false
   #isEnded = false
@@ -40,8 +42,10 @@ export class RelayConnection {
       this.#cancelTimeout = startTimeout(0, () => this.#end(`the connection could not be opened: ${error}`))
       return
     }
+    this.#cancelTimeout = startTimeout(connectTimeoutMs, () => this.#end('the connection timed out'))
     this.#socket.addEventListener('open', () => {
       if (this.#isEnded) return
+      this.#cancelTimeout()
       this.#isOpen = true
       this.#send(['REQ', subscription, { kinds: [signalingKind], [`#${topicTag}`]: [topic], limit: 0 }])
       listener.opened()

@@ -38,4 +38,14 @@ describe('the relay pool', () => {
     start([malformed, ...relays(1)]).pool.close()
     expect(vi.getTimerCount()).toBe(0)
   })
+
+  it('replaces a relay whose socket does not open within 10 s', () => {
+    const { sockets, onStatus } = start(relays(connectedRelaysMax + 1))
+    for (const socket of sockets.slice(1)) socket.emit('open')
+    vi.advanceTimersByTime(9999)
+    expect(sockets).toHaveLength(connectedRelaysMax)
+    vi.advanceTimersByTime(1)
+    expect(sockets.map(({ isClosed }) => isClosed)).toEqual([true, false, false, false, false])
+    expect(onStatus).toHaveBeenLastCalledWith(expect.any(String), 'the connection timed out')
+  })
 })
