@@ -48,4 +48,13 @@ describe('the relay pool', () => {
     expect(sockets.map(({ isClosed }) => isClosed)).toEqual([true, false, false, false, false])
     expect(onStatus).toHaveBeenLastCalledWith(expect.any(String), 'the connection timed out')
   })
+
+  it('leaves a failed relay alone for a minute', () => {
+    const { sockets } = start(relays(1))
+    sockets[0]!.emit('close')
+    vi.advanceTimersByTime(59_999)
+    expect(sockets).toHaveLength(1)
+    vi.advanceTimersByTime(1)
+    expect(sockets).toHaveLength(2)
+  })
 })
