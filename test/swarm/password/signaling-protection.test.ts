@@ -1,0 +1,43 @@
+// Signaling protection: what a server on the way can read.
+
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
+import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
+import { signalingProtection } from '../../../src/swarm/password/signaling-protection.ts'
+import { type SignalingMessage, signalingMessage } from '../../../src/swarm/webrtc/signaling-messages.ts'
+import { eventually } from '../eventually.ts'
+
+async function join(network: InMemoryNetwork, passwordKey: Uint8Array | null) {
+  const privateKey = await generateKeyPair()
+  const protection = await signalingProtection({ privateKey, passwordKey, hasServers: true, onWrongPassword: () => {} })
+  const server = network.adapter(peerIdOfKey(privateKey))
+  const sent = vi.spyOn(server, 'send')
+  const adapter = protection.throughServer(server)
+  const received: number[][] = []
+  onTestFinished(adapter.open({ receive: (_, bytes) => received.push([...bytes]), peersChanged: () => {} }))
+  return { adapter, sent, received }
+}
+
+describe.each([
+  ['without', null],
+  ['with', new Uint8Array(32)],
+])('signaling through a server %s a password', (_, passwordKey) => {
+  async function isSeenByServer(message: SignalingMessage): Promise<boolean> {
+    const network = new InMemoryNetwork()
+    const [ann, bob] = [await join(network, passwordKey), await join(network, passwordKey)]
+    await eventually(() => [ann.adapter.peers().length, bob.adapter.peers().length]).toEqual([1, 1])
+    const bytes = encodeWithSchema(signalingMessage, message)
+    ann.adapter.send(bob.adapter.self, bytes)
+    await eventually(() => bob.received).toEqual([[...bytes]])
+    return ann.sent.mock.calls.some(([, sent]) => Buffer.from(sent).includes(Buffer.from(bytes)))
+  }
+
+  it('hides addresses', async () => {
+    expect(await isSeenByServer({ type: 'candidate', session: 1, candidate: '192.168.1.7' })).toBe(false)
+  })
+
+  it('does not encrypt tunnel data a second time', async () => {
+    expect(await isSeenByServer({ type: 'tunnelData', session: 1, bytes: new Uint8Array(16).fill(7) })).toBe(true)
+  })
+})
