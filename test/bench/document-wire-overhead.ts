@@ -75,7 +75,7 @@ const counting = (link: NetworkAdapter, bytes: { wire: number }): NetworkAdapter
   ...link,
   send(to, said) {
     const frame = decodeOrNull(roomMessage, said, 'room')
-    const isSaid = frame?.type === 'channelMessage' || frame?.type === 'channelBroadcast'
+    const isSaid = frame?.type === 'message' || frame?.type === 'broadcast'
     const isEdit =
       isSaid &&
       frame.channel === documentsChannelName &&

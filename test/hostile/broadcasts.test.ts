@@ -14,6 +14,7 @@ import {
   suspicionTimeoutMs,
 } from '../../src/swarm/gossip/failure-detector.ts'
 import type { GossipListener, GossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
+import { untypedMessage } from '../../src/swarm/messaging/channel-registry.ts'
 import { nameBytesMax, payloadBytesMax, type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { adapterMessageBytesMax, adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
@@ -48,7 +49,12 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
   }
   /** Eve passes on a broadcast of Bob. */
   const forward = (session: number, number: number, heard: number[] = []) => {
-    const content = { type: 'broadcast', bytes: Uint8Array.of(number), name: '' } as const
+    const content = {
+      type: 'broadcast',
+      channel: '',
+      bytes: encodeWithSchema(untypedMessage, Uint8Array.of(number)),
+      name: '',
+    } as const
     const bytes = encodeWithSchema(roomMessage, { ...content, session, number, heard })
     const isForwarded = listener.shouldForward(bob, bytes, eve)
     if (isForwarded) listener.received(bob, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
@@ -102,7 +108,7 @@ it('heartbeats of ids that have left do not take from a newcomer the proof that 
 it('broadcasts of many earlier page loads, repeated, neither hide nor double those of the current one', async () => {
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob])
   const received: number[] = []
-  room.on('broadcast', ({ bytes }) => received.push(...bytes))
+  room.on('broadcast', ({ message }) => received.push(...message))
   const heard = [(await nextHeartbeat()).session]
   const current = sessionsPerAuthorMax
   forward(current, 0, heard)
@@ -115,7 +121,7 @@ it('broadcasts of many earlier page loads, repeated, neither hide nor double tho
 it('broadcasts from before a page joined, repeated, neither get their author banned nor hide its new ones', async () => {
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob], { messageBurstMax: 100 })
   const events: (number | string)[] = []
-  room.on('broadcast', ({ bytes }) => events.push(...bytes))
+  room.on('broadcast', ({ message }) => events.push(...message))
   room.on('banned', ({ peer }) => events.push(peer))
   const heard = [(await nextHeartbeat()).session]
   const forwarded = Array.from({ length: 200 }, (_, number) => forward(1, number))
@@ -127,7 +133,7 @@ it('broadcasts from before a page joined, repeated, neither get their author ban
 it('broadcasts that somebody has held back neither keep a member that has left, nor bring it back', async () => {
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob])
   const received: number[] = []
-  room.on('broadcast', ({ bytes }) => received.push(...bytes))
+  room.on('broadcast', ({ message }) => received.push(...message))
   forward(1, 0, [(await nextHeartbeat()).session])
   forward(1, 9)
   await vi.advanceTimersByTimeAsync(failureTimeoutMs - 1000)
@@ -142,7 +148,7 @@ it('broadcasts that somebody has held back neither keep a member that has left, 
 it('a heartbeat that somebody has held back does not give its author an earlier presence', async () => {
   const { room, hear } = await joinLargeRoom([bob])
   hear(bob, 0, heartbeat)
-  hear(bob, 3, { type: 'broadcast', bytes: new Uint8Array(0) })
+  hear(bob, 3, { type: 'broadcast', channel: '', bytes: new Uint8Array(0) })
   for (const number of [2, 1]) hear(bob, number, { ...heartbeat, presence: `${number}` })
   expect(room.peers.get(bob)!.presence).toBe(2)
 })
@@ -184,7 +190,7 @@ it('the sessions that others name leave room for the largest broadcast', () => {
   const { session } = decodeOrNull(roomMessage, heartbeatOf(2 ** 32 - 1), 'heartbeat') as BroadcastMessage
   const fields = { session, number: 2 ** 52, name: longest, heard: Array(adapterPeersMax).fill(session) }
   const largest = {
-    type: 'channelBroadcast',
+    type: 'broadcast',
     ...fields,
     channel: longest,
     bytes: new Uint8Array(payloadBytesMax),
@@ -195,7 +201,7 @@ it('the sessions that others name leave room for the largest broadcast', () => {
 it('broadcasts in the names of many ids that have left neither hide nor double those of a member', async () => {
   const { room, hear, forward, listener } = await joinLargeRoom([bob])
   const received: number[] = []
-  room.on('broadcast', ({ bytes }) => received.push(bytes[0]!))
+  room.on('broadcast', ({ message }) => received.push(message[0]!))
   hear(bob, 0, heartbeat)
   forward(1, 1)
   const bytes = encodeWithSchema(roomMessage, { ...heartbeat, session: 1, number: 0, name: '', heard: [] })

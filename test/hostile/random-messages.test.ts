@@ -65,24 +65,24 @@ it.each(Array.from({ length: seedCount }, (_, index) => index + 1))('seed %i', a
     }
     for (const to of honest) {
       opened.send(to, hello)
-      opened.send(to, encodeWithSchema(roomMessage, channelMessage(muxedMessage, heartbeat)))
+      opened.send(to, encodeWithSchema(roomMessage, message(muxedMessage, heartbeat)))
     }
     return opened
   }
 })
 
-const channelMessage = (schema: Schema<MuxedMessage>, message: MuxedMessage): RoomMessage => ({
-  type: 'channelMessage',
+const message = (schema: Schema<MuxedMessage>, message: MuxedMessage): RoomMessage => ({
+  type: 'message',
   channel: documentsChannelName,
   bytes: encodeWithSchema(schema, message),
 })
 
 function randomMessage(random: SeededRandom): RoomMessage {
   if (random.chance(0.4)) return roomMessage.sample(random)
-  if (random.chance(0.7)) return channelMessage(muxedMessage, { ...muxedMessage.sample(random), documentNumber: 0 })
+  if (random.chance(0.7)) return message(muxedMessage, { ...muxedMessage.sample(random), documentNumber: 0 })
   const channel = filesChannelName
   if (random.chance(0.5))
-    return { type: 'channelMessage', channel, bytes: encodeWithSchema(filesMessage, filesMessage.sample(random)) }
+    return { type: 'message', channel, bytes: encodeWithSchema(filesMessage, filesMessage.sample(random)) }
   const bytes = encodeWithSchema(pieceRequest, pieceRequest.sample(random))
   return { type: 'ask', call: random.between(0, 50), channel, size: bytes.length, bytes }
 }

@@ -38,7 +38,7 @@ it('a neighbour is banned for its own messages, not for the gossip that it forwa
   const bytes = new Uint8Array(6000)
   await send({ type: 'gossip', isFirst: false, bytes })
   expect(ann.peers.size).toBe(1)
-  await send({ type: 'message', bytes })
+  await send({ type: 'message', channel: '', bytes })
   expect(ann.peers.size).toBe(0)
 })
 

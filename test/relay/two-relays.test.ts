@@ -37,8 +37,8 @@ async function join(room: string, relays: readonly Relay[]): Promise<Guest> {
   })
   undo.push(() => joined.leave())
   const heard: string[] = []
-  joined.on('broadcast', ({ bytes }) => heard.push(`all ${bytes}`))
-  joined.on('message', ({ bytes }) => heard.push(`one ${bytes}`))
+  joined.on('broadcast', ({ message }) => heard.push(`all ${message}`))
+  joined.on('message', ({ message }) => heard.push(`one ${message}`))
   return { room: joined, heard }
 }
 

@@ -93,7 +93,7 @@ describe('joinRoom', () => {
     ])
     await eventually(() => [ann.peers.size, bob.peers.size]).toEqual([1, 1])
     const heard: string[] = []
-    bob.on('message', ({ from, bytes }) => heard.push(`${from} ${bytes}`))
+    bob.on('message', ({ from, message }) => heard.push(`${from} ${message}`))
     await ann.send(bob.self, Uint8Array.of(42))
     await eventually(() => heard).toEqual([`${ann.self} 42`])
     expect(strangers.map(({ peers }) => peers.size)).toEqual([0, 0])

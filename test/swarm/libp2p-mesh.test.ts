@@ -39,7 +39,7 @@ async function enter(network: InMemoryNetwork, passwordKey: Uint8Array | null): 
   })
   room.onLeave(() => node.stop())
   const guest: Guest = { room, broadcasts: [] }
-  room.on('broadcast', ({ from, bytes }) => guest.broadcasts.push(`${from} ${bytes.join()}`))
+  room.on('broadcast', ({ from, message }) => guest.broadcasts.push(`${from} ${message.join()}`))
   guests.push(guest)
   return guest
 }

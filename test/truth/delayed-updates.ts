@@ -24,7 +24,7 @@ export class DelayedUpdates {
       ...adapter,
       send: (to, bytes) => {
         const frame = decodeOrNull(roomMessage, bytes, 'room')
-        const isChannelMessage = frame?.type === 'channelMessage' || frame?.type === 'channelBroadcast'
+        const isChannelMessage = frame?.type === 'message' || frame?.type === 'broadcast'
         if (!this.isDelayed || !isChannelMessage || frame.channel !== documentsChannelName)
           return adapter.send(to, bytes)
         const message = decodeOrNull(muxedMessage, frame.bytes, 'message')?.message

@@ -1,14 +1,18 @@
 // The latest lines of a chat. A member that floods it would displace those of all others at once, and keep the page drawing.
 
 import type { PeerId } from '../../core/ids.ts'
+import { textOf } from '../../core/schema.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
+import type { Room } from '../../swarm/room/room.ts'
 
 export const chatMessagesMax = 50
 export const chatMessageLengthMax = 500
 /** Of one member: more than a person types. */
 const chatMessageRate = { perSecond: 1, capacity: 20 } as const
 /** In UTF-8. */
-const chatMessageBytesMax = 3 * chatMessageLengthMax
+export const chatMessageBytesMax = 3 * chatMessageLengthMax
+
+export const chatChannelOf = (room: Room) => room.channel('tabswarm chat', { message: textOf(chatMessageBytesMax) })
 
 export interface ChatMessage {
   readonly sender: string
@@ -19,9 +23,8 @@ export class ChatHistory {
   messages: readonly ChatMessage[] = []
   readonly #rate = new RateLimiter<PeerId>(chatMessageRate)
 
-  receive(from: PeerId, sender: string, bytes: Uint8Array, nowMs: number): void {
-    if (!this.#rate.take(from, 1, nowMs)) return
-    this.append({ sender, text: new TextDecoder().decode(bytes.subarray(0, chatMessageBytesMax)) })
+  receive(from: PeerId, message: ChatMessage, nowMs: number): void {
+    if (this.#rate.take(from, 1, nowMs)) this.append(message)
   }
 
   append({ sender, text }: ChatMessage): void {

@@ -4,11 +4,18 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { en } from '../../locales/room/en.ts'
 import { loadRoomTexts } from '../../locales/room/load-texts.ts'
 import type { RoomTexts } from '../../locales/room/texts.ts'
+import { truncateText } from '../../swarm/messaging/messages.ts'
 import type { Room, RoomPeer } from '../../swarm/room/room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { textAttribute } from '../text-attribute.ts'
-import { ChatHistory, type ChatMessage, chatMessageLengthMax } from './chat-history.ts'
+import {
+  ChatHistory,
+  type ChatMessage,
+  chatChannelOf,
+  chatMessageBytesMax,
+  chatMessageLengthMax,
+} from './chat-history.ts'
 import { ConnectionFailures } from './connection-failures.ts'
 import { connectivitySteps, type RelayState, stepOfPeerConnection } from './connectivity-steps.ts'
 import { announceLeaving, dispatchRoomEvent } from './events.ts'
@@ -144,9 +151,9 @@ export class SwarmRoom extends LitElement {
       if (failure !== null) this.#failures.add(subject, failure, performance.now())
       this.requestUpdate()
     })
-    room.on('broadcast', ({ from, bytes }) => {
+    chatChannelOf(room).onMessage((from, text) => {
       const peer = room.peers.get(from)
-      if (peer) this.#chat.receive(from, this.#nameOf(peer), bytes, performance.now())
+      if (peer) this.#chat.receive(from, { sender: this.#nameOf(peer), text }, performance.now())
       this.chatMessages = this.#chat.messages
     })
     updatePeers()
@@ -170,7 +177,7 @@ export class SwarmRoom extends LitElement {
     const form = event.target as HTMLFormElement
     const text = String(new FormData(form).get('line') ?? '').trim()
     if (text === '') return
-    void room.broadcast(new TextEncoder().encode(text))
+    void chatChannelOf(room).broadcast(truncateText(text, chatMessageBytesMax))
     this.#chat.append({ sender: this.texts.you, text })
     this.chatMessages = this.#chat.messages
     form.reset()

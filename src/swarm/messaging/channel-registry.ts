@@ -23,6 +23,8 @@ export interface ChannelRegistryOptions {
   readonly broadcast: (channel: string, message: Uint8Array) => Promise<void>
 }
 
+export const untypedMessage = jsonOrBytesUpTo(channelPayloadBytesMax - 1)
+
 export class ChannelRegistry {
   readonly #options: ChannelRegistryOptions
   readonly #askHandlers = new Map<string, PeerAskHandler>()
@@ -49,7 +51,7 @@ export class ChannelRegistry {
       {
         ask: schemas.ask ?? jsonOrBytesUpTo(multipartBytesMax - 8),
         answer: schemas.answer ?? jsonOrBytesUpTo(multipartBytesMax - 8),
-        message: schemas.message ?? jsonOrBytesUpTo(channelPayloadBytesMax - 1),
+        message: schemas.message ?? untypedMessage,
       },
     )
   }

@@ -44,14 +44,12 @@ export const roomMessage = variantOf({
   hello: { name: textOf(nameBytesMax), presence, ...sequenceNumber, expectsReply: bool },
   ping: { number: uint },
   pong: { number: uint },
-  message: { bytes: payload },
-  channelMessage: { channel: textOf(nameBytesMax), bytes: payload },
+  message: { channel: textOf(nameBytesMax), bytes: payload },
   /** Broadcast when a member changes its name or presence, and periodically if it is not connected with everyone. */
   heartbeat: { ...broadcastFields, presence },
   /** The author is connected with this peer, which does not answer it. */
   suspect: { ...broadcastFields, peer },
-  broadcast: { ...broadcastFields, bytes: payload },
-  channelBroadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payload },
+  broadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payload },
   /** Chunk of the emulated stream between two members' gossipsub. */
   gossip: { isFirst: bool, bytes: bytesOf(streamChunkBytesMax) },
   /** Payloads that exceed one message continue in `part` messages. */

@@ -12,10 +12,11 @@ export interface RoomEvents {
   left: RoomPeer
   /** The name, presence, route or round-trip time of a peer changed. */
   changed: RoomPeer
-  message: { readonly from: PeerId; readonly bytes: Uint8Array }
-  broadcast: { readonly from: PeerId; readonly bytes: Uint8Array }
-  /** A broadcast arrived, and over whom; emitted before its content. The channel is null outside of channels. */
-  delivery: BroadcastCopies & { readonly author: PeerId; readonly channel: string | null }
+  /** JSON or bytes of `room.send`. The type is not checked. */
+  message: { readonly from: PeerId; readonly message: any }
+  broadcast: { readonly from: PeerId; readonly message: any }
+  /** A broadcast arrived, and over whom; emitted before its content. The channel is empty for `room.broadcast`. */
+  delivery: BroadcastCopies & { readonly author: PeerId; readonly channel: string }
   stream: IncomingStream & { readonly from: PeerId }
   /** A peer shares a camera, microphone or screen. */
   media: IncomingMedia

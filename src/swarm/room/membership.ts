@@ -52,7 +52,7 @@ export interface RoomMembershipOptions {
   readonly failed: (subject: string, reason: string) => void
   readonly received: (
     from: PeerId,
-    message: BroadcastMessage | Extract<RoomMessage, { type: 'message' | 'channelMessage' }>,
+    message: BroadcastMessage | Extract<RoomMessage, { type: 'message' }>,
     /** Of a broadcast. */
     copies?: BroadcastCopies,
   ) => void
@@ -223,7 +223,7 @@ export class RoomMembership {
     if (isBroadcastMessage(message)) this.#broadcaster.receiveBroadcast(from, message)
     else if (message.type === 'gossip') this.#broadcaster.receiveGossip(from, message)
     else if (member.receive(message)) this.#options.changed(member.peer!)
-    if (message.type === 'message' || message.type === 'channelMessage') this.#options.received(from, message)
+    if (message.type === 'message') this.#options.received(from, message)
   }
 
   #handleHello(from: PeerId, member: MemberSession, hello: Extract<RoomMessage, { type: 'hello' }>): void {

@@ -9,6 +9,7 @@ import { EventEmitter } from '../async/event-emitter.ts'
 import type { RoomCluster } from '../cluster/cluster.ts'
 import type { OpenClusterOptions } from '../cluster/open-cluster.ts'
 import { DistributedHashTable } from '../dht/distributed-hash-table.ts'
+import { decodeIfValid } from '../encoding/schema-codec.ts'
 import { json } from '../encoding/value-schemas.ts'
 import { type OpenFileStore, RoomFiles } from '../file-transfer/room-files.ts'
 import type { OpenGossipNetwork } from '../gossip/broadcast.ts'
@@ -17,7 +18,7 @@ import { InvitationError } from '../invitations/text-format.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { SharedMedia } from '../media/shared-media.ts'
 import { StreamError, type StreamOptions } from '../messaging/byte-streams.ts'
-import { ChannelRegistry, type PartialChannelSchemas } from '../messaging/channel-registry.ts'
+import { ChannelRegistry, type PartialChannelSchemas, untypedMessage } from '../messaging/channel-registry.ts'
 import { nameBytesMax, payloadBytesMax, presenceBytesMax, truncateText } from '../messaging/messages.ts'
 import { AskError, type AskOptions } from '../messaging/request-response.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
@@ -35,6 +36,8 @@ export { pingIntervalMs, type RoomNetworkAdapter, unansweredPingsMax } from './m
 
 /** Further changes of a member within this time are reported together. */
 export const changeIntervalMs = 50
+/** Of the channel that `send` and `broadcast` use. */
+const defaultChannelName = ''
 
 export interface RoomOptions {
   readonly adapter: RoomNetworkAdapter
@@ -66,6 +69,7 @@ export class Room {
   readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('changed', peer))
   readonly #membership: RoomMembership
   readonly #channels: ChannelRegistry
+  readonly #defaultChannel: Channel<never, never, unknown>
   readonly #media: SharedMedia
   readonly #invitations: Invitations | null
   readonly #leaveHandlers = new CleanupStack()
@@ -88,10 +92,11 @@ export class Room {
     this.#channels = new ChannelRegistry({
       ask: (to, channel, question, options) => this.#ask(to, channel, question, options),
       send: async (to, channel, bytes) =>
-        this.#member(to)?.send({ type: 'channelMessage', channel, bytes: assertPayloadFits(bytes) }),
+        this.#member(to)?.send({ type: 'message', channel, bytes: assertPayloadFits(bytes) }),
       broadcast: async (channel, bytes) =>
-        await this.#membership.broadcast({ type: 'channelBroadcast', channel, bytes: assertPayloadFits(bytes) }),
+        await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes) }),
     })
+    this.#defaultChannel = this.channel(defaultChannelName)
     this.#media = new SharedMedia({
       room: this,
       ice,
@@ -151,16 +156,14 @@ export class Room {
     return this.#events.on(name, listener)
   }
 
-  /**
-   * Resolves when the peer can take more, not when it has received the message. A message to an absent peer is dropped.
-   */
-  async send(to: PeerId, bytes: Uint8Array): Promise<void> {
-    await this.#member(to)?.send({ type: 'message', bytes: assertPayloadFits(bytes) })
+  /** Sends JSON or bytes. Resolves when the peer can take more, not when it has received them. Nothing is sent to an absent peer. */
+  send(to: PeerId, message: unknown): Promise<void> {
+    return this.#defaultChannel.send(to, message)
   }
 
   /** Sends to every member, once each. Resolves when the slowest of the next hops can take more. */
-  async broadcast(bytes: Uint8Array): Promise<void> {
-    await this.#membership.broadcast({ type: 'broadcast', bytes: assertPayloadFits(bytes) })
+  broadcast(message: unknown): Promise<void> {
+    return this.#defaultChannel.broadcast(message)
   }
 
   /** Members to which this peer forwards broadcasts of others; null in a full mesh, where nobody forwards any. */
@@ -280,18 +283,17 @@ export class Room {
   }
 
   #deliver(...[from, message, copies]: Parameters<RoomMembershipOptions['received']>): void {
-    if (copies !== undefined && 'bytes' in message)
-      this.#events.emit('delivery', { ...copies, author: from, channel: 'channel' in message ? message.channel : null })
-    if (message.type === 'message') this.#events.emit('message', { from, bytes: message.bytes })
-    else if (message.type === 'broadcast') this.#events.emit('broadcast', { from, bytes: message.bytes })
-    else if (message.type === 'channelMessage' || message.type === 'channelBroadcast')
-      this.#channels.deliver(from, message.channel, message.bytes)
+    if (!('channel' in message)) return
+    const { type, channel, bytes } = message
+    if (copies !== undefined) this.#events.emit('delivery', { ...copies, author: from, channel })
+    this.#channels.deliver(from, channel, bytes)
+    if (channel !== defaultChannelName || !this.#events.has(type)) return
+    const decoded = decodeIfValid(untypedMessage, bytes, type)
+    if (decoded !== null) this.#events.emit(type, { from, message: decoded.value })
   }
 }
 
 function assertPayloadFits(bytes: Uint8Array): Uint8Array {
-  if (!(bytes instanceof Uint8Array))
-    throw new TypeError(`message: expected a Uint8Array, got ${typeof bytes}; a channel sends other values`)
   if (bytes.length <= payloadBytesMax) return bytes
   throw new RangeError(`message: expected at most ${payloadBytesMax} bytes, got ${bytes.length}; use a stream`)
 }

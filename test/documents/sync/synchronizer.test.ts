@@ -37,7 +37,7 @@ function recordMessages(isDropped: (from: string, to: string, message: DocumentM
     ...adapter,
     send(to, bytes) {
       const message = decodeOrNull(roomMessage, bytes, 'room')
-      const isChannelMessage = message?.type === 'channelMessage' || message?.type === 'channelBroadcast'
+      const isChannelMessage = message?.type === 'message' || message?.type === 'broadcast'
       const schema = isChannelMessage && schemasByChannel[message.channel]
       const decoded = schema ? decodeOrNull(schema, message.bytes, 'message') : null
       if (decoded !== null) {

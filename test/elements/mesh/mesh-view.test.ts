@@ -55,8 +55,8 @@ it('tells apart mesh neighbours, other neighbours, and members that are reached 
 
 it('names the neighbours of the latest broadcast, and counts those of earlier ones', () => {
   const deliveries = [
-    { author: dan, channel: null, firstFrom: bob, duplicatesFrom: new Set<PeerId>() },
-    { author: dan, channel: null, firstFrom: bob, duplicatesFrom: new Set([cleo]) },
+    { author: dan, channel: '', firstFrom: bob, duplicatesFrom: new Set<PeerId>() },
+    { author: dan, channel: '', firstFrom: bob, duplicatesFrom: new Set([cleo]) },
   ]
   const { latest, neighbours } = viewOf({ room: large, deliveries })
   expect(latest).toEqual({ author: 'Dan', firstFrom: 'Bob', duplicatesFrom: ['Cleo'] })

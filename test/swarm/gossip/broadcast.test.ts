@@ -65,7 +65,14 @@ it('in a small room, forwards few bytes for a member that begins gossip, and del
   const broadcaster = new Broadcaster({ ...options, self: bob, received, openGossip })
   broadcaster.peerConnected(eve, { session: 1, number: 0 })
   broadcaster.receiveGossip(eve, { isFirst: true, bytes: new Uint8Array(0) })
-  const content = { type: 'broadcast', bytes: new Uint8Array(100_000), session: 1, name: '', heard: [] } as const
+  const content = {
+    type: 'broadcast',
+    channel: '',
+    bytes: new Uint8Array(100_000),
+    session: 1,
+    name: '',
+    heard: [],
+  } as const
   const forwarded = [0, 1, 2, 3].map(number =>
     listener.shouldForward(eve, encodeWithSchema(roomMessage, { ...content, number }), eve),
   )
@@ -99,7 +106,8 @@ async function joinBehindEve(self: PeerId) {
     [],
   )
   await vi.advanceTimersByTimeAsync(failureCheckIntervalMs)
-  const say = (number: number) => void broadcaster.send({ type: 'broadcast', bytes: Uint8Array.of(number) })
+  const say = (number: number) =>
+    void broadcaster.send({ type: 'broadcast', channel: '', bytes: Uint8Array.of(number) })
   const hear = (author: PeerId, bytes: Uint8Array) =>
     listener.received(author, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
   const forwards = (author: PeerId, bytes: Uint8Array) => listener.shouldForward(author, bytes, eve)

@@ -83,7 +83,7 @@ export async function enter(
       ...options,
     })
     const guest: Guest = { room, broadcasts: [], gossips: 0, fallSilent: () => void place.silent.add(self) }
-    room.on('broadcast', ({ from, bytes }) => guest.broadcasts.push(`${from} ${bytes}`))
+    room.on('broadcast', ({ from, message }) => guest.broadcasts.push(`${from} ${message}`))
     guests.push(guest)
   }
   return guests

@@ -91,7 +91,7 @@ describe('a room of thirty', longSimulation, () => {
     const far = farFrom(first)
     const other = rest.find(({ room }) => room.self === far)!.room
     const received: string[] = []
-    other.on('message', ({ from, bytes }) => received.push(`${from} ${bytes}`))
+    other.on('message', ({ from, message }) => received.push(`${from} ${message}`))
     other.channel('echo').answer(bytes => bytes)
     await first.room.send(far, Uint8Array.of(5))
     expect(await first.room.channel('echo').ask(far, Uint8Array.of(6))).toEqual(Uint8Array.of(6))

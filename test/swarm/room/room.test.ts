@@ -6,6 +6,7 @@ import { record, uint } from '../../../src/core/schema.ts'
 import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
 import { float } from '../../../src/swarm/encoding/value-schemas.ts'
 import { streamCreditBytes } from '../../../src/swarm/messaging/byte-streams.ts'
+import { untypedMessage } from '../../../src/swarm/messaging/channel-registry.ts'
 import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import {
@@ -107,8 +108,8 @@ describe('messages', () => {
     await eventually(() => all.map(room => room.peers.size)).toEqual([2, 2, 2])
     const received: string[] = []
     for (const room of all) {
-      room.on('message', ({ from, bytes }) => received.push(`${from}>${room.self} ${bytes}`))
-      room.on('broadcast', ({ from, bytes }) => received.push(`${from}>>${room.self} ${bytes}`))
+      room.on('message', ({ from, message }) => received.push(`${from}>${room.self} ${message}`))
+      room.on('broadcast', ({ from, message }) => received.push(`${from}>>${room.self} ${message}`))
     }
     await all[0]!.send(bob, Uint8Array.of(1))
     await all[1]!.broadcast(Uint8Array.of(2))
@@ -118,7 +119,7 @@ describe('messages', () => {
     const network = new InMemoryNetwork()
     const room = join(network, ann)
     const received: string[] = []
-    room.on('broadcast', ({ bytes }) => received.push(`${bytes}`))
+    room.on('broadcast', ({ message }) => received.push(`${message}`))
     const clock = vi.spyOn(Date, 'now')
     for (const [number, nowMs] of [3_600_000, 0].entries()) {
       clock.mockReturnValue(nowMs)
@@ -150,9 +151,17 @@ describe('messages', () => {
     for (const x of [0.1, -1e300, Number.POSITIVE_INFINITY]) await room.channel('positions', schemas).broadcast({ x })
     await eventually(() => received).toEqual([0.1, -1e300, Number.POSITIVE_INFINITY])
   })
-  it('a message that is not bytes throws', async () => {
-    const [room] = await joinPair()
-    await expect(room.broadcast('hello' as never)).rejects.toThrow('expected a Uint8Array, got string')
+  it('send and broadcast carry JSON and bytes, apart from the messages of channels', async () => {
+    const [room, other] = await joinPair()
+    const received: unknown[] = []
+    other.on('message', ({ message }) => received.push(message))
+    other.on('broadcast', ({ message }) => received.push(message))
+    await room.channel('other').broadcast('elsewhere')
+    const values = ['hello', { x: 12.7 }, null, Uint8Array.of(1, 2)]
+    for (const value of values) await room.send(bob, value)
+    for (const value of values) await room.broadcast(value)
+    await eventually(() => received).toEqual([...values, ...values])
+    await expect(room.broadcast({ x: Number.NaN })).rejects.toThrow('message.x: expected JSON')
   })
   it('a message over the limit throws', async () => {
     const [room] = await joinPair()
@@ -314,10 +323,10 @@ describe('a hostile member', () => {
     const received: unknown[] = []
     room.on('message', event => received.push(event))
     const send = openRawMember(network)
-    send({ type: 'message', bytes: new Uint8Array(1) })
+    send({ type: 'message', channel: '', bytes: encodeWithSchema(untypedMessage, 1) })
     send({ type: 'hello', name: 'eve', presence: '', session: 0, number: 0, expectsReply: false })
-    send({ type: 'message', bytes: new Uint8Array(2) })
-    await eventually(() => received).toEqual([{ from: eve, bytes: new Uint8Array(2) }])
+    send({ type: 'message', channel: '', bytes: encodeWithSchema(untypedMessage, 2) })
+    await eventually(() => received).toEqual([{ from: eve, message: 2 }])
   })
   it('that exceeds the credit of a stream loses the stream, but not the room', async () => {
     const network = new InMemoryNetwork()

@@ -12,7 +12,7 @@ export const openConnections: OpenConnections = async ({ name, count }) => {
     paths.set(peer, path)
     return path
   }
-  room.on('message', ({ from, bytes }) => pathTo(from).hear(bytes))
+  room.on('message', ({ from, message }) => pathTo(from).hear(message))
   const route = 'RTCPeerConnection' in window ? 'direct' : 'tabs'
   await new Promise<void>(resolve => {
     const look = () => {
