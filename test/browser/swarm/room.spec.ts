@@ -1,5 +1,6 @@
 // Rooms between real tabs of one browser, without any server but the one that served the page.
 
+import { createHash } from 'node:crypto'
 import { expect, test } from '@playwright/test'
 import { isSoak, repetitions, soakOnly } from '../../soak.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, joinRoomIn, openRoomTab } from './room-tabs.ts'
@@ -55,6 +56,33 @@ test('a tab that joins again while it still waits for a stopped member to read k
     return window.join(options)
   }, options)
   expect(id).toBe(left.id)
+})
+
+test('a byte stream that began in a tunnel continues on the direct connection', async ({ context }) => {
+  await context.addInitScript(`{
+    const { setRemoteDescription } = RTCPeerConnection.prototype
+    const allowed = new Promise(resolve => (window.allowDirectConnections = resolve))
+    RTCPeerConnection.prototype.setRemoteDescription = function (description) {
+      return allowed.then(() => setRemoteDescription.call(this, description))
+    }
+  }`)
+  const options = { room: 'migration' }
+  const [left, right] = [await openRoomTab(context, url, options), await openRoomTab(context, url, options)]
+  await expectPeers(left, [right], 'tabs')
+  const writer = await left.page.evaluateHandle(id => window.room.stream(id, { name: 'halves' }).getWriter(), right.id)
+  const writeHalf = (byte: number) =>
+    writer.evaluate((writer, byte) => writer.write(new Uint8Array(2e6).fill(byte)), byte)
+  await writeHalf(1)
+  for (const { page } of [left, right]) await page.evaluate('allowDirectConnections()')
+  await expectPeers(left, [right], 'direct')
+  for (const { page } of [left, right]) await page.evaluate('void (BroadcastChannel.prototype.postMessage = () => {})')
+  await writeHalf(2)
+  await writer.evaluate(writer => writer.close())
+  const digest = await left.page.evaluate(
+    async id => new TextDecoder().decode(await window.room.channel('digest').ask(id, null)),
+    right.id,
+  )
+  expect(digest).toBe(createHash('sha256').update(Buffer.alloc(4e6, 1).fill(2, 2e6)).digest().join())
 })
 
 test('without ICE candidates the BroadcastChannel tunnels the data, and the room reports it', async ({ context }) => {
