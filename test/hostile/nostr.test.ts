@@ -6,11 +6,13 @@ import { peerId } from '../../src/core/ids.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
+import { answerDelayMs } from '../../src/swarm/nostr/announcement-times.ts'
 import { type Envelope, EnvelopeCodec } from '../../src/swarm/nostr/envelope.ts'
+import { eventAgeMsMax } from '../../src/swarm/nostr/event-clock.ts'
 import { verificationRate } from '../../src/swarm/nostr/event-rates.ts'
 import * as events from '../../src/swarm/nostr/events.ts'
 import { EventAuthor, eventIdOf, type NostrEvent } from '../../src/swarm/nostr/events.ts'
-import { answerDelayMs, eventAgeMsMax, nostrAdapter } from '../../src/swarm/nostr/network-adapter.ts'
+import { nostrAdapter } from '../../src/swarm/nostr/network-adapter.ts'
 import * as pageSignature from '../../src/swarm/nostr/page-signature.ts'
 import { signPage } from '../../src/swarm/nostr/page-signature.ts'
 import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
@@ -27,7 +29,7 @@ afterEach(() => {
 })
 
 /** A peer that has announced itself over a relay, which the test controls. */
-async function joinOverRelay(clockOffsetMs: number | null = -Date.now()) {
+async function joinOverRelay(clockOffsetMs: Promise<number> | number | null = -Date.now()) {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] })
   const codec = new EnvelopeCodec(rendezvousId)
   const published: Envelope['type'][] = []
@@ -323,4 +325,13 @@ it('a page that does not know the time hears one whose clock is far behind its o
   const { adapter, from, receive, announcement } = await joinOverRelay(null)
   receive(announcement)
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
+})
+
+it('old announcements that arrive before the time of the server are forgotten with it', async () => {
+  let tellOffset = (_: number) => {}
+  const { adapter, from, receive, announcement } = await joinOverRelay(new Promise(resolve => (tellOffset = resolve)))
+  receive(announcement)
+  await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
+  tellOffset(0)
+  await vi.waitFor(() => expect(adapter.peers()).toEqual([]))
 })

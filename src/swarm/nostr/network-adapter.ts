@@ -12,30 +12,17 @@ import {
   type NetworkAdapterListener,
 } from '../network-adapters/network-adapter.ts'
 import { sessionAdapter } from '../network-adapters/session-adapter.ts'
+import { announcementDelaysMs, answerDelayMs, nextAnnouncementDelayMs, peerExpiryMs } from './announcement-times.ts'
 import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelope.ts'
+import { EventClock } from './event-clock.ts'
 import { announcementsPerMinuteMax, messageEventsPerMinuteMax, perMinute, verificationRate } from './event-rates.ts'
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
 import { type EventOutcome, RelayPool } from './relay-pool.ts'
 import { latestPage, RemotePage } from './remote-page.ts'
-import { hostsAmong, hostsMax } from './rendezvous-hosts.ts'
+import { hostsAmong, hostsMax, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
-/** The first announcements can precede the subscription of a page that opens at the same moment. */
-export const announcementDelaysMs = [0, 500, 1000] as const
-export const announcementIntervalMs = 60_000
-/** A connected room announces itself this often, so that two groups that missed each other merge. */
-export const roomAnnouncementIntervalMs = 300_000
-/** A peer that has announced itself no more for this long has left, or needs no help. */
-export const peerExpiryMs = 2.5 * announcementIntervalMs
-/** A peer that stays alone this long expects twice as many hosts, because ids that are only announced can be invented. */
-export const hostTimeoutMs = 15_000
-/** One answer serves all pages that open at the same moment. */
-export const answerDelayMs = 300
 const pagesMax = 2 * adapterPeersMax
-/** Time for a member to connect with everybody before it leaves the relays. */
-export const lingerMs = 20_000
-/** Older events are replays. Relays accept clocks from a minute behind to 15 minutes ahead. */
-export const eventAgeMsMax = 17 * 60_000
 
 export interface NostrAdapterOptions {
   readonly self: PeerId
@@ -67,7 +54,7 @@ class NostrSession {
   readonly #options: NostrAdapterOptions
   readonly #listener: NetworkAdapterListener
   readonly #codec: EnvelopeCodec
-  readonly #author = new EventAuthor()
+  readonly #clock = new EventClock()
   readonly #announcementRate = perMinute(announcementsPerMinuteMax)
   readonly #messageRate = perMinute(messageEventsPerMinuteMax)
   readonly #verificationRate = new RateLimiter<string>(verificationRate)
@@ -79,7 +66,7 @@ class NostrSession {
   #firstBatchNumber = 0
   #members: readonly PeerId[] = []
   #pool: RelayPool | null = null
-  #clockOffsetMs: number | null = null
+  #author = new EventAuthor()
   #signature: Uint8Array = new Uint8Array(0)
   #announcementCount = 0
   #announcedMs = Number.NEGATIVE_INFINITY
@@ -97,12 +84,8 @@ class NostrSession {
     this.#stopTryingHosts = startInterval(hostTimeoutMs, () => {
       if (this.#members.length === 0) listener.peersChanged(this.peers())
     })
-    const signature = signPage(this.#pageWith(this.#author.publicKey), options.privateKey)
-    void Promise.all([options.clockOffsetMs, signature]).then(([offsetMs, signature]) => {
-      this.#clockOffsetMs = offsetMs
-      this.#signature = signature
-      if (this.#isOpen) this.#joinRelays()
-    })
+    void this.#openPage()
+    void options.clockOffsetMs.then(offsetMs => this.#correctClock(offsetMs))
   }
 
   /** Hosts connect with everybody, others only with hosts and with those who write to them. */
@@ -132,9 +115,30 @@ class NostrSession {
   }
 
   close(): void {
-    this.#publish({ type: 'leaving', from: this.#options.self })
     this.#isOpen = false
     this.#stopTryingHosts()
+    this.#closePage()
+  }
+
+  #correctClock(offsetMs: number | null): void {
+    if (offsetMs === null || !this.#isOpen) return
+    const wasWrong = this.#clock.correct(offsetMs)
+    for (const [key, { createdAtS }] of this.#pages) if (this.#clock.isTooOld(createdAtS)) this.#removePage(key)
+    if (!wasWrong || this.#announcementCount === 0) return
+    // Relays that refused the wrong time are retired, and peers that received it rank this page by it.
+    this.#closePage()
+    this.#author = new EventAuthor()
+    void this.#openPage()
+  }
+
+  async #openPage(): Promise<void> {
+    this.#signature = await signPage(this.#pageWith(this.#author.publicKey), this.#options.privateKey)
+    this.#joinRelays()
+    if (this.#isOpen) this.setMembers(this.#members) // only hosts stay
+  }
+
+  #closePage(): void {
+    this.#publish({ type: 'leaving', from: this.#options.self })
     this.#leaveRelays()
     for (const page of this.#pages.values()) page.close()
     this.#pages.clear()
@@ -200,8 +204,7 @@ class NostrSession {
     const [speaker] = hostsAmong([self, ...this.#members])
     if (isFirstAnnouncement || speaker === self) this.#publishAnnouncement(false)
     this.#announcedMs = performance.now()
-    const laterMs = isConnected ? roomAnnouncementIntervalMs : announcementIntervalMs
-    this.#scheduleAnnouncement(announcementDelaysMs[++this.#announcementCount] ?? laterMs)
+    this.#scheduleAnnouncement(nextAnnouncementDelayMs(++this.#announcementCount, isConnected))
     this.#listener.peersChanged(this.peers()) // some have expired, and others are tried now
   }
 
@@ -212,14 +215,12 @@ class NostrSession {
   #publish(envelope: Envelope): void {
     const rate = envelope.type === 'messages' ? this.#messageRate : this.#announcementRate
     if (this.#pool === null || !rate.take(1, performance.now())) return
-    const createdAtMs = Date.now() + (this.#clockOffsetMs ?? 0)
     const content = this.#codec.encode(envelope, this.#author.publicKey)
-    this.#pool.publish(this.#author.create({ topic: this.#codec.topic, content, createdAtMs }))
+    this.#pool.publish(this.#author.create({ topic: this.#codec.topic, content, createdAtMs: this.#clock.nowMs }))
   }
 
   #receive(event: NostrEvent, url: string): EventOutcome {
-    const ageMs = this.#clockOffsetMs === null ? 0 : Date.now() + this.#clockOffsetMs - event.created_at * 1000
-    const message = ageMs > eventAgeMsMax ? null : this.#codec.decode(event)
+    const message = this.#clock.isTooOld(event.created_at) ? null : this.#codec.decode(event)
     if (message === null || message.from === this.#options.self) return 'ignored'
     if (message.type === 'messages' && message.page !== this.#author.publicKey) return 'ignored'
     const isRepeatedAnnouncement = message.type === 'announcement' && this.#pages.has(event.pubkey)

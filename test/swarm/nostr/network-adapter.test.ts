@@ -9,15 +9,10 @@ import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed2551
 import type { WebSocketLike } from '../../../src/swarm/message-ports/web-socket.ts'
 import { EnvelopeCodec } from '../../../src/swarm/nostr/envelope.ts'
 import { EventAuthor, type NostrEvent } from '../../../src/swarm/nostr/events.ts'
-import {
-  hostTimeoutMs,
-  type NostrAdapter,
-  type NostrAdapterOptions,
-  nostrAdapter,
-} from '../../../src/swarm/nostr/network-adapter.ts'
+import { type NostrAdapter, type NostrAdapterOptions, nostrAdapter } from '../../../src/swarm/nostr/network-adapter.ts'
 import { publicNostrRelays, rankRelays } from '../../../src/swarm/nostr/public-relays.ts'
 import { connectedRelaysMax } from '../../../src/swarm/nostr/relay-pool.ts'
-import { hostsMax } from '../../../src/swarm/nostr/rendezvous-hosts.ts'
+import { hostsMax, hostTimeoutMs } from '../../../src/swarm/nostr/rendezvous-hosts.ts'
 import { eventually } from '../eventually.ts'
 import { adapterAcceptance } from '../network-adapters/network-adapter.acceptance.ts'
 import { type NostrRelayFaults, startNostrRelay, type TestNostrRelay } from './nostr-relay.ts'
@@ -167,6 +162,35 @@ describe('the Nostr adapter', () => {
     const [ann, bob] = [join('ann', relays, room, corrected), join('bob', relays, room, corrected)]
     await eventually(() => [peersOf(ann), peersOf(bob)]).toEqual([['bob'], ['ann']])
     await eventually(() => refused.at(-1)).toContain('created_at is too far')
+  })
+
+  it('returns to a relay that has refused its wrong clock as soon as the correction arrives', async () => {
+    const offsetMs = 3_600_000
+    const relays = await start({ clockOffsetMs: offsetMs })
+    const room = newRoom()
+    let correct = () => {}
+    const clockOffsetMs = new Promise<number>(resolve => (correct = () => resolve(offsetMs)))
+    const ann = join('ann', relays, room, { clockOffsetMs, onStatus: (_, error) => error !== null && correct() })
+    const bob = join('bob', relays, room, { clockOffsetMs: Promise.resolve(offsetMs) })
+    await eventually(() => [peersOf(ann), peersOf(bob)]).toEqual([['bob'], ['ann']])
+  })
+
+  it('meets before the correction of its clock, and then withdraws the page whose time would outrank a reload', async () => {
+    const offsetMs = -600_000
+    const relays = await start({ clockOffsetMs: offsetMs })
+    const room = newRoom()
+    const corrected = { clockOffsetMs: Promise.resolve(offsetMs) }
+    let correct = () => {}
+    const clockOffsetMs = new Promise<number>(resolve => (correct = () => resolve(offsetMs)))
+    const [ann, bob] = [join('ann', relays, room, { clockOffsetMs }), join('bob', relays, room, corrected)]
+    await eventually(() => [peersOf(ann), peersOf(bob)]).toEqual([['bob'], ['ann']])
+    correct()
+    await eventually(() => new Set(relays[0]!.events.map(({ pubkey }) => pubkey)).size).toBe(3)
+    const reloaded = join('ann', relays, room, { clockOffsetMs: Promise.resolve(offsetMs + 5000) })
+    await eventually(() => {
+      bob.adapter.send(idOf('ann'), Uint8Array.of(5))
+      return reloaded.received
+    }).toContain('bob 5')
   })
 
   it('lets newcomers connect with three hosts only, and hosts with everybody', async () => {
