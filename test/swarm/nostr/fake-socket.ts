@@ -14,8 +14,8 @@ export class FakeSocket implements WebSocketLike {
     this.#listeners.set(type, listener)
   }
 
-  emit(type: 'open' | 'close'): void {
-    this.#listeners.get(type)?.({ data: null })
+  emit(type: 'open' | 'close' | 'message', data: unknown = null): void {
+    this.#listeners.get(type)?.({ data })
   }
 
   close(): void {
