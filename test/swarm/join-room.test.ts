@@ -36,6 +36,25 @@ describe('joinRoom', () => {
     await expect(joinRoom({} as JoinOptions)).rejects.toThrow('expected the name of a room or an invitation')
     await expect(joinRoom({ room: '' })).rejects.toThrow('room: expected 1 to 256 characters')
   })
+  it('uses two STUN servers with `meet` and none without, no TURN server, and only the given ones if there are any', async () => {
+    const urls: string[][] = []
+    class RefusedConnection {
+      constructor({ iceServers = [] }: RTCConfiguration) {
+        urls.push(iceServers.flatMap(server => server.urls))
+        throw new Error('refused before any traffic')
+      }
+    }
+    vi.stubGlobal('RTCPeerConnection', RefusedConnection)
+    onTestFinished(() => void vi.unstubAllGlobals())
+    const meeting = { meet: 'anywhere', nostrRelays: [] } as const
+    for (const options of [meeting, {}, { ...meeting, iceServers: [{ urls: 'turn:school.example' }] }])
+      await expect(join({ room: 'ice', ...options })).rejects.toThrow('refused before any traffic')
+    expect(urls).toEqual([
+      ['stun:stun.l.google.com:19302', 'stun:stun.cloudflare.com:3478'],
+      [],
+      ['turn:school.example'],
+    ])
+  })
   it('connects peers that use the same room name, and separates other rooms', async () => {
     const name = crypto.randomUUID()
     const [ann, bob, eve] = await Promise.all([

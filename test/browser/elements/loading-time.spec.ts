@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, type Page, test } from '@playwright/test'
 import { isSoak, soakOnly } from '../../soak.ts'
+import { builtTestPagesFolder } from '../build-pages.ts'
 import { compileHintComment } from '../v8-compile-hints-plugin.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -175,4 +176,13 @@ test('the network stack is marked to be compiled while it comes, and what every 
   const stack = assets.filter(name => /^join-room-.*\.js$/.test(name)) // the other one only names what it exports
   expect(await Promise.all(stack.map(name => isMarked(`assets/${name}`)))).toContain(true)
   expect(await isMarked('elements.js')).toBe(false)
+})
+
+test('the compile hint precedes the list of files to preload in pages that are built like the benchmarks', async () => {
+  const folder = join(builtTestPagesFolder(), 'assets')
+  const files = await Promise.all((await readdir(folder)).map(name => readFile(join(folder, name), 'utf8')))
+  const starts = files
+    .filter(code => code.includes('__vite__mapDeps'))
+    .map(code => code.slice(0, compileHintComment.length))
+  expect(new Set(starts)).toEqual(new Set([compileHintComment]))
 })

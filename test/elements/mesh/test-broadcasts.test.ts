@@ -75,6 +75,18 @@ it('a flood of tests is answered a few times only', async () => {
   expect(reports).toEqual(Array(answeredTests.capacity).fill(room.self))
 })
 
+it('the floods of three members together are answered only as often as those of two', async () => {
+  const all = await enter(new PartialMeshNetwork(), 4)
+  await eventually(() => all.map(({ room }) => room.peers.size)).toEqual([3, 3, 3, 3])
+  vi.useFakeTimers()
+  const [, ...flooding] = all.map(({ room }) => testsIn(room))
+  const reports: PeerId[] = []
+  all[1]!.room.on('delivery', ({ author, channel }) => channel === reportChannelName && reports.push(author))
+  for (const tests of flooding) for (let number = 0; number < answeredTests.capacity; number++) tests.send()
+  await vi.advanceTimersByTimeAsync(2 * reportDelayMs)
+  expect(reports.filter(author => author === all[0]!.room.self)).toHaveLength(2 * answeredTests.capacity)
+})
+
 it('the test of a member is answered during the flood of another', async () => {
   const all = await enter(new PartialMeshNetwork(), 3)
   await eventually(() => all.map(({ room }) => room.peers.size)).toEqual([2, 2, 2])
