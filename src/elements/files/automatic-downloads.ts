@@ -13,12 +13,13 @@ export class AutomaticDownloads {
   /** Files that were downloaded without a click, or that the user has removed. */
   readonly #files = new Set<string>()
   readonly #bytesBySeeder = new Map<PeerId, number>()
+  #resumedBytes = 0
 
   /** True if the page should download this file now. Each file counts for one of the members that have it. */
   begin({ id, size, seeders }: Pick<RoomFile, 'id' | 'size' | 'seeders'>): boolean {
     if (this.#files.has(id)) return false
     const cost = Math.max(size, fileBytesMin)
-    const totalBytes = [...this.#bytesBySeeder.values()].reduce((sum, bytes) => sum + bytes, 0)
+    const totalBytes = [...this.#bytesBySeeder.values()].reduce((sum, bytes) => sum + bytes, this.#resumedBytes)
     const bytesOf = (seeder: PeerId) => this.#bytesBySeeder.get(seeder) ?? 0
     const seeder = seeders.find(
       seeder => bytesOf(seeder) + cost <= fairShare(automaticBytesMax, totalBytes - bytesOf(seeder)),
@@ -27,6 +28,13 @@ export class AutomaticDownloads {
     this.#files.add(id)
     this.#bytesBySeeder.set(seeder, bytesOf(seeder) + cost)
     return true
+  }
+
+  /** Counts the rest of a download that an earlier visit began, unless it is so large that it needed a click. */
+  countResumed({ id, size, bytes }: Pick<RoomFile, 'id' | 'size' | 'bytes'>): void {
+    if (this.#files.has(id) || size > fairShare(automaticBytesMax, 0)) return
+    this.#files.add(id)
+    this.#resumedBytes += size - bytes
   }
 
   /** Others may still offer it. */

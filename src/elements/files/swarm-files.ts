@@ -63,8 +63,10 @@ export class SwarmFiles extends LitElement {
   }
 
   #show(files: readonly RoomFile[]): void {
-    for (const { id, name, status } of files) {
-      const before = this.files.find(file => file.id === id)
+    for (const file of files) {
+      const { name, status } = file
+      const before = this.files.find(({ id }) => id === file.id)
+      if (status === 'downloading' && before === undefined) this.#automaticDownloads.countResumed(file)
       if (status === 'complete' && before?.status === 'downloading') this.message = this.#language.texts.complete(name)
     }
     this.files = files

@@ -2,6 +2,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
+import { automaticBytesMax } from '../../../src/elements/files/automatic-downloads.ts'
 import type { SwarmFiles } from '../../../src/elements/files/swarm-files.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
@@ -99,4 +100,29 @@ test('the element stays with its room while the page joins and leaves others', a
   expect(await nameInRoom()).toBeNull()
   await press(second, 'Join')
   await expect.poll(nameInRoom).toBe('Annie')
+})
+
+test('a resumed download counts towards the limit of downloads without a click', async ({ context }) => {
+  const element = (await joinAs(context, 'Ann')).locator('swarm-files')
+  await expect(element).toContainText('Nobody has shared a file yet.')
+  const downloaded = await element.evaluate(async (element: SwarmFiles, size) => {
+    const file = { name: 'film', size, bytes: 0, status: 'offered', copies: 1, seeders: ['eve'], forgers: [] }
+    const files = [
+      { ...file, id: 'large' },
+      { ...file, id: 'small', size: size / 2 },
+      { ...file, id: 'resumed', status: 'downloading' },
+    ]
+    const downloaded: string[] = []
+    Object.assign(element.joinedRoom!.files, {
+      watch(watcher: (listed: typeof files) => void) {
+        watcher(files)
+        return () => {}
+      },
+      download: async (id: string) => downloaded.push(id),
+    })
+    element.requestUpdate('joinedRoom')
+    await element.updateComplete
+    return downloaded
+  }, automaticBytesMax / 2)
+  expect(downloaded).toEqual(['small'])
 })

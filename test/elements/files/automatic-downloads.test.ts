@@ -38,3 +38,13 @@ it('tiny files are limited in number', () => {
   const begun = Array.from({ length: 1_000 }, (_, number) => downloads.begin(file(`${number}`, 1, eve)))
   expect(begun.filter(Boolean)).toHaveLength(256)
 })
+
+it('a resumed download counts once, with the bytes that it lacks, unless it needed a click', () => {
+  const downloads = new AutomaticDownloads()
+  const halfDone = { id: 'half', size: automaticBytesMax / 2, bytes: automaticBytesMax / 4 }
+  for (const resumed of [halfDone, halfDone, { id: 'clicked', size: automaticBytesMax, bytes: 0 }])
+    downloads.countResumed(resumed)
+  const share = (3 / 8) * automaticBytesMax
+  expect(downloads.begin(file('a', share + 1, eve))).toBe(false)
+  expect(downloads.begin(file('a', share, eve))).toBe(true)
+})
