@@ -35,7 +35,7 @@ const codeSplitting = {
   groups: [
     {
       name: 'elements',
-      test: /node_modules\/(@lit|lit)(?!.*directives\/)|src\/(pictures\/tokens|elements\/(base-styles|localize-controller|lazy-loading|element-loaders|intersection-controller)|core\/(assert|bytes|ids|byte-reader-writer|failed-check|schema|state-digest))\.ts/,
+      test: /node_modules\/(@lit|lit)(?!.*directives\/)|src\/(pictures\/tokens|elements\/(base-styles|localize-controller|lazy-loading|element-loaders|intersection-controller|room\/page-room-options)|core\/(assert|bytes|ids|byte-reader-writer|failed-check|schema|state-digest))\.ts/,
       priority: 1,
     },
     {

@@ -6,6 +6,7 @@ import { elementNames, loadElement } from './element-loaders.ts'
 
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
+export { configureRooms, type PageRoomOptions } from './room/page-room-options.ts'
 
 function observeDocument(): void {
   const undiscoveredNames = new Set(elementNames)

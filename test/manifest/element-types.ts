@@ -28,6 +28,7 @@ import type { RoomEventMap } from './room/events.ts'
 
 export { registerLab } from '../lab/registered-labs.ts'
 export { loadElement } from './element-loaders.ts'
+export { configureRooms, type PageRoomOptions } from './room/page-room-options.ts'
 
 type SwarmEventMap = LabEventMap & DocumentEventMap & RoomEventMap & ClassroomEventMap
 

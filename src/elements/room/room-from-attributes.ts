@@ -1,6 +1,8 @@
 // Joins the room that the attributes of an element describe. Loads the network code.
 
 import type { Room } from '../../swarm/room/room.ts'
+import { usePageRoomOptions } from './page-room-options.ts'
+import { parsePageRoomOptions } from './page-room-options-parser.ts'
 
 export interface RoomAttributes {
   readonly room: string
@@ -16,6 +18,7 @@ export interface RoomAttributes {
 export async function joinRoomOfElement({ room, name, password, relays, meet }: RoomAttributes): Promise<Room> {
   const { joinRoom } = await import('../../swarm/join-room.ts')
   return await joinRoom({
+    ...parsePageRoomOptions(usePageRoomOptions()),
     room,
     name,
     ...(password !== '' && { password }),

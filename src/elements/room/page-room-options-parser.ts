@@ -1,0 +1,39 @@
+// Validates the options of `configureRooms`. A mistake must not fall back to the defaults, which may contact third parties.
+
+import type { PageRoomOptions } from './page-room-options.ts'
+
+export const serversMax = 32
+
+const optionChecks: Record<keyof PageRoomOptions, { expected: string; isValid(value: unknown): boolean }> = {
+  nostrRelays: {
+    expected: `1 to ${serversMax} addresses such as wss://nostr.school.example`,
+    isValid: value => isListOf(value, isWebSocketUrl) && value.length > 0,
+  },
+  iceServers: {
+    expected: `a function, or up to ${serversMax} servers such as { urls: 'stun:school.example' }`,
+    isValid: value => typeof value === 'function' || isListOf(value, isIceServer),
+  },
+  iceTransportPolicy: { expected: `'all' or 'relay'`, isValid: value => value === 'all' || value === 'relay' },
+}
+
+/** Throws a `TypeError` that names the option. It omits the value, which may contain a password. */
+export function parsePageRoomOptions(options: unknown): PageRoomOptions {
+  if (Object.prototype.toString.call(options) !== '[object Object]')
+    throw new TypeError('configureRooms: expected an object of options') // also for a promise, which has no keys
+  for (const [name, value] of Object.entries(options as object)) {
+    if (!Object.hasOwn(optionChecks, name))
+      throw new TypeError(`${name}: expected one of the options ${Object.keys(optionChecks).join(', ')}`)
+    const { expected, isValid } = optionChecks[name as keyof PageRoomOptions]
+    if (!isValid(value)) throw new TypeError(`${name}: expected ${expected}`)
+  }
+  return options as PageRoomOptions
+}
+
+const isListOf = (value: unknown, isValid: (item: unknown) => boolean): value is unknown[] =>
+  Array.isArray(value) && value.length <= serversMax && value.every(isValid)
+
+const isWebSocketUrl = (url: unknown): boolean => typeof url === 'string' && /^wss?:\/\/\S+$/.test(url)
+
+/** The browser checks the rest. */
+const isIceServer = (server: unknown): boolean =>
+  [(server as RTCIceServer | null)?.urls].flat().every(url => typeof url === 'string' && /^(stun|turn)s?:/.test(url))
