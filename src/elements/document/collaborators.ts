@@ -1,6 +1,7 @@
 // Collaborators of a document, from yjs awareness: names are validated, colours come from a fixed list.
 
 import type { Awareness } from 'y-protocols/awareness'
+import type { SharedDocument } from '../../documents/public-types.ts'
 import { collaboratorColours, colourIndexFor } from './collaborator-colours.ts'
 
 export const displayNameLengthMax = 40
@@ -19,24 +20,42 @@ export interface Collaborator {
 
 export class Collaborators {
   readonly #awareness: Awareness
+  readonly #mayWrite: (client: number) => boolean
   readonly #changed: () => void
   readonly #colourIndices = new Map<number, number>()
-  #list: readonly Collaborator[] = []
 
-  constructor(awareness: Awareness, changed: () => void) {
-    this.#awareness = awareness
+  constructor(document: Pick<SharedDocument, 'awareness' | 'mayWrite'>, changed: () => void) {
+    this.#awareness = document.awareness
+    this.#mayWrite = client => document.mayWrite(client)
     this.#changed = changed
-    this.#refresh()
-    awareness.on('change', this.#onAwarenessChange)
+    this.#awareness.on('change', changed)
   }
 
-  /** The user first, then the others by client id. */
+  /**
+   * The user, the writers, then the readers, each by client id, which a peer can choose. Not cached: a write permission becomes known
+   * without an awareness change.
+   */
   get list(): readonly Collaborator[] {
-    return this.#list
+    const self = this.#awareness.clientID
+    const states = this.#awareness.getStates()
+    const present = [...states.keys()].sort((one, other) => one - other)
+    const shown = [...new Set([self, ...present.filter(this.#mayWrite), ...present])].slice(0, collaboratorsMax)
+    for (const client of this.#colourIndices.keys()) if (!shown.includes(client)) this.#colourIndices.delete(client)
+    for (const client of shown) this.#assignColour(client)
+    return shown.map(clientId => {
+      const awarenessState = states.get(clientId) ?? {}
+      return {
+        clientId,
+        name: nameInAwareness(awarenessState),
+        colourIndex: this.#colourIndices.get(clientId)!,
+        isSelf: clientId === self,
+        awarenessState,
+      }
+    })
   }
 
   close(): void {
-    this.#awareness.off('change', this.#onAwarenessChange)
+    this.#awareness.off('change', this.#changed)
   }
 
   /** The `user` field is the convention of yjs bindings. */
@@ -52,29 +71,6 @@ export class Collaborators {
   /** Publishes what this user is doing, such as the cursor position, in the awareness state. */
   publishField(field: string, value: unknown): void {
     if (this.#awareness.getLocalState() !== null) this.#awareness.setLocalStateField(field, value)
-  }
-
-  readonly #onAwarenessChange = (): void => {
-    this.#refresh()
-    this.#changed()
-  }
-
-  #refresh(): void {
-    const self = this.#awareness.clientID
-    const present = [...this.#awareness.getStates()].sort(([one], [other]) => one - other)
-    const shown = present.filter(([client]) => client !== self).slice(0, collaboratorsMax - 1)
-    const clients = new Set([self, ...shown.map(([client]) => client)])
-    for (const client of this.#colourIndices.keys()) if (!clients.has(client)) this.#colourIndices.delete(client)
-    for (const client of clients) this.#assignColour(client)
-    this.#list = [[self, this.#awareness.getLocalState() ?? {}] as const, ...shown].map(
-      ([clientId, awarenessState]) => ({
-        clientId,
-        name: nameInAwareness(awarenessState),
-        colourIndex: this.#colourIndices.get(clientId)!,
-        isSelf: clientId === self,
-        awarenessState,
-      }),
-    )
   }
 
   /** A collaborator keeps their colour while connected. */

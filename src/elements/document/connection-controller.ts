@@ -139,7 +139,7 @@ export class DocumentConnectionController implements ReactiveController {
     await opened.document.loaded
     return {
       ...opened,
-      collaborators: new Collaborators(opened.document.awareness, () => this.#collaboratorsChanged()),
+      collaborators: new Collaborators(opened.document, () => this.#updateInNextFrame()),
     }
   }
 
@@ -196,7 +196,7 @@ export class DocumentConnectionController implements ReactiveController {
     dispatchDocumentEvent(this.#host, 'swarm-document-status', status)
   }
 
-  #collaboratorsChanged(): void {
+  #announceCollaborators(): void {
     const { handle } = this
     if (handle === null) return
     const { texts } = this.#host.language
@@ -209,13 +209,13 @@ export class DocumentConnectionController implements ReactiveController {
       ...gone.map(one => texts.left(displayNameOf(one, texts.unnamed))),
     ]
     if (announcements.length > 0) this.announcement = announcements.join(' ')
-    this.#updateInNextFrame()
   }
 
   /** For changes that any reader can cause hundreds of times a second: an update may render the whole document. */
   #updateInNextFrame(): void {
     this.#requestedFrame ??= requestAnimationFrame(() => {
       this.#requestedFrame = null
+      this.#announceCollaborators()
       this.#host.requestUpdate()
     })
   }

@@ -12,10 +12,10 @@ import {
   sanitizeDisplayName,
 } from '../../../src/elements/document/collaborators.ts'
 
-function present(states: Readonly<Record<number, object>>): Collaborators {
+function present(states: Readonly<Record<number, object>>, mayWrite = (_client: number) => true): Collaborators {
   const awareness = new Awareness(new Doc())
   for (const [client, state] of Object.entries(states)) awareness.states.set(Number(client), state)
-  const people = new Collaborators(awareness, () => {})
+  const people = new Collaborators({ awareness, mayWrite }, () => {})
   awareness.destroy()
   return people
 }
@@ -52,4 +52,14 @@ test('collaborators beyond the limit are ignored', () => {
 
 test('initials come from the first and the last word', () => {
   expect(['Ann', 'ann lee', 'María José Díaz', '  ', '👩 x'].map(initialsOf)).toEqual(['A', 'AL', 'MD', '?', '👩X'])
+})
+
+test('readers with low client ids do not displace a writer, whose permission may be proven later', () => {
+  const readers = Object.fromEntries(Array.from({ length: collaboratorsMax }, (_, index) => [index + 1, {}]))
+  const writers = new Set<number>()
+  const collaborators = present({ ...readers, 5000: { user: { name: 'Ann' } } }, client => writers.has(client))
+  const placeOfAnn = () => collaborators.list.findIndex(({ name }) => name === 'Ann')
+  expect(placeOfAnn()).toBe(-1)
+  writers.add(5000)
+  expect(placeOfAnn()).toBe(1)
 })
