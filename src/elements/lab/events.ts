@@ -1,6 +1,7 @@
 // DOM events of <swarm-lab>. Each bubbles and crosses shadow boundaries.
 
 import type { LabSession } from '../../lab/interactive/session.ts'
+import type { OpenedSession } from './session/open-from-attributes.ts'
 
 const bubblingAndComposed = { bubbles: true, composed: true } as const
 
@@ -33,10 +34,10 @@ export interface BrokenRule {
   readonly evidence: string
 }
 
-/** The lab has joined a cluster of real peers; `session` shows its live run. */
-export class LiveSessionOpenedEvent extends CustomEvent<{ readonly session: LabSession }> {
-  constructor(session: LabSession) {
-    super('swarm-live', { detail: { session }, ...bubblingAndComposed })
+/** The lab has joined a cluster of real peers; `session` shows its live run, and `attributes` are its set-up. */
+export class LiveSessionOpenedEvent extends CustomEvent<OpenedSession> {
+  constructor(opened: OpenedSession) {
+    super('swarm-live', { detail: opened, ...bubblingAndComposed })
   }
 }
 

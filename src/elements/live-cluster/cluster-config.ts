@@ -16,6 +16,8 @@ export const liveNodesMax = 128
 export interface LabClusterConfig {
   /** The configuration as it is sent to other peers. */
   readonly text: string
+  /** The same as attributes of a lab. */
+  readonly attributes: LabAttributes
   readonly protocol: Protocol<any, any>
   readonly scenario: Scenario
   readonly mutant: string | null
@@ -69,6 +71,7 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
     throw new InvalidAttributeError('nodes', `expected at most ${liveNodesMax} on real peers, got ${count}`)
   return {
     text,
+    attributes: { scenario, mutant, nodes: field('nodes'), options },
     protocol: prepared.simulator.protocol,
     scenario: prepared.scenario,
     mutant: header.mutant,

@@ -9,6 +9,7 @@ import { type ConfiguredClusterOptions, openCluster } from '../../swarm/cluster/
 import type { Room } from '../../swarm/room/room.ts'
 import type { LabAttributes } from '../lab/session/experiment-from-attributes.ts'
 import { InvalidAttributeError } from '../lab/session/invalid-attribute-error.ts'
+import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
 import { type LabClusterConfig, LabClusterConfigReader } from './cluster-config.ts'
 import { SameBrowserPeers } from './same-browser-peers.ts'
 
@@ -16,8 +17,8 @@ import { SameBrowserPeers } from './same-browser-peers.ts'
 const redrawIntervalMs = 250
 
 export interface LiveLabSessionListeners {
-  /** Another cluster was started; `session` shows its run. */
-  readonly clusterStarted: (session: LabSession) => void
+  /** Another cluster was started; `opened` has its run and set-up. */
+  readonly clusterStarted: (opened: OpenedSession) => void
   /** The participants changed, or the nodes that they host. */
   readonly changed: () => void
   readonly trouble: (why: string) => void
@@ -37,7 +38,8 @@ export class LiveLabSession {
   readonly #sameBrowserPeers: SameBrowserPeers
   #run: LiveRun
   #session: LabSession
-  #previousSession: LabSession | null = null
+  #attributes: LabAttributes
+  #previous: OpenedSession | null = null
   #stopWatching: () => void = () => {}
   #stopWorkload: (() => void) | null = null
   #redrawTimer: ReturnType<typeof setTimeout> | null = null
@@ -57,6 +59,7 @@ export class LiveLabSession {
     this.#sameBrowserPeers = new SameBrowserPeers(room.self, () => events.changed())
     this.#run = this.#newRun()
     this.#session = this.#newSession()
+    this.#attributes = this.#config.attributes
     cluster.on('epoch', () => this.#switchCluster())
     cluster.on('placement', () => {
       this.#moveWorkload()
@@ -101,9 +104,14 @@ export class LiveLabSession {
     return this.#session
   }
 
+  /** The session with the set-up of the cluster, which another participant may have chosen. */
+  get current(): OpenedSession {
+    return { session: this.#session, attributes: this.#attributes }
+  }
+
   /** The recording of the run before the last restart. */
-  get previousSession(): LabSession | null {
-    return this.#previousSession
+  get previous(): OpenedSession | null {
+    return this.#previous
   }
 
   /** Restarts the cluster for all participants, with these attributes. */
@@ -115,12 +123,13 @@ export class LiveLabSession {
   #switchCluster(): void {
     void this.#endRun()
     this.#stopWatching()
-    this.#previousSession = this.#session
+    this.#previous = this.current
+    this.#attributes = this.#config.attributes
     this.#run = this.#newRun()
     this.#session = this.#newSession()
     this.#stopWorkload = null // it ended with the cluster before
     this.#moveWorkload()
-    this.#events.clusterStarted(this.#session)
+    this.#events.clusterStarted(this.current)
   }
 
   /** Leaves the cluster, and its nodes to the others. The recording stays. */

@@ -3,7 +3,6 @@
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import type { PeerId } from '../../core/ids.ts'
-import type { LabSession } from '../../lab/interactive/session.ts'
 import { en } from '../../locales/backend/en.ts'
 import { loadBackendTexts } from '../../locales/backend/load-texts.ts'
 import type { BackendTexts } from '../../locales/backend/texts.ts'
@@ -13,6 +12,7 @@ import { loadElement } from '../element-loaders.ts'
 import { LiveSessionClosedEvent, LiveSessionOpenedEvent } from '../lab/events.ts'
 import { loadFullLab } from '../lab/full-lab-loaders.ts'
 import type { LabAttributes } from '../lab/session/experiment-from-attributes.ts'
+import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import type { LiveLabSession } from './live-lab-session.ts'
 import { backendStyles } from './styles.ts'
@@ -47,6 +47,7 @@ export class SwarmLiveCluster extends LitElement {
   declare private isConfirmingRestart: boolean
   readonly #language = new LocalizeController<BackendTexts>(this, en, loadBackendTexts)
   #liveSession: LiveLabSession | null = null
+  #onRestartCancelled: (() => void) | null = null
 
   constructor() {
     super()
@@ -72,8 +73,12 @@ export class SwarmLiveCluster extends LitElement {
     this.#leave() // the room element inside leaves the room itself
   }
 
-  /** Restarts the cluster with the current attributes: if others take part, only after the user has confirmed it. */
-  async requestRestart(): Promise<void> {
+  /**
+   * Restarts the cluster with the current attributes: if others take part, only after the user has confirmed it. Calls `onCancelled` if
+   * the user declines, or the restart fails.
+   */
+  async requestRestart(onCancelled: () => void): Promise<void> {
+    this.#onRestartCancelled = onCancelled
     if (this.#liveSession?.cluster.otherParticipants.length === 0) return await this.#restartCluster()
     this.isConfirmingRestart = true
     await this.updateComplete
@@ -81,8 +86,28 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   async #restartCluster(): Promise<void> {
+    const onCancelled = this.#onRestartCancelled
+    this.#onRestartCancelled = null
     this.isConfirmingRestart = false
-    await this.#attempt(async () => await this.#liveSession?.restartCluster(this.labAttributes))
+    const hasRestarted = await this.#attempt(async () => await this.#liveSession?.restartCluster(this.labAttributes))
+    if (!hasRestarted) onCancelled?.()
+  }
+
+  #cancelRestart(): void {
+    this.isConfirmingRestart = false
+    this.#onRestartCancelled?.()
+    this.#onRestartCancelled = null
+  }
+
+  #toggleConfirmation(): void {
+    if (this.isConfirmingRestart) this.#cancelRestart()
+    else this.isConfirmingRestart = true
+    this.renderRoot.querySelector<HTMLElement>('.restart')?.focus()
+  }
+
+  #show(opened: OpenedSession): void {
+    this.#cancelRestart()
+    this.dispatchEvent(new LiveSessionOpenedEvent(opened))
   }
 
   async #open(room: Room): Promise<void> {
@@ -91,12 +116,12 @@ export class SwarmLiveCluster extends LitElement {
       const [lab, { LiveLabSession }] = await Promise.all([loadFullLab(this.protocol), import('./live-lab-session.ts')])
       if (lab === null) throw new Error(`protocol: no lab is called ${this.protocol.slice(0, 40)}`)
       this.#liveSession = await LiveLabSession.open(lab, room, this.labAttributes, {
-        clusterStarted: session => this.dispatchEvent(new LiveSessionOpenedEvent(session)),
+        clusterStarted: opened => this.#show(opened),
         changed: () => this.requestUpdate(),
         trouble: why => this.#showError(why),
       })
       this.sessionState = 'inside'
-      this.dispatchEvent(new LiveSessionOpenedEvent(this.#liveSession.session))
+      this.#show(this.#liveSession.current)
     })
     if (this.#liveSession === null) this.sessionState = 'outside'
   }
@@ -104,16 +129,19 @@ export class SwarmLiveCluster extends LitElement {
   #leave(): void {
     if (this.#liveSession === null) return
     this.#liveSession = null
+    this.#cancelRestart()
     this.sessionState = 'over'
     this.dispatchEvent(new LiveSessionClosedEvent())
   }
 
-  async #attempt(run: () => Promise<void>): Promise<void> {
+  async #attempt(run: () => Promise<void>): Promise<boolean> {
     this.trouble = null
     try {
       await run()
+      return true
     } catch (error) {
       this.#showError((error as Error).message)
+      return false
     }
   }
 
@@ -143,20 +171,21 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   #renderLive(live: LiveLabSession, texts: BackendTexts): TemplateResult {
-    const { cluster, session, previousSession } = live
+    const { cluster, current, previous } = live
     const everyone = [cluster.self, ...cluster.otherParticipants]
     return html`<p role="status">${texts.participantCount(everyone.length)}</p>
       ${this.#renderWallet(live, texts) ?? this.#renderHosts(live, texts)}
       <p class="quiet">${cluster.isLogFull ? texts.recordingFull : texts.liveHint}</p>
       <p class="row">
-        ${this.#renderShow(session, texts.showLiveRun)}
-        ${previousSession === null ? nothing : this.#renderShow(previousSession, texts.showPreviousRun)}
-        <button type="button" aria-expanded=${this.isConfirmingRestart}
-          @click=${() => void ((this.isConfirmingRestart = !this.isConfirmingRestart))}>${texts.restart}</button></p>
+        ${this.#renderShow(current, texts.showLiveRun)}
+        ${previous === null ? nothing : this.#renderShow(previous, texts.showPreviousRun)}
+        <button type="button" class="restart" aria-expanded=${this.isConfirmingRestart}
+          @click=${() => this.#toggleConfirmation()}>${texts.restart}</button></p>
       ${
         this.isConfirmingRestart
-          ? html`<p class="row confirmation" role="alert" tabindex="-1">${texts.restartHint}
-            <button type="button" @click=${() => void this.#restartCluster()}>${texts.confirmRestart(everyone.length)}</button></p>`
+          ? html`<p class="row confirmation" role="alert" tabindex="-1"><span>${texts.restartHint}</span>
+            <button type="button" class="primary" @click=${() => void this.#restartCluster()}>${texts.confirmRestart(everyone.length)}</button>
+            <button type="button" @click=${() => this.#toggleConfirmation()}>${texts.cancel}</button></p>`
           : nothing
       }`
   }
@@ -181,8 +210,8 @@ export class SwarmLiveCluster extends LitElement {
     return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names}></swarm-wallet>`
   }
 
-  #renderShow(session: LabSession, label: string): TemplateResult {
-    return html`<button type="button" @click=${() => this.dispatchEvent(new LiveSessionOpenedEvent(session))}>${label}</button>`
+  #renderShow(opened: OpenedSession, label: string): TemplateResult {
+    return html`<button type="button" @click=${() => this.#show(opened)}>${label}</button>`
   }
 
   #renderHost(name: string, nodes: readonly PeerId[], texts: BackendTexts): TemplateResult {

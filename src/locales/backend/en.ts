@@ -22,6 +22,7 @@ export const en: BackendTexts = {
   restartHint:
     'All nodes start again with empty disks and the current set-up of this lab. The recording of the present run stays on every page.',
   confirmRestart: participants => (participants === 1 ? 'Restart' : `Restart for all ${participants} participants`),
+  cancel: 'Cancel',
   recordingFull: 'The recording is full, so new events are not shown. Restart to continue.',
   left: 'You have left the cluster. Its recording stays here, and can be run again in the simulator under “Share”.',
   error: 'An error occurred',

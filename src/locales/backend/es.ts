@@ -25,6 +25,7 @@ export const es: BackendTexts = {
     'Todos los nodos arrancan de nuevo con discos vacíos y la configuración actual de este laboratorio. La grabación de la ejecución actual se conserva en todas las páginas.',
   confirmRestart: participants =>
     participants === 1 ? 'Reiniciar' : `Reiniciar para los ${participants} participantes`,
+  cancel: 'Cancelar',
   recordingFull: 'La grabación está llena y no se muestran eventos nuevos. Reinicia para continuar.',
   left: 'Has salido del clúster. La grabación se conserva aquí, y en «Compartir» puedes repetirla en el simulador.',
   error: 'Se produjo un error',

@@ -26,6 +26,7 @@ export const pt: BackendTexts = {
     'Todos os nós iniciam de novo com discos vazios e a configuração atual deste laboratório. A gravação da execução atual continua em todas as páginas.',
   confirmRestart: participants =>
     participants === 1 ? 'Reiniciar' : `Reiniciar para os ${participants} participantes`,
+  cancel: 'Cancelar',
   recordingFull: 'A gravação está cheia, e novos eventos não são mostrados. Reinicie para continuar.',
   left: 'Você saiu do cluster. A gravação continua aqui, e em “Compartilhar” você pode repeti-la no simulador.',
   error: 'Ocorreu um erro',

@@ -18,6 +18,7 @@ export interface BackendTexts {
   readonly restart: string
   readonly restartHint: string
   readonly confirmRestart: (participants: number) => string
+  readonly cancel: string
   readonly recordingFull: string
   /** Shown after leaving. */
   readonly left: string

@@ -104,6 +104,17 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
   await openSection(bob, 'Break something')
   const nodes = bob.locator('.setup label', { hasText: 'Nodes' }).locator('input')
+  const scenario = bob.locator('select.scenario')
+  const firstScenario = await scenario.inputValue()
+  await scenario.selectOption('split-vote')
+  await nodes.fill('4')
+  await nodes.blur()
+  await expect(bob.locator('swarm-live-cluster .confirmation')).toBeFocused()
+  await expect(bob.locator('swarm-lab')).not.toHaveAttribute('nodes')
+  await bob.getByRole('button', { name: 'Cancel' }).click()
+  await expect(nodes).toHaveValue('5')
+  await expect(scenario).toHaveValue(firstScenario)
+
   await nodes.fill('3')
   await nodes.dispatchEvent('change')
   await expect(bob.locator('swarm-live-cluster .confirmation')).toBeFocused()
@@ -111,6 +122,10 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   await bob.getByRole('button', { name: 'Restart for all 2 participants' }).click()
   await expect.poll(async () => (await hostsOf(ann)).join(' ').match(/n\d/g)?.sort()).toEqual(['n1', 'n2', 'n3'])
   await expect.poll(async () => (await hostsOf(bob)).join(' ').match(/n\d/g)?.sort()).toEqual(['n1', 'n2', 'n3'])
+  for (const page of [ann, bob]) {
+    await expect(page.locator('swarm-lab')).toHaveAttribute('nodes', '3')
+    await expect(page.locator('swarm-lab')).not.toHaveAttribute('scenario')
+  }
 
   await ann.bringToFront()
   await ann.getByRole('button', { name: 'Show the previous run' }).click()

@@ -2,6 +2,7 @@
 // changes to the lab itself go through `PanelActions`.
 
 import { html, type LitElement, nothing, type TemplateResult } from 'lit'
+import { keyed } from 'lit/directives/keyed.js'
 import type { PeerId } from '../../../core/ids.ts'
 import { type Challenge, isChangeAllowed } from '../../../lab/interactive/challenge.ts'
 import { PredictionQuiz } from '../../../lab/interactive/prediction-quiz.ts'
@@ -39,6 +40,7 @@ import { renderChangedOptions } from './changed-options.ts'
 import { type ComparingHost, followDefaultComparison } from './default-comparison.ts'
 import { renderFaultSwitch } from './fault-switch.ts'
 import { renderKeyboardShortcutsDialog } from './keyboard-shortcuts-dialog.ts'
+import { PendingSetUp } from './pending-set-up.ts'
 import { renderPredictionQuiz } from './prediction-quiz.ts'
 import { reconnectNetwork } from './reconnect-network.ts'
 import { createRunCaptions } from './run-captions.ts'
@@ -76,11 +78,11 @@ export class LabPanels {
   readonly runCaptions: RunCaptions
   readonly #pictureHeight = new PictureHeight()
   readonly #brokenRuleEvents: BrokenRuleEvents
+  readonly #pendingSetUp: PendingSetUp
   readonly #openSections = new Set<SectionName>() // the latest one stands first, next to its button
   #quiz: PredictionQuiz | null = null
   /** Position of the session when a share link was copied. */
   #copiedAt: number | null = null
-  #attributes: LabAttributes = {}
 
   constructor(host: PanelsHost, urlHash: UrlHashController, playback: PlaybackController, actions: PanelActions) {
     this.#host = host
@@ -93,11 +95,12 @@ export class LabPanels {
     this.#formatter = new FormatterController(host)
     this.runCaptions = createRunCaptions({ eventLog: this.#eventLogLanguage, panels: this.#language, lab: host })
     this.#brokenRuleEvents = new BrokenRuleEvents(host)
+    this.#pendingSetUp = new PendingSetUp(host)
     host.addController(new ActionFocusController(host))
     adoptStyles(host, panelsStyles)
     followDefaultComparison(host)
     listenForShortcuts(host, (command, session) => this.runCommand(command, session))
-    host.addEventListener('swarm-live', ({ detail }) => void this.#followLiveSession(detail.session, {}))
+    host.addEventListener('swarm-live', ({ detail }) => void this.#followLiveSession(detail))
     host.addEventListener('swarm-reconnect', () => reconnectNetwork(host.session!, () => playback.play()))
     const diagramLanguage = new LocalizeController(host, diagramTexts, loadDiagramTexts)
     this.#contextMenu = new Lazy(async () => {
@@ -162,10 +165,9 @@ export class LabPanels {
 
   /** The controls for running on real peers; nothing for a lab without a room. */
   renderBackend({ session, attributes, room, relays, meet }: ShownLab): TemplateResult | typeof nothing {
-    this.#attributes = attributes
     if (room === null) return nothing
     void loadElement('swarm-live-cluster')
-    return html`<swarm-live-cluster .protocol=${session.lab.name} .room=${room} .relays=${relays ?? ''} .meet=${meet ?? ''} .labAttributes=${attributes}></swarm-live-cluster>`
+    return html`<swarm-live-cluster .protocol=${session.lab.name} .room=${room} .relays=${relays ?? ''} .meet=${meet ?? ''} .labAttributes=${this.#pendingSetUp.appliedTo(attributes)}></swarm-live-cluster>`
   }
 
   render(shown: ShownLab): TemplateResult {
@@ -223,7 +225,7 @@ export class LabPanels {
     const choose = (change: LabAttributes) => this.changeAttributes(session, change, challenge)
     return html`<div class="column"><div class="surface">
         <h3>${texts.setUp}</h3>
-        ${renderExperimentForm({ session, labTexts, attributes, texts, language: this.#language.code, controls, changeAttributes: choose, beside: this.#host.beside, compareWith: beside => void (this.#host.beside = beside) })}
+        ${keyed(this.#pendingSetUp.formKey, renderExperimentForm({ session, labTexts, attributes: this.#pendingSetUp.appliedTo(attributes), texts, language: this.#language.code, controls, changeAttributes: choose, beside: this.#host.beside, compareWith: beside => void (this.#host.beside = beside) }))}
       </div>
       <div class="surface">
         <h3>${texts.branches} <span class="quiet number">${session.branches.length}</span></h3>
@@ -243,17 +245,13 @@ export class LabPanels {
     const backendElement = this.#query('swarm-live-cluster') as SwarmLiveCluster | null
     const kept = challenge !== null && isChangeAllowed(challenge, change) ? challenge : null
     if (!session.isLive || backendElement === null) return this.#actions.changeAttributes(change, kept)
-    void this.#followLiveSession(session, change).then(() => backendElement.requestRestart())
+    void this.#pendingSetUp.propose(change, backendElement)
   }
 
-  /**
-   * Shows a live run and follows its latest event. The attributes describe the set-up of the cluster, now or after its
-   * restart.
-   */
-  async #followLiveSession(session: LabSession, change: LabAttributes): Promise<void> {
-    await this.#actions.openSession(Promise.resolve({ session, attributes: { ...this.#attributes, ...change } }))
+  /** Shows a live run and follows its latest event. */
+  async #followLiveSession(opened: OpenedSession): Promise<void> {
+    await this.#actions.openSession(Promise.resolve(opened))
     this.#playback.play()
-    await this.#host.updateComplete
   }
 
   #askPrediction(quiz: PredictionQuiz): void {
