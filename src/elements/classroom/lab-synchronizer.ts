@@ -179,7 +179,7 @@ export class LabSynchronizer {
     const run = await ClassCluster.open({
       ...about,
       ...{ room, isLecturer: session.isLecturer },
-      trouble: why => this.#showTrouble(why),
+      trouble: why => this.#showRunProblem(why),
       lesson: () => session.lesson,
       changed: () => host.requestUpdate(),
     })
@@ -205,7 +205,7 @@ export class LabSynchronizer {
     } catch (error) {
       const { name, message } = error as Error
       const isRunNotFound = name === 'ClusterError' || name === 'TimeoutError'
-      this.#showTrouble(isRunNotFound ? this.#options.texts().runNotFound : message)
+      this.#options.trouble(isRunNotFound ? this.#options.texts().runNotFound : message.slice(0, troubleLengthMax))
       return false
     } finally {
       this.#isBusy = false
@@ -213,9 +213,10 @@ export class LabSynchronizer {
     }
   }
 
-  #showTrouble(why: string): void {
+  #showRunProblem(why: string): void {
     const { texts, trouble } = this.#options
-    trouble(why.startsWith('fault: ') ? texts().onlyLecturer : why.slice(0, troubleLengthMax))
+    trouble(why.startsWith('fault: ') ? texts().onlyLecturer : texts().runProblem)
+    console.warn(why.slice(0, troubleLengthMax))
   }
 }
 

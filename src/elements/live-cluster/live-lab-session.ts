@@ -21,6 +21,7 @@ export interface LiveLabSessionListeners {
   readonly clusterStarted: (opened: OpenedSession) => void
   /** The participants changed, or the nodes that they host. */
   readonly changed: () => void
+  /** `why` is for developers: it is in English, and may contain peer ids. */
   readonly trouble: (why: string) => void
 }
 

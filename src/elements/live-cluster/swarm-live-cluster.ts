@@ -118,7 +118,10 @@ export class SwarmLiveCluster extends LitElement {
       this.#liveSession = await LiveLabSession.open(lab, room, this.labAttributes, {
         clusterStarted: opened => this.#show(opened),
         changed: () => this.requestUpdate(),
-        trouble: why => this.#showError(why),
+        trouble: why => {
+          console.warn(why.slice(0, troubleLengthMax))
+          this.#showError(this.#language.texts.runProblem)
+        },
       })
       this.sessionState = 'inside'
       this.#show(this.#liveSession.current)

@@ -25,5 +25,7 @@ export const en: BackendTexts = {
   cancel: 'Cancel',
   recordingFull: 'The recording is full, so new events are not shown. Restart to continue.',
   left: 'You have left the cluster. Its recording stays here, and can be run again in the simulator under “Share”.',
+  runProblem:
+    'A part of the run has failed, so what is shown may be incomplete. The console of the browser has the details.',
   error: 'An error occurred',
 }

@@ -28,5 +28,7 @@ export const es: BackendTexts = {
   cancel: 'Cancelar',
   recordingFull: 'La grabación está llena y no se muestran eventos nuevos. Reinicia para continuar.',
   left: 'Has salido del clúster. La grabación se conserva aquí, y en «Compartir» puedes repetirla en el simulador.',
+  runProblem:
+    'Una parte de la ejecución falló, así que lo que se muestra puede estar incompleto. Los detalles están en la consola del navegador.',
   error: 'Se produjo un error',
 }

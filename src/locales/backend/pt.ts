@@ -29,5 +29,7 @@ export const pt: BackendTexts = {
   cancel: 'Cancelar',
   recordingFull: 'A gravação está cheia, e novos eventos não são mostrados. Reinicie para continuar.',
   left: 'Você saiu do cluster. A gravação continua aqui, e em “Compartilhar” você pode repeti-la no simulador.',
+  runProblem:
+    'Uma parte da execução falhou, então o que é mostrado pode estar incompleto. Os detalhes estão no console do navegador.',
   error: 'Ocorreu um erro',
 }

@@ -22,5 +22,6 @@ export interface BackendTexts {
   readonly recordingFull: string
   /** Shown after leaving. */
   readonly left: string
+  readonly runProblem: string
   readonly error: string
 }

@@ -142,5 +142,7 @@ export const en: ClassroomTexts = {
   lecturerHasPaused: 'The lecturer has paused the recording. The run goes on.',
   waitingForRestart: 'The recording is full. The lecturer can restart the run.',
   runNotFound: 'The run of the class was not found.',
+  runProblem:
+    'A part of the run has failed, so what is shown may be incomplete. The console of the browser has the details.',
   onlyLecturer: 'Only the lecturer can do this.',
 }

@@ -147,5 +147,7 @@ export const es: ClassroomTexts = {
   lecturerHasPaused: 'El docente ha pausado la grabación. La ejecución continúa.',
   waitingForRestart: 'La grabación está llena. El docente puede reiniciar la ejecución.',
   runNotFound: 'No se encontró la ejecución de la clase.',
+  runProblem:
+    'Una parte de la ejecución falló, así que lo que se muestra puede estar incompleto. Los detalles están en la consola del navegador.',
   onlyLecturer: 'Solo el docente puede hacer esto.',
 }

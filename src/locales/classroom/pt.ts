@@ -146,5 +146,7 @@ export const pt: ClassroomTexts = {
   lecturerHasPaused: 'O professor pausou a gravação. A execução continua.',
   waitingForRestart: 'A gravação está cheia. O professor pode reiniciar a execução.',
   runNotFound: 'A execução da turma não foi encontrada.',
+  runProblem:
+    'Uma parte da execução falhou, então o que é mostrado pode estar incompleto. Os detalhes estão no console do navegador.',
   onlyLecturer: 'Só o professor pode fazer isto.',
 }

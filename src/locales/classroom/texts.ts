@@ -110,4 +110,5 @@ export interface ClassroomTexts {
   readonly waitingForRestart: string
   readonly runNotFound: string
   readonly onlyLecturer: string
+  readonly runProblem: string
 }

@@ -151,6 +151,21 @@ test('a broken rule is shown, but after a gap in the recording the lab says that
   await expect(page.locator('.broken-rules')).toContainText('A round number that a peer has received is never reused')
 })
 
+test('a problem of the cluster is shown as a translated sentence, without its technical text', async ({ page }) => {
+  await page.goto(`${pages.origin}demo/lab.html?protocol=ping&room=problem&lang=es`)
+  await join(page, 'Ann')
+  await page.locator('swarm-lab').evaluate((lab: SwarmLab) => {
+    IDBDatabase.prototype.transaction = () => {
+      throw new Error('the disk has failed')
+    }
+    lab.session!.perform({ type: 'fault', fault: { type: 'crash', node: lab.session!.members[0]!, disk: 'synced' } })
+    lab.session!.perform({ type: 'fault', fault: { type: 'restart', node: lab.session!.members[0]! } })
+  })
+  await expect(page.locator('swarm-live-cluster .trouble')).toHaveText(
+    /^Se produjo un error\. Una parte de la ejecución[^:]*$/,
+  )
+})
+
 test.describe('on laptops', () => {
   let relay: Relay
   let browsers: Browser[]
