@@ -36,8 +36,11 @@ export const loopbackPermissions = ['camera', 'microphone'] as const
  */
 export const insecureHost = 'lab.test'
 
+/** No other name resolves, so a test that forgets its own servers cannot reach the public Nostr and STUN servers. */
+const hostResolverRules = `MAP ${insecureHost} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost`
+
 const chromium = findChromium()
 export const loopbackLaunch = {
-  args: [...chromiumFlags, ...loopbackFlags, `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`],
+  args: [...chromiumFlags, ...loopbackFlags, `--host-resolver-rules=${hostResolverRules}`],
   ...(chromium ? { executablePath: chromium } : {}),
 }
