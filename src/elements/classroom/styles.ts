@@ -1,8 +1,10 @@
 // Styles of <swarm-classroom>: for a projector, with the class beside the lab, and for phones.
 
 import { css } from 'lit'
+import { connectionNoticeStyles } from '../room/connection-notice.ts'
 
 export const classroomStyles = css`
+  ${connectionNoticeStyles}
   section { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
   h2 { font-size: var(--display); line-height: 1.1; letter-spacing: -0.03em; }
   h3 { font-size: var(--text); }

@@ -16,6 +16,7 @@ import { loadElement } from '../element-loaders.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { LocalizeController } from '../localize-controller.ts'
+import { ConnectionNotice } from '../room/connection-notice.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
@@ -92,6 +93,7 @@ export class SwarmClassroom extends LitElement {
   declare private trouble: string | null
   readonly #language = new LocalizeController<ClassroomTexts>(this, en, loadClassroomTexts)
   readonly #roomLanguage = new LocalizeController<RoomTexts>(this, roomTexts, loadRoomTexts)
+  readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
   readonly #seatMap = new SeatMap(this)
   readonly #labChoice = new LabChoice(this)
   /** Of the lab element, which changes its lab by itself from then on. */
@@ -230,6 +232,7 @@ export class SwarmClassroom extends LitElement {
   protected override render(): TemplateResult {
     const { texts } = this.#language
     return html`<section part="classroom" aria-label=${texts.title}>
+      ${this.#connectionNotice.render()}
       ${this.joined === null && !this.isJoining ? renderSharedRun() : nothing}
       ${this.joined === null ? this.#renderEntrance() : this.joined.recoveryCode === null ? this.#renderStudent(this.joined) : this.#renderLecturer(this.joined, this.joined.recoveryCode)}
     </section>`

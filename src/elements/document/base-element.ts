@@ -5,6 +5,7 @@ import type { Doc, UndoManager } from 'yjs'
 import type { WritePermit } from '../../documents/write-permission.ts'
 import type { DocumentTexts } from '../../locales/document/texts.ts'
 import type { LocalizeController } from '../localize-controller.ts'
+import { ConnectionNotice } from '../room/connection-notice.ts'
 import { type Tool, Toolbar, toolIcons } from '../roving-tabindex-toolbar.ts'
 import { textAttribute } from '../text-attribute.ts'
 import { renderCollaboratorList } from './collaborator-list.ts'
@@ -57,6 +58,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   declare private panel: OpenPanel
   declare private isNameFormOpen: boolean
   protected readonly connection = new DocumentConnectionController(this)
+  readonly #connectionNotice = new ConnectionNotice(this, () => this.connection.handle?.room)
   readonly #toolbar = new Toolbar(this)
   readonly #invitationPanel = new InvitationPanel(this)
   readonly #versionHistoryPanel = new VersionHistoryPanel(this, {
@@ -153,6 +155,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
           rename: name => this.#rename(name),
         })}</div>
       </header>
+      ${this.#connectionNotice.render()}
       ${this.#toolbar.render(texts.tools, [
         ...(this.isReadOnly ? [] : [...this.editingTools(), ...this.#undoTools()]),
         ...this.readerTools(),

@@ -1,9 +1,12 @@
 // Styles shared by elements that show a document.
 
 import { css } from 'lit'
+import { connectionNoticeStyles } from '../room/connection-notice.ts'
 import { inviteStyles } from '../room/styles.ts'
 
 export const documentStyles = css`
+  ${connectionNoticeStyles}
+  .connection-notice { padding: 0 var(--space-3) var(--space-2); }
   ${inviteStyles}
   .sheet {
     display: grid;

@@ -1,8 +1,11 @@
 // Styles of <swarm-live-cluster>.
 
 import { css } from 'lit'
+import { connectionNoticeStyles } from '../room/connection-notice.ts'
 
 export const backendStyles = css`
+  ${connectionNoticeStyles}
+  details[open] + .connection-notice { display: none; } /* the room element says the same */
   .live-cluster { display: grid; gap: var(--space-2); padding: var(--space-3); border-block-start: 1px solid var(--line); background: var(--raised); }
   h3 { font-size: var(--text); }
   .hosts { display: flex; flex-wrap: wrap; gap: var(--space-2) var(--space-3); }

@@ -14,6 +14,7 @@ import { loadFullLab } from '../lab/full-lab-loaders.ts'
 import type { LabAttributes } from '../lab/session/experiment-from-attributes.ts'
 import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
 import { LocalizeController } from '../localize-controller.ts'
+import { ConnectionNotice } from '../room/connection-notice.ts'
 import type { LiveLabSession } from './live-lab-session.ts'
 import { backendStyles } from './styles.ts'
 
@@ -46,6 +47,7 @@ export class SwarmLiveCluster extends LitElement {
   declare private trouble: string | null
   declare private isConfirmingRestart: boolean
   readonly #language = new LocalizeController<BackendTexts>(this, en, loadBackendTexts)
+  readonly #connectionNotice = new ConnectionNotice(this, () => this.#liveSession?.room)
   #liveSession: LiveLabSession | null = null
   #onRestartCancelled: (() => void) | null = null
 
@@ -170,6 +172,7 @@ export class SwarmLiveCluster extends LitElement {
         <summary>${texts.room}</summary>
         <swarm-room .room=${this.room} .name=${this.name} .password=${this.password} .relays=${this.relays} .meet=${this.meet}></swarm-room>
       </details>
+      ${this.#connectionNotice.render()}
     </section>`
   }
 

@@ -36,8 +36,4 @@ export class ConnectionFailures {
       cause: current.at(-1)?.[1].cause ?? null,
     }
   }
-
-  clear(): void {
-    this.#latest.clear()
-  }
 }

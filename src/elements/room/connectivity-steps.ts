@@ -27,11 +27,11 @@ export function connectivitySteps(
 ): ConnectivityStep[] {
   const directCount = routes.filter(route => route === 'direct').length
   const relayWords = meetsAnywhere
-    ? { none: texts.noRelay, sought: texts.publicServersNotResponding, joined: texts.publicServersConnected }
+    ? { none: texts.noRelay, sought: publicServersText(false, texts), joined: publicServersText(true, texts) }
     : { none: texts.noRelay, sought: texts.relayNotResponding, joined: texts.relayConnected }
   const { unreachedCount, cause } = failures
   const reason = cause === null ? '' : ` ${texts.connectionError[cause]}`
-  const unreached = unreachedCount === 0 ? '' : ` ${texts.unreachedDevices(unreachedCount)}${reason}`
+  const unreached = unreachedCount === 0 ? '' : ` ${unreachedDevicesText(failures, texts)}`
   return [
     { step: 'tabs', isReached: true, explanation: texts.tabsHint },
     { step: 'relay', isReached: relay === 'joined', explanation: relayWords[relay] },
@@ -45,6 +45,16 @@ export function connectivitySteps(
       : { step: 'direct', isReached: false, explanation: `${texts.directPending}${unreached || reason}` },
   ]
 }
+
+/** Servers that refuse or do not respond see the IP address, too. */
+export const publicServersText = (areResponding: boolean, texts: RoomTexts): string =>
+  areResponding ? texts.publicServersConnected : `${texts.publicServersConnected} ${texts.publicServersNotResponding}`
+
+/** Empty if all devices that were found are in the room. */
+export const unreachedDevicesText = ({ unreachedCount, cause }: ConnectionFailureSummary, texts: RoomTexts): string =>
+  unreachedCount === 0 || cause === null
+    ? ''
+    : `${texts.unreachedDevices(unreachedCount)} ${texts.connectionError[cause]}`
 
 /** Routes through further relays are named `relay2` and so on. */
 export function stepOfPeerConnection(route: string): ConnectionMethod | 'others' {

@@ -1,6 +1,7 @@
 // Joins the room that the attributes of an element describe. Loads the network code.
 
 import type { Room } from '../../swarm/room/room.ts'
+import { trackConnectionStatus } from './connection-status.ts'
 import { usePageRoomOptions } from './page-room-options.ts'
 import { parsePageRoomOptions } from './page-room-options-parser.ts'
 
@@ -17,7 +18,7 @@ export interface RoomAttributes {
 
 export async function joinRoomOfElement({ room, name, password, relays, meet }: RoomAttributes): Promise<Room> {
   const { joinRoom } = await import('../../swarm/join-room.ts')
-  return await joinRoom({
+  const joined = await joinRoom({
     ...parsePageRoomOptions(usePageRoomOptions()),
     room,
     name,
@@ -25,6 +26,8 @@ export async function joinRoomOfElement({ room, name, password, relays, meet }: 
     ...(relays !== null && { relays }),
     ...(meet === 'anywhere' && { meet }),
   })
+  trackConnectionStatus(joined, { meetsAnywhere: meet === 'anywhere' })
+  return joined
 }
 
 /** Whether the room looks for peers outside of this browser. */

@@ -16,7 +16,7 @@ import {
   chatMessageBytesMax,
   chatMessageLengthMax,
 } from './chat-history.ts'
-import { ConnectionFailures } from './connection-failures.ts'
+import { connectionStatusOf } from './connection-status.ts'
 import { connectivitySteps, type RelayState, stepOfPeerConnection } from './connectivity-steps.ts'
 import { announceLeaving, dispatchRoomEvent } from './events.ts'
 import { InvitationController } from './invitation-controller.ts'
@@ -59,7 +59,6 @@ export class SwarmRoom extends LitElement {
   declare private chatMessages: readonly ChatMessage[]
   declare private relayState: RelayState
   declare private announcement: string
-  readonly #failures = new ConnectionFailures()
   readonly #language = new LocalizeController<RoomTexts>(this, en, loadRoomTexts)
   readonly #invitation = new InvitationController(this)
   #chat = new ChatHistory()
@@ -135,21 +134,16 @@ export class SwarmRoom extends LitElement {
       dispatchRoomEvent(this, 'swarm-peer', { peer, isHere: true })
     })
     room.on('left', peer => {
-      this.#failures.remove(peer.id)
       updatePeers()
       this.announcement = this.texts.left(this.#nameOf(peer))
       dispatchRoomEvent(this, 'swarm-peer', { peer, isHere: false })
     })
     room.on('changed', updatePeers)
-    const joinedRelays = new Map<string, boolean>()
-    room.on('relay', ({ url, isJoined }) => {
-      joinedRelays.set(url, isJoined)
-      this.relayState = [...joinedRelays.values()].includes(true) ? 'joined' : 'sought'
+    const status = connectionStatusOf(room)
+    status.addEventListener('change', () => this.requestUpdate())
+    room.on('relay', () => {
+      this.relayState = status.servers === 'joined' ? 'joined' : 'sought'
       updatePeers()
-    })
-    room.on('trouble', ({ subject, failure }) => {
-      if (failure !== null) this.#failures.add(subject, failure, performance.now())
-      this.requestUpdate()
     })
     chatChannelOf(room).onMessage((from, text) => {
       const peer = room.peers.get(from)
@@ -168,7 +162,6 @@ export class SwarmRoom extends LitElement {
     this.peers = []
     this.chatMessages = []
     this.#chat = new ChatHistory()
-    this.#failures.clear()
     this.#invitation.reset()
   }
 
@@ -231,7 +224,7 @@ export class SwarmRoom extends LitElement {
           <div class="talk">${this.#renderChat(room)}</div>
         </div>
         <div class="column">
-          <div>${this.#renderConnectivity()}</div>
+          <div>${this.#renderConnectivity(room)}</div>
           <div class="invite">${this.#invitation.render(this.room, room, texts)}</div>
         </div>
       </div>`
@@ -257,15 +250,16 @@ export class SwarmRoom extends LitElement {
     return this.texts.roundTrip(roundTripMs < 10 ? roundTripMs.toFixed(1) : roundTripMs.toFixed(0))
   }
 
-  #renderConnectivity(): TemplateResult {
+  #renderConnectivity(room: Room): TemplateResult {
     const { texts, relayState } = this
+    const { meetsAnywhere, failures } = connectionStatusOf(room)
     const steps = connectivitySteps(
       {
         relay: relayState,
-        meetsAnywhere: this.meet === 'anywhere',
+        meetsAnywhere,
         hasAcceptedInvitation: this.#invitation.hasAcceptedInvitation,
         routes: this.peers.map(({ route }) => route),
-        failures: this.#failures.summary(this.peers, performance.now()),
+        failures,
       },
       texts,
     )

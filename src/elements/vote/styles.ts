@@ -1,8 +1,10 @@
 // Styles of <swarm-vote>.
 
 import { css } from 'lit'
+import { connectionNoticeStyles } from '../room/connection-notice.ts'
 
 export const voteStyles = css`
+  ${connectionNoticeStyles}
   h2 { font-size: var(--large); line-height: 1.25; overflow-wrap: anywhere; }
   legend { padding: 0; margin-block-end: var(--space-1); font-size: var(--small); font-weight: 600; }
   h3 { font-size: var(--text); }

@@ -15,6 +15,7 @@ import { cardStyles } from '../card-styles.ts'
 import { saveDisplayName, savedDisplayName } from '../document/saved-display-name.ts'
 import { downloadFile } from '../download-file.ts'
 import { LocalizeController } from '../localize-controller.ts'
+import { ConnectionNotice } from '../room/connection-notice.ts'
 import { JoinedRoomController } from '../room/joined-room-controller.ts'
 import { acquireRoom, type CountedReference } from '../room/reference-counted-rooms.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
@@ -66,6 +67,7 @@ export class SwarmVote extends LitElement {
   /** After a vote, for another one. */
   declare private isDraftOpen: boolean
   readonly #language = new LocalizeController<VoteTexts>(this, en, loadVoteTexts)
+  readonly #connectionNotice = new ConnectionNotice(this, () => this.ownRoom?.value)
   readonly #fileCheck = new ResultFileCheck(this)
   /** By the chair. They stay so when they leave and return. */
   readonly #excludedVoters = new Set<string>()
@@ -132,6 +134,7 @@ export class SwarmVote extends LitElement {
     const previous = this.#session?.previousVote ?? null
     return html`<section class="card" part="card" aria-labelledby="title">
       ${vote === null ? this.#renderBeginning() : this.#renderVote(vote)}
+      ${this.#connectionNotice.render()}
       ${previous === null ? nothing : renderPreviousVote({ vote: previous, texts, language: code, save: () => void this.#save(previous) })}
       ${this.#fileCheck.render(texts, code)}
     </section>`

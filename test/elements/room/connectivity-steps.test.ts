@@ -46,7 +46,7 @@ describe('connectivity steps', () => {
   it('where third parties are used, the text names them instead of the relay', () => {
     expect(shown({ ...alone, relay: 'joined', meetsAnywhere: true })[1]).toBe(`relay true ${en.publicServersConnected}`)
     expect(shown({ ...alone, relay: 'sought', meetsAnywhere: true })[1]).toBe(
-      `relay false ${en.publicServersNotResponding}`,
+      `relay false ${en.publicServersConnected} ${en.publicServersNotResponding}`,
     )
   })
   it('an accepted invitation is reported', () => {

@@ -1,0 +1,60 @@
+// Reactive controller for an element that joins a room: says that third parties are contacted, and why devices cannot be reached.
+
+import { css, html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
+import { en } from '../../locales/room/en.ts'
+import { loadRoomTexts } from '../../locales/room/load-texts.ts'
+import type { RoomTexts } from '../../locales/room/texts.ts'
+import type { Room } from '../../swarm/room/room.ts'
+import { LocalizeController } from '../localize-controller.ts'
+import { type ConnectionStatus, connectionStatusOf } from './connection-status.ts'
+import { publicServersText, unreachedDevicesText } from './connectivity-steps.ts'
+
+export const connectionNoticeStyles = css`
+  .connection-notice { display: grid; gap: var(--space-2); font-size: var(--small); }
+  .connection-notice [role='alert'] { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-2); }
+`
+
+export class ConnectionNotice implements ReactiveController {
+  readonly #host: LitElement
+  readonly #room: () => Room | null | undefined
+  readonly #language: LocalizeController<RoomTexts>
+  #status: ConnectionStatus | null = null
+  #shownText = ''
+
+  constructor(host: LitElement, room: () => Room | null | undefined) {
+    this.#host = host
+    this.#room = room
+    this.#language = new LocalizeController(host, en, loadRoomTexts)
+    host.addController(this)
+  }
+
+  /** A host that is removed from the page gives up its room, and is updated once more. */
+  hostUpdate(): void {
+    const room = this.#room()
+    this.#status?.removeEventListener('change', this.#onChange)
+    this.#status = room ? connectionStatusOf(room) : null
+    this.#status?.addEventListener('change', this.#onChange)
+    this.#shownText = this.#sentences.join()
+  }
+
+  render(): TemplateResult | typeof nothing {
+    const [servers, unreached] = this.#sentences
+    if (servers === '' && unreached === '') return nothing
+    return html`<div class="connection-notice">
+      ${servers === '' ? nothing : html`<p class="quiet">${servers}</p>`}
+      ${unreached === '' ? nothing : html`<p role="alert">${unreached}</p>`}
+    </div>`
+  }
+
+  /** Strangers can cause failures at will, and an update may render a whole document. */
+  readonly #onChange = (): void => {
+    if (this.#sentences.join() !== this.#shownText) this.#host.requestUpdate()
+  }
+
+  get #sentences(): readonly [servers: string, unreached: string] {
+    if (this.#status === null) return ['', '']
+    const { meetsAnywhere, servers, failures } = this.#status
+    const { texts } = this.#language
+    return [meetsAnywhere ? publicServersText(servers !== 'failed', texts) : '', unreachedDevicesText(failures, texts)]
+  }
+}

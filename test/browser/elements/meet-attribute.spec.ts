@@ -1,0 +1,91 @@
+// Elements with meet="anywhere" and a local Nostr relay. Each browser context is a computer: it shares no channel with the others.
+
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { type Browser, expect, type Page, test } from '@playwright/test'
+import { en } from '../../../src/locales/room/en.ts'
+import { es } from '../../../src/locales/room/es.ts'
+import { startNostrRelay, type TestNostrRelay } from '../../swarm/nostr/nostr-relay.ts'
+import { builtSiteFolder } from '../build-pages.ts'
+import { serveTestPages, type TestPageServer } from '../swarm/test-page-server.ts'
+
+let site: TestPageServer
+let relay: TestNostrRelay
+const visitors: Page[] = []
+const socketHosts = new Set<string>()
+test.beforeEach(async () => {
+  await writeFile(join(builtSiteFolder(), 'empty.html'), '<!doctype html>')
+  site = await serveTestPages(builtSiteFolder()) // without a content security policy, which would block the relay
+  relay = await startNostrRelay({})
+  socketHosts.clear()
+})
+test.afterEach(async () => {
+  await Promise.all(visitors.splice(0).map(page => page.context().close()))
+  await Promise.all([relay.stop(), site.close()])
+})
+
+async function visit(browser: Browser, elements: string, moreOptions = ''): Promise<Page> {
+  const page = await (await browser.newContext()).newPage()
+  visitors.push(page)
+  page.on('websocket', socket => socketHosts.add(new URL(socket.url()).host))
+  await page.goto(`${site.origin}/empty.html`)
+  await page.setContent(`${elements}<script type="module">
+    import { configureRooms } from '/elements.js'
+    const iceServers = async () => {
+      window.hasAskedForIceServers = true
+      return []
+    }
+    configureRooms({ nostrRelays: ['${relay.url}'], iceServers, ${moreOptions} })
+  </script>`)
+  return page
+}
+
+const shown = (page: Page, text: string) => page.getByText(text).filter({ visible: true })
+const editor = '<swarm-editor room="cs101" document="notes" meet="anywhere"></swarm-editor>'
+
+test('two computers share a text through the servers that their page names, and through no others', async ({
+  browser,
+}) => {
+  const [ann, bob] = await Promise.all([visit(browser, editor), visit(browser, editor)])
+  await ann.locator('.cm-content').fill('Hello from afar')
+  await expect(bob.locator('.cm-content')).toContainText('Hello from afar')
+  expect([...socketHosts]).toEqual([new URL(relay.url).host])
+  expect(await ann.evaluate('hasAskedForIceServers')).toBe(true)
+  await expect(ann.evaluate(`import('/elements.js').then(elements => elements.configureRooms({}))`)).rejects.toThrow(
+    'called after joining',
+  )
+  await expect(shown(ann, en.publicServersConnected)).toHaveCount(1)
+})
+
+test('each element says once that it contacts third parties, and why a device is not reached', async ({ browser }) => {
+  const room = 'room="cs101" name="Ann" password="secret" meet="anywhere"'
+  const ann = await visit(
+    browser,
+    `<swarm-board ${room} document="plan" lang="es"></swarm-board><swarm-vote ${room}></swarm-vote>
+    <swarm-lab protocol="ping" ${room} loading="eager"></swarm-lab><swarm-classroom meet="anywhere"></swarm-classroom>`,
+  )
+  await expect(shown(ann, es.publicServersConnected)).toHaveCount(1)
+  await ann.getByLabel('Password').fill('secret')
+  await ann.locator('swarm-room button.join').click()
+  await visit(browser, `<swarm-board room="cs101" meet="anywhere" document="plan" password="other"></swarm-board>`)
+  await expect(shown(ann, es.connectionError.otherPassword)).toHaveCount(1)
+  await ann.getByRole('button', { name: 'Take part' }).click() // shares the room of the board, after its failure
+  await ann.getByRole('button', { name: 'Start a class' }).click()
+  await expect(ann.locator('swarm-live-cluster .hosts')).toBeVisible()
+  for (const isRoomOpen of [false, true]) {
+    await expect(ann.locator('swarm-room')).toBeVisible({ visible: isRoomOpen })
+    await expect(shown(ann, en.publicServersConnected)).toHaveCount(3)
+    await expect(shown(ann, en.connectionError.otherPassword)).toHaveCount(2)
+    await ann.locator('swarm-live-cluster summary').click()
+  }
+})
+
+test('with an invalid option an element names it, and contacts no server', async ({ browser }) => {
+  const page = await visit(browser, editor, `iceTransportPolicy: 'turn'`)
+  await expect(page.getByRole('alert')).toContainText('iceTransportPolicy: expected')
+  expect([...socketHosts]).toEqual([])
+})
+
+test('the browser of the tests resolves no other host names, not even those that need no DNS', async ({ page }) => {
+  await expect(page.goto(site.origin.replace('127.0.0.1', 'other.localhost'))).rejects.toThrow('ERR_NAME_NOT_RESOLVED')
+})
