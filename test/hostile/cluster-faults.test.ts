@@ -91,3 +91,8 @@ it('a node that is restarted a thousand times', async () => {
   }
   expect((await faultsAndChangesOfPeers()).faults).toBeLessThan(1000)
 })
+
+it('a page that injects an oversized partition itself is told the field', () => {
+  ann.cluster.injectFault({ type: 'partition', groups: [names] })
+  expect(ann.troubles).toEqual(['fault.groups: expected at most 128 groups and nodes: the fault was not injected'])
+})

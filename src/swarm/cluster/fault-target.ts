@@ -3,6 +3,8 @@
 import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { LocalReplica } from './local-replica.ts'
+import { isOversizedPartition } from './log-limits.ts'
+import { clusterNodesMax } from './messages.ts'
 import type { NodePlacement } from './node-placement.ts'
 
 export type FaultTarget =
@@ -16,6 +18,8 @@ export function faultTargetOf(
   placement: NodePlacement,
   receiverOf: (node: PeerId) => PeerId | undefined,
 ): FaultTarget {
+  if (isOversizedPartition(fault))
+    return nowhere('fault.groups', `expected at most ${clusterNodesMax} groups and nodes`)
   if (!replica.mergedLog.hasPlaceFor(fault)) return nowhere('log', 'it is full') // the other pages could not be told
   if (!('node' in fault)) return here
   const { type, node } = fault

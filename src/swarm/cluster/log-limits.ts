@@ -13,9 +13,11 @@ export const mergedLogLengthMax = 33_554_432
 /** Links that are cut or have conditions of their own. Each fault copies them, and a recording keeps all copies. */
 export const changedLinksMax = 200
 
+export const isOversizedPartition = (fault: Fault): boolean =>
+  fault.type === 'partition' && Math.max(fault.groups.length, fault.groups.flat().length) > clusterNodesMax
+
 export function exceedsNetworkLimits({ cuts, links }: NetworkConditions, fault: Fault): boolean {
-  if (fault.type === 'partition')
-    return fault.groups.length > clusterNodesMax || fault.groups.flat().length > clusterNodesMax
+  if (isOversizedPartition(fault)) return true
   return 'from' in fault && fault.type !== 'mend' && cuts.size + links.size >= changedLinksMax
 }
 
