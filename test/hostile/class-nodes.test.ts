@@ -42,6 +42,45 @@ it.each([
   expect(countOf('ann', page)).toBe(2)
 })
 
+/** Accepts every node, and has it started by a second id. Returns the nodes that she has got so far. */
+async function passNodesOn({ toObserver }: { readonly toObserver: boolean }): Promise<readonly PeerId[]> {
+  const [eve, accomplice] = [await joinEve(pages), await joinEve(pages, 'accomplice')]
+  const taken: PeerId[] = []
+  eve.channel.answer(question => {
+    if (question.type !== 'acceptNode') return { type: 'logEntries', entries: [], watermarkUs: 0 }
+    const { node } = question
+    taken.push(node)
+    setTimeout(() => eve.write([startEntry(node), offerEntry(node, accomplice.writer)]), 3500)
+    setTimeout(() => {
+      accomplice.write([startEntry(node)])
+      accomplice.claim(taken, toObserver)
+    }, 4000)
+    return { type: 'nodeAccepted', isTaken: true }
+  })
+  accomplice.claim([])
+  eve.claim([], false)
+  return taken
+}
+
+it.each([true, false])(
+  'who passes her nodes on gets no more from the lecturer (to an observer: %s)',
+  async toObserver => {
+    pages.join('a student who is still loading')
+    await open(lecturer, 6)
+    const taken = await passNodesOn({ toObserver })
+    await vi.advanceTimersByTimeAsync(8000)
+    expect(taken).toHaveLength(2)
+  },
+)
+
+it('who passes her nodes to an observer gets no more from another student', async () => {
+  await open(lecturer, 6)
+  await open('ann', 6)
+  const taken = await passNodesOn({ toObserver: true })
+  await vi.advanceTimersByTimeAsync(30_000)
+  expect(taken).toHaveLength(3)
+})
+
 it('who is in the run before the lecturer has started its nodes cannot start them earlier', async () => {
   const eve = await joinEve(pages)
   const memory = memoryClusterStore()

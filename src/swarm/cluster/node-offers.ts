@@ -32,6 +32,11 @@ export class NodeOffers {
     return offer?.writer === writer && offer.index === index ? offer.to : null
   }
 
+  /** The writer to which this page has offered the node last. */
+  latestReceiverOf(node: PeerId): string | undefined {
+    return this.#own.get(node)?.to
+  }
+
   /** The writers that may have the node by the log, the most recent first: an offer can have been declined. */
   holdersOf(node: PeerId): readonly string[] {
     const unmerged = [this.#received.get(node), this.#own.get(node)].flatMap(offer =>

@@ -72,6 +72,13 @@ export class NodePlacement {
     return this.#replica()?.offers.holdersOf(node) ?? []
   }
 
+  /** Where somebody leads the cluster: the writer to which this page has given the node, if any. */
+  #receiversOf(node: PeerId): readonly string[] {
+    const replica = this.#replica()
+    const receiver = replica?.options.permissions && replica.offers.latestReceiverOf(node)
+    return receiver === undefined ? [] : [receiver]
+  }
+
   isClaimedBy(writer: string | undefined, node: PeerId): boolean {
     return [...this.#statuses.values()].some(status => status.writer === writer && status.hostedNodes.includes(node))
   }
@@ -95,10 +102,15 @@ export class NodePlacement {
   nextReceiver({ members, ownNodes, isObserver, mayReceive }: ReceiverOptions): PeerId | null {
     const ownCount = ownNodes.length
     if (ownCount === 0) return null
+    const hosts = [...this.#statuses].flatMap(([id, status]) => (status.isObserver ? [] : [id]))
     const others = members
       .filter(node => !ownNodes.includes(node))
-      .map(node => ({ host: this.participantHosting(node), holders: this.#holdersOf(node) }))
-    const hosts = [...this.#statuses].flatMap(([id, status]) => (status.isObserver ? [] : [id]))
+      .map(node => {
+        const host = this.participantHosting(node)
+        // Who passes a node on gets no other for it, unless its new host takes part in balancing with this page.
+        const isBalanced = !isObserver && host !== undefined && hosts.includes(host)
+        return { host, holders: [...this.#holdersOf(node), ...(isBalanced ? [] : this.#receiversOf(node))] }
+      })
     const counts = hosts.map(id => ({ id, count: others.filter(({ host }) => host === id).length }))
     // Also the nodes that a participant has accepted and does not report, or has offered to nobody: or it would get all.
     const heldBy = (id: PeerId) =>
