@@ -4,7 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { encode, schemasOf } from '../../src/core/codec.ts'
 import { peerId } from '../../src/core/ids.ts'
-import { mergeTimeoutMs } from '../../src/swarm/cluster/log-merger.ts'
+import { mergeTimeoutMs } from '../../src/swarm/cluster/merge-queue.ts'
 import { effectsVocabulary } from '../host/effects-on-request-protocol.ts'
 import { type ClusterPage, InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { entryOf, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'

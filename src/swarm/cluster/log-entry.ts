@@ -11,7 +11,7 @@ import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { fromJson, jsonDepthMax, toJson } from '../../trace/extended-json.ts'
 import { timestampMs } from '../../trace/timestamp-schema.ts'
-import { type ClusterLogCause, logEntryBytesMax } from './messages.ts'
+import { type ClusterLogCause, logEntryBytesMax, writerName } from './messages.ts'
 
 /**
  * In all maps and sets of an entry. Numbers and strings of digits can be chosen to collide in the hash tables of V8: so many
@@ -73,7 +73,7 @@ function decodeCause(value: unknown): ClusterLogCause {
     return failCheck('cause', 'a writer and an index', value)
   const index = uint.check(value[1], 'cause.1')
   const writtenUpTo = value.length === 3 ? uint.check(value[2], 'cause.2') : index
-  return { writer: text.check(value[0], 'cause.0'), index, writtenUpTo: Math.max(index, writtenUpTo) }
+  return { writer: writerName.check(value[0], 'cause.0'), index, writtenUpTo: Math.max(index, writtenUpTo) }
 }
 
 function parseJson(source: string): unknown {

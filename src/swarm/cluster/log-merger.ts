@@ -5,23 +5,23 @@ import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { groupBy } from '../../core/group-by.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { fullMeshNeighboursMax } from '../network-adapters/network-adapter.ts'
 import { type ClusterLogEntry, decodeLogEntry } from './log-entry.ts'
+import { MergeQueue } from './merge-queue.ts'
 import { type ClusterLogPosition, logEntryBytesMax, participantOfWriter, writersMax } from './messages.ts'
-import { emptyWriterLog, lengthOf, type UnmergedEntry, unmergedLengthOf, type WriterLog } from './writer-log.ts'
+import {
+  emptyWriterLog,
+  headOf,
+  type LogHead,
+  lengthOf,
+  type UnmergedEntry,
+  unmergedLengthOf,
+  type WriterLog,
+} from './writer-log.ts'
 
-/** How long an entry waits for its cause and for earlier entries of others, whose page may be busy or gone. */
-export const mergeTimeoutMs = 3000
-/** How long the restart of a node that has migrated waits for its end on the other page, and for the steps before it. */
-export const restartTimeoutMs = 30_000
 /** Limit of one writer's entries that wait to be merged. Later ones are asked for again. */
 const unmergedEntriesMax = 20_000
 /** Characters of all entries that wait: twice what a merged log holds. See `#makeRoom`. */
 export const unmergedLengthMax = 4 * logEntryBytesMax
-
-/** In a large cluster, most participants only watch: those are not waited for until they write their first entry. */
-export const sendsWatermarks = (entryCount: number, otherParticipantCount: number): boolean =>
-  entryCount > 0 || otherParticipantCount <= fullMeshNeighboursMax
 
 export interface LogMergerOptions {
   /** Time of the run, by this page's clock. */
@@ -37,12 +37,6 @@ export interface LogMergerOptions {
 /** An entry that can be merged now. */
 export interface ReadyLogEntry extends ClusterLogPosition, Pick<UnmergedEntry, 'text' | 'own'> {
   readonly entry: ClusterLogEntry
-}
-
-/** The next entry to merge of one log, if it has been received. */
-interface LogHead {
-  readonly log: WriterLog
-  readonly unmerged: UnmergedEntry
 }
 
 export class LogMerger {
@@ -166,18 +160,16 @@ export class LogMerger {
    * others.
    */
   *takeReady(isImmediate: boolean): Generator<ReadyLogEntry> {
+    const otherWriters = new Set(this.#options.otherWriters())
     for (const log of this.#logs.values()) {
       // Only its writer can fill a gap. If it returns, it is asked for the later entries again.
       const hasGap = log.unmergedEntries.size > log.missingIndex - log.nextIndex
-      if (hasGap && !this.#options.otherWriters().includes(log.writer)) this.#removeFrom(log, log.missingIndex)
+      if (hasGap && !otherWriters.has(log.writer)) this.#removeFrom(log, log.missingIndex)
     }
-    const logs = isImmediate ? [] : this.#options.otherWriters().flatMap(writer => this.#logOf(writer) ?? [])
-    const others = logs.filter(log => sendsWatermarks(log.nextIndex + log.unmergedEntries.size, logs.length))
-    for (let head = this.#earliestHead(); head !== null; head = this.#earliestHead()) {
-      if (this.#mayBePreceded(head, others) && !this.#isAnyHeadOverdue()) break
-      yield this.#take(head)
-    }
-    this.#resolveCatchUpWaiters()
+    const openLogs = isImmediate ? [] : [...otherWriters].flatMap(writer => this.#logOf(writer) ?? [])
+    const queue = new MergeQueue({ logs: this.#logs, otherWriters, openLogs, nowMs: this.#options.nowMs() })
+    for (const head of queue.drain()) yield this.#take(head)
+    this.#resolveCatchUpWaiters(queue)
   }
 
   /** Removes and returns this entry if it is the next of its writer. */
@@ -195,8 +187,8 @@ export class LogMerger {
     })
   }
 
-  #resolveCatchUpWaiters(): void {
-    const awaited = this.#heads().filter(({ unmerged }) => !this.#isOverdue(unmerged) || this.#isCauseMerged(unmerged))
+  #resolveCatchUpWaiters(queue: MergeQueue): void {
+    const awaited = this.#heads().filter(({ unmerged }) => !queue.isCauseOverdue(unmerged))
     const oldestUnmergedMs = Math.min(...awaited.map(({ unmerged }) => unmerged.receivedMs))
     for (const [resolve, sinceMs] of this.#catchUpWaiters) {
       if (sinceMs >= oldestUnmergedMs) continue
@@ -230,67 +222,6 @@ export class LogMerger {
   }
 
   #heads(): LogHead[] {
-    const heads: LogHead[] = []
-    for (const log of this.#logs.values()) {
-      const unmerged = log.unmergedEntries.get(log.nextIndex)
-      if (unmerged !== undefined && log.nextIndex < log.missingIndex) heads.push({ log, unmerged })
-    }
-    return heads
-  }
-
-  #earliestHead(): LogHead | null {
-    let earliest: LogHead | null = null
-    for (const head of this.#heads()) {
-      if (earliest !== null && !isBefore(head, earliest)) continue
-      if (this.#isCauseMerged(head.unmerged)) earliest = head
-    }
-    return earliest
-  }
-
-  /** The cause is merged, or will never arrive. */
-  #isCauseMerged({ cause, isRestart, receivedMs }: UnmergedEntry): boolean {
-    const timeoutMs = isRestart ? restartTimeoutMs : mergeTimeoutMs
-    if (cause === null || this.#options.nowMs() - receivedMs > timeoutMs) return true
-    const log = this.#logs.get(cause.writer)
-    if (log !== undefined && cause.writtenUpTo < log.nextIndex) return true
-    if (isRestart && !this.#isReplaced(cause.writer)) return false // its former page may be absent for a moment only
-    return log?.unmergedEntries.has(cause.writtenUpTo) !== true && !this.#options.otherWriters().includes(cause.writer)
-  }
-
-  /** Its page has reloaded, and writes another log. */
-  #isReplaced(writer: string): boolean {
-    const own = [...this.#logs.values()].flatMap(log => (log.isOwn ? [log.writer] : []))
-    const present = [...own, ...this.#options.otherWriters()]
-    return !present.includes(writer) && present.map(participantOfWriter).includes(participantOfWriter(writer))
-  }
-
-  /** Not only the earliest: a participant could send earlier ones without end. */
-  #isAnyHeadOverdue(): boolean {
-    return this.#heads().some(({ unmerged }) => this.#isOverdue(unmerged) && this.#isCauseMerged(unmerged))
-  }
-
-  #isOverdue({ receivedMs }: UnmergedEntry): boolean {
-    return this.#options.nowMs() - receivedMs > mergeTimeoutMs
-  }
-
-  /** Another writer may still send an earlier entry. */
-  #mayBePreceded({ log, unmerged }: LogHead, others: readonly WriterLog[]): boolean {
-    // Not `some`: the call updates the state of each log.
-    return others.filter(other => other !== log && this.#isWatermarkAwaited(other, unmerged)).length > 0
-  }
-
-  /** A writer that exceeded the timeout is not waited for until it sends something. */
-  #isWatermarkAwaited(log: WriterLog, { atMs, receivedMs }: UnmergedEntry): boolean {
-    const nowMs = this.#options.nowMs()
-    const isCovered = log.watermarkMs >= Math.min(atMs, receivedMs) // the writer's clock may be ahead
-    if (isCovered || log.isRejected || nowMs - receivedMs > mergeTimeoutMs) return false
-    log.awaitedSinceMs ??= nowMs
-    return nowMs - log.awaitedSinceMs <= mergeTimeoutMs
+    return [...this.#logs.values()].flatMap(log => headOf(log) ?? [])
   }
 }
-
-/** The writers break a tie, in the same way on every page. */
-const isBefore = (left: LogHead, right: LogHead): boolean =>
-  left.unmerged.atMs === right.unmerged.atMs
-    ? left.log.writer < right.log.writer
-    : left.unmerged.atMs < right.unmerged.atMs

@@ -31,6 +31,7 @@ export const logPageBytesMax = channelPayloadBytesMax - 32_768
 /** An entry may contain the whole durable state of a node. One that exceeds a page fits into an answer of its own. */
 export const logEntryBytesMax = multipartBytesMax - 65_536
 const writerNameBytesMax = 64
+export const writerName = textOf(writerNameBytesMax)
 /** Every page load of a participant has a writer of its own. */
 export const writersMax = 1024
 
@@ -65,7 +66,7 @@ export const logIndexesMax = 2 ** 32
 const logIndex = intBetween(0, logIndexesMax - 1)
 
 /** Position of a log entry: the writer and its index. */
-export const logPosition = record({ writer: textOf(writerNameBytesMax), index: logIndex })
+export const logPosition = record({ writer: writerName, index: logIndex })
 export type ClusterLogPosition = Infer<typeof logPosition>
 
 /**
@@ -89,7 +90,7 @@ export interface ClusterLogBatch {
 const participantStatus = {
   epoch: nullable(clusterEpoch),
   /** Name of this page's log, different on every page load. */
-  writer: textOf(writerNameBytesMax),
+  writer: writerName,
   /** Entries of its log that it has sent. */
   entryCount: uint,
   /** The nodes hosted on this page. */
@@ -109,7 +110,7 @@ export const clusterMessage: Schema<ClusterMessage> = variantOf({
   /** Requests a fault of a node that the receiver hosts. */
   fault: { epoch: clusterEpoch, fault },
   /** Log entries of the sender, from index `first` on. */
-  logEntries: { epoch: clusterEpoch, writer: textOf(writerNameBytesMax), first: uint, ...logBatch },
+  logEntries: { epoch: clusterEpoch, writer: writerName, first: uint, ...logBatch },
   /** The sender has closed the cluster, and may stay in the room. */
   closed: {},
 })
@@ -144,7 +145,7 @@ export const clusterAsk = variantOf({
   /** Requests a page of the merged log. */
   mergedLog: { from: uint },
   /** Requests entries of the receiver's own log from an index on. */
-  logEntries: { writer: textOf(writerNameBytesMax), first: uint },
+  logEntries: { writer: writerName, first: uint },
   /** Requests the current time of the run. */
   time: {},
   /** Request to a node hosted by the receiver, in the protocol's encoding. */
@@ -161,7 +162,7 @@ export const clusterAnswer = variantOf({
     /** The members when the log began, and those with which the cluster started. */
     members: list(peer, clusterNodesMax),
     initialMembers: list(peer, clusterNodesMax),
-    entries: list(record({ writer: textOf(writerNameBytesMax), index: uint, text: longTextOf(logEntryBytesMax) })),
+    entries: list(record({ writer: writerName, index: uint, text: longTextOf(logEntryBytesMax) })),
     isLastPage: bool,
   },
   logEntries: logBatch,

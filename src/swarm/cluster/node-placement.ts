@@ -6,7 +6,7 @@ import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { LocalReplica } from './local-replica.ts'
 import { clusterNodesMax, isWriterOf, type ParticipantStatus } from './messages.ts'
 
-/** Of one participant, which has a new writer after each reload. Each waiting log slows down the merging of all others. */
+/** Of one participant, which has a new writer after each reload. Above `writersMax`, each evicts a log, which takes 0.3 ms. */
 export const writerChangeRate = { perSecond: 0.2, capacity: 32 } as const
 
 export interface ReceiverOptions {

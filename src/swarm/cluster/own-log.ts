@@ -1,7 +1,7 @@
 // The log that this page writes, and the batches in which it is sent to the other pages.
 
-import { sendsWatermarks } from './log-merger.ts'
 import { exceedsLogPage, ownLogPage } from './log-pagination.ts'
+import { sendsWatermarks } from './merge-queue.ts'
 import type { ClusterLogBatch } from './messages.ts'
 import type { SynchronizedClock } from './synchronized-clock.ts'
 

@@ -28,6 +28,18 @@ export interface UnmergedEntry extends Pick<ClusterLogEntry, 'atMs' | 'cause'> {
   readonly own: TraceEvent<any> | null
 }
 
+/** The next entry to merge of one log. */
+export interface LogHead {
+  readonly log: WriterLog
+  readonly unmerged: UnmergedEntry
+}
+
+/** Null until it has been received. */
+export function headOf(log: WriterLog): LogHead | null {
+  const unmerged = log.unmergedEntries.get(log.nextIndex)
+  return unmerged !== undefined && log.nextIndex < log.missingIndex ? { log, unmerged } : null
+}
+
 export const emptyWriterLog = (writer: string, isOwn: boolean): WriterLog => ({
   writer,
   isOwn,

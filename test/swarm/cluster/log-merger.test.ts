@@ -106,3 +106,33 @@ it('orders entries of the same time by their writers, in whichever order they ar
   for (const writer of ['bob 1', 'ann 1']) merger.add(writer, 0, JSON.stringify({ atMs: 0, cause: null }), null)
   expect([...merger.takeReady(true)].map(({ writer }) => writer)).toEqual(['ann 1', 'bob 1'])
 })
+
+it.each([
+  ['for an invented cause', { type: 'fault', fault: { type: 'restart' }, cause: ['nobody', 0] }],
+  ['for their turn', { atMs: 1 }],
+])('does no more work for each entry while the logs of many ids wait %s', (_, waiting) => {
+  const writers = Array.from({ length: 200 }, (_, number) => `eve${number} 1`)
+  let callCount = 0
+  const counted =
+    <T>(value: T) =>
+    () => {
+      callCount++
+      return value
+    }
+  const merger = new LogMerger({
+    nowMs: counted(0),
+    otherWriters: counted(writers),
+    faultReceived() {},
+    writerRejected() {},
+  })
+  for (const writer of writers) merger.add(writer, 0, entry(waiting), null)
+  for (let index = 0; index < 200; index++) merger.add('ann 1', index, entry({}), null)
+  callCount = 0
+  expect([...merger.takeReady(false)].filter(({ writer }) => writer === 'ann 1')).toHaveLength(200)
+  expect(callCount).toBeLessThan(writers.length)
+})
+
+it('rejects a cause whose writer has a longer name than any, since each pass looks it up', () => {
+  merger.add('eve', 0, entry({ cause: ['x'.repeat(65), 0] }), null)
+  expect(merger.missingIndexOf('eve')).toBe(0)
+})
