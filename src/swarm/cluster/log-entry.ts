@@ -19,6 +19,12 @@ import { type ClusterLogCause, logEntryBytesMax, writerName } from './messages.t
  */
 export const numericKeysMax = 20_000
 
+/**
+ * Strings, commas and opening brackets of an entry, on which the time and memory for parsing depend: so many take up to half a
+ * second. The largest disk of the labs, a blockchain, grows by less than 120,000 in an hour; all others have less than 1,500.
+ */
+const entryTokensMax = 300_000
+
 export interface ClusterLogEntry {
   readonly atMs: number
   readonly cause: ClusterLogCause | null
@@ -44,12 +50,13 @@ export function encodeLogEntry(
 
 /** A placeholder for an entry that is too large for the others, so that later ones keep their index. */
 export function sendableEntry(text: string, atMs: number): string {
-  const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyKeys(text)
+  const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyTokens(text) || hasTooManyKeys(text)
   return isOversized ? JSON.stringify({ atMs, cause: null, type: 'oversized' }) : text
 }
 
 /** Throws `MalformedError`. */
 export function decodeLogEntry(source: string): ClusterLogEntry {
+  if (hasTooManyTokens(source)) throw new MalformedError(`entry: expected at most ${entryTokensMax} tokens`)
   const json = parseJson(source)
   if (hasTooManyKeys(source, json))
     throw new MalformedError(`entry: expected at most ${numericKeysMax} numbers as keys`)
@@ -82,6 +89,19 @@ function parseJson(source: string): unknown {
   } catch {
     throw new MalformedError('entry: expected JSON')
   }
+}
+
+function hasTooManyTokens(source: string): boolean {
+  if (source.length <= entryTokensMax) return false
+  let count = 0
+  let isInString = false
+  for (let index = 0; index < source.length && count <= entryTokensMax; index++) {
+    const character = source[index]!
+    if (!isInString && '",[{'.includes(character)) count++
+    if (character === '"') isInString = !isInString
+    else if (character === '\\') index++
+  }
+  return count > entryTokensMax
 }
 
 const hasTooManyKeys = (source: string, json?: unknown): boolean =>

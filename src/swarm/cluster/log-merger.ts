@@ -20,6 +20,8 @@ import {
 
 /** Limit of one writer's entries that wait to be merged. Later ones are asked for again. */
 const unmergedEntriesMax = 20_000
+/** Faults behind a gap are all parsed again when it closes. Longer ones, which are rare, are asked for again instead. */
+const faultBehindGapLengthMax = 256
 /** Characters of all entries that wait: twice what a merged log holds. See `#makeRoom`. */
 export const unmergedLengthMax = 4 * logEntryBytesMax
 
@@ -63,6 +65,7 @@ export class LogMerger {
       const entry = decodeLogEntry(text)
       const { atMs, cause, event } = entry
       const isFault = event.type === 'fault'
+      if (isFault && own === null && index > log.missingIndex && text.length > faultBehindGapLengthMax) return
       const isRestart = isFault && (event.fault as Partial<Fault> | null)?.type === 'restart'
       const unmerged = { text, atMs, cause, isFault, isRestart, receivedMs: this.#options.nowMs(), own }
       log.unmergedEntries.set(index, unmerged)

@@ -2,20 +2,24 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { raceWithSignal } from '../async/deadline.ts'
+import { sleep } from '../async/sleep.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import type { LocalReplica } from './local-replica.ts'
-import { mergedLogPage } from './log-pagination.ts'
+import { mergedLogPage, ownLogPage } from './log-pagination.ts'
 import type { ClusterAnswer, ClusterAsk, ClusterMessage } from './messages.ts'
 
 /** Pages of the log for one participant: a newcomer needs up to 400, if they are half empty. Each takes some milliseconds. */
 export const logPageRate = { perSecond: 10, capacity: 400 } as const
+/** Characters of entries that are fetched from one participant. All nodes of the busiest lab write a third of that. */
+const fetchRate = { perSecond: 1_048_576, capacity: 8_388_608 } as const
 
 export class LogTransfer {
   readonly #channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
   readonly #fetchingFrom = new Set<PeerId>()
   readonly #pageRate = new RateLimiter<PeerId>(logPageRate)
+  readonly #fetchRate = new RateLimiter<PeerId>(fetchRate)
 
   constructor(channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>) {
     this.#channel = channel
@@ -48,10 +52,20 @@ export class LogTransfer {
     this.#fetchingFrom.add(from)
     try {
       for (;;) {
+        const waitMs = this.#fetchRate.waitMsFor(from, 0, performance.now())
+        if (waitMs > 0) await sleep(waitMs, replica.closed.signal)
+        if (replica.closed.signal.aborted) return
         const first = replica.mergedLog.missingIndexOf(writer)
         const answer = await this.#channel.ask(from, { type: 'logEntries', writer, first })
         if (answer.type !== 'logEntries') return
-        replica.receiveLogBatch(writer, first, answer)
+        const length = answer.entries.reduce((sum, entry) => sum + entry.length, 0)
+        this.#fetchRate.overdraw(from, length, performance.now())
+        const entries = ownLogPage(answer.entries, 0) // more would all be parsed at once
+        replica.receiveLogBatch(
+          writer,
+          first,
+          entries.length < answer.entries.length ? { entries, watermarkUs: 0 } : answer,
+        )
         const isStuck = replica.mergedLog.missingIndexOf(writer) === first // there is no place for more
         if (answer.entries.length === 0 || isStuck) return
       }

@@ -302,13 +302,12 @@ describe('entries that are not merged', () => {
     expect([times().length, mergedLog.isFull]).toEqual([mergedLogEntriesMax, true])
   })
   it.each([
-    { kind: 'that have waited for the first', character: 'x' },
+    { kind: 'that have waited to be merged', character: 'x' },
     { kind: 'of characters with three bytes', character: '€' },
   ])('entries beyond the limit of bytes, $kind', ({ character }) => {
     const padding = character.repeat(mergedLogLengthMax / 8 / utf8Length(character) + 1)
     const text = `{"type":"${padding}",${skew(900).slice(1)}` // the last of two equal keys counts
-    mergedLog.receiveBatch('red', 1, Array(9).fill(text))
-    mergedLog.receiveBatch('red', 0, [text])
+    mergedLog.receiveBatch('red', 0, Array(10).fill(text))
     mergedLog.mergeReady(true)
     expect([times().length, mergedLog.isFull, refusals]).toEqual([8, true, []])
   })
