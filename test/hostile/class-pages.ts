@@ -13,22 +13,33 @@ import type { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 export const lecturer = peerId('lecturer')
 export const epoch = { generation: 0, startedMs: 5, id: 'run' }
 
-type ClassPageOptions = Partial<ClusterPermissions> & { readonly nodes?: number; readonly store?: ClusterStore }
+type ClassPageOptions = Partial<ClusterPermissions> & {
+  readonly nodes?: number
+  readonly store?: ClusterStore
+  readonly hasNodePerParticipant?: boolean
+}
 
 export async function openInClass(
   pages: InMemoryPages,
   name: string,
-  { nodes = 1, store = memoryClusterStore(), ...overrides }: ClassPageOptions = {},
+  { nodes = 1, store = memoryClusterStore(), hasNodePerParticipant = false, ...overrides }: ClassPageOptions = {},
 ) {
   const isLecturer = name === lecturer
   const permissions = {
     epoch,
     isFounder: isLecturer,
     trustedParticipant: () => lecturer,
-    injectorsOf: () => [lecturer],
+    injectorsOf: ({ type }: Fault) => (type === 'join' && hasNodePerParticipant ? null : [lecturer]),
     ...overrides,
   }
-  const page = pages.open(name, { nodes, store, protocol: () => effectsProtocol, isObserver: isLecturer, permissions })
+  const page = pages.open(name, {
+    nodes,
+    store,
+    hasNodePerParticipant,
+    protocol: () => effectsProtocol,
+    isObserver: isLecturer,
+    permissions,
+  })
   let isOpen = false
   const opening = page.finally(() => (isOpen = true))
   while (!isOpen) await vi.advanceTimersByTimeAsync(1000) // longer while the log waits for a silent participant

@@ -138,6 +138,12 @@ export class LogMerger {
     return this.#logs.get(writer)?.missingIndex ?? 0
   }
 
+  /** Whether the next entry to merge of this writer has been received. */
+  hasNextEntry(writer: string): boolean {
+    const log = this.#logs.get(writer)
+    return log !== undefined && headOf(log) !== null
+  }
+
   get hasUnmergedFaults(): boolean {
     for (const log of this.#logs.values())
       for (const { isFault } of log.unmergedEntries.values()) if (isFault) return true

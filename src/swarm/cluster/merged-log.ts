@@ -35,6 +35,7 @@ export interface MergedLogEntry {
 
 export class MergedLog<V extends Vocabulary, Node> {
   readonly network = new LoggedNetwork()
+  readonly reservations: NodeWriters['reservations']
   readonly #options: MergedLogOptions<V, Node>
   readonly #merger: LogMerger
   readonly #entries: MergedLogEntry[] = []
@@ -51,10 +52,8 @@ export class MergedLog<V extends Vocabulary, Node> {
   constructor(options: MergedLogOptions<V, Node>) {
     this.#options = options
     this.#merger = new LogMerger(options)
-    this.#writers = new NodeWriters(options, writer => {
-      const count = this.missingIndexOf(writer)
-      return count > 0 && !this.isMerged({ writer, index: count - 1 })
-    })
+    this.#writers = new NodeWriters(options, writer => this.#merger.hasNextEntry(writer))
+    this.reservations = this.#writers.reservations
     this.#members = options.members
     this.#validator = new LogEventValidator(options.protocol.vocabulary)
   }
@@ -263,6 +262,7 @@ export class MergedLog<V extends Vocabulary, Node> {
       case 'join':
         if (!this.hasPlaceFor(fault)) return false
         this.#members = this.#members.with(fault.node)
+        this.#writers.joined(fault.node, writer)
         break
       case 'leave':
         this.#writers.left(fault.node)

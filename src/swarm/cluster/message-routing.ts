@@ -134,6 +134,15 @@ export class MessageRouter<V extends Vocabulary, Node> {
       if (!this.#nodeMessageRate.take(from, faultCost, performance.now())) return
       const { fault } = message
       if ('node' in fault && replica.environment.hosts.has(fault.node)) this.injectFault(replica, fault) // else it has just migrated
+    } else if (message.type === 'reserveNode') {
+      if (!this.#nodeMessageRate.take(from, faultCost, performance.now())) return
+      const status = this.#placement.statusOf(from)
+      if (status === undefined) return this.status.send(from, true) // it was lost
+      this.#migrator.participantNodes?.reserveFor(replica, status.writer)
+    } else if (message.type === 'nodeReserved') {
+      const isNew = replica.mergedLog.writerOf(message.node) === undefined
+      if (isNew && from === replica.options.permissions?.trustedParticipant())
+        replica.mergedLog.reservations.add(message.node, message.writer)
     } else if (this.#placement.statusOf(from)?.writer === message.writer) {
       replica.receiveLogBatch(message.writer, message.first, message)
       void this.#logTransfer.fetchMissingEntries(replica, from, message.writer, message.first + message.entries.length)

@@ -111,11 +111,17 @@ export const clusterMessage: Schema<ClusterMessage> = variantOf({
   fault: { epoch: clusterEpoch, fault },
   /** Log entries of the sender, from index `first` on. */
   logEntries: { epoch: clusterEpoch, writer: writerName, first: uint, ...logBatch },
+  /** Asks the leader of a cluster for the name of a new node. */
+  reserveNode: { epoch: clusterEpoch },
+  /** From the leader to all: only this writer may start the new node. */
+  nodeReserved: { epoch: clusterEpoch, node: peer, writer: writerName },
   /** The sender has closed the cluster, and may stay in the room. */
   closed: {},
 })
 export type ClusterMessage =
   | { readonly type: 'closed' }
+  | { readonly type: 'reserveNode'; readonly epoch: ClusterEpoch }
+  | { readonly type: 'nodeReserved'; readonly epoch: ClusterEpoch; readonly node: PeerId; readonly writer: string }
   | ({ readonly type: 'status'; readonly expectsReply: boolean } & ParticipantStatus)
   | {
       readonly type: 'message'

@@ -17,6 +17,7 @@ import {
   isWriterOf,
 } from './messages.ts'
 import type { NodePlacement } from './node-placement.ts'
+import { ParticipantNodes } from './participant-nodes.ts'
 
 /** A node that is moving to another page: stopped here, and hosted by nobody until that page has confirmed it. */
 interface NodeMove {
@@ -37,9 +38,6 @@ const unansweredCountMax = 3
  * least twice this time. The factor doubles each time.
  */
 const offerDurationMsMin = 100
-
-/** By then, the others have said which nodes they host. */
-const ownNodeDelayMs = 500
 
 /**
  * While a class joins a run, no student gets more than an equal share of the lecturer's nodes: the first would get all, and
@@ -66,6 +64,8 @@ export interface NodeMigratorOptions<V extends Vocabulary, Node> {
 }
 
 export class NodeMigrator<V extends Vocabulary, Node> {
+  /** Null unless each participant has a node of its own. */
+  readonly participantNodes: ParticipantNodes | null
   readonly #options: NodeMigratorOptions<V, Node>
   readonly #moves = new Map<PeerId, NodeMove>()
   readonly #arrivals = new Map<PeerId, Promise<boolean>>()
@@ -73,12 +73,12 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   readonly #senders = new Map<PeerId, string>()
   /** Every offer stops the node: participants that decline again and again must not keep it from working. */
   readonly #declinedOffers = new Map<PeerId, { readonly count: number; readonly untilMs: number }>()
-  #latestHostingMs = performance.now()
   #isMigrating = false
   #isClosing = false
 
   constructor(options: NodeMigratorOptions<V, Node>) {
     this.#options = options
+    this.participantNodes = options.hasNodePerParticipant ? new ParticipantNodes(options) : null
   }
 
   /** No node arrives from now on. */
@@ -122,20 +122,9 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   /** Starts the next migration that balances the nodes, unless one is in progress. */
   balance(replica: LocalReplica<V, Node>): void {
     if (this.#isMigrating || this.#isClosing) return
-    if (this.#options.hasNodePerParticipant) this.#addOwnNode(replica)
+    this.participantNodes?.addOwnNode(replica)
     const move = this.#uncertainMove() ?? this.#nextMove(replica, this.#options.isObserver)
     if (move !== null) void this.#migrateNode(replica, move)
-  }
-
-  #addOwnNode(replica: LocalReplica<V, Node>): void {
-    const nowMs = performance.now()
-    if (replica.hostedNodes.length > 0 || this.#options.isObserver) this.#latestHostingMs = nowMs
-    if (nowMs < this.#latestHostingMs + ownNodeDelayMs) return
-    const node = this.#options.placement().nameOfNewNode(replica.members)
-    if (node === null) return
-    replica.inject({ type: 'join', node })
-    this.#options.broadcastStatus()
-    this.#options.placementChanged()
   }
 
   /** Migrates every node that can migrate to another participant, if there is one. */

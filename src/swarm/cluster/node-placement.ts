@@ -1,10 +1,9 @@
 // Node placement: tracks the participants of a cluster and the nodes that each hosts, and balances nodes between them.
 
-import type { MemberList } from '../../core/cluster-members.ts'
-import { memberIds, type PeerId } from '../../core/ids.ts'
+import type { PeerId } from '../../core/ids.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { LocalReplica } from './local-replica.ts'
-import { clusterNodesMax, isWriterOf, type ParticipantStatus } from './messages.ts'
+import { isWriterOf, type ParticipantStatus } from './messages.ts'
 
 /** Of one participant, which has a new writer after each reload. Above `writersMax`, each evicts a log, which takes 0.3 ms. */
 export const writerChangeRate = { perSecond: 0.2, capacity: 32 } as const
@@ -89,10 +88,9 @@ export class NodePlacement {
   }
 
   /** The name of a node for this page. Others that host none at the same time take other names. */
-  nameOfNewNode(members: MemberList): PeerId | null {
+  nameOfNewNode(free: readonly PeerId[]): PeerId | undefined {
     const idle = [...this.#statuses].flatMap(([id, { hostedNodes }]) => (hostedNodes.length === 0 ? [id] : []))
-    const free = memberIds(clusterNodesMax).filter(node => members.indexOf(node) < 0)
-    return free[idle.filter(id => id < this.#self).length] ?? null
+    return free[idle.filter(id => id < this.#self).length]
   }
 
   /**

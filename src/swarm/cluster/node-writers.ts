@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { participantOfWriter } from './messages.ts'
+import { NodeReservations } from './node-reservations.ts'
 
 export interface NodeWritersOptions {
   readonly ownWriter?: string
@@ -21,6 +22,7 @@ interface NodeWriter {
 }
 
 export class NodeWriters {
+  readonly reservations = new NodeReservations(writer => this.#isPresent(writer))
   readonly #options: NodeWritersOptions
   readonly #hasUnmergedEntries: (writer: string) => boolean
   readonly #byNode = new Map<PeerId, NodeWriter>()
@@ -41,9 +43,9 @@ export class NodeWriters {
     return latest?.isRunning ? latest.writer : undefined
   }
 
-  /** The writer that has started the node last, or the one to which that has offered it. */
+  /** The writer that has started the node last, the one to which that has offered it, or the one for which it is reserved. */
   holderOf(node: PeerId): string | undefined {
-    return this.#byNode.get(node)?.offeredTo ?? this.latestOf(node)
+    return this.#byNode.get(node)?.offeredTo ?? this.latestOf(node) ?? this.reservations.writerOf(node)
   }
 
   hasHosted(writer: string): boolean {
@@ -60,7 +62,8 @@ export class NodeWriters {
    */
   isHostedElsewhere(node: PeerId, writer: string): boolean {
     const latest = this.#byNode.get(node)
-    if (latest === undefined || latest.writer === writer) return false
+    if (latest === undefined) return this.reservations.isForAnother(node, writer)
+    if (latest.writer === writer) return false
     if (latest.offeredTo !== null) {
       const parties = [latest.writer, latest.offeredTo].map(participantOfWriter)
       return !parties.includes(participantOfWriter(writer)) && this.#isPresent(latest.offeredTo)
@@ -76,7 +79,12 @@ export class NodeWriters {
     return running !== undefined && this.#options.otherWriters().includes(running)
   }
 
+  joined(node: PeerId, writer: string): void {
+    if (this.holderOf(node) === undefined) this.reservations.add(node, writer)
+  }
+
   started(node: PeerId, writer: string): void {
+    this.reservations.delete(node)
     this.#byNode.set(node, { writer, isRunning: true, offeredTo: null, isAway: false })
     this.#participantsThatHosted.add(participantOfWriter(writer))
   }
@@ -99,6 +107,7 @@ export class NodeWriters {
 
   left(node: PeerId): void {
     this.#byNode.delete(node)
+    this.reservations.delete(node)
   }
 
   #isPresent(writer: string): boolean {

@@ -1,0 +1,34 @@
+// Which writer may start a new node for the first time. The order of the log cannot decide that: anybody can backdate an entry.
+
+import type { PeerId } from '../../core/ids.ts'
+
+export class NodeReservations {
+  readonly #isPresent: (writer: string) => boolean
+  readonly #writers = new Map<PeerId, string>()
+
+  constructor(isPresent: (writer: string) => boolean) {
+    this.#isPresent = isPresent
+  }
+
+  /** A reservation counts only while its page is present. */
+  writerOf(node: PeerId): string | undefined {
+    const writer = this.#writers.get(node)
+    return writer !== undefined && this.#isPresent(writer) ? writer : undefined
+  }
+
+  isForAnother(node: PeerId, writer: string): boolean {
+    return (this.writerOf(node) ?? writer) !== writer
+  }
+
+  nodeOf(writer: string): PeerId | undefined {
+    return [...this.#writers].find(([, reserving]) => reserving === writer)?.[0]
+  }
+
+  add(node: PeerId, writer: string): void {
+    this.#writers.set(node, writer)
+  }
+
+  delete(node: PeerId): void {
+    this.#writers.delete(node)
+  }
+}

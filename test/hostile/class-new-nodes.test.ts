@@ -1,0 +1,66 @@
+// Goal: a node that joins the run of a class stays with the page that has added it. Method: a student who backdates her entries,
+// in simulated time.
+
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
+import { epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+
+const pages = new InMemoryPages()
+beforeEach(() => void vi.useFakeTimers())
+afterEach(async () => {
+  await pages.close()
+  vi.useRealTimers()
+})
+
+const [n2, n3] = [peerId('n2'), peerId('n3')]
+const open = (name: string) => openInClass(pages, name, { hasNodePerParticipant: true })
+const settle = () => vi.advanceTimersByTimeAsync(8000)
+
+it('a student who adds the same node with an earlier time does not get it', async () => {
+  const earlier = [await open(lecturer), await open('bob')]
+  const eve = await joinEve(pages, 'eve')
+  eve.claim([])
+  const stop = eve.channel.onMessage((_, message) => {
+    if (message.type === 'status') eve.claim([])
+    if (message.type !== 'logEntries' || !message.entries.join().includes(`"${n3}"`)) return
+    stop()
+    eve.write([faultEntry({ type: 'join', node: n3 }), startEntry(n3)])
+    eve.claim([n3])
+  })
+  const ann = await open('ann')
+  await settle()
+  for (const page of [...earlier, ann]) expect(nodePlacementOf(page)).toBe('n1@lecturer n2@bob n3@ann')
+})
+
+it('a student who starts a node between its join and its first step does not get it', async () => {
+  const page = await open(lecturer)
+  const [ann, eve] = [await joinEve(pages, 'ann'), await joinEve(pages)]
+  for (const student of [ann, eve]) student.claim([n2])
+  ann.write([faultEntry({ type: 'join', node: n2 })])
+  await settle()
+  for (const student of [eve, ann]) student.write([startEntry(n2)])
+  await settle()
+  expect(nodePlacementOf(page)).toBe('n1@lecturer n2@ann')
+})
+
+it('a student gets one name however often she asks, and reserves none herself', async () => {
+  const page = await open(lecturer)
+  const eve = await joinEve(pages)
+  eve.claim([])
+  for (let count = 0; count < 3; count++) void eve.channel.broadcast({ type: 'reserveNode', epoch })
+  void eve.channel.broadcast({ type: 'nodeReserved', epoch, node: n3, writer: eve.writer })
+  await open('ann')
+  await settle()
+  expect(nodePlacementOf(page)).toBe('n1@lecturer n3@ann')
+  page.cluster.injectFault({ type: 'join', node: n2 })
+  expect(page.troubles).toEqual(['n2: it is reserved for another page: the fault was not injected'])
+})
+
+it('a student gets a node while the lecturer is away', async () => {
+  const [page, ann] = [await open(lecturer), await open('ann')]
+  await page.room.leave()
+  await openInClass(pages, 'bob', { hasNodePerParticipant: true, trustedParticipant: () => null })
+  await settle()
+  expect(nodePlacementOf(ann)).toBe('n2@ann n3@bob')
+})
