@@ -55,11 +55,15 @@ class GapDetector {
   /** By node: the last two contents of its disk, since a crash may prevent the latest save. */
   readonly #disks = new Map<PeerId, readonly unknown[]>()
   readonly #nodesWithWrongClock = new Set<PeerId>()
+  /** Indexes of the steps whose messages wait for a save. */
+  readonly #unsyncedSteps = new Set<number>()
 
   observe(event: TraceEvent): void {
     if (event.type === 'fault' && (event.fault.type === 'skew' || event.fault.type === 'drift'))
       this.#nodesWithWrongClock.add(event.fault.node)
+    if (event.type === 'synced' && event.cause !== null) this.#unsyncedSteps.delete(event.cause)
     if (event.type !== 'step' || this.firstIndex !== null) return
+    if (event.isSaving) this.#unsyncedSteps.add(event.index)
     if (this.#isLate(event) || this.#lacksCause(event)) this.firstIndex = event.index
     const { node, input, effects } = event
     if (input.type === 'start') this.#disks.set(node, [input.durable])
@@ -73,7 +77,7 @@ class GapDetector {
 
   /** No recorded step has sent its message, or saved its disk. A fault can empty a disk. */
   #lacksCause({ node, input, cause }: StepTraceEvent<any>): boolean {
-    if (input.type === 'message') return cause === null
+    if (input.type === 'message') return cause === null || this.#unsyncedSteps.has(cause)
     if (input.type !== 'start' || input.durable === undefined) return false
     return !this.#disks.get(node)?.some(saved => deepEqual(saved, input.durable))
   }

@@ -30,8 +30,10 @@ export class MergeQueue {
   readonly #awaitedLogs: readonly WriterLog[]
   /** Heads whose cause is merged, the earliest last. */
   readonly #ready: LogHead[] = []
-  /** Among the ready ones. Any of them ends the wait for watermarks: a participant could send earlier entries without end. */
-  readonly #overdue = new Set<LogHead>()
+  /** Heads that have timed out behind a cause that is here. They go last: it may be next, if this page was blocked. */
+  readonly #timedOut: LogHead[] = []
+  /** Of both lists. Any of them ends the wait for watermarks: a participant could send earlier entries without end. */
+  readonly #overdue = new Set<UnmergedEntry>()
   /** By the position of the cause for which their heads wait. */
   readonly #blockedLogs = new Map<string, Set<WriterLog>>()
 
@@ -50,11 +52,11 @@ export class MergeQueue {
 
   /** The heads that can be merged, in order. The caller removes each from its log. */
   *drain(): Generator<LogHead> {
-    for (let head = this.#ready.pop(); head !== undefined; head = this.#ready.pop()) {
-      if (this.#overdue.size === 0 && this.#awaitsWatermarks(head)) return
-      this.#overdue.delete(head)
+    for (let head = this.#pop(); head !== undefined; head = this.#pop()) {
       const { log, unmerged } = head
-      if (headOf(log)?.unmerged !== unmerged) continue // a listener of the merged log has caused another pass
+      if (headOf(log)?.unmerged !== unmerged) continue // it was in both lists, or a listener has caused another pass
+      if (this.#overdue.size === 0 && this.#awaitsWatermarks(head)) return
+      this.#overdue.delete(unmerged)
       const unblocked = this.#blockedLogs.get(positionKeyOf(log.writer, log.nextIndex)) ?? []
       yield head
       for (const next of [log, ...unblocked]) this.#enqueue(next)
@@ -63,30 +65,42 @@ export class MergeQueue {
 
   /** A restart that still waits for its cause, which may be invented. */
   isCauseOverdue(unmerged: UnmergedEntry): boolean {
-    return this.#isOverdue(unmerged) && !this.#isCauseMerged(unmerged)
+    return this.#isOverdue(unmerged) && !this.#hasTimedOut(unmerged) && !this.#isCauseMerged(unmerged)
+  }
+
+  #pop(): LogHead | undefined {
+    return this.#ready.pop() ?? this.#timedOut.pop()
   }
 
   #enqueue(log: WriterLog): void {
     const head = headOf(log)
     if (head === null) return
     const { unmerged } = head
-    if (this.#isCauseMerged(unmerged)) {
-      this.#ready.splice(insertionIndexOf(this.#ready, head), 0, head)
-      if (this.#isOverdue(unmerged)) this.#overdue.add(head)
-    } else {
-      const key = positionKeyOf(unmerged.cause!.writer, unmerged.cause!.writtenUpTo)
-      this.#blockedLogs.set(key, (this.#blockedLogs.get(key) ?? new Set<WriterLog>()).add(log))
-    }
+    if (this.#isCauseMerged(unmerged)) return this.#insert(this.#ready, head)
+    if (this.#hasTimedOut(unmerged)) this.#insert(this.#timedOut, head)
+    const key = positionKeyOf(unmerged.cause!.writer, unmerged.cause!.writtenUpTo)
+    this.#blockedLogs.set(key, (this.#blockedLogs.get(key) ?? new Set<WriterLog>()).add(log))
   }
 
-  /** The cause is merged, or will never arrive. */
-  #isCauseMerged({ cause, isRestart, receivedMs }: UnmergedEntry): boolean {
-    const { logs, otherWriters, nowMs } = this.#options
-    if (cause === null || nowMs - receivedMs > (isRestart ? restartTimeoutMs : mergeTimeoutMs)) return true
-    const log = logs.get(cause.writer)
+  #insert(latestFirst: LogHead[], head: LogHead): void {
+    latestFirst.splice(insertionIndexOf(latestFirst, head), 0, head)
+    if (this.#isOverdue(head.unmerged)) this.#overdue.add(head.unmerged)
+  }
+
+  /** The cause is merged, or is no longer expected to arrive. */
+  #isCauseMerged(unmerged: UnmergedEntry): boolean {
+    const { cause, isRestart } = unmerged
+    if (cause === null) return true
+    const log = this.#options.logs.get(cause.writer)
     if (log !== undefined && cause.writtenUpTo < log.nextIndex) return true
-    if (isRestart && !this.#isReplaced(cause.writer)) return false // its former page may be absent for a moment only
-    return log?.unmergedEntries.has(cause.writtenUpTo) !== true && !otherWriters.has(cause.writer)
+    if (log?.unmergedEntries.has(cause.writtenUpTo)) return false
+    if (this.#hasTimedOut(unmerged)) return true
+    // The former page of a node may be absent for a moment only.
+    return isRestart ? this.#isReplaced(cause.writer) : !this.#options.otherWriters.has(cause.writer)
+  }
+
+  #hasTimedOut({ isRestart, receivedMs }: UnmergedEntry): boolean {
+    return this.#options.nowMs - receivedMs > (isRestart ? restartTimeoutMs : mergeTimeoutMs)
   }
 
   /** Its page has reloaded, and writes another log. */

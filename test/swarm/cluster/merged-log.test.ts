@@ -175,6 +175,20 @@ describe('the order of the merged log', () => {
       [810, 0],
     ])
   })
+  it('puts an entry after a cause that has arrived, also if this page was blocked for longer than the timeout', () => {
+    mergedLog.receiveBatch('red', 0, [skew(800, { writer: 'blue', index: 0, writtenUpTo: 0 })])
+    nowMs += mergeTimeoutMs + 1
+    mergedLog.receiveBatch('blue', 0, [skew(850)])
+    mergedLog.mergeReady(false)
+    expect(mergedLog.events.map(({ cause }) => cause)).toEqual([null, 0])
+  })
+  it('merges entries that name each other as their cause after the timeout', () => {
+    mergedLog.receiveBatch('red', 0, [skew(800, { writer: 'blue', index: 0, writtenUpTo: 0 })])
+    mergedLog.receiveBatch('blue', 0, [skew(850, { writer: 'red', index: 0, writtenUpTo: 0 })])
+    nowMs += mergeTimeoutMs + 1
+    mergedLog.mergeReady(false)
+    expect(times()).toEqual([800, 850])
+  })
   it('keeps the clock of the node where the time of an entry was shifted', () => {
     mergedLog.receiveBatch('blue', 0, [skew(850)])
     mergedLog.mergeReady(true)

@@ -99,6 +99,18 @@ it('a rule is undecided after a message whose sender is missing from the recordi
   expect(verdictOf(ann)).toBe('unknown')
 })
 
+it('a rule is undecided after a message whose sender has not finished its save in the recording', async () => {
+  const [ann, bob] = [await open('ann'), await open('bob', slowClusterStore(50))]
+  await keep(bob, n2)
+  await keep(ann, n1, 99)
+  expect(verdictOf(ann)).toBe('broken')
+  const withoutSyncs = ann.cluster.events.map(event =>
+    event.type === 'synced' ? ({ ...event, type: 'fault', fault: { type: 'heal' } } as const) : event,
+  )
+  vi.spyOn(ann.cluster, 'events', 'get').mockReturnValue(withoutSyncs)
+  expect(verdictOf(ann)).toBe('unknown')
+})
+
 it.each([
   ['before', 'broken'],
   ['after', 'unknown'],
