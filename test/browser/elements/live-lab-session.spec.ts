@@ -166,6 +166,73 @@ test('a problem of the cluster is shown as a translated sentence, without its te
   )
 })
 
+/** Halves the speed of a page, and blocks its main thread again and again. Returns a function that ends both. */
+async function overload(page: Page, blockMs: number): Promise<() => Promise<void>> {
+  const devTools = await page.context().newCDPSession(page)
+  await devTools.send('Emulation.setCPUThrottlingRate', { rate: 2 })
+  const timer = await page.evaluate(
+    ms =>
+      window.setInterval(() => {
+        for (const endMs = performance.now() + ms; performance.now() < endMs; );
+      }, 3 * ms),
+    blockMs,
+  )
+  return async () => {
+    await devTools.send('Emulation.setCPUThrottlingRate', { rate: 1 })
+    await page.evaluate(id => clearInterval(id), timer)
+  }
+}
+
+const raftRecordingOf = (page: Page) =>
+  page.locator('swarm-lab').evaluate(({ session }: SwarmLab) => {
+    const { history, run, members } = session!
+    const reports = run.ruleVerdicts.reportsAt(history.length)
+    return {
+      brokenRules: reports.filter(({ verdict }) => verdict.type === 'broken').map(({ id }) => id),
+      nodes: members.map(member => {
+        const { status, node } = history.nodeAt(member, history.length)
+        const { term = 0, commitIndex = 0 } = (node ?? {}) as { term?: number; commitIndex?: number }
+        return { status, term, commitIndex }
+      }),
+    }
+  })
+
+test('five overloaded tabs show no violation of correct Raft, and none of its nodes freezes', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
+  test.setTimeout(480_000)
+  const blocksMs = [200, 700, 1500, 3500, 4500] // some exceed the timeouts of elections and of the merged log
+  const [loadMs, patiently] = [45_000, { timeout: 90_000 }]
+  const errors: string[] = []
+  context.on('weberror', error => errors.push(error.error().message))
+  const tabs: Page[] = []
+  for (const _ of blocksMs) tabs.push(await openLab(context, 'overloaded', '&scenario=handover')) // it has clients
+  const stopFunctions: (() => Promise<void>)[] = []
+  for (const [index, tab] of tabs.entries()) {
+    await join(tab, `Tab ${index}`) // takes nodes from tabs that are overloaded already
+    stopFunctions.push(await overload(tab, blocksMs[index]!))
+  }
+  await tabs[0]!.waitForTimeout(loadMs)
+  await Promise.all(stopFunctions.map(stop => stop()))
+
+  const { nodes } = await raftRecordingOf(tabs[0]!)
+  const [term, commitIndex] = [
+    Math.max(...nodes.map(node => node.term)),
+    Math.max(...nodes.map(node => node.commitIndex)),
+  ]
+  for (const tab of tabs) {
+    const advancedNodes = async () =>
+      (await raftRecordingOf(tab)).nodes.filter(
+        node => node.status === 'up' && node.term >= term && node.commitIndex > commitIndex,
+      )
+    await expect.poll(advancedNodes, patiently).toHaveLength(5)
+    await expect.poll(() => hostsOf(tab), patiently).toEqual(tabs.map(() => expect.stringMatching(/[\d)] n\d$/)))
+    expect((await raftRecordingOf(tab)).brokenRules).toEqual([])
+    // An overloaded tab can really answer too late.
+    expect(await tab.locator('.trouble', { hasNotText: 'no answer within' }).allTextContents()).toEqual([])
+  }
+  expect(errors).toEqual([])
+})
+
 test.describe('on laptops', () => {
   let relay: Relay
   let browsers: Browser[]
