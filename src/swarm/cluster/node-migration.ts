@@ -186,7 +186,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       if (!(error instanceof AskError)) throw error
       const isRefused = error.outcome === 'refused' && move.unansweredCount === 0
       if (isRefused || ++move.unansweredCount === unansweredCountMax) this.#settle(replica, move, false)
-      else if (move.unansweredCount === 1)
+      if (move.unansweredCount === unansweredCountMax)
         this.#options.reportProblem(node, `unknown whether ${to} accepted it: ${error.message}`)
     } finally {
       this.#isMigrating = false

@@ -227,8 +227,7 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
     await expect.poll(advancedNodes, patiently).toHaveLength(5)
     await expect.poll(() => hostsOf(tab), patiently).toEqual(tabs.map(() => expect.stringMatching(/[\d)] n\d$/)))
     expect((await raftRecordingOf(tab)).brokenRules).toEqual([])
-    // An overloaded tab can really answer too late.
-    expect(await tab.locator('.trouble', { hasNotText: 'no answer within' }).allTextContents()).toEqual([])
+    expect(await tab.locator('.trouble').allTextContents()).toEqual([])
   }
   expect(errors).toEqual([])
 })

@@ -37,7 +37,7 @@ describe('a node migrates once, and runs there,', () => {
     const first = await pages.open(from, options, asksWithTimeout(300))
     const second = await pages.open(to, { ...options, store: slowClusterStore(500) })
     await eventually(() => [first, second].map(nodePlacementOf)).toEqual(Array(2).fill(`n1@${from} n2@${to}`))
-    expect(first.troubles).toEqual([expect.stringContaining(`unknown whether ${to} accepted it`)])
+    expect(first.troubles).toEqual([])
     await eventually(() => first.cluster.node(n2)).toBeDefined()
     expect(second.troubles).toEqual([])
   })
@@ -46,9 +46,21 @@ describe('a node migrates once, and runs there,', () => {
     const ann = await pages.open('ann', options, losesFirstAnswer('acceptNode'))
     const bob = await pages.open('bob', options)
     await eventually(() => [ann, bob].map(nodePlacementOf)).toEqual(Array(2).fill('n1@ann n2@bob'))
-    expect(ann.troubles).toEqual(['n2: unknown whether bob accepted it: lost'])
+    expect(ann.troubles).toEqual([])
     expect(bob.cluster.node(n2)).toBeDefined()
   })
+})
+
+it('a migration is reported as a problem only when none of its three questions is answered', async () => {
+  const options = { nodes: 2, protocol: () => effectsProtocol }
+  let lostCount = 0
+  const losesQuestions = withAsk(async (ask, { type }) => {
+    if (type === 'acceptNode' && lostCount < 3) throw new AskError('unknown', `question ${++lostCount} was lost`)
+    return await ask({})
+  })
+  const ann = await pages.open('ann', options, losesQuestions)
+  await pages.open('bob', options)
+  await eventually(() => ann.troubles).toEqual(['n2: unknown whether bob accepted it: question 3 was lost'])
 })
 
 /** The other page answers the first question of this type, but the answer does not arrive. */
