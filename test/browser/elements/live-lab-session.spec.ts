@@ -151,6 +151,32 @@ test('a broken rule is shown, but after a gap in the recording the lab says that
   await expect(page.locator('.broken-rules')).toContainText('A round number that a peer has received is never reused')
 })
 
+test('all options that were changed before the confirmation apply, but no cancelled ones', async ({ context }) => {
+  const [ann, bob] = [await openLab(context, 'options'), await openLab(context, 'options')]
+  await join(ann, 'Ann')
+  await join(bob, 'Bob')
+  await openSection(bob, 'Break something')
+  const toggleOption = async (index: number) => {
+    await bob.locator('form.setup details').evaluate(details => details.setAttribute('open', ''))
+    const checkbox = bob.locator('form.setup details input[type=checkbox]').nth(index)
+    await checkbox.click()
+    return await checkbox.getAttribute('name')
+  }
+  const confirmation = bob.getByRole('button', { name: 'Restart for all 2 participants' })
+  const options = async () => (await bob.locator('swarm-lab').getAttribute('options')) ?? ''
+  const first = await toggleOption(0)
+  await bob.getByRole('button', { name: 'Cancel' }).click()
+  const second = await toggleOption(1)
+  await confirmation.click()
+  await expect.poll(options).toContain(second)
+  expect(await options()).not.toContain(first)
+  await toggleOption(1)
+  await toggleOption(0)
+  await confirmation.click()
+  await expect.poll(options).toContain(first)
+  expect(await options()).not.toContain(second)
+})
+
 test('a problem of the cluster is shown as a translated sentence, without its technical text', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&room=problem&lang=es`)
   await join(page, 'Ann')

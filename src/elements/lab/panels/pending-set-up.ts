@@ -4,6 +4,7 @@ import type { LitElement } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import type { SwarmLiveCluster } from '../../live-cluster/swarm-live-cluster.ts'
 import type { LabAttributes } from '../session/experiment-from-attributes.ts'
+import { discardOptionChanges } from '../session/options-attribute.ts'
 
 type LabElement = LitElement & { readonly session: LabSession | null }
 
@@ -31,6 +32,7 @@ export class PendingSetUp {
 
   #discard(): void {
     this.#change = {}
+    if (this.#host.session !== null) discardOptionChanges(this.#host.session)
     this.formKey++
     const scenarioChoice = this.#host.renderRoot.querySelector<HTMLSelectElement>('select.scenario')
     if (scenarioChoice !== null) scenarioChoice.value = this.#host.session?.run.header.scenario ?? ''
