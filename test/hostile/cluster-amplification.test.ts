@@ -4,7 +4,8 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { memberIds, peerId } from '../../src/core/ids.ts'
 import type { LocalReplica } from '../../src/swarm/cluster/local-replica.ts'
-import { type ClusterMessage, clusterNodesMax } from '../../src/swarm/cluster/messages.ts'
+import { LogTransfer, logPageRate } from '../../src/swarm/cluster/log-transfer.ts'
+import { type ClusterMessage, clusterNodesMax, logPageBytesMax } from '../../src/swarm/cluster/messages.ts'
 import { NodePlacement } from '../../src/swarm/cluster/node-placement.ts'
 import { OwnLog } from '../../src/swarm/cluster/own-log.ts'
 import { RateLimitedSender } from '../../src/swarm/cluster/rate-limited-sender.ts'
@@ -48,6 +49,18 @@ it('the claims of all participants are not searched for each node that a status 
   await vi.advanceTimersByTimeAsync(1000)
   expect(update).toHaveBeenCalled()
   expect(search.mock.calls.filter(([node]) => node !== n1)).toEqual([])
+})
+
+it('a huge entry is not measured for each question about the log, and counts as many pages', async () => {
+  vi.useFakeTimers()
+  const entries = [{ text: 'short' }, { text: ' '.repeat(50 * logPageBytesMax) }]
+  const replica = { options: { members: {} }, mergedLog: { entries } } as unknown as LocalReplica<any, any>
+  const transfer = new LogTransfer(null as never)
+  const startUs = process.cpuUsage().user
+  const questions = Array.from({ length: 40 }, () => transfer.answer(replica, bob, { type: 'mergedLog', from: 1 }))
+  const answers = await Promise.allSettled(questions)
+  expect(process.cpuUsage().user - startUs).toBeLessThan(500_000) // measuring takes about 100 ms each time
+  expect(answers.filter(({ status }) => status === 'fulfilled')).toHaveLength(logPageRate.capacity / 50)
 })
 
 it('above the rates, the log waits for its turn, and a message is recorded as lost', async () => {

@@ -32,15 +32,18 @@ export const ownLogPage = (entries: readonly string[], first: number): readonly 
 
 /** Whether it is a single entry that is too long for one message. */
 export const exceedsLogPage = ([first, second]: readonly string[]): boolean =>
-  first !== undefined && second === undefined && utf8Length(first) > logPageBytesMax
+  first !== undefined && second === undefined && bytesInPageOf(first) > logPageBytesMax
 
 /** At least one, which may exceed the page. */
 function countThatFits<T>(items: readonly T[], from: number, textOf: (item: T) => string): number {
   let bytes = 0
   let count = 0
   for (; from + count < items.length && count < pageEntriesMax; count++) {
-    bytes += utf8Length(textOf(items[from + count]!)) + entryOverheadBytes
+    bytes += bytesInPageOf(textOf(items[from + count]!)) + entryOverheadBytes
     if (bytes > logPageBytesMax && count > 0) break
   }
   return count
 }
+
+/** A text that exceeds a page in any case is not measured: 15 MB take a tenth of a second. */
+const bytesInPageOf = (text: string): number => (text.length > logPageBytesMax ? text.length : utf8Length(text))

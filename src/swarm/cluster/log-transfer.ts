@@ -8,7 +8,7 @@ import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import type { LocalReplica } from './local-replica.ts'
 import { mergedLogPage, ownLogPage } from './log-pagination.ts'
-import type { ClusterAnswer, ClusterAsk, ClusterMessage } from './messages.ts'
+import { type ClusterAnswer, type ClusterAsk, type ClusterMessage, logPageBytesMax } from './messages.ts'
 
 /** Pages of the log for one participant: a newcomer needs up to 400, if they are half empty. Each takes some milliseconds. */
 export const logPageRate = { perSecond: 10, capacity: 400 } as const
@@ -30,15 +30,23 @@ export class LogTransfer {
     from: PeerId,
     request: Extract<ClusterAsk, { type: 'mergedLog' | 'logEntries' }>,
   ): Promise<ClusterAnswer> {
-    if (!this.#pageRate.take(from, 1, performance.now()))
-      throw new AskError('refused', 'too many questions about the log')
+    this.#takePages(from, 1)
     if (request.type === 'logEntries') {
       if (request.writer !== replica.writer) return { type: 'logEntries', entries: [], watermarkUs: 0 }
-      return { type: 'logEntries', ...replica.ownLog.batchFrom(request.first) }
+      const batch = replica.ownLog.batchFrom(request.first)
+      this.#takePages(from, furtherPagesOf(batch.entries[0]))
+      return { type: 'logEntries', ...batch }
     }
     // A fault that the new participant received only later would be applied to the next run of its nodes.
     if (request.from === 0) await raceWithSignal(replica.closed.signal, replica.mergedLog.caughtUp())
-    return mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
+    const page = mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
+    this.#takePages(from, furtherPagesOf(page.entries[0]?.text))
+    return page
+  }
+
+  #takePages(from: PeerId, count: number): void {
+    if (!this.#pageRate.take(from, count, performance.now()))
+      throw new AskError('refused', 'too many questions about the log')
   }
 
   /** Unless all `count` entries that the writer has sent are here. */
@@ -76,3 +84,6 @@ export class LogTransfer {
     }
   }
 }
+
+/** An entry that is longer than a page is sent alone, and counts as the pages that it would fill. */
+const furtherPagesOf = (entry = ''): number => Math.max(0, Math.floor(entry.length / logPageBytesMax) - 1)
