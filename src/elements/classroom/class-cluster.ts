@@ -42,8 +42,10 @@ export class ClassCluster {
   /** Of each node while the network is cut. */
   readonly #sideByNode = new Map<PeerId, number>()
   #isCutRecorded = false
-  /** Nodes that were told to lie. */
-  readonly #traitors = new Set<PeerId>()
+  /** Until they are recorded, the recording shows earlier cuts. */
+  #unrecordedHealCount = 0
+  /** Nodes that were told to lie. One that has been away since then still does, unless its page was reloaded. */
+  readonly #traitors = new Map<PeerId, 'lying' | 'unknown'>()
   #mayMine = true
   #leaders: readonly PeerId[] = []
 
@@ -52,6 +54,10 @@ export class ClassCluster {
     this.attributes = attributes
     this.#live = live
     if (isLecturer) live.session.watch(() => this.#updateLeaders(changed))
+    live.cluster.watch(event => {
+      if (event.type === 'fault' && event.fault.type === 'heal' && this.#unrecordedHealCount > 0)
+        this.#unrecordedHealCount--
+    })
   }
 
   static async open(options: ClassClusterOptions): Promise<ClassCluster> {
@@ -121,12 +127,15 @@ export class ClassCluster {
     const isCut = history.networkConditionsAt(history.length).groups !== null
     const isReconnected = this.#isCutRecorded && !isCut
     if (sides.length === 0 || isReconnected) {
-      if (this.#sideByNode.size > 0 && !isReconnected) this.#inject({ type: 'heal' })
+      if (this.#sideByNode.size > 0 && !isReconnected) {
+        this.#unrecordedHealCount++
+        this.#inject({ type: 'heal' })
+      }
       this.#sideByNode.clear()
       this.#isCutRecorded = false
       return !isReconnected
     }
-    this.#isCutRecorded = isCut
+    this.#isCutRecorded = isCut && this.#unrecordedHealCount === 0
     this.#separateNodes(sides)
     return true
   }
@@ -148,12 +157,16 @@ export class ClassCluster {
   /** Makes the nodes of traitors lie, and those of all others honest. */
   assignTraitors(participants: readonly PeerId[]): void {
     if (!rolesIn(this.session).includes('traitor')) return
-    const nodes = new Set(participants.flatMap(participant => this.nodesOf(participant)))
-    for (const node of nodes)
-      if (!this.#traitors.has(node)) for (const fault of traitorFaults(this.session, node)) this.#inject(fault)
-    for (const node of this.#traitors) if (!nodes.has(node)) this.#inject({ type: 'byzantine', node, actions: [] })
-    this.#traitors.clear()
-    for (const node of nodes) this.#traitors.add(node)
+    const hosts = this.cluster.participantsByNode
+    for (const node of this.#traitors.keys()) if (!hosts.has(node)) this.#traitors.set(node, 'unknown')
+    for (const [node, host] of hosts) {
+      if (!participants.includes(host)) {
+        if (this.#traitors.delete(node)) this.#inject({ type: 'byzantine', node, actions: [] })
+      } else if (this.#traitors.get(node) !== 'lying') {
+        this.#traitors.set(node, 'lying')
+        for (const fault of traitorFaults(this.session, node)) this.#inject(fault)
+      }
+    }
   }
 
   get mayMine(): boolean {
