@@ -3,6 +3,7 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import { MergedLog } from '../../src/swarm/cluster/merged-log.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
@@ -11,6 +12,7 @@ beforeEach(() => void vi.useFakeTimers())
 afterEach(async () => {
   await pages.close()
   vi.useRealTimers()
+  vi.restoreAllMocks()
 })
 
 const [n2, n3] = [peerId('n2'), peerId('n3')]
@@ -63,4 +65,27 @@ it('a student gets a node while the lecturer is away', async () => {
   await openInClass(pages, 'bob', { hasNodePerParticipant: true, trustedParticipant: () => null })
   await settle()
   expect(nodePlacementOf(ann)).toBe('n2@ann n3@bob')
+})
+
+it('a student gets a node although another has shown only her page a node with the name that is reserved for it', async () => {
+  const page = await open(lecturer)
+  const { channel, writer, claim } = await joinEve(pages)
+  const entries = [faultEntry({ type: 'join', node: n2 }), startEntry(n2)]
+  const stop = channel.onMessage((from, message) => {
+    if (from !== 'ann' || message.type !== 'status' || message.epoch === null) return
+    stop()
+    claim([])
+    void channel.send(from, { type: 'logEntries', epoch, writer, first: 0, entries, watermarkUs: 0 })
+  })
+  await open('ann')
+  await settle()
+  expect(nodePlacementOf(page)).toMatch(/^n1@lecturer n[34]@ann$/)
+})
+
+it('a student adds no node while the log is full, since the others would not hear of it', async () => {
+  await open(lecturer)
+  vi.spyOn(MergedLog.prototype, 'isFull', 'get').mockReturnValue(true)
+  const ann = await open('ann')
+  await settle()
+  expect(ann.cluster.members).toEqual(['n1'])
 })

@@ -140,9 +140,8 @@ export class MessageRouter<V extends Vocabulary, Node> {
       if (status === undefined) return this.status.send(from, true) // it was lost
       this.#migrator.participantNodes?.reserveFor(replica, status.writer)
     } else if (message.type === 'nodeReserved') {
-      const isNew = replica.mergedLog.writerOf(message.node) === undefined
-      if (isNew && from === replica.options.permissions?.trustedParticipant())
-        replica.mergedLog.reservations.add(message.node, message.writer)
+      if (from === replica.options.permissions?.trustedParticipant())
+        this.#migrator.participantNodes?.handleReservation(replica, message.node, message.writer)
     } else if (this.#placement.statusOf(from)?.writer === message.writer) {
       replica.receiveLogBatch(message.writer, message.first, message)
       void this.#logTransfer.fetchMissingEntries(replica, from, message.writer, message.first + message.entries.length)

@@ -21,6 +21,8 @@ export interface ParticipantNodesOptions {
 export class ParticipantNodes {
   readonly #options: ParticipantNodesOptions
   #waitingSinceMs = performance.now()
+  /** By entries that the leader was not sent, who would therefore answer with the same name for good. */
+  #isReservedNameTaken = false
 
   constructor(options: ParticipantNodesOptions) {
     this.#options = options
@@ -28,8 +30,10 @@ export class ParticipantNodes {
 
   /** To be called periodically. */
   addOwnNode(replica: LocalReplica<any, any>): void {
-    if (replica.hostedNodes.length > 0 || this.#options.isObserver) this.#waitingSinceMs = performance.now()
-    else if (replica.members.all.length < clusterNodesMax) {
+    if (replica.hostedNodes.length > 0 || this.#options.isObserver) {
+      this.#waitingSinceMs = performance.now()
+      this.#isReservedNameTaken = false
+    } else if (replica.members.all.length < clusterNodesMax && !replica.mergedLog.isFull) {
       const node = replica.mergedLog.reservations.nodeOf(replica.writer) ?? this.#chooseOrRequestName(replica)
       if (node === undefined) return
       replica.inject({ type: 'join', node })
@@ -53,13 +57,19 @@ export class ParticipantNodes {
         void channel.send(to, { type: 'nodeReserved', epoch, node, writer })
   }
 
+  handleReservation(replica: LocalReplica<any, any>, node: PeerId, writer: string): void {
+    if (replica.mergedLog.writerOf(node) === undefined) replica.mergedLog.reservations.add(node, writer)
+    else if (writer === replica.writer) this.#isReservedNameTaken = true
+  }
+
   #chooseOrRequestName(replica: LocalReplica<any, any>): PeerId | undefined {
     if (performance.now() < this.#waitingSinceMs + ownNodeDelayMs) return undefined
     this.#waitingSinceMs = performance.now()
     const { epoch, permissions } = replica.options
     const leader = permissions?.trustedParticipant() ?? null
     const placement = this.#options.placement()
-    if (leader === null || !placement.statusOf(leader)?.isObserver) return placement.nameOfNewNode(freeNamesOf(replica))
+    if (leader === null || !placement.statusOf(leader)?.isObserver || this.#isReservedNameTaken)
+      return placement.nameOfNewNode(freeNamesOf(replica))
     void this.#options.channel.send(leader, { type: 'reserveNode', epoch })
     return undefined
   }
