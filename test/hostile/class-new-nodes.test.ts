@@ -89,3 +89,16 @@ it('a student adds no node while the log is full, since the others would not hea
   await settle()
   expect(ann.cluster.members).toEqual(['n1'])
 })
+
+it('a status that was held back does not take a node from its page', async () => {
+  const page = await open(lecturer)
+  const ann = await joinEve(pages, 'ann')
+  ann.claim([])
+  ann.write([faultEntry({ type: 'join', node: n2 }), startEntry(n2)])
+  ann.claim([n2])
+  await settle()
+  const earlier = { epoch, writer: ann.writer, entryCount: 0, hostedNodes: [], isObserver: false }
+  void ann.channel.broadcast({ type: 'status', expectsReply: false, ...earlier })
+  await settle()
+  expect(nodePlacementOf(page)).toBe('n1@lecturer n2@ann')
+})

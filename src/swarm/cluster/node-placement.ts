@@ -28,7 +28,9 @@ export class NodePlacement {
 
   /** False if the status is ignored. */
   updateStatus(participant: PeerId, status: ParticipantStatus): boolean {
-    const isNewWriter = this.#statuses.get(participant)?.writer !== status.writer
+    const previous = this.#statuses.get(participant)
+    const isNewWriter = previous?.writer !== status.writer
+    if (!isNewWriter && status.entryCount < previous.entryCount) return false // a forwarded broadcast was overtaken
     if (isNewWriter && !this.#writerChanges.take(participant, 1, performance.now())) return false
     this.#statuses.set(participant, status)
     return true
