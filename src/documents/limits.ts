@@ -68,7 +68,7 @@ export const updateRate = { perSecond: 100, capacity: 500 } as const
 export const conflictingUpdateCost = 20
 /** Limits the requests of one peer: each can need an encoding of the whole document, or the verification of two signatures. */
 export const syncRequestRate = { perSecond: 4, capacity: 16 } as const
-/** To one peer: half of what it allows. Others can cause requests, and the peer would disconnect this one for them. */
+/** To one peer: half of what it allows. Others can cause requests, and the peer would ignore those above its rate. */
 export const ownSyncRequestRate = { perSecond: syncRequestRate.perSecond / 2, capacity: syncRequestRate.capacity / 2 }
 /**
  * Items of the document, which each request of a reader has encoded again: a twentieth of the writer's time, at 0.3 µs for each.

@@ -1,7 +1,7 @@
 // Goal: no member can damage the documents of others, or keep them from it. Method: a peer that sends any message of the
 // protocol, in any order.
 
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Doc, encodeStateAsUpdate } from 'yjs'
 import { ByteWriter } from '../../src/core/byte-reader-writer.ts'
 import { fromHex } from '../../src/core/bytes.ts'
@@ -13,7 +13,7 @@ import { type DocumentMessage, muxedMessage } from '../../src/documents/network/
 import { emptyStateDigest } from '../../src/documents/sync/state-digest.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { ann, heartbeat, joinMaliciousPeer, update } from './malicious-document-peer.ts'
+import { ann, attackStoredDocument, heartbeat, joinMaliciousPeer, update } from './malicious-document-peer.ts'
 
 function updateOf(edit: (doc: Doc) => void): Uint8Array {
   const doc = new Doc()
@@ -57,24 +57,6 @@ describe('a peer is disconnected, and the document stays unchanged, when it send
     )
     await expectDisconnected({ ...chunk, at: 0, size: 5, bytes: new Uint8Array() }, /^chunk.bytes: expected 5 in total/)
   })
-  it('too many requests for the document', () =>
-    expectDisconnected(
-      Array.from({ length: 2 * syncRequestRate.capacity }, () => ({
-        type: 'sync' as const,
-        step: 'stateVector' as const,
-        bytes: Uint8Array.of(0),
-      })),
-      /^too many requests for the document/,
-    ))
-  it('too many requests, although it closes and opens the document between them', () =>
-    expectDisconnected(
-      Array.from({ length: 2 * syncRequestRate.capacity }, () => [
-        { type: 'closed' as const },
-        heartbeat,
-        { type: 'sync' as const, step: 'stateVector' as const, bytes: Uint8Array.of(0) },
-      ]).flat(),
-      /^too many requests for the document/,
-    ))
   it('a new edit in the name of the receiver', async () => {
     const { member, send, before } = await joinMaliciousPeer()
     const forged = new Doc()
@@ -85,6 +67,25 @@ describe('a peer is disconnected, and the document stays unchanged, when it send
     expect(member.troubles).toMatchObject([{ is: 'hostile', message: expect.stringMatching(/this participant/) }])
     expect(encodedStateOf(member.document.doc)).toBe(before)
   })
+})
+
+it.each([
+  ['keeps the document open', []],
+  ['closes and opens the document between them', [{ type: 'closed' }, heartbeat]],
+] as const)('requests above the rate are ignored, without a ban, if their sender %s', async (_, between) => {
+  const { member, eve, post } = await attackStoredDocument()
+  onTestFinished(() => void vi.useRealTimers())
+  let responseCount = 0
+  eve.channel(documentsChannelName, { message: muxedMessage }).onMessage((_, { message }) => {
+    if (message.type === 'sync' && message.step === 'missing') responseCount++
+  })
+  for (let count = 0; count < 2 * syncRequestRate.capacity; count++) {
+    for (const message of between) await post(message)
+    await post({ type: 'sync', step: 'stateVector', bytes: Uint8Array.of(0) })
+    await vi.advanceTimersByTimeAsync(2)
+  }
+  expect(responseCount).toBe(syncRequestRate.capacity)
+  expect(member.room.peers.size).toBe(1)
 })
 
 describe('a malicious peer', () => {

@@ -256,11 +256,11 @@ export class DocumentSynchronizer {
     this.#options.onTrouble({ is: 'reader', peer: peerState.id })
   }
 
+  /** Too many requests are not hostile: each opening of the document causes one. */
   #answerSyncRequest(peerState: PeerSyncState, stateVector: Uint8Array): void {
-    const { now, onHostilePeer, canWrite } = this.#options
+    const { now, canWrite } = this.#options
     if (!canWrite) return // the peer would not accept it
     if (this.#requestRate.take(peerState.id, 1, now())) this.#responder.respond(peerState, stateVector)
-    else onHostilePeer(peerState.id, 'too many requests for the document')
   }
 
   *#whileConnected(peerState: PeerSyncState, messages: Iterable<DocumentMessage>): Generator<DocumentMessage> {
