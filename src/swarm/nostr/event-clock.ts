@@ -3,7 +3,7 @@
 /** Older events are replays. Relays accept clocks from a minute behind to 15 minutes ahead. */
 export const eventAgeMsMax = 17 * 60_000
 /** Half of what relays accept. A smaller offset can be the delay of the server's response. */
-const toleratedOffsetMs = 30_000
+export const toleratedOffsetMs = 30_000
 
 export class EventClock {
   /** Null while it is unknown. */
