@@ -130,6 +130,11 @@ export class ByteStreams {
   }
 
   async #write(stream: number, outgoing: OutgoingStreamState, bytes: Uint8Array): Promise<void> {
+    if (!(bytes instanceof Uint8Array)) {
+      const error = new TypeError('chunk: expected a Uint8Array')
+      this.#reset(this.#outgoing, stream, true, error.message)
+      throw error
+    }
     for (let at = 0; at < bytes.length; ) {
       while (outgoing.creditBytes === 0 && this.#outgoing.has(stream)) {
         await new Promise<void>(resolve => {

@@ -264,7 +264,7 @@ export class RequestResponse {
       for (const bytes of rest) await sendUnlessAborted({ type: 'part', call, isAnswer: true, bytes })
     } catch (error) {
       const isDefinite = error instanceof AskError && error.outcome === 'refused'
-      if (!signal.aborted) this.#refuse(call, (error as Error).message, isDefinite)
+      if (!signal.aborted) this.#refuse(call, error instanceof Error ? error.message : String(error), isDefinite)
     } finally {
       this.#forget(call, incoming)
     }

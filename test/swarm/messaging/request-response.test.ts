@@ -67,6 +67,14 @@ describe('questions', () => {
     await other.leave()
     await expect(lost).rejects.toMatchObject({ outcome: 'unknown' })
   })
+  it.each(['no', undefined])('fail at once if their handler rejects with %s, which is no error', async reason => {
+    const [room, other] = await joinPair()
+    other.channel('fate').answer(() => Promise.reject(reason))
+    await expect(room.channel('fate').ask(bob, 1, { timeoutMs: 2000 })).rejects.toMatchObject({
+      outcome: 'unknown',
+      message: `${reason}`,
+    })
+  })
   it('that are malformed are refused', async () => {
     const [room, other] = await joinPair()
     other.channel('length', schemas).answer(() => 1)

@@ -217,6 +217,18 @@ describe('channel messages', () => {
 })
 
 describe('streams', () => {
+  it('fail on both sides at a chunk that is no Uint8Array', async () => {
+    const [room, other] = await joinPair()
+    const read = new Promise(resolve =>
+      other.on('stream', ({ readable }) => resolve(readable.getReader().read().catch(String))),
+    )
+    const written = room
+      .stream(bob, { name: 'file' })
+      .getWriter()
+      .write(new ArrayBuffer(8) as never)
+    await expect(written).rejects.toThrow('chunk: expected a Uint8Array')
+    expect(await read).toContain('chunk: expected a Uint8Array')
+  })
   it('deliver five megabytes intact, no faster than they are read', async () => {
     const [room, other] = await joinPair()
     const sent = Uint8Array.from({ length: 5_000_000 }, (_, index) => (index * 7) & 255)
