@@ -32,8 +32,8 @@ const file = testFile(pieceBytesOf(1) + 1)
 const { metainfo, pieces } = fileOf(await pieceDigestsOf(file, () => {}))
 const key: FileKey = { root: metainfo.root, size: file.size }
 
-/** Bob begins to download the file because of a public offer by Eve, who has announced no piece. */
-async function downloadOffered() {
+/** Bob begins to download the file because of an offer by Eve, who has announced no piece. */
+async function downloadOffered({ isPrivate = false } = {}) {
   const network = new InMemoryNetwork()
   const saved: FileDescription[] = []
   const store = { ...noFileStore, saveFile: async (description: FileDescription) => void saved.push(description) }
@@ -41,12 +41,29 @@ async function downloadOffered() {
   const eve = attacker.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
   const list = watchFiles(room)
   await eventually(async () => {
-    await eve.broadcast(publicOffer(key))
+    await eve.broadcast({ ...publicOffer(key), isPrivate })
     return list().length
   }).toBe(1)
   const download = room.files.download(list()[0]!.id)
   await eventually(() => list()[0]!.status).toBe('downloading')
-  return { network, eve, list, download, saved }
+  return { network, room, eve, list, download, saved }
+}
+
+/** Bob has one of the two pieces of a private file, and its sender delivers no more. */
+async function interruptedDownload() {
+  const situation = await downloadOffered({ isPrivate: true })
+  await deliverPrivatePiece(situation)
+  return situation
+}
+
+async function deliverPrivatePiece({ eve, list }: Pick<Awaited<ReturnType<typeof downloadOffered>>, 'eve' | 'list'>) {
+  eve.answer(async () => ({
+    proof: pieces.get(2)!.proof,
+    bytes: new Uint8Array(await file.slice(-1).arrayBuffer()),
+    isPrivate: true,
+  }))
+  await eve.send(bob, { type: 'have', ...key, bitfield: bitfieldOf(new Set([2])) })
+  await eventually(() => list()[0]!.bytes).toBeGreaterThan(0)
 }
 
 it('who offers a private file publicly before its sender does cannot get it from its receiver', async () => {
@@ -70,15 +87,45 @@ it('nor by a request that has waited for its turn since before the file became p
   await refusal
 })
 
+it('nor by offering it privately, which does not keep it from arriving either', async () => {
+  const { network, eve, list } = await downloadOffered({ isPrivate: true })
+  await join(network, ann).files.share(file, { to: bob })
+  await eventually(() => list()[0]!.status).toBe('complete')
+  await expect(eve.ask(bob, { ...key, number: 1 })).rejects.toThrow('this file is not here')
+})
+
+it('an interrupted private file is completed from another id, which does not become a reader', async () => {
+  const { network, list, saved } = await interruptedDownload()
+  await join(network, ann).files.share(file, { to: bob })
+  await eventually(() => list()[0]!.status).toBe('complete')
+  expect(saved.at(-1)!.readers).toEqual(['eve'])
+})
+
+it('and can be downloaded from that id again after it was removed', async () => {
+  const { network, room, list } = await interruptedDownload()
+  const id = await join(network, ann).files.share(file, { to: bob })
+  await eventually(() => list()[0]!.status).toBe('complete')
+  await room.files.remove(id)
+  await eventually(() => list()[0]!.status).toBe('offered')
+  expect((await room.files.download(id)).size).toBe(file.size)
+})
+
+it('the second member to offer a private file gets no piece, and does not learn which have arrived', async () => {
+  const { network, room, download } = await interruptedDownload()
+  download.catch(() => {}) // it never ends
+  const schemas = { ask: pieceRequest, answer: pieceAnswer, message: filesMessage }
+  const second = join(network, ann).channel(filesChannelName, schemas)
+  const received: unknown[] = []
+  second.onMessage((_, message) => void (message.type !== 'hello' && received.push(message)))
+  await eventually(() => room.peers.has(ann)).toBe(true)
+  await second.send(bob, { ...publicOffer(key), isPrivate: true })
+  await eventually(() => received).toEqual([{ type: 'have', ...key, bitfield: new Uint8Array() }])
+  await expect(second.ask(bob, { ...key, number: 2 })).rejects.toThrow('this file is not here')
+})
+
 it('a private piece of a public file does not keep a member from passing it on', async () => {
   const { network, eve, list, download, saved } = await downloadOffered()
-  eve.answer(async () => ({
-    proof: pieces.get(2)!.proof,
-    bytes: new Uint8Array(await file.slice(-1).arrayBuffer()),
-    isPrivate: true,
-  }))
-  await eve.send(bob, { type: 'have', ...key, bitfield: bitfieldOf(new Set([2])) })
-  await eventually(() => list()[0]!.bytes).toBeGreaterThan(0)
+  await deliverPrivatePiece({ eve, list })
   const sharer = join(network, ann)
   await sharer.files.share(file)
   await download

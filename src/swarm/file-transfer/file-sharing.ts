@@ -9,6 +9,7 @@ import { Throttle } from '../limits/throttle.ts'
 import { AskError } from '../messaging/request-response.ts'
 import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
+import { mayRead, nonReadersOf } from './file-readers.ts'
 import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
 import { offerOf, viewOf } from './file-views.ts'
 import { MessageLimit } from './message-limit.ts'
@@ -136,7 +137,10 @@ export class FileSharing {
     const file = this.#files.get(id)
     if (file === undefined) return
     const { root, size } = file.file
-    if (file.isWanted) this.#tellReaders(file, { type: 'withdraw', root, size })
+    if (file.isWanted) {
+      this.#tellReaders(file, { type: 'withdraw', root, size })
+      for (const peer of nonReadersOf(file)) void this.#channel.send(peer, { type: 'withdraw', root, size })
+    }
     void this.#options.store.deleteFile(file.file).catch(() => {}) // it was not stored either
     this.#replace(file, file.file)
     if (file.members.size === 0) this.#files.delete(id)
@@ -162,8 +166,7 @@ export class FileSharing {
     file.start(pieces)
     this.#updatePeers(file)
     this.#tellReaders(file, offerOf(file))
-    // They have offered to everybody what another member has offered privately, and announce their pieces only in return.
-    for (const peer of file.members.keys()) if (!mayRead(peer, file) && !file.isComplete) file.announceTo(peer)
+    if (!file.isComplete) for (const peer of nonReadersOf(file)) file.announceTo(peer)
     this.#report()
   }
 
@@ -211,9 +214,8 @@ export class FileSharing {
     if (message.type === 'offer') this.#listOffered(from, message)
     const file = this.#files.get(idOf(message))
     if (file === undefined) return
-    // Whoever shares a file with everybody can give it to this member, too, even if another one has offered it privately.
-    const isPublic = message.type === 'offer' && !message.isPrivate
-    if (!isPublic && !file.members.has(from) && !mayRead(from, file)) return
+    // An offer makes its sender a source, but not a reader, of a file that another member has offered privately.
+    if (message.type !== 'offer' && !file.members.has(from) && !mayRead(from, file)) return
     if (message.type === 'withdraw') return this.#memberLeft(file, from)
     if (message.type === 'offer' || !file.members.has(from)) {
       file.members.set(from, message.type === 'offer' ? message : { isComplete: false, isOwn: false })
@@ -288,5 +290,3 @@ export class FileSharing {
 }
 
 const idOf = ({ root, size }: FileKey): string => `${root} ${size}`
-
-const mayRead = (peer: PeerId, { file: { readers } }: SharedFile): boolean => readers?.includes(peer) ?? true
