@@ -12,6 +12,7 @@ export const filesStyles = css`
   .size { color: var(--quiet); font-size: var(--small); font-variant-numeric: tabular-nums; }
   progress { inline-size: 100%; accent-color: var(--accent); }
   .actions { display: flex; flex-wrap: wrap; gap: var(--space-2); }
+  [role='alert'] { overflow-wrap: anywhere; }
   [role='status']:empty { display: none; }
   @container (min-width: 32rem) {
     li { grid-template-columns: minmax(0, 1fr) auto; align-items: center; }

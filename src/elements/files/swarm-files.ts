@@ -23,6 +23,7 @@ export class SwarmFiles extends LitElement {
     joinedRoom: { attribute: false },
     files: { state: true },
     message: { state: true },
+    problems: { state: true },
     isDropping: { state: true },
   }
 
@@ -30,6 +31,8 @@ export class SwarmFiles extends LitElement {
   declare joinedRoom: Room | null
   declare private files: readonly RoomFile[]
   declare private message: string
+  /** At most one for each file that the user has chosen. They stay until files are chosen again. */
+  declare private problems: readonly string[]
   declare private isDropping: boolean
   readonly #language = new LocalizeController<FilesTexts>(this, en, loadFilesTexts)
   readonly #automaticDownloads = new AutomaticDownloads()
@@ -40,6 +43,7 @@ export class SwarmFiles extends LitElement {
     this.joinedRoom = null
     this.files = []
     this.message = ''
+    this.problems = []
     this.isDropping = false
     new JoinedRoomController(this)
   }
@@ -52,6 +56,7 @@ export class SwarmFiles extends LitElement {
   protected override willUpdate(changes: PropertyValues<this>): void {
     if (!changes.has('joinedRoom')) return
     this.#stopWatching()
+    this.problems = []
     const room = this.joinedRoom
     const stops = room && [
       room.files.watch(files => this.#show(files)),
@@ -90,6 +95,7 @@ export class SwarmFiles extends LitElement {
       <input type="file" multiple hidden @change=${this.#choose} />
       <button type="button" class="primary choose" part="button" @click=${this.#openChooser}>${texts.choose}</button>
       <p role="status">${this.message}</p>
+      ${this.problems.map(problem => html`<p class="warning" role="alert">${problem}</p>`)}
       ${
         this.files.length === 0
           ? html`<p class="quiet">${texts.none}</p>`
@@ -188,19 +194,21 @@ export class SwarmFiles extends LitElement {
   async #share(files: readonly File[]): Promise<void> {
     const { texts, code } = this.#language
     const percent = new Intl.NumberFormat(code, { style: 'percent' })
+    this.problems = []
     for (const file of files) {
       const progress = ({ bytes, size }: { bytes: number; size: number }) => {
         this.message = texts.reading(file.name, percent.format(size === 0 ? 1 : bytes / size))
       }
       try {
         await this.joinedRoom?.files.share(file, { progress })
-        this.message = ''
       } catch (error) {
-        this.message =
+        const problem =
           error instanceof RangeError
             ? texts.tooLarge(file.name, formatBytes(fileBytesMax, code))
             : texts.failed(file.name)
+        this.problems = [...this.problems, problem]
       }
+      this.message = ''
     }
   }
 }

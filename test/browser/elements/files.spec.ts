@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { automaticBytesMax } from '../../../src/elements/files/automatic-downloads.ts'
 import type { SwarmFiles } from '../../../src/elements/files/swarm-files.ts'
+import { fileBytesMax } from '../../../src/swarm/file-transfer/pieces.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -125,4 +126,21 @@ test('a resumed download counts towards the limit of downloads without a click',
     return downloaded
   }, automaticBytesMax / 2)
   expect(downloaded).toEqual(['small'])
+})
+
+test('each file of a drop that cannot be shared is named until files are chosen again', async ({ context }) => {
+  const element = (await joinAs(context, 'Ann')).locator('swarm-files')
+  await element.locator('section').evaluate((section, size) => {
+    const files = [
+      Object.defineProperty(new File([], 'film'), 'size', { value: size }),
+      Object.assign(new File(['a'], 'folder'), { slice: () => ({ arrayBuffer: () => Promise.reject(new Error()) }) }),
+      new File(['b'], 'notes'),
+    ]
+    section.dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files } }))
+  }, fileBytesMax + 1)
+  await expect(element.getByRole('listitem')).toContainText('notes')
+  await expect(element).toContainText('film is too large')
+  await expect(element.getByRole('alert')).toHaveText([/film is too large/, /folder could not be read/])
+  await element.locator('input').setInputFiles({ name: 'plan', mimeType: 'text/plain', buffer: Buffer.from('c') })
+  await expect(element.getByRole('alert')).toHaveCount(0)
 })
