@@ -199,8 +199,12 @@ export class SwarmFiles extends LitElement {
       const progress = ({ bytes, size }: { bytes: number; size: number }) => {
         this.message = texts.reading(file.name, percent.format(size === 0 ? 1 : bytes / size))
       }
+      const unreadable = (id: string) => {
+        this.#automaticDownloads.exclude(id)
+        this.problems = [...this.problems, this.#language.texts.withdrawn(file.name)]
+      }
       try {
-        await this.joinedRoom?.files.share(file, { progress })
+        await this.joinedRoom?.files.share(file, { progress, unreadable })
       } catch (error) {
         const problem =
           error instanceof RangeError

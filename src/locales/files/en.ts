@@ -9,6 +9,7 @@ export const en: FilesTexts = {
   none: 'Nobody has shared a file yet.',
   reading: (name, percent) => `Reading ${name}: ${percent}`,
   failed: name => `${name} could not be read. Choose it again.`,
+  withdrawn: name => `You no longer share ${name}: it was changed, moved or deleted. Choose it again.`,
   tooLarge: (name, sizeMax) => `${name} is too large. A file can have up to ${sizeMax}.`,
   copies: (count, memberCount) => `${count} of ${memberCount} people have it`,
   everybody: 'everybody has it',

@@ -9,6 +9,7 @@ export const es: FilesTexts = {
   none: 'Nadie ha compartido un archivo todavía.',
   reading: (name, percent) => `Leyendo ${name}: ${percent}`,
   failed: name => `No se pudo leer ${name}. Elígelo otra vez.`,
+  withdrawn: name => `Ya no compartes ${name}: se modificó, se movió o se eliminó. Elígelo otra vez.`,
   tooLarge: (name, sizeMax) => `${name} es demasiado grande. Un archivo puede tener hasta ${sizeMax}.`,
   copies: (count, memberCount) => `${count} de ${memberCount} personas lo tienen`,
   everybody: 'todos lo tienen',

@@ -9,6 +9,7 @@ export const pt: FilesTexts = {
   none: 'Ninguém compartilhou um arquivo ainda.',
   reading: (name, percent) => `Lendo ${name}: ${percent}`,
   failed: name => `Não foi possível ler ${name}. Escolha-o de novo.`,
+  withdrawn: name => `Você não compartilha mais ${name}: ele foi alterado, movido ou excluído. Escolha-o de novo.`,
   tooLarge: (name, sizeMax) => `${name} é grande demais. Um arquivo pode ter até ${sizeMax}.`,
   copies: (count, memberCount) => `${count} de ${memberCount} pessoas têm`,
   everybody: 'todos têm',

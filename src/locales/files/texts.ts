@@ -7,6 +7,7 @@ export interface FilesTexts {
   readonly none: string
   readonly reading: (name: string, percent: string) => string
   readonly failed: (name: string) => string
+  readonly withdrawn: (name: string) => string
   readonly tooLarge: (name: string, sizeMax: string) => string
   /** How many members have the whole file. */
   readonly copies: (count: number, memberCount: number) => string

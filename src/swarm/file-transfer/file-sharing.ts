@@ -4,6 +4,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import { fileOf } from '../../protocols/files/hash-tree.ts'
 import { raceWithSignal } from '../async/deadline.ts'
+import { callIsolated } from '../async/throw-later.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { AskError } from '../messaging/request-response.ts'
@@ -100,12 +101,12 @@ export class FileSharing {
     })
   }
 
-  async share(blob: Blob, { name, to, signal, progress = () => {} }: ShareOptions): Promise<string> {
+  async share(blob: Blob, { name, to, signal, progress, unreadable }: ShareOptions): Promise<string> {
     const safeName = sanitizeFileName(name ?? (blob as Partial<File>).name ?? '')
     if (blob.size > fileBytesMax) throw new RangeError(`${safeName}: expected at most ${fileBytesMax} bytes`)
     const digests = await pieceDigestsOf(blob, bytes => {
       signal?.throwIfAborted()
-      progress({ bytes, size: blob.size })
+      progress?.({ bytes, size: blob.size })
     })
     const { metainfo, pieces } = fileOf(digests)
     const key = { root: metainfo.root, size: blob.size }
@@ -116,6 +117,10 @@ export class FileSharing {
     const ownPieces = new Map(
       [...pieces].map(([number, piece]) => [number, { ...piece, bytes: pieceOf(blob, number) }]),
     )
+    file.onReadError = () => {
+      this.remove(idOf(key))
+      if (unreadable !== undefined) callIsolated(unreadable, idOf(key))
+    }
     this.#start(file, ownPieces)
     file.save(ownPieces)
     return idOf(key)

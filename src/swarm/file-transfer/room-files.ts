@@ -41,6 +41,8 @@ export interface ShareOptions {
   readonly signal?: AbortSignal
   /** Called while the file is read, before the others learn of it. */
   readonly progress?: (progress: { readonly bytes: number; readonly size: number }) => void
+  /** Called when the file was removed because it can no longer be read, as after a change on the disk. */
+  readonly unreadable?: (id: string) => void
 }
 
 /** The part of a room that file sharing needs. */

@@ -53,6 +53,8 @@ export class SharedFile {
   readonly forgers = new Set<PeerId>()
   /** When the latest verified piece arrived. */
   latestPieceMs = 0
+  /** The slices of a `File` cannot be read after it has changed on the disk. */
+  onReadError = (): void => {}
   readonly #options: SharedFileOptions
   readonly #protocol = files(
     {},
@@ -164,8 +166,12 @@ export class SharedFile {
   async answer(from: PeerId, number: number): Promise<PieceAnswer> {
     const answer = sentIn(this.#receive(from, { type: 'request', root: this.file.root, number }), 'piece')
     if (answer === undefined) throw new AskError('refused', 'this piece is not here')
-    const bytes = new Uint8Array(await this.#bytes.get(number)!.arrayBuffer())
-    return { proof: answer.proof, bytes, isPrivate: this.file.readers !== null }
+    const piece = this.#bytes.get(number)!
+    const buffer = await piece.arrayBuffer().catch(() => {
+      if (!this.#closed.signal.aborted) this.onReadError()
+      throw new AskError('refused', 'this piece cannot be read')
+    })
+    return { proof: answer.proof, bytes: new Uint8Array(buffer), isPrivate: this.file.readers !== null }
   }
 
   #receive(from: PeerId, message: Message<Files>): readonly Effect<Files>[] {

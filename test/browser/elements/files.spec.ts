@@ -1,6 +1,6 @@
 // The element <swarm-files> in real tabs: a dropped file reaches the others, who save it, by keyboard and in three languages.
 
-import { readFile } from 'node:fs/promises'
+import { readFile, utimes, writeFile } from 'node:fs/promises'
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { automaticBytesMax } from '../../../src/elements/files/automatic-downloads.ts'
 import type { SwarmFiles } from '../../../src/elements/files/swarm-files.ts'
@@ -143,4 +143,19 @@ test('each file of a drop that cannot be shared is named until files are chosen 
   await expect(element.getByRole('alert')).toHaveText([/film is too large/, /folder could not be read/])
   await element.locator('input').setInputFiles({ name: 'plan', mimeType: 'text/plain', buffer: Buffer.from('c') })
   await expect(element.getByRole('alert')).toHaveCount(0)
+})
+
+test('a file that is overwritten on the disk is withdrawn, and its owner is told', async ({ context }, testInfo) => {
+  const path = testInfo.outputPath('slides.txt')
+  await writeFile(path, 'first')
+  await utimes(path, 1e9, 1e9) // the browser compares the time of the last change
+  const sent = (await joinAs(context, 'Ann')).locator('swarm-files')
+  await sent.locator('input').setInputFiles(path)
+  await expect(sent).toContainText('only you have it')
+  await writeFile(path, 'second')
+  const received = (await joinAs(context, 'Eve')).locator('swarm-files')
+  await expect(sent.getByRole('alert')).toContainText('You no longer share slides.txt')
+  await expect(received).toContainText('nobody here has all of it')
+  await sent.locator('input').setInputFiles(path)
+  await expect(received).toContainText('everybody has it')
 })

@@ -1,7 +1,7 @@
 // Files of rooms over in-memory adapters: what arrives, who learns of it, and what survives departures and reloads.
 
 import 'fake-indexeddb/auto'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { sanitizeFileName } from '../../../src/swarm/file-transfer/file-name.ts'
 import { browserFileStore, type FileStore } from '../../../src/swarm/file-transfer/file-store.ts'
@@ -95,6 +95,23 @@ describe('a shared file', () => {
     await from.files.download(later) // needs an announcement, which follows all earlier ones
     await from.files.remove(id)
     await eventually(() => list().map(({ name }) => name)).toEqual(['later'])
+  })
+  it('that can no longer be read is withdrawn, and its owner is told once', async () => {
+    const network = new InMemoryNetwork()
+    const [from, to] = [join(network, ann), join(network, bob)]
+    const list = watchFiles(to)
+    const unreadable = vi.fn()
+    const id = await from.files.share(testFile(3 * pieceBytes), { unreadable })
+    await offerIn(to)
+    const failReads: (() => void)[] = []
+    const read = vi.spyOn(Blob.prototype, 'arrayBuffer')
+    onTestFinished(() => read.mockRestore())
+    read.mockImplementation(() => new Promise((_, reject) => failReads.push(reject)))
+    to.files.download(id).catch(() => {})
+    await eventually(() => failReads.length).toBe(3)
+    for (const fail of failReads) fail()
+    await eventually(() => list()[0]!.copies).toBe(0)
+    expect(unreadable.mock.calls).toEqual([[id]])
   })
   it('whose download is removed can be downloaded again', async () => {
     const network = new InMemoryNetwork()
