@@ -27,8 +27,9 @@ export class InvitationPanel {
     if (language !== this.#language) void this.#loadTexts(language)
     const texts = this.#texts
     if (texts === null) return nothing
+    const linked = { name: roomName, hasPassword: false } // none to ask for: the page sets that of a document
     return html`<section class="panel invite" part="invite" aria-label=${texts.invite}>
-      ${this.#invitation.render(roomName, room, texts)}
+      ${this.#invitation.render(linked, room, texts)}
     </section>`
   }
 

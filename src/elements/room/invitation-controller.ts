@@ -5,7 +5,8 @@ import type { InvitationErrorKey, RoomTexts } from '../../locales/room/texts.ts'
 import type { InvitationError } from '../../swarm/invitations/text-format.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { qrCode } from '../qr-code.ts'
-import { isLocalUrl, sharedPageUrl } from './shared-page-url.ts'
+import { type LinkedRoom, roomLink } from './room-link.ts'
+import { isLocalUrl } from './shared-page-url.ts'
 
 type ManualSignalingState =
   | { readonly type: 'idle' }
@@ -61,8 +62,8 @@ export class InvitationController implements ReactiveController {
     })
   }
 
-  render(name: string, room: Room, texts: RoomTexts): TemplateResult {
-    const link = roomUrl(name)
+  render(linked: LinkedRoom, room: Room, texts: RoomTexts): TemplateResult {
+    const link = roomLink(linked)
     return html`<h3>${texts.invite}</h3>
       ${qrCode(link, texts.qrCode)}
       <a href=${link} target="_blank" rel="noopener">${link}</a>
@@ -72,6 +73,7 @@ export class InvitationController implements ReactiveController {
             ${this.#isLinkCopied ? texts.copied : texts.copyLink}</button>`
           : nothing
       }
+      ${linked.hasPassword ? html`<p class="quiet-text">${texts.passwordNotInLink}</p>` : nothing}
       ${isLocalUrl(link) ? html`<p class="quiet-text">${texts.localhostHint}</p>` : nothing}
       <button class="quiet" part="button" @click=${() => this.open()}>${texts.manualInvitation}…</button>
       ${this.#renderDialog(link, room, texts)}`
@@ -164,13 +166,4 @@ export class InvitationController implements ReactiveController {
   #dialog(): HTMLDialogElement | null {
     return this.#host.renderRoot.querySelector('dialog')
   }
-}
-
-/** The link never contains the password. */
-function roomUrl(room: string): string {
-  const url = sharedPageUrl()
-  url.search = location.search
-  url.searchParams.set('room', room)
-  url.hash = ''
-  return url.href
 }

@@ -22,12 +22,13 @@ import { announceLeaving, dispatchRoomEvent } from './events.ts'
 import { InvitationController } from './invitation-controller.ts'
 import { parseRelaysAttribute } from './relay-attribute-parser.ts'
 import { joinRoomOfElement, usesServers } from './room-from-attributes.ts'
+import { parseRoomLink } from './room-link.ts'
 import { roomStyles } from './styles.ts'
 
 type JoinState =
   | { readonly type: 'outside'; readonly trouble: string | null }
   | { readonly type: 'joining' }
-  | { readonly type: 'inside'; readonly room: Room }
+  | { readonly type: 'inside'; readonly room: Room; readonly hasPassword: boolean }
 
 export class SwarmRoom extends LitElement {
   static override readonly styles = [baseStyles, roomStyles]
@@ -77,7 +78,7 @@ export class SwarmRoom extends LitElement {
 
   override connectedCallback(): void {
     super.connectedCallback()
-    this.room ||= new URL(location.href).searchParams.get('room') ?? ''
+    this.room ||= parseRoomLink(location.href).name
     this.#invitationFromUrl = new URLSearchParams(location.hash.slice(1)).get('invitation') ?? ''
   }
 
@@ -97,6 +98,7 @@ export class SwarmRoom extends LitElement {
     const [room, name, password] = [field('room'), field('name'), field('password')]
     this.room = room
     this.name = name
+    this.password = password
     this.joinState = { type: 'joining' }
     try {
       const { meet, texts } = this
@@ -105,7 +107,7 @@ export class SwarmRoom extends LitElement {
       const joined = await joinRoomOfElement(attributes)
       if (!this.isConnected) return void joined.leave() // removed from the page while joining
       this.#subscribe(joined)
-      this.joinState = { type: 'inside', room: joined }
+      this.joinState = { type: 'inside', room: joined, hasPassword: password !== '' }
       dispatchRoomEvent(this, 'swarm-joined', { room: joined })
       await this.#offerInvitationFromUrl()
     } catch (error) {
@@ -188,7 +190,7 @@ export class SwarmRoom extends LitElement {
   protected override render(): TemplateResult {
     const { joinState } = this
     return html`<section class="card" part="card">
-      ${joinState.type === 'inside' ? this.#renderRoom(joinState.room) : this.#renderJoinForm(joinState)}
+      ${joinState.type === 'inside' ? this.#renderRoom(joinState) : this.#renderJoinForm(joinState)}
       <p class="unseen" aria-live="polite">${this.announcement}</p>
     </section>`
   }
@@ -196,12 +198,16 @@ export class SwarmRoom extends LitElement {
   #renderJoinForm(state: Exclude<JoinState, { type: 'inside' }>): TemplateResult {
     const { texts } = this
     const isJoining = state.type === 'joining'
+    const linked = parseRoomLink(location.href)
+    const needsPassword = linked.hasPassword && linked.name === this.room.trim()
     return html`<form @submit=${(event: SubmitEvent) => void this.#join(event)}>
       <div class="fields">
-        <label>${texts.room}<input name="room" required maxlength="64" autocomplete="off" .value=${this.room} /></label>
+        <label>${texts.room}<input name="room" required maxlength="64" autocomplete="off" .value=${this.room} ?readonly=${isJoining}
+          @input=${(event: InputEvent) => void ((this.room = (event.target as HTMLInputElement).value))} /></label>
         <label>${texts.yourName}<input name="name" maxlength="40" autocomplete="nickname" .value=${this.name} /></label>
-        <label><span>${texts.password} <small>${texts.optional}</small></span>
-          <input name="password" type="password" autocomplete="off" .value=${this.password} /></label>
+        <label><span>${texts.password} <small>${needsPassword ? texts.required : texts.optional}</small></span>
+          <input name="password" type="password" autocomplete="off" .value=${this.password}
+            ?required=${needsPassword} pattern=${needsPassword ? '.*\\S.*' : nothing} /></label>
       </div>
       <button class="join" part="button" ?disabled=${isJoining}>${isJoining ? texts.joining : texts.join}</button>
       ${
@@ -212,10 +218,11 @@ export class SwarmRoom extends LitElement {
     </form>`
   }
 
-  #renderRoom(room: Room): TemplateResult {
+  #renderRoom({ room, hasPassword }: Extract<JoinState, { type: 'inside' }>): TemplateResult {
     const { texts } = this
     return html`<header>
-        <div><h2>${this.room}</h2><p class="quiet-text">${texts.otherCount(this.peers.length)}</p></div>
+        <div><h2>${this.room}</h2>
+          <p class="quiet-text">${hasPassword ? texts.withPassword : texts.withoutPassword}<br />${texts.otherCount(this.peers.length)}</p></div>
         <button class="quiet" part="button" @click=${() => void announceLeaving(this).then(() => this.#leave())}>${texts.leave}</button>
       </header>
       <div class="columns">
@@ -225,7 +232,7 @@ export class SwarmRoom extends LitElement {
         </div>
         <div class="column">
           <div>${this.#renderConnectivity(room)}</div>
-          <div class="invite">${this.#invitation.render(this.room, room, texts)}</div>
+          <div class="invite">${this.#invitation.render({ name: this.room, hasPassword }, room, texts)}</div>
         </div>
       </div>`
   }

@@ -7,6 +7,9 @@ export const en: RoomTexts = {
   yourName: 'Your name',
   password: 'Password',
   optional: 'optional',
+  required: 'required',
+  withPassword: 'Protected by a password',
+  withoutPassword: 'Open room, no password',
   join: 'Join',
   joining: 'Joining…',
   leave: 'Leave',
@@ -66,6 +69,7 @@ export const en: RoomTexts = {
   copyLink: 'Copy link',
   copied: 'Copied',
   qrCode: 'QR code of the invitation',
+  passwordNotInLink: 'The link does not contain the password. Share it separately.',
   localhostHint: 'This link works on this computer only.',
   manualInvitation: 'Invite without a server',
   manualInvitationHint:

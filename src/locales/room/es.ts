@@ -7,6 +7,9 @@ export const es: RoomTexts = {
   yourName: 'Tu nombre',
   password: 'Contraseña',
   optional: 'opcional',
+  required: 'obligatoria',
+  withPassword: 'Protegida con contraseña',
+  withoutPassword: 'Sala abierta, sin contraseña',
   join: 'Entrar',
   joining: 'Entrando…',
   leave: 'Salir',
@@ -69,6 +72,7 @@ export const es: RoomTexts = {
   copyLink: 'Copiar enlace',
   copied: 'Copiado',
   qrCode: 'Código QR de la invitación',
+  passwordNotInLink: 'El enlace no contiene la contraseña. Compártela por separado.',
   localhostHint: 'Este enlace solo funciona en este equipo.',
   manualInvitation: 'Invitar sin servidor',
   manualInvitationHint:

@@ -7,6 +7,9 @@ export const pt: RoomTexts = {
   yourName: 'Seu nome',
   password: 'Senha',
   optional: 'opcional',
+  required: 'obrigatória',
+  withPassword: 'Protegida por senha',
+  withoutPassword: 'Sala aberta, sem senha',
   join: 'Entrar',
   joining: 'Entrando…',
   leave: 'Sair',
@@ -74,6 +77,7 @@ export const pt: RoomTexts = {
   copyLink: 'Copiar link',
   copied: 'Copiado',
   qrCode: 'Código QR do convite',
+  passwordNotInLink: 'O link não contém a senha. Compartilhe-a separadamente.',
   localhostHint: 'Este link só funciona neste computador.',
   manualInvitation: 'Convidar sem servidor',
   manualInvitationHint:

@@ -32,6 +32,9 @@ export interface RoomTexts {
   readonly yourName: string
   readonly password: string
   readonly optional: string
+  readonly required: string
+  readonly withPassword: string
+  readonly withoutPassword: string
   readonly join: string
   readonly joining: string
   readonly leave: string
@@ -71,6 +74,7 @@ export interface RoomTexts {
   readonly copyLink: string
   readonly copied: string
   readonly qrCode: string
+  readonly passwordNotInLink: string
   readonly localhostHint: string
   readonly manualInvitation: string
   readonly manualInvitationHint: string

@@ -53,6 +53,31 @@ test('two tabs with different passwords are told why they do not meet, and what 
     )
 })
 
+test('neither joining again nor an invitation link leads from a room with a password into the open one', async ({
+  page,
+}) => {
+  const [password, join] = [page.getByLabel('Password'), page.getByRole('button', { name: 'Join' })]
+  const [header, link] = [page.locator('swarm-room .card > header'), page.locator('.invite a')]
+  await page.goto(`${origin}?room=cs`)
+  await password.fill('long secret words')
+  await join.click()
+  await page.getByRole('button', { name: 'Leave' }).click()
+  await expect(password).toHaveValue('long secret words')
+  await join.click()
+  await expect(header).toContainText('Protected by a password')
+  await expect(link).toHaveText(`${origin}?room=cs&protected=1`)
+  await page.goto(await link.innerText())
+  for (const blank of ['', ' ']) {
+    await password.fill(blank)
+    await join.click()
+    await expect(page.getByLabel('Password required')).toBeFocused()
+  }
+  await page.getByLabel('Room').fill('other')
+  await join.click()
+  await expect(header).toContainText('Open room, no password')
+  await expect(link).toHaveText(`${origin}?room=other`)
+})
+
 test('nothing of the network is asked for before somebody joins', async ({ page }) => {
   const asked: string[] = []
   page.on('request', request => asked.push(request.url()))
