@@ -14,14 +14,14 @@ import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { type Collaborator, Collaborators, displayNameOf } from './collaborators.ts'
 import { dispatchDocumentEvent } from './events.ts'
 import { takeInvitationFromUrl } from './invitation-panel.ts'
-import type { DocumentReference } from './reference-counted-documents.ts'
+import type { DocumentReference, OpenedDocument } from './reference-counted-documents.ts'
 import { onDisplayNameChange, savedDisplayName } from './saved-display-name.ts'
 
 export const roomAttributeLengthMax = 64
 export const documentAttributeLengthMax = 256
 export const passwordAttributeLengthMax = 256
 
-export interface DocumentHandle extends DocumentReference {
+export interface DocumentHandle extends OpenedDocument {
   readonly collaborators: Collaborators
 }
 
@@ -53,7 +53,9 @@ export class DocumentConnectionController implements ReactiveController {
   readonly #host: DocumentConnectionHost
   readonly #intersection: IntersectionController
   #state: DocumentConnectionState = { type: 'waiting' }
+  #reference: DocumentReference | null = null
   #addressKey = ''
+  #permitKey = ''
   #publishedName = ''
   #unsubscribers: (() => void)[] = []
   /** Number of the latest attempt to open; results of earlier ones are discarded. */
@@ -90,8 +92,8 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   hostUpdate(): void {
-    const { room, password, relays, meet, document, owner, permit } = this.#host
-    const addressKey = JSON.stringify([room, password, relays, meet, document, owner, permit])
+    const { room, password, relays, meet, document, owner } = this.#host
+    const addressKey = JSON.stringify([room, password, relays, meet, document, owner])
     if (addressKey !== this.#addressKey && this.#state.type !== 'waiting') this.#disconnect()
     this.#addressKey = addressKey
     if (this.#host.name !== this.#publishedName)
@@ -100,6 +102,9 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   hostUpdated(): void {
+    const permitKey = JSON.stringify(this.#host.permit)
+    if (permitKey !== this.#permitKey && this.#state.type !== 'waiting') this.#changePermit()
+    this.#permitKey = permitKey
     if (this.#state.type === 'waiting' && this.#intersection.isVisible) void this.#open()
   }
 
@@ -109,13 +114,30 @@ export class DocumentConnectionController implements ReactiveController {
     this.#host.requestUpdate()
   }
 
+  /** Keeps the reference, and with it the room and the edits that are not stored. */
+  #changePermit(): void {
+    if (this.#reference === null) return this.#disconnect()
+    try {
+      this.#reference.setPermit(this.#host.permit ?? null)
+    } catch {
+      this.#disconnect() // the next attempt to open reports the invalid permit
+    }
+  }
+
+  #rebind(): void {
+    this.#unbind()
+    if (this.#reference !== null) void this.#open() // unless a listener has removed the element
+  }
+
   async #open(): Promise<void> {
     const attempt = ++this.#attempt
     this.#setState({ type: 'opening' })
     try {
-      const handle = await this.#acquireHandle()
-      if (attempt === this.#attempt) this.#start(handle)
-      else releaseHandle(handle) // disconnected or reconfigured while opening
+      const reference = this.#reference ?? (await this.#acquireReference())
+      if (attempt !== this.#attempt) return reference.release() // disconnected or reconfigured while opening
+      this.#reference = reference
+      await reference.current().document.loaded
+      if (attempt === this.#attempt) this.#start(reference.current())
     } catch (error) {
       if (attempt !== this.#attempt) return
       const { message } = error as Error
@@ -124,8 +146,8 @@ export class DocumentConnectionController implements ReactiveController {
     }
   }
 
-  async #acquireHandle(): Promise<DocumentHandle> {
-    const { room, password, meet, document, owner, permit, language } = this.#host
+  async #acquireReference(): Promise<DocumentReference> {
+    const { room, password, meet, document, owner, permit = null, language } = this.#host
     this.#checkLength('document', document, 1, documentAttributeLengthMax)
     this.#checkLength('room', room, 0, roomAttributeLengthMax)
     this.#checkLength('password', password, 0, passwordAttributeLengthMax)
@@ -135,12 +157,9 @@ export class DocumentConnectionController implements ReactiveController {
       this.#host.loadModules(),
     ])
     const name = this.#host.name || savedDisplayName()
-    const opened = await acquireDocument({ room, password, relays, meet, document, owner, permit, name })
-    await opened.document.loaded
-    return {
-      ...opened,
-      collaborators: new Collaborators(opened.document, () => this.#updateInNextFrame()),
-    }
+    return acquireDocument({ room, password, relays, meet, document, owner, permit, name }, () => {
+      if (this.#reference !== null) this.#rebind()
+    })
   }
 
   #checkLength(field: string, text: string, least: number, most: number): void {
@@ -148,8 +167,10 @@ export class DocumentConnectionController implements ReactiveController {
       throw new RangeError(this.#host.language.texts.badLength(field, least, most, text.length))
   }
 
-  #start(handle: DocumentHandle): void {
-    const { document, collaborators, room } = handle
+  #start(opened: OpenedDocument): void {
+    const { document, room } = opened
+    const collaborators = new Collaborators(document, () => this.#updateInNextFrame())
+    const handle = { ...opened, collaborators }
     const network = () => this.#host.requestUpdate()
     addEventListener('online', network)
     addEventListener('offline', network)
@@ -178,6 +199,13 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   #disconnect(): void {
+    const reference = this.#reference
+    this.#reference = null
+    this.#unbind()
+    reference?.release()
+  }
+
+  #unbind(): void {
     this.#attempt++
     const { handle } = this
     this.announcement = ''
@@ -186,7 +214,7 @@ export class DocumentConnectionController implements ReactiveController {
     if (handle === null) return
     this.#host.unbindDocument()
     for (const stop of this.#unsubscribers.splice(0)) stop()
-    releaseHandle(handle)
+    handle.collaborators.close()
     dispatchDocumentEvent(this.#host, 'swarm-document-closed', { document: handle.document.name })
   }
 
@@ -224,11 +252,6 @@ export class DocumentConnectionController implements ReactiveController {
     this.#state = state
     this.#host.requestUpdate()
   }
-}
-
-function releaseHandle({ collaborators, release }: DocumentHandle): void {
-  collaborators.close()
-  release()
 }
 
 const byClientId = ({ list }: Collaborators): ReadonlyMap<number, Collaborator> =>

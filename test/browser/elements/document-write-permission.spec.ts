@@ -91,6 +91,37 @@ test('an owner that is no key, and a permit that the owner never gave, are refus
   await expect(people(page).getByRole('img', { name: 'can write' })).toHaveCount(1)
 })
 
+test('a permit counts while another element shows the document, and edits stay even without a store', async ({
+  context,
+}) => {
+  await context.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }))
+  const eve = await openAs(context, 'Eve', null)
+  const ann = await openAs(context, 'Ann', null)
+  await editorIn(ann).evaluate(editor => editor.after(Object.assign(editor.cloneNode(), { readonly: true })))
+  await editorIn(ann).last().scrollIntoViewIfNeeded()
+  await expect(textIn(ann)).toHaveCount(2)
+  const editor = editorIn(ann).first()
+  const text = editor.locator('.cm-content')
+  const setPermit = (permit: WritePermit | null) =>
+    editor.evaluate((element, permit) => void Object.assign(element, { permit }), permit)
+  await setPermit({ secretKey: owner.secretKey })
+  await expect(text).toHaveAttribute('contenteditable', 'true')
+  await text.pressSequentially('kept')
+  await expect(textIn(eve)).toContainText('kept')
+  await setPermit(null)
+  await expect(text).toHaveAttribute('contenteditable', 'false')
+  await expect(textIn(ann)).toHaveText(['kept', 'kept']) // not from Eve: readers pass nothing on
+  await expect(people(eve).getByRole('listitem')).toHaveCount(2)
+  await expect(people(eve).getByRole('img')).toHaveCount(0)
+  await setPermit({ secretKey: writer.secretKey })
+  await expect(editor.getByRole('alert')).toContainText('permit.grant')
+  await setPermit({ secretKey: writer.secretKey, grant })
+  await expect(text).toHaveAttribute('contenteditable', 'true')
+  await editor.evaluate(element => element.remove())
+  await expect(badgeIn(ann)).toContainText('the owner has not given you write permission')
+  await expect(textIn(ann)).toHaveText('kept')
+})
+
 test('the page of documents makes whoever asks the owner of a text, with a link for readers and one for a writer', async ({
   context,
 }) => {
