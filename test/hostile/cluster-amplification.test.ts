@@ -53,13 +53,13 @@ it('the claims of all participants are not searched for each node that a status 
 
 it('a huge entry is not measured for each question about the log, and counts as many pages', async () => {
   vi.useFakeTimers()
-  const entries = [{ text: 'short' }, { text: ' '.repeat(50 * logPageBytesMax) }]
+  const entries = [{ text: 'short' }, { text: 'é'.repeat(25 * logPageBytesMax) }]
   const replica = { options: { members: {} }, mergedLog: { entries } } as unknown as LocalReplica<any, any>
   const transfer = new LogTransfer(null as never)
   const startUs = process.cpuUsage().user
-  const questions = Array.from({ length: 40 }, () => transfer.answer(replica, bob, { type: 'mergedLog', from: 1 }))
+  const questions = Array.from({ length: 200 }, () => transfer.answer(replica, bob, { type: 'mergedLog', from: 1 }))
   const answers = await Promise.allSettled(questions)
-  expect(process.cpuUsage().user - startUs).toBeLessThan(500_000) // measuring takes about 100 ms each time
+  expect(process.cpuUsage().user - startUs).toBeLessThan(2_000_000) // measuring takes about 50 ms each time
   expect(answers.filter(({ status }) => status === 'fulfilled')).toHaveLength(logPageRate.capacity / 50)
 })
 

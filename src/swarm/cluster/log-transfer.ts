@@ -34,14 +34,21 @@ export class LogTransfer {
     if (request.type === 'logEntries') {
       if (request.writer !== replica.writer) return { type: 'logEntries', entries: [], watermarkUs: 0 }
       const batch = replica.ownLog.batchFrom(request.first)
-      this.#takePages(from, furtherPagesOf(batch.entries[0]))
+      this.#countLongEntry(from, batch.entries[0])
       return { type: 'logEntries', ...batch }
     }
     // A fault that the new participant received only later would be applied to the next run of its nodes.
     if (request.from === 0) await raceWithSignal(replica.closed.signal, replica.mergedLog.caughtUp())
     const page = mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
-    this.#takePages(from, furtherPagesOf(page.entries[0]?.text))
+    this.#countLongEntry(from, page.entries[0]?.text)
     return page
+  }
+
+  /** An entry that is longer than a page is sent alone, and counts as the pages that it would fill. */
+  #countLongEntry(from: PeerId, entry = ''): void {
+    this.#takePages(from, 0) // other answers may have overdrawn the rate while this one waited
+    const pageCount = new TextEncoder().encode(entry).length / logPageBytesMax
+    this.#pageRate.overdraw(from, Math.max(0, pageCount - 1), performance.now())
   }
 
   #takePages(from: PeerId, count: number): void {
@@ -84,6 +91,3 @@ export class LogTransfer {
     }
   }
 }
-
-/** An entry that is longer than a page is sent alone, and counts as the pages that it would fill. */
-const furtherPagesOf = (entry = ''): number => Math.max(0, Math.floor(entry.length / logPageBytesMax) - 1)
