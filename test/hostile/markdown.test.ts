@@ -1,13 +1,12 @@
 // Goal: no Markdown that a writer puts into a text blocks the editors or previews of the others. Method: both parsers, without a
 // page. What they have parsed stands for their time.
 
-import { markdown, markdownLanguage } from '@codemirror/lang-markdown'
 import { describe, expect, it } from 'vitest'
-import { blockLengthMax, markdownBlockLimits } from '../../src/elements/editor/markdown-block-limits.ts'
 import { addressLengthMax, parseMarkdownBlocks } from '../../src/elements/editor/markdown-blocks.ts'
+import { blockLengthMax, markdownSupport } from '../../src/elements/editor/markdown-support.ts'
 
 describe('the editor', () => {
-  const { parser } = markdown({ base: markdownLanguage, extensions: markdownBlockLimits }).language
+  const { parser } = markdownSupport().language
 
   function lengthsOf(name: string, source: string): number[] {
     const lengths: number[] = []
@@ -25,6 +24,12 @@ describe('the editor', () => {
     expect(lengthsOf('ATXHeading1', source)).toEqual([7])
   })
 
+  it('does not search a long line for the delimiter of a table', () => {
+    const startUs = process.cpuUsage().user
+    expect(lengthsOf('Strikethrough', `a\n|b\n${' '.repeat(60_000)}x\n\n~~c~~`)).toEqual([5])
+    expect(process.cpuUsage().user - startUs).toBeLessThan(500_000) // it would take seconds
+  })
+
   it('parses no quotes within thousands of others', () => {
     expect(lengthsOf('Blockquote', '>'.repeat(2000)).length).toBeLessThan(50)
   })
@@ -35,6 +40,12 @@ describe('the preview', () => {
     const table = `${'|a'.repeat(256)}\n${'|-'.repeat(256)}\n${'a\n'.repeat(255)}\n`
     const { blocks, isTruncated } = parseMarkdownBlocks(`# Title\n\n${table.repeat(60)}`)
     expect([blocks.map(({ source }) => source), isTruncated]).toEqual([['# Title'], true])
+  })
+
+  it('ends within thousands of quotes that each search the rest of the text, but not in a long ordinary text', () => {
+    const { blocks, isTruncated } = parseMarkdownBlocks('>#\nb\n'.repeat(3000))
+    expect([blocks.length < 500, isTruncated]).toEqual([true, true])
+    expect(parseMarkdownBlocks('> > a quote\n> > goes on\n\n- an item\n\n'.repeat(2700)).isTruncated).toBe(false)
   })
 
   it('does not repeat a very long address for each use of its reference', () => {

@@ -1,7 +1,6 @@
 // CodeMirror editor in a shadow tree, synchronized with the yjs text of a document.
 
 import { defaultKeymap, indentWithTab } from '@codemirror/commands'
-import { markdown, markdownLanguage } from '@codemirror/lang-markdown'
 import { Compartment, EditorState, type Extension, type Text as Page } from '@codemirror/state'
 import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
 import { yUndoManagerKeymap } from 'y-codemirror.next'
@@ -9,9 +8,9 @@ import { type Text, UndoManager } from 'yjs'
 import type { EditorTexts } from '../../locales/editor/texts.ts'
 import type { DocumentHandle } from '../document/connection-controller.ts'
 import { plainTextOf } from '../document/plain-text.ts'
-import { markdownBlockLimits } from './markdown-block-limits.ts'
 import { type MarkdownFormat, toggleMarkdownFormat } from './markdown-formatting-commands.ts'
 import { markdownHighlighting } from './markdown-highlighting.ts'
+import { markdownSupport } from './markdown-support.ts'
 import { remoteCursors } from './remote-cursors.ts'
 import { yjsBinding } from './yjs-codemirror-binding.ts'
 
@@ -57,7 +56,7 @@ export class CodeMirrorEditor {
             ...defaultKeymap,
             indentWithTab,
           ]),
-          markdown({ base: markdownLanguage, completeHTMLTags: false, extensions: markdownBlockLimits }),
+          markdownSupport(),
           markdownHighlighting,
           yjsBinding(this.text, this.undoManager),
           remoteCursors({

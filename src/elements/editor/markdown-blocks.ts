@@ -6,6 +6,8 @@ import MarkdownIt, { type Env, type Token } from 'markdown-it'
 export const blockTokensMax = 100_000
 /** A reference repeats its address in each link that uses it. */
 export const addressLengthMax = 2000
+/** Each quote can search all further lines for its end: a minute for 100 kB. In other texts, a line is searched once. */
+const searchedLinesMax = 200_000
 
 /** Renders to exactly one element. */
 export interface MarkdownBlock {
@@ -20,17 +22,26 @@ export interface MarkdownBlocks {
   readonly isTruncated: boolean
 }
 
+type ParserEnv = Env & { searchedLineCount: number }
+
 const parser = new MarkdownIt({ html: false, linkify: false, typographer: false })
 const isValidLink = parser.validateLink.bind(parser)
 parser.validateLink = address => address.length <= addressLengthMax && isValidLink(address)
-parser.block.ruler.before('table', 'skip_rest', (state, _startLine, endLine) => {
-  const isFull = state.tokens.length > blockTokensMax
-  if (isFull) state.line = endLine
-  return isFull
-})
+parser.block.ruler.before(
+  'table',
+  'skip_rest',
+  (state, _startLine, endLine, isSearching) => {
+    const env = state.env as ParserEnv
+    if (isSearching) return ++env.searchedLineCount > searchedLinesMax
+    const isFull = exceedsLimits(state.tokens, env)
+    if (isFull) state.line = endLine
+    return isFull
+  },
+  { alt: ['blockquote'] },
+)
 
 export function parseMarkdownBlocks(source: string): MarkdownBlocks {
-  const env: Env = {}
+  const env: ParserEnv = { searchedLineCount: 0 }
   const tokens = parser.parse(source, env)
   const lines = source.split(/\r\n?|\n/) // as the parser counts them
   const blocks: MarkdownBlock[] = []
@@ -41,5 +52,8 @@ export function parseMarkdownBlocks(source: string): MarkdownBlocks {
     blocks.push({ source: lines.slice(from, to).join('\n'), tokens: tokens.slice(first, index + 1) })
     first = index + 1
   }
-  return { blocks, references: JSON.stringify(env.references ?? {}), isTruncated: tokens.length > blockTokensMax }
+  return { blocks, references: JSON.stringify(env.references ?? {}), isTruncated: exceedsLimits(tokens, env) }
 }
+
+const exceedsLimits = (tokens: readonly Token[], { searchedLineCount }: ParserEnv): boolean =>
+  tokens.length > blockTokensMax || searchedLineCount > searchedLinesMax

@@ -4,7 +4,7 @@
 import type { Token } from 'markdown-it'
 import { parseMarkdownBlocks } from './markdown-blocks.ts'
 
-/** Rendering this much takes 50 ms; the rest is omitted. */
+/** Rendering this much ordinary text takes 50 ms; the rest is omitted. */
 export const previewLengthMax = 100_000
 /** Of an image without a description. A reference can repeat it thousands of times. */
 const shownAddressLengthMax = 100
