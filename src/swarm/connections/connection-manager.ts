@@ -119,7 +119,7 @@ export class ConnectionManager {
   }
 
   retryNow(): void {
-    for (const connector of this.connectors.values()) void connector.connect()
+    for (const connector of this.connectors.values()) connector.retryNow()
   }
 
   close(): void {

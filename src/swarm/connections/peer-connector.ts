@@ -11,6 +11,7 @@ import type { Libp2pNode } from '../libp2p/node.ts'
 import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
 import { directDialTimeoutMs } from '../webrtc/dialer.ts'
 import { type DirectConnectionFailure, NegotiationError } from '../webrtc/negotiation.ts'
+import { DialBackoff } from './dial-backoff.ts'
 import { PeerStream } from './peer-stream.ts'
 
 export const peerStreamProtocol = '/tabswarm/link/3.0.0'
@@ -25,10 +26,6 @@ export const tunnelDialTimeoutMs = 8000
 export const replacedStreamIdleTimeoutMs = 2000
 /** Each holds unread messages. A further one aborts the oldest. */
 export const replacedStreamsMax = 2
-/** Delays between attempts to reach a peer, or to find a direct path to a peer that is tunnelled. */
-export const retryDelaysMs = [500, 1000, 2000, 5000, 10_000, 30_000] as const
-/** A change of routes or a request to be dialled shortens the delay, but not below these: any peer can cause both again and again. */
-const retryDelaysMsMin = [0, 500, 1000, 2000] as const
 
 export interface PeerConnectorListener {
   received(bytes: Uint8Array): void
@@ -63,7 +60,7 @@ export class PeerConnector {
   #opening: Promise<unknown> = Promise.resolve()
   #tunnelDial: Promise<void> | null = null
   #isConnecting = false
-  #retryDelay = new AbortController()
+  readonly #backoff = new DialBackoff()
 
   constructor(node: Libp2pNode, peer: PeerId, listener: PeerConnectorListener) {
     this.#node = node
@@ -92,20 +89,23 @@ export class PeerConnector {
 
   /** Dials if a better route than the current one exists. To be called whenever the routes may have changed. */
   async connect(): Promise<void> {
-    this.#retryDelay.abort()
+    this.#backoff.shorten()
     if (this.#isConnecting || this.#node.self > this.#peer) return
     this.#isConnecting = true
     for (let tries = 0; this.#isBetterRouteAvailable(); tries++) {
+      this.#backoff.startAttempt()
       const error = await this.#dialWhenPermitted().catch((error: ConnectError) => error)
       if (!this.#isBetterRouteAvailable()) break
       if (error) this.#listener.failed(error)
-      this.#retryDelay = new AbortController()
-      await Promise.all([
-        sleep(retryDelaysMs[Math.min(tries, retryDelaysMs.length - 1)]!, this.#retryDelay.signal),
-        sleep(retryDelaysMsMin[Math.min(tries, retryDelaysMsMin.length - 1)]!, this.#abortController.signal),
-      ])
+      await this.#backoff.wait(tries)
     }
     this.#isConnecting = false
+  }
+
+  /** For a change of this device's network, which no peer can cause. */
+  retryNow(): void {
+    this.#backoff.skip()
+    void this.connect()
   }
 
   /** Accepts a stream that the remote peer opened. The greeting confirms that this peer now reads from it. */
@@ -117,7 +117,7 @@ export class PeerConnector {
 
   disconnect(): void {
     this.#abortController.abort(new Error('this peer left the room'))
-    this.#retryDelay.abort()
+    this.#backoff.skip()
     for (const peerStream of [...this.#replacedStreams, this.#stream]) peerStream?.closeConnection()
     this.#replacedStreams.clear()
     this.#stream = null

@@ -2,6 +2,7 @@
 
 import { setTimeout as delay } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
+import { nextTask } from '../../../src/swarm/async/sleep.ts'
 import { libp2pNetworkAdapter } from '../../../src/swarm/connections/libp2p-network-adapter.ts'
 import { directHeadStartMs } from '../../../src/swarm/connections/peer-connector.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
@@ -124,6 +125,25 @@ describe('a slow direct route', () => {
     expect(triedMs.get('far')! - triedMs.get(directRoute)!).toBeGreaterThan(0.9 * directHeadStartMs)
     await dispose()
   })
+})
+
+it('a change of the network repeats a dial without delay, also one that had not failed yet', async () => {
+  const failDials: ((error: Error) => void)[] = []
+  const { members, dispose } = await pair(
+    (adapter, name) => (name === 'near' ? adapter : { ...adapter, peers: () => [] }),
+    ({ transport }) => {
+      transport.dialRoute = () => new Promise((_, reject) => failDials.push(reject))
+    },
+  )
+  await eventually(() => failDials.length).toBe(1)
+  const failDial = () => failDials.at(-1)!(new Error('offline'))
+  const goOnline = () => members.map(({ adapter }) => adapter.retryNow())
+  for (const step of [failDial, goOnline, failDial, goOnline, goOnline, failDial, goOnline, failDial]) {
+    step()
+    await nextTask()
+  }
+  expect(failDials).toHaveLength(5)
+  await dispose()
 })
 
 describe('two peers with two signaling adapters', () => {
