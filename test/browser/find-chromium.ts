@@ -13,6 +13,7 @@ export const chromiumFlags = [
   '--disable-background-networking',
   '--disable-component-update',
   '--disable-sync',
+  '--disable-smooth-scrolling', // a click on a button that is still moving can miss it
 ] as const
 
 /** All that the search looks at, so that a test can describe a machine without having it. */

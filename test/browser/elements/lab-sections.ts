@@ -15,12 +15,13 @@ type Section = keyof typeof ids
 export const sectionButton = (lab: Locator | Page, name: Section): Locator =>
   lab.locator(`#section-${ids[name]}`).first()
 
-/** Leaves an open section open. */
+/** Leaves an open section open. Waits until it is loaded: the page then scrolls to it, and a click at that moment would miss. */
 export async function openSection(lab: Locator | Page, ...names: readonly Section[]): Promise<void> {
   for (const name of names) {
     const button = sectionButton(lab, name)
     if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click()
     await expect(button).toHaveAttribute('aria-expanded', 'true')
+    await expect(lab.locator('.opened[aria-busy=true]')).toHaveCount(0)
   }
 }
 

@@ -56,13 +56,30 @@ test('on a phone, an action in a section below shows its effect in the picture',
   const picture = lab.locator('[part=picture]')
   const slowFiles: Route[] = []
   await page.route(/double-spend/, route => void slowFiles.push(route))
-  await openSection(lab, 'Break something')
+  await sectionButton(lab, 'Break something').click()
   await lab.getByRole('button', { name: 'Slow it down' }).click()
   await expect(picture).toBeInViewport({ ratio: 1 })
   for (const route of slowFiles) await route.continue()
   await expect(lab.locator('[part=double-spend]')).toBeVisible()
   await expect(lab.locator('.sentences')).toBeInViewport()
   await expect(picture).toBeInViewport({ ratio: 1 })
+})
+
+test('the page scrolls to a section once it is loaded, unless a button is being pressed', async ({ page }) => {
+  await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
+  const slowFiles: Route[] = []
+  await page.route(/swarm-timeline/, route => void slowFiles.push(route))
+  await sectionButton(page, 'Every message').click()
+  const messages = page.getByRole('region', { name: 'Every message' })
+  await expect(messages).toHaveAttribute('aria-busy', 'true')
+  await sectionButton(page, 'Look inside').hover()
+  await page.mouse.down()
+  await expect.poll(() => slowFiles.length).toBe(1)
+  await slowFiles[0]!.continue()
+  await expect(messages).toHaveAttribute('aria-busy', 'false')
+  await page.mouse.up()
+  await expect(page.getByRole('region', { name: 'Look inside' })).toHaveAttribute('aria-busy', 'false')
+  expect(await page.evaluate(() => scrollY)).toBeGreaterThan(100)
 })
 
 test('by keyboard alone: from the start to the split vote, back, and into a branch of the past', async ({ page }) => {

@@ -80,6 +80,7 @@ export class LabPanels {
   readonly #brokenRuleEvents: BrokenRuleEvents
   readonly #pendingSetUp: PendingSetUp
   readonly #openSections = new Set<SectionName>() // the latest one stands first, next to its button
+  readonly #loadingSections = new Set<SectionName>()
   #quiz: PredictionQuiz | null = null
   /** Position of the session when a share link was copied. */
   #copiedAt: number | null = null
@@ -116,12 +117,19 @@ export class LabPanels {
   }
 
   #toggle(section: SectionName): void {
-    if (!this.#openSections.delete(section)) this.#openSections.add(section)
-    if (this.#openSections.has(section)) void showSection(this.#host, viewsOf(section, this.#host.session!))
+    if (!this.#openSections.delete(section)) void this.#open(section)
+    this.#host.requestUpdate()
+  }
+
+  async #open(section: SectionName): Promise<void> {
+    this.#openSections.add(section)
+    this.#loadingSections.add(section)
     if (section === 'share') {
       void loadElement('swarm-network')
       void this.#share.load().then(() => this.#host.requestUpdate())
     }
+    await showSection(this.#host, viewsOf(section, this.#host.session!))
+    this.#loadingSections.delete(section)
     this.#host.requestUpdate()
   }
 
@@ -186,7 +194,7 @@ export class LabPanels {
         .reverse()
         .map(
           name =>
-            html`<section class="opened" aria-label=${texts.sections[name]}>${this.#renderSection(name, shown)}</section>`,
+            html`<section class="opened" aria-label=${texts.sections[name]} aria-busy=${this.#loadingSections.has(name)}>${this.#renderSection(name, shown)}</section>`,
         )}
       ${renderBrokenRules(session, labTexts)}${renderUndecidedRules(session, labTexts, texts)}
       ${this.#contextMenu.value?.render(session)}

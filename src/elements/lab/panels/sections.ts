@@ -85,7 +85,8 @@ export async function showSection(lab: LitElement, opened: readonly LabView[]): 
   latestView = lab
   await Promise.all(opened.map(({ element }) => loadElement(element)))
   await nextPaint()
-  if (latestView === lab) scrollTo(lab.renderRoot.querySelector('.opened'))
+  const isPressed = lab.matches(':active') // a button that moved away from under the pointer would not be clicked
+  if (latestView === lab && !isPressed) scrollTo(lab.renderRoot.querySelector('.opened'))
 }
 
 /** The effect of an action is seen there, and told below it. */
