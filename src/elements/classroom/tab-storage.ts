@@ -1,6 +1,6 @@
 // What a tab remembers until it is closed, so that it is in the same class after a reload.
 
-type Key = 'recovery code' | 'class code' | 'generated name' | 'records'
+type Key = 'recovery code' | 'class code' | 'generated name' | 'records' | 'public servers'
 
 export function remembered(key: Key): string | null {
   try {

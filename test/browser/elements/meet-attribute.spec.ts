@@ -89,3 +89,29 @@ test('with an invalid option an element names it, and contacts no server', async
 test('the browser of the tests resolves no other host names, not even those that need no DNS', async ({ page }) => {
   await expect(page.goto(site.origin.replace('127.0.0.1', 'other.localhost'))).rejects.toThrow('ERR_NAME_NOT_RESOLVED')
 })
+
+test.describe('the page of classes', () => {
+  const classLink = 'demo/classroom.html?class=ABCDEFGH&meet=anywhere'
+  test.beforeEach(({ page }) => page.routeWebSocket(/^wss:/, socket => void socketHosts.add(socket.url())))
+
+  test('contacts the public servers of a link only after the visitor has agreed, once per tab', async ({ page }) => {
+    await page.goto(`${site.origin}/${classLink}&lang=es`)
+    await expect(shown(page, 'servidores públicos de terceros')).toHaveCount(1)
+    await page.getByRole('link', { name: 'Continuar sin ellos' }).click()
+    await expect(page.getByRole('button', { name: 'Salir' })).toBeVisible()
+    expect([...socketHosts]).toEqual([])
+
+    await page.goBack()
+    await page.getByRole('button', { name: 'Usar servidores públicos' }).click()
+    await expect.poll(() => socketHosts.size).toBeGreaterThan(0)
+    await expect(page.locator('#preparation')).toContainText('docentes')
+    await page.reload()
+    await expect(page.locator('swarm-classroom')).toHaveAttribute('meet', 'anywhere')
+  })
+
+  test('does not ask a lecturer who has just chosen public servers', async ({ page }) => {
+    await page.goto(`${site.origin}/demo/classroom.html`)
+    await page.getByRole('link', { name: 'Use public servers' }).click()
+    await expect(page.locator('swarm-classroom')).toHaveAttribute('meet', 'anywhere')
+  })
+})
