@@ -205,7 +205,9 @@ export class LabSynchronizer {
     } catch (error) {
       const { name, message } = error as Error
       const isRunNotFound = name === 'ClusterError' || name === 'TimeoutError'
-      this.#options.trouble(isRunNotFound ? this.#options.texts().runNotFound : message.slice(0, troubleLengthMax))
+      const { runNotFound, runNotOpened } = this.#options.texts()
+      this.#options.trouble(isRunNotFound ? runNotFound : runNotOpened)
+      console.warn(message.slice(0, troubleLengthMax))
       return false
     } finally {
       this.#isBusy = false

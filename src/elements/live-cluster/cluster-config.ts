@@ -9,9 +9,7 @@ import type { Scenario } from '../../lab/scenario.ts'
 import { traceHeaderOf } from '../../lab/trace-header-from-experiment.ts'
 import { experimentFromAttributes, type LabAttributes } from '../lab/session/experiment-from-attributes.ts'
 import { InvalidAttributeError } from '../lab/session/invalid-attribute-error.ts'
-
-/** Larger clusters can only be simulated. */
-export const liveNodesMax = 128
+import { liveNodesMax, TooManyNodesError } from './too-many-nodes-error.ts'
 
 export interface LabClusterConfig {
   /** The configuration as it is sent to other peers. */
@@ -67,8 +65,7 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
   const prepared = prepareExperiment(experiment)
   const header = traceHeaderOf(experiment, prepared)
   const count = header.nodes.length
-  if (count > liveNodesMax)
-    throw new InvalidAttributeError('nodes', `expected at most ${liveNodesMax} on real peers, got ${count}`)
+  if (count > liveNodesMax) throw new TooManyNodesError(count)
   return {
     text,
     attributes: { scenario, mutant, nodes: field('nodes'), options },

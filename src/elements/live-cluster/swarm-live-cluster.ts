@@ -5,7 +5,7 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import type { PeerId } from '../../core/ids.ts'
 import { en } from '../../locales/backend/en.ts'
 import { loadBackendTexts } from '../../locales/backend/load-texts.ts'
-import type { BackendTexts } from '../../locales/backend/texts.ts'
+import type { BackendTexts, ClusterOperation } from '../../locales/backend/texts.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { loadElement } from '../element-loaders.ts'
@@ -17,6 +17,7 @@ import { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
 import type { LiveLabSession } from './live-lab-session.ts'
 import { backendStyles } from './styles.ts'
+import { liveNodesMax, TooManyNodesError } from './too-many-nodes-error.ts'
 
 type LiveSessionState = 'outside' | 'opening' | 'inside' | 'over'
 
@@ -91,7 +92,10 @@ export class SwarmLiveCluster extends LitElement {
     const onCancelled = this.#onRestartCancelled
     this.#onRestartCancelled = null
     this.isConfirmingRestart = false
-    const hasRestarted = await this.#attempt(async () => await this.#liveSession?.restartCluster(this.labAttributes))
+    const hasRestarted = await this.#attempt(
+      'restart',
+      async () => await this.#liveSession?.restartCluster(this.labAttributes),
+    )
     if (!hasRestarted) onCancelled?.()
   }
 
@@ -114,16 +118,13 @@ export class SwarmLiveCluster extends LitElement {
 
   async #open(room: Room): Promise<void> {
     this.sessionState = 'opening'
-    await this.#attempt(async () => {
+    await this.#attempt('join', async () => {
       const [lab, { LiveLabSession }] = await Promise.all([loadFullLab(this.protocol), import('./live-lab-session.ts')])
       if (lab === null) throw new Error(`protocol: no lab is called ${this.protocol.slice(0, 40)}`)
       this.#liveSession = await LiveLabSession.open(lab, room, this.labAttributes, {
         clusterStarted: opened => this.#show(opened),
         changed: () => this.requestUpdate(),
-        trouble: why => {
-          console.warn(why.slice(0, troubleLengthMax))
-          this.#showError(this.#language.texts.runProblem)
-        },
+        trouble: why => this.#showError(this.#language.texts.runProblem, why),
       })
       this.sessionState = 'inside'
       this.#show(this.#liveSession.current)
@@ -139,19 +140,23 @@ export class SwarmLiveCluster extends LitElement {
     this.dispatchEvent(new LiveSessionClosedEvent())
   }
 
-  async #attempt(run: () => Promise<void>): Promise<boolean> {
+  async #attempt(operation: ClusterOperation, run: () => Promise<void>): Promise<boolean> {
     this.trouble = null
     try {
       await run()
       return true
     } catch (error) {
-      this.#showError((error as Error).message)
+      const { failed, tooManyNodes } = this.#language.texts
+      const sentence = error instanceof TooManyNodesError ? tooManyNodes[operation](liveNodesMax) : failed[operation]
+      this.#showError(sentence, (error as Error).message)
       return false
     }
   }
 
-  #showError(why: string): void {
-    this.trouble = why.slice(0, troubleLengthMax)
+  /** `details` are for developers: they are in English, and may quote other peers. */
+  #showError(sentence: string, details: string): void {
+    console.warn(details.slice(0, troubleLengthMax))
+    this.trouble = sentence
   }
 
   protected override updated(changed: PropertyValues): void {

@@ -27,5 +27,15 @@ export const en: BackendTexts = {
   left: 'You have left the cluster. Its recording stays here, and can be run again in the simulator under “Share”.',
   runProblem:
     'A part of the run has failed, so what is shown may be incomplete. The console of the browser has the details.',
+  failed: {
+    join: 'Could not join the cluster. Reload the page, or use another room if it fails again. The console of the browser has the details.',
+    restart:
+      'Could not restart the cluster. Try again, or reload the page. The console of the browser has the details.',
+  },
+  tooManyNodes: {
+    join: nodesMax =>
+      `Could not join the cluster: real peers run at most ${nodesMax} nodes. Choose fewer nodes, then leave the room and join it again.`,
+    restart: nodesMax => `Could not restart the cluster: real peers run at most ${nodesMax} nodes. Choose fewer nodes.`,
+  },
   error: 'An error occurred',
 }

@@ -30,5 +30,16 @@ export const es: BackendTexts = {
   left: 'Has salido del clúster. La grabación se conserva aquí, y en «Compartir» puedes repetirla en el simulador.',
   runProblem:
     'Una parte de la ejecución falló, así que lo que se muestra puede estar incompleto. Los detalles están en la consola del navegador.',
+  failed: {
+    join: 'No se pudo entrar en el clúster. Recarga la página, o usa otra sala si vuelve a fallar. Los detalles están en la consola del navegador.',
+    restart:
+      'No se pudo reiniciar el clúster. Inténtalo de nuevo o recarga la página. Los detalles están en la consola del navegador.',
+  },
+  tooManyNodes: {
+    join: nodesMax =>
+      `No se pudo entrar en el clúster: los pares reales ejecutan como máximo ${nodesMax} nodos. Elige menos nodos, sal de la sala y vuelve a entrar.`,
+    restart: nodesMax =>
+      `No se pudo reiniciar el clúster: los pares reales ejecutan como máximo ${nodesMax} nodos. Elige menos nodos.`,
+  },
   error: 'Se produjo un error',
 }

@@ -31,5 +31,16 @@ export const pt: BackendTexts = {
   left: 'Você saiu do cluster. A gravação continua aqui, e em “Compartilhar” você pode repeti-la no simulador.',
   runProblem:
     'Uma parte da execução falhou, então o que é mostrado pode estar incompleto. Os detalhes estão no console do navegador.',
+  failed: {
+    join: 'Não foi possível entrar no cluster. Recarregue a página, ou use outra sala se falhar de novo. Os detalhes estão no console do navegador.',
+    restart:
+      'Não foi possível reiniciar o cluster. Tente de novo ou recarregue a página. Os detalhes estão no console do navegador.',
+  },
+  tooManyNodes: {
+    join: nodesMax =>
+      `Não foi possível entrar no cluster: pares reais executam no máximo ${nodesMax} nós. Escolha menos nós, saia da sala e entre de novo.`,
+    restart: nodesMax =>
+      `Não foi possível reiniciar o cluster: pares reais executam no máximo ${nodesMax} nós. Escolha menos nós.`,
+  },
   error: 'Ocorreu um erro',
 }

@@ -1,5 +1,7 @@
 // Texts of <swarm-live-cluster>: running a lab on the peers of a room.
 
+export type ClusterOperation = 'join' | 'restart'
+
 export interface BackendTexts {
   readonly title: string
   /** Shown before joining. */
@@ -23,5 +25,7 @@ export interface BackendTexts {
   /** Shown after leaving. */
   readonly left: string
   readonly runProblem: string
+  readonly failed: Readonly<Record<ClusterOperation, string>>
+  readonly tooManyNodes: Readonly<Record<ClusterOperation, (nodesMax: number) => string>>
   readonly error: string
 }

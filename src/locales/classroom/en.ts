@@ -142,6 +142,8 @@ export const en: ClassroomTexts = {
   lecturerHasPaused: 'The lecturer has paused the recording. The run goes on.',
   waitingForRestart: 'The recording is full. The lecturer can restart the run.',
   runNotFound: 'The run of the class was not found.',
+  runNotOpened:
+    'Could not open the run. Reload the page; if it fails again, the lecturer can choose another scenario or number of nodes. The console of the browser has the details.',
   runProblem:
     'A part of the run has failed, so what is shown may be incomplete. The console of the browser has the details.',
   onlyLecturer: 'Only the lecturer can do this.',

@@ -147,6 +147,8 @@ export const es: ClassroomTexts = {
   lecturerHasPaused: 'El docente ha pausado la grabación. La ejecución continúa.',
   waitingForRestart: 'La grabación está llena. El docente puede reiniciar la ejecución.',
   runNotFound: 'No se encontró la ejecución de la clase.',
+  runNotOpened:
+    'No se pudo abrir la ejecución. Recarga la página; si vuelve a fallar, el docente puede elegir otro escenario u otro número de nodos. Los detalles están en la consola del navegador.',
   runProblem:
     'Una parte de la ejecución falló, así que lo que se muestra puede estar incompleto. Los detalles están en la consola del navegador.',
   onlyLecturer: 'Solo el docente puede hacer esto.',

@@ -146,6 +146,8 @@ export const pt: ClassroomTexts = {
   lecturerHasPaused: 'O professor pausou a gravação. A execução continua.',
   waitingForRestart: 'A gravação está cheia. O professor pode reiniciar a execução.',
   runNotFound: 'A execução da turma não foi encontrada.',
+  runNotOpened:
+    'Não foi possível abrir a execução. Recarregue a página; se falhar de novo, o professor pode escolher outro cenário ou outro número de nós. Os detalhes estão no console do navegador.',
   runProblem:
     'Uma parte da execução falhou, então o que é mostrado pode estar incompleto. Os detalhes estão no console do navegador.',
   onlyLecturer: 'Só o professor pode fazer isto.',

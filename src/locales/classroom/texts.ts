@@ -109,6 +109,7 @@ export interface ClassroomTexts {
   readonly lecturerHasPaused: string
   readonly waitingForRestart: string
   readonly runNotFound: string
+  readonly runNotOpened: string
   readonly onlyLecturer: string
   readonly runProblem: string
 }

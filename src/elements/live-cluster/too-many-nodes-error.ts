@@ -1,0 +1,12 @@
+// Error: the set-up of a lab has more nodes than real peers can run.
+
+import { InvalidAttributeError } from '../lab/session/invalid-attribute-error.ts'
+
+/** Larger clusters can only be simulated. */
+export const liveNodesMax = 128
+
+export class TooManyNodesError extends InvalidAttributeError {
+  constructor(count: number) {
+    super('nodes', `expected at most ${liveNodesMax} on real peers, got ${count}`)
+  }
+}

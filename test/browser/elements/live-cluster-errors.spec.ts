@@ -1,0 +1,51 @@
+// What a reader is told when a live cluster cannot be joined or restarted.
+
+import { expect, test } from '@playwright/test'
+import type { LabAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'
+import type { SwarmLiveCluster } from '../../../src/elements/live-cluster/swarm-live-cluster.ts'
+import { es } from '../../../src/locales/backend/es.ts'
+import { pt } from '../../../src/locales/classroom/pt.ts'
+import { type ServedSite, serveSite } from './site-server.ts'
+
+let site: ServedSite
+test.beforeAll(async () => {
+  site = await serveSite()
+})
+test.afterAll(() => site.close())
+
+test('a failure to join or restart is a translated sentence, and its details are in the console', async ({ page }) => {
+  const warnings: string[] = []
+  page.on('console', message => warnings.push(message.text()))
+  await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=errors&nodes=129&lang=es`)
+  const cluster = page.locator('swarm-live-cluster')
+  const expectError = (text: string) => expect(cluster.locator('.trouble')).toHaveText(`${es.error}. ${text}`)
+  await cluster.locator('input[name=name]').fill('Ann')
+  await cluster.locator('button.join').click()
+  await expectError(es.tooManyNodes.join(128))
+
+  await page.locator('swarm-lab').evaluate(lab => lab.setAttribute('nodes', '2'))
+  await cluster.getByRole('button', { name: 'Salir' }).click()
+  await cluster.locator('button.join').click()
+  await expect(cluster.locator('.hosts .node')).toHaveCount(2)
+
+  const restartWith = (attributes: LabAttributes) =>
+    cluster.evaluate(
+      (element: SwarmLiveCluster, labAttributes) => Object.assign(element, { labAttributes }).requestRestart(() => {}),
+      attributes,
+    )
+  await restartWith({ nodes: '129' })
+  await expectError(es.tooManyNodes.restart(128))
+  await restartWith({ scenario: 'unknown' })
+  await expectError(es.failed.restart)
+  expect(warnings).toContainEqual(expect.stringContaining('scenario: expected one of'))
+})
+
+test('a failure to open the run of a class is a translated sentence', async ({ page }) => {
+  await page.goto(`${site.origin}demo/classroom.html?protocol=ping&lang=pt`)
+  await page.getByRole('button', { name: pt.start }).click()
+  await page.getByRole('button', { name: pt.hideClassCode }).click()
+  await expect(page.locator('swarm-lab .player')).toBeVisible()
+  await page.locator('label.nodes input').evaluate(input => Object.assign(input, { max: '', value: '129' }))
+  await page.getByRole('button', { name: pt.runOnDevices }).click()
+  await expect(page.getByRole('alert')).toHaveText(pt.runNotOpened)
+})
