@@ -26,8 +26,8 @@ import { type DhtChannel, DhtError, type DhtRoom, dhtKeyBytesMax, dhtValueBytesM
 export const replicationFactor = 8
 /** A member that does not answer within this time is skipped. It may have to be connected first. */
 const callTimeoutMs = 2500
-/** Tolerated clock difference. A version from the far future could never be replaced. */
-export const clockSkewMsMax = 60_000
+/** Tolerated clock difference, enough for a wrong time zone. A version from the far future could never be replaced. */
+const clockSkewMsMax = 24 * 3_600_000
 /** Of one member. When another leaves, it may send copies of all its values at once. Others are ignored, as if they were lost. */
 export const messageRate = { perSecond: 200, capacity: 2000 } as const
 /** Values that one member can store here, of the thousand that a node holds. */

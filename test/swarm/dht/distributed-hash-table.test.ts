@@ -238,6 +238,16 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     expect(await victim.dht.get('replaceable')).toEqual(bytesOf('lies'))
     expect(await victim.dht.get('lesson')).toBeNull()
   })
+  it('reads and replaces the value of a member whose clock is hours ahead', async () => {
+    const table = new Table()
+    const [keeper, writer] = [await table.seat(), await table.seat()]
+    const { send } = await table.seatLiar(knowsOnly())
+    const version = { value: 'cmFmdA', sequence: Date.now() + 12 * 3_600_000, signature: null }
+    send(keeper.self, { type: 'store', key: 'lesson', version, lifetimeMs: 60_000, callId: 1 })
+    expect(await keeper.dht.get('lesson')).toEqual(bytesOf('raft'))
+    await writer.dht.put('lesson', bytesOf('gossip'))
+    expect(await keeper.dht.get('lesson')).toEqual(bytesOf('gossip'))
+  })
   it('has places for the values of others when one member stores as many as it can', async () => {
     const table = new Table()
     const [victim, writer] = [await table.seat(), await table.seat()]
