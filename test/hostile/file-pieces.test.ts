@@ -137,14 +137,27 @@ it('a private piece of a public file does not keep a member from passing it on',
   expect(saved.at(-1)!.readers).toBeNull()
 })
 
+const halfSent = (offerer: string, latestPieceMs: number) =>
+  ({
+    offeredBy: peerId(offerer),
+    members: new Map([[offerer, { isComplete: true, isOwn: true }]]),
+    byteCount: 1,
+    latestPieceMs,
+  }) as SharedFile
+
+it('a partial download whose sender is away is replaced only when 64 members have a place each', () => {
+  const abandoned = halfSent('ann', 0)
+  abandoned.members.clear()
+  const placeAmong = (idCount: number, offerer: string) => {
+    const others = Array.from({ length: offersMax - 1 }, (_, index) => halfSent(`eve ${index % idCount}`, 20))
+    return placeForOffer([abandoned, ...others], peerId(offerer), { isComplete: true, isOwn: true })
+  }
+  expect(placeAmong(4, 'eve 3')).toBe('none')
+  expect(placeAmong(4, 'eve 4')).toMatchObject({ offeredBy: 'eve 0' })
+  expect(placeAmong(offersMax - 1, 'bob')).toBe(abandoned)
+})
+
 it('in a list full of half-sent files, an offer replaces the one of the largest offerer that has stalled longest', () => {
-  const halfSent = (offerer: string, latestPieceMs: number) =>
-    ({
-      offeredBy: peerId(offerer),
-      members: new Map([[offerer, { isComplete: true, isOwn: true }]]),
-      byteCount: 1,
-      latestPieceMs,
-    }) as SharedFile
   const stalled = halfSent('eve 0', 10)
   const others = Array.from({ length: offersMax - 2 }, (_, index) =>
     halfSent(`eve ${Math.floor((index + 1) / offersPerMemberMax)}`, 20),

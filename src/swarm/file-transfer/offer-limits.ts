@@ -20,12 +20,14 @@ export function placeForOffer(
   if (own.length >= offersPerMemberMax)
     return outrankedBy(offer, offerer, own).sort((left, right) => left.byteCount - right.byteCount)[0] ?? 'none'
   if (offered.length < offersMax) return 'free'
-  // One that nobody here has; or, of the member with the most offers, one that nothing has arrived of, or nothing for the longest time.
+  const abandoned = offered.filter(({ members }) => members.size === 0)
   const replaceable = evictable(offered, ({ offeredBy }) => offeredBy, offerer)
+  // The sender of a partial download may return, so that only gives way to a member which would otherwise have no place at all.
+  const lastResort = own.length === 0 ? abandoned : []
   return (
-    offered.find(({ members }) => members.size === 0) ??
-    replaceable.findLast(({ byteCount }) => byteCount === 0) ??
-    replaceable.toSorted((left, right) => left.latestPieceMs - right.latestPieceMs)[0] ??
+    [...replaceable, ...abandoned].findLast(({ byteCount }) => byteCount === 0) ??
+    stalledLongest(replaceable) ??
+    stalledLongest(lastResort) ??
     'none'
   )
 }
@@ -55,6 +57,9 @@ export const hasManyFreePlaces = (files: readonly SharedFile[], member: PeerId):
 /** A member also offers what it downloads, and somebody can have given it files that never arrive, or many tiny ones. */
 const outrankedBy = (offer: FilePossession, offerer: PeerId, files: readonly SharedFile[]): SharedFile[] =>
   files.filter(({ members }) => rankOf(offer) > rankOf(members.get(offerer)))
+
+const stalledLongest = (files: readonly SharedFile[]): SharedFile | undefined =>
+  files.toSorted((left, right) => left.latestPieceMs - right.latestPieceMs)[0]
 
 const rankOf = (possession?: FilePossession): number => (possession?.isComplete ? (possession.isOwn ? 2 : 1) : 0)
 
