@@ -23,6 +23,7 @@ export class SwarmFiles extends LitElement {
     joinedRoom: { attribute: false },
     files: { state: true },
     message: { state: true },
+    readingCount: { state: true },
     problems: { state: true },
     isDropping: { state: true },
   }
@@ -31,11 +32,14 @@ export class SwarmFiles extends LitElement {
   declare joinedRoom: Room | null
   declare private files: readonly RoomFile[]
   declare private message: string
+  declare private readingCount: number
   /** At most one for each file that the user has chosen. They stay until files are chosen again. */
   declare private problems: readonly string[]
   declare private isDropping: boolean
   readonly #language = new LocalizeController<FilesTexts>(this, en, loadFilesTexts)
   readonly #automaticDownloads = new AutomaticDownloads()
+  /** Stops reading the files that the user has chosen. They were meant for the room of that moment only. */
+  #reading = new AbortController()
   #stopWatching = () => {}
 
   constructor() {
@@ -43,6 +47,7 @@ export class SwarmFiles extends LitElement {
     this.joinedRoom = null
     this.files = []
     this.message = ''
+    this.readingCount = 0
     this.problems = []
     this.isDropping = false
     new JoinedRoomController(this)
@@ -56,6 +61,7 @@ export class SwarmFiles extends LitElement {
   protected override willUpdate(changes: PropertyValues<this>): void {
     if (!changes.has('joinedRoom')) return
     this.#stopWatching()
+    this.#cancelReading()
     this.problems = []
     const room = this.joinedRoom
     const stops = room && [
@@ -93,7 +99,10 @@ export class SwarmFiles extends LitElement {
       <h3 id="title">${texts.title}</h3>
       <p>${texts.hint}</p>
       <input type="file" multiple hidden @change=${this.#choose} />
-      <button type="button" class="primary choose" part="button" @click=${this.#openChooser}>${texts.choose}</button>
+      <div class="choose">
+        <button type="button" class="primary" part="button" @click=${this.#openChooser}>${texts.choose}</button>
+        ${this.readingCount > 0 ? html`<button type="button" part="button" @click=${this.#cancel}>${texts.cancel}</button>` : nothing}
+      </div>
       <p role="status">${this.message}</p>
       ${this.problems.map(problem => html`<p class="warning" role="alert">${problem}</p>`)}
       ${
@@ -191,28 +200,49 @@ export class SwarmFiles extends LitElement {
     void this.#share([...(event.dataTransfer?.files ?? [])])
   }
 
+  readonly #cancel = (): void => {
+    this.#cancelReading()
+    this.renderRoot.querySelector('button')!.focus()
+  }
+
+  #cancelReading(): void {
+    this.#reading.abort()
+    this.#reading = new AbortController()
+    this.readingCount = 0
+    this.message = ''
+  }
+
   async #share(files: readonly File[]): Promise<void> {
+    const [room, { signal }] = [this.joinedRoom, this.#reading]
+    if (room === null) return
+    this.problems = []
+    this.readingCount += files.length
+    for (const file of files) {
+      await this.#shareFile(room, file, signal)
+      if (signal.aborted) return
+      this.readingCount--
+      this.message = ''
+    }
+  }
+
+  async #shareFile(room: Room, file: File, signal: AbortSignal): Promise<void> {
     const { texts, code } = this.#language
     const percent = new Intl.NumberFormat(code, { style: 'percent' })
-    this.problems = []
-    for (const file of files) {
-      const progress = ({ bytes, size }: { bytes: number; size: number }) => {
-        this.message = texts.reading(file.name, percent.format(size === 0 ? 1 : bytes / size))
-      }
-      const unreadable = (id: string) => {
-        this.#automaticDownloads.exclude(id)
-        this.problems = [...this.problems, this.#language.texts.withdrawn(file.name)]
-      }
-      try {
-        await this.joinedRoom?.files.share(file, { progress, unreadable })
-      } catch (error) {
-        const problem =
-          error instanceof RangeError
-            ? texts.tooLarge(file.name, formatBytes(fileBytesMax, code))
-            : texts.failed(file.name)
-        this.problems = [...this.problems, problem]
-      }
-      this.message = ''
+    const progress = ({ bytes, size }: { bytes: number; size: number }) => {
+      this.message = texts.reading(file.name, percent.format(size === 0 ? 1 : bytes / size))
+    }
+    const unreadable = (id: string) => {
+      this.#automaticDownloads.exclude(id)
+      this.problems = [...this.problems, this.#language.texts.withdrawn(file.name)]
+    }
+    try {
+      await room.files.share(file, { signal, progress, unreadable })
+    } catch (error) {
+      const problem =
+        error instanceof RangeError
+          ? texts.tooLarge(file.name, formatBytes(fileBytesMax, code))
+          : texts.failed(file.name)
+      if (!signal.aborted) this.problems = [...this.problems, problem]
     }
   }
 }

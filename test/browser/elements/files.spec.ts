@@ -159,3 +159,30 @@ test('a file that is overwritten on the disk is withdrawn, and its owner is told
   await sent.locator('input').setInputFiles(path)
   await expect(received).toContainText('everybody has it')
 })
+
+test('files that are still being read are not shared after Cancel, nor in the next room', async ({ context }) => {
+  const page = await joinAs(context, 'Ann')
+  const files = page.locator('swarm-files')
+  const choose = (...names: string[]) =>
+    files
+      .locator('input')
+      .setInputFiles(names.map(name => ({ name, mimeType: 'text/plain', buffer: Buffer.from(name) })))
+  await page.evaluate(`{
+    const { arrayBuffer } = Blob.prototype
+    const allowed = new Promise(resolve => (window.allowReading = resolve))
+    Blob.prototype.arrayBuffer = function () {
+      return allowed.then(() => arrayBuffer.call(this))
+    }
+  }`)
+  await choose('video', 'exam')
+  await page.getByRole('button', { name: 'Leave' }).click()
+  await page.getByRole('button', { name: 'Join' }).click()
+  await expect(files.getByRole('button')).toHaveText(['Choose files'])
+  await choose('photos', 'diary')
+  await files.getByRole('button', { name: 'Cancel' }).press('Enter')
+  await expect(files.getByRole('button', { name: 'Choose files' })).toBeFocused()
+  await page.evaluate('allowReading()')
+  await choose('slides', 'notes', 'plan')
+  await expect(files.locator('.name')).toHaveText(['slides', 'notes', 'plan'])
+  await expect(files.getByRole('alert')).toHaveCount(0)
+})
