@@ -30,6 +30,10 @@ describe('the editor', () => {
     expect(process.cpuUsage().user - startUs).toBeLessThan(500_000) // it would take seconds
   })
 
+  it('does not parse the inside of embedded HTML', () => {
+    expect(parser.parse('<div\nonclick="(">').resolveInner(8).name).toBe('HTMLBlock')
+  })
+
   it('parses no quotes within thousands of others', () => {
     expect(lengthsOf('Blockquote', '>'.repeat(2000)).length).toBeLessThan(50)
   })
