@@ -99,11 +99,11 @@ export class Acceptor {
     this.#server.close()
   }
 
-  /** Browsers name the origin of a page truthfully; other programs need not. The relay's own pages may always connect. */
+  /** Browsers name the origin of a page truthfully; other programs need not. */
   #isAllowedOrigin({ headers: { origin, host } }: IncomingMessage): boolean {
     const { allowedOrigins } = this.#options
     if (allowedOrigins === null || origin === undefined) return true
-    return allowedOrigins.includes(origin) || origin.replace(/^https?:\/\//, '') === host
+    return allowedOrigins.includes(origin) || isOwnOrigin(origin, host)
   }
 
   #hasPlaceFor(network: string): boolean {
@@ -152,4 +152,10 @@ export class Acceptor {
       socket.ping(state.unansweredPing)
     }
   }
+}
+
+/** Without TLS, any site can point its own name at the relay (DNS rebinding). */
+function isOwnOrigin(origin: string, host = ''): boolean {
+  const name = host.replace(/:\d+$/, '').replace(/^\[(.*)]$/, '$1')
+  return origin === `https://${host}` || (origin === `http://${host}` && (name === 'localhost' || isIP(name) !== 0))
 }

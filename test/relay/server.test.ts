@@ -269,9 +269,9 @@ describe('a relay', () => {
   })
   it('admits pages of the named origins only, if some are named, and its own', async () => {
     const relay = await start({ allowedOrigins: ['https://course.example'] })
-    const connects = (origin: string) =>
+    const connects = (origin: string, host = `127.0.0.1:${relay.port}`) =>
       new Promise<boolean>(resolve => {
-        const socket = new WebSocket(`ws://127.0.0.1:${relay.port}/relay`, { origin })
+        const socket = new WebSocket(`ws://127.0.0.1:${relay.port}/relay`, { origin, headers: { host } })
         socket.on('error', () => resolve(false))
         socket.on('open', () => {
           socket.close()
@@ -281,6 +281,9 @@ describe('a relay', () => {
     expect(await connects('https://course.example')).toBe(true)
     expect(await connects(`http://127.0.0.1:${relay.port}`)).toBe(true)
     expect(await connects('https://elsewhere.example')).toBe(false)
+    expect(await connects('https://relay.example', 'relay.example')).toBe(true)
+    expect(await connects('http://[::1]:4040', '[::1]:4040')).toBe(true)
+    expect(await connects('http://rebound.example:4040', 'rebound.example:4040')).toBe(false)
   })
   it('serves the pages with its address in their heads, its health and its numbers', async () => {
     const parent = await mkdtemp(join(tmpdir(), 'tabswarm-site-'))
