@@ -167,7 +167,12 @@ export class ClientSession implements RoomMember, BufferingClient {
     else if (this.#roomId === null || message.type === 'requireAcceptance')
       this.disconnect('it is in no room, or repeats itself')
     else if (message.type === 'accept') this.#handleAccept(this.#roomId, message.peer)
+    else if (message.type === 'ping') this.#handlePing()
     else this.#forward(this.#roomId, message)
+  }
+
+  #handlePing(): void {
+    if (!this.#isSending) this.send({ type: 'pong' }, this)
   }
 
   #handleJoin(roomId: Uint8Array): void {

@@ -169,6 +169,7 @@ async function openRoom({
         })
       : null
   const [relayModule, webSockets] = relays.length > 0 ? await importRelayModules() : []
+  const sessionsByRelay = new Map<string, Promise<void>>()
   const node = await createLibp2pNode({
     privateKey,
     preparedConnection,
@@ -182,7 +183,7 @@ async function openRoom({
         const onStatus = (error: string | null) => onRelayStatus(url, error)
         return {
           name: index === 0 ? 'relay' : `relay${index + 1}`,
-          adapter: throughServer(relayModule!.relayAdapter({ self, rendezvousId, connect, onStatus })),
+          adapter: throughServer(relayModule!.relayAdapter({ self, rendezvousId, connect, sessionsByRelay, onStatus })),
         }
       }),
       ...(meeting?.signalingAdapters ?? []),

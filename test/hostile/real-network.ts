@@ -58,7 +58,7 @@ export async function joinAsRealPeer({
 }: RealPeerOptions): Promise<Room> {
   const room = await joinRoom({
     ...options,
-    relays: [relay],
+    relays: [relay, ...(options.relays ?? [])],
     storage: { load: async () => seed, save: async () => {} },
     openWebSocket: url => openSocket(url, address) as unknown as WebSocketLike,
   })

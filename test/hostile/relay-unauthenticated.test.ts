@@ -49,7 +49,8 @@ function relayInMemory(changedLimits: Partial<RelayLimits> = {}) {
       new ClientSession({ stream, connection, ...shared } as never)
       return own
     }
-    const connect = async () => ({ newStream }) as unknown as Connection
+    const abort = () => streams.get(name)!.abort()
+    const connect = async () => ({ newStream, abort }) as unknown as Connection
     return relayAdapter({ self: peerId(name), rendezvousId: '00'.repeat(32), connect })
   }
   return { adapterOf, streams, metrics: shared.metrics, memoryLimit: shared.memoryLimit }
@@ -284,4 +285,13 @@ describe('[R5] above its memory limit, a relay', () => {
     ])
     expect(bob).toEqual(Array(3).fill('ann'))
   })
+})
+
+it('a client that waits alone keeps its session, since the relay answers its pings', async () => {
+  const { adapterOf, streams } = relayInMemory()
+  open(withPassword(adapterOf('zoe', honestNetwork)))
+  await vi.advanceTimersByTimeAsync(0)
+  const stream = streams.get('zoe')!
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect(stream.status).toBe('open')
 })

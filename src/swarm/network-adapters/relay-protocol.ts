@@ -16,6 +16,8 @@ export const relayClientMessage = variantOf({
   requireAcceptance: {},
   /** Lasts until one of the two leaves. */
   accept: { peer },
+  /** Answered with `pong`, unless other messages are on their way. Browsers do not show a page the pings of a WebSocket. */
+  ping: {},
 })
 
 export const relayServerMessage = variantOf({
@@ -24,6 +26,7 @@ export const relayServerMessage = variantOf({
   joined: { peer },
   left: { peer },
   message: { from: peer, bytes: bytesOf(adapterMessageBytesMax) },
+  pong: {},
 })
 
 export type RelayClientMessage = Infer<typeof relayClientMessage>

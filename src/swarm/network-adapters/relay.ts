@@ -5,6 +5,7 @@ import { fromHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { deadline } from '../async/deadline.ts'
 import { sleep } from '../async/sleep.ts'
+import { startTimeout } from '../async/unthrottled-timers.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { sendWithBackpressure } from '../libp2p/when-writable.ts'
@@ -28,12 +29,17 @@ export const joinTimeoutMs = 8000
 export const reconnectDelaysMs = [100, 250, 500, 1000, 2000] as const
 /** Spreads the reconnections of a whole class. */
 export const reconnectJitter = 0.25
+/** A relay that has sent nothing for this long is pinged: it may hang, or the path to it may be gone. */
+export const keepAliveIntervalMs = 4000
+export const unansweredKeepAlivesMax = 2
 
 export interface RelayAdapterOptions {
   readonly self: PeerId
   /** See room/keys.ts. */
   readonly rendezvousId: string
   readonly connect: (signal: AbortSignal) => Promise<Connection>
+  /** Shared by the adapters of a room: the end of each current session, by the id of its relay. */
+  readonly sessionsByRelay?: Map<string, Promise<void>>
   /** Null when the relay is joined; otherwise the error. */
   readonly onStatus?: (error: string | null) => void
 }
@@ -98,7 +104,24 @@ class RelaySession {
 
   /** Joins the relay and resolves when the connection ends; rejects when joining fails. */
   async #joinOnce(joined: () => void): Promise<void> {
-    const stream = await this.#openStream()
+    const connection = await this.#withinJoinTimeout(this.#options.connect)
+    const { sessionsByRelay } = this.#options
+    const relayId = String(connection.remotePeer)
+    const otherSession = sessionsByRelay?.get(relayId)
+    // Two URLs lead to this relay, where their sessions would replace each other forever. It closes the unused connection.
+    if (otherSession !== undefined) return await otherSession
+    const session = this.#runSession(connection, joined).finally(() => sessionsByRelay?.delete(relayId))
+    sessionsByRelay?.set(relayId, session)
+    await session
+  }
+
+  async #runSession(connection: Connection, joined: () => void): Promise<void> {
+    const stream = await this.#withinJoinTimeout(signal => connection.newStream(relayProtocol, { signal })).catch(
+      error => {
+        connection.abort(error) // or libp2p would return it for the next dial
+        throw error
+      },
+    )
     if (this.#closed.signal.aborted) return stream.abort(new Error('closed meanwhile'))
     if (stream.status !== 'open') return // it has ended already, and will not report that again
     const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
@@ -117,7 +140,9 @@ class RelaySession {
     this.#stream = stream
     if (this.#listener.requiresAcceptance) void this.#sendToRelay({ type: 'requireAcceptance' })
     void this.#sendToRelay({ type: 'join', roomId: fromHex(this.#options.rendezvousId) })
+    const stopKeepAlive = this.#keepAlive(stream, connection)
     await ended
+    stopKeepAlive()
     if (this.#closed.signal.aborted) return
     this.#stream = null
     this.#peers.clear()
@@ -125,11 +150,23 @@ class RelaySession {
     stream.abort(new Error('the relay closed the stream'))
   }
 
-  async #openStream(): Promise<Stream> {
+  /** Counts checks, not time: a page that was suspended has not read the answers yet. Returns the function that stops it. */
+  #keepAlive(stream: Stream, connection: Connection): () => void {
+    let silentCount = 0
+    stream.addEventListener('message', () => (silentCount = 0))
+    const check = () => {
+      if (silentCount > unansweredKeepAlivesMax) return connection.abort(new Error('the relay does not answer'))
+      if (silentCount++ > 0) void this.#sendToRelay({ type: 'ping' })
+      cancel = startTimeout(keepAliveIntervalMs, check)
+    }
+    let cancel = startTimeout(keepAliveIntervalMs, check)
+    return () => cancel()
+  }
+
+  async #withinJoinTimeout<Result>(step: (signal: AbortSignal) => Promise<Result>): Promise<Result> {
     const { signal, clear } = deadline(joinTimeoutMs, this.#closed.signal)
     try {
-      const connection = await this.#options.connect(signal)
-      return await connection.newStream(relayProtocol, { signal })
+      return await step(signal)
     } finally {
       clear()
     }
@@ -140,6 +177,7 @@ class RelaySession {
     if (stream !== this.#stream) return false // from a previous connection
     const message = decodeOrNull(relayServerMessage, bytes, 'relay')
     if (message === null) throw new Error('malformed message from the relay')
+    if (message.type === 'pong') return false
     if (message.type === 'message') this.#listener.receive(message.from, message.bytes)
     else if (message.type === 'joined') this.#addPeer(message.peer)
     else if (message.type === 'left') this.#peers.delete(message.peer)
