@@ -121,7 +121,7 @@ export class ByteReader {
     if (length > lengthMax) return this.fail(`expected at most ${lengthMax} bytes, got ${length}`)
     if (this.#offset + length > this.#bytes.length) return this.fail('ends too early')
     this.#offset += length
-    return this.#bytes.slice(this.#offset - length, this.#offset)
+    return Uint8Array.prototype.slice.call(this.#bytes, this.#offset - length, this.#offset) // a Buffer's own is no copy
   }
 
   text(lengthMax: number): string {

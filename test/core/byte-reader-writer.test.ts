@@ -151,3 +151,7 @@ function valueOr(read: () => number): number | null {
     return null
   }
 }
+
+test('bytes that are read from a Buffer of Node do not keep the rest of it in memory', () => {
+  expect(new ByteReader(Buffer.alloc(50_000, 1), 'chunk').bytes(1).buffer.byteLength).toBe(1)
+})
