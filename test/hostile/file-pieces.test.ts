@@ -157,6 +157,13 @@ it('a partial download whose sender is away is replaced only when 64 members hav
   expect(placeAmong(offersMax - 1, 'bob')).toBe(abandoned)
 })
 
+it('members that wait for the same files, whose senders have left, do not keep the lists of each other full', () => {
+  const files = Array.from({ length: offersMax }, (_, index) => halfSent(`eve ${index}`, 0))
+  const members = new Map([[bob, { isComplete: false, isOwn: false }]])
+  for (const file of files) Object.assign(file, { members, byteCount: 0 })
+  expect(placeForOffer(files, peerId('ann'), { isComplete: true, isOwn: true })).toBe(files.at(-1))
+})
+
 it('in a list full of half-sent files, an offer replaces the one of the largest offerer that has stalled longest', () => {
   const stalled = halfSent('eve 0', 10)
   const others = Array.from({ length: offersMax - 2 }, (_, index) =>

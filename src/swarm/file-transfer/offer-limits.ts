@@ -20,7 +20,7 @@ export function placeForOffer(
   if (own.length >= offersPerMemberMax)
     return outrankedBy(offer, offerer, own).sort((left, right) => left.byteCount - right.byteCount)[0] ?? 'none'
   if (offered.length < offersMax) return 'free'
-  const abandoned = offered.filter(({ members }) => members.size === 0)
+  const abandoned = offered.filter(({ members }) => ![...members.values()].some(({ isComplete }) => isComplete))
   const replaceable = evictable(offered, ({ offeredBy }) => offeredBy, offerer)
   // The sender of a partial download may return, so that only gives way to a member which would otherwise have no place at all.
   const lastResort = own.length === 0 ? abandoned : []
