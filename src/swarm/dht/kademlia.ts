@@ -8,9 +8,10 @@ import type { Message, Protocol, Request } from '../../core/protocol.ts'
 import type { Outcome } from '../../core/request-outcome.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
 import { idOf } from '../../protocol-families/distributed-hash-tables/hashed-id.ts'
+import type { ValueVersion } from '../../protocol-families/distributed-hash-tables/versioned-values.ts'
 import { kademliaDecisions } from '../../protocols/kademlia/decision-functions.ts'
 import { type KademliaNode, kademlia, valuesMax } from '../../protocols/kademlia/protocol.ts'
-import { closestPeers, recordSeen } from '../../protocols/kademlia/routing-table.ts'
+import { type Contact, closestPeers, recordSeen } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
@@ -28,6 +29,8 @@ export const replicationFactor = 8
 const callTimeoutMs = 2500
 /** Tolerated clock difference, enough for a wrong time zone. A version from the far future could never be replaced. */
 const clockSkewMsMax = 24 * 3_600_000
+/** On members that are not among the closest to the key. A `put` does not find their versions, and wins by its time alone. */
+const distantClockSkewMsMax = 60_000
 /** Of one member. When another leaves, it may send copies of all its values at once. Others are ignored, as if they were lost. */
 export const messageRate = { perSecond: 200, capacity: 2000 } as const
 /** Values that one member can store here, of the thousand that a node holds. */
@@ -46,6 +49,7 @@ export class RoomKademlia {
   readonly #channel: DhtChannel
   readonly #environment: LiveHostEnvironment<Kademlia, KademliaNode>
   #members = new MemberList([])
+  #contacts: readonly Contact[] = []
   /** Who stored each value here first. */
   readonly #storedBy = new Map<string, PeerId>()
   readonly #openPuts = new Set<OpenPut>()
@@ -98,9 +102,7 @@ export class RoomKademlia {
   }
 
   async closestPeers(key: string): Promise<readonly PeerId[]> {
-    const contacts = this.#members.all.map(peer => ({ peer, id: idOf(peer), failures: 0 }))
-    const closest = closestPeers(contacts, idOf(checkedKey(key)), replicationFactor, kademliaDecisions)
-    return closest.filter(peer => peer !== this.#room.self)
+    return this.#closestMembers(checkedKey(key)).filter(peer => peer !== this.#room.self)
   }
 
   receive(from: PeerId, bytes: Uint8Array): void {
@@ -133,6 +135,7 @@ export class RoomKademlia {
 
   #membersChanged(): void {
     this.#members = new MemberList([this.#room.self, ...this.#room.peers.keys()])
+    this.#contacts = this.#members.all.map(peer => ({ peer, id: idOf(peer), failures: 0 }))
     this.#environment.sendPeersToNodes(0)
   }
 
@@ -142,7 +145,7 @@ export class RoomKademlia {
     const membersIn = (peers: readonly PeerId[]) => peers.filter(peer => this.#members.indexOf(peer) >= 0)
     switch (message.type) {
       case 'store':
-        if (!isAcceptable(message.version) || !this.#makePlaceFor(from, message.key)) return null
+        if (!this.#mayStore(message.key, message.version) || !this.#makePlaceFor(from, message.key)) return null
         return { ...message, lifetimeMs: Math.min(message.lifetimeMs, options.lifetimeMs) }
       case 'findNodeReply':
         return { ...message, answer: membersIn(message.answer) }
@@ -154,6 +157,15 @@ export class RoomKademlia {
       default:
         return message
     }
+  }
+
+  #mayStore(key: string, version: ValueVersion): boolean {
+    const isAhead = version.sequence > Date.now() + distantClockSkewMsMax
+    return isAcceptable(version) && (!isAhead || this.#closestMembers(key).includes(this.#room.self))
+  }
+
+  #closestMembers(key: string): readonly PeerId[] {
+    return closestPeers(this.#contacts, idOf(key), replicationFactor, kademliaDecisions)
   }
 
   /** One person can be many members: a value for which there is no place replaces one of the member that has stored the most. */
@@ -235,7 +247,7 @@ const messageSchema = schemasOf(protocol.vocabulary).message
 /** The room's connections add their own delays. */
 const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }
 
-const isAcceptable = ({ value, sequence }: { readonly value: string; readonly sequence: number }): boolean =>
+const isAcceptable = ({ value, sequence }: ValueVersion): boolean =>
   /^[\w-]*$/.test(value) && sequence <= Date.now() + clockSkewMsMax
 
 function checkedKey(key: string): string {

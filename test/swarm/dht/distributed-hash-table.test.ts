@@ -71,7 +71,7 @@ describe('a distributed hash table of ten nodes', () => {
   })
 })
 
-const byDistanceTo = (key: string) => (left: Room, right: Room) =>
+const byDistanceTo = (key: string) => (left: Pick<Room, 'self'>, right: Pick<Room, 'self'>) =>
   ((idOf(left.self) ^ idOf(key)) >>> 0) - ((idOf(right.self) ^ idOf(key)) >>> 0)
 
 describe('a distributed hash table', () => {
@@ -247,6 +247,15 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     expect(await keeper.dht.get('lesson')).toEqual(bytesOf('raft'))
     await writer.dht.put('lesson', bytesOf('gossip'))
     expect(await keeper.dht.get('lesson')).toEqual(bytesOf('gossip'))
+  })
+  it('keeps no such value on a distant member, where a later put would not find it', async () => {
+    const table = new Table()
+    const members = await Promise.all(Array.from({ length: replicationFactor + 3 }, () => table.seat()))
+    const { send } = await table.seatLiar(knowsOnly())
+    const distant = members.toSorted(byDistanceTo('lesson')).at(-1)!
+    const version = { value: 'bGllcw', sequence: Date.now() + 12 * 3_600_000, signature: null }
+    send(distant.self, { type: 'store', key: 'lesson', version, lifetimeMs: 60_000, callId: 1 })
+    expect(await distant.dht.get('lesson')).toBeNull()
   })
   it('has places for the values of others when one member stores as many as it can', async () => {
     const table = new Table()
