@@ -67,7 +67,7 @@ it('a newcomer connects with a member to whom thirty strangers open as many conn
 
 it('a page reports a relay that resets its stream together with accepting it, and does not wait for ever', async () => {
   const stream = Object.assign(new MemoryStream(), { status: 'reset', writeStatus: 'closed' })
-  const connect = async () => ({ newStream: async () => stream }) as unknown as Connection
+  const connect = async () => ({ newStream: async () => stream, abort() {} }) as unknown as Connection
   const onStatus = vi.fn()
   const adapter = relayAdapter({ self: peerId('ann'), rendezvousId: '00'.repeat(32), connect, onStatus })
   onTestFinished(adapter.open({ receive() {}, peersChanged() {} }))

@@ -69,7 +69,7 @@ it('answers that wait are not kept as an array each, and are sent in order', asy
 it('answers that wait for a relay, which slows this peer down, are not kept as an array each', async () => {
   const { stream, sendData, returnWindow } = await queueSmallMessages(0)
   const [self, eve] = [peerId('ann'), peerId('eve')]
-  const connection = { newStream: async () => stream } as unknown as Connection
+  const connection = { newStream: async () => stream, abort() {} } as unknown as Connection
   const adapter = relayAdapter({ self, rendezvousId: '00', connect: async () => connection })
   const close = adapter.open({ receive() {}, peersChanged() {} })
   await nextTurn()

@@ -38,7 +38,7 @@ export interface RelayAdapterOptions {
   /** See room/keys.ts. */
   readonly rendezvousId: string
   readonly connect: (signal: AbortSignal) => Promise<Connection>
-  /** Shared by the adapters of a room: the end of each current session, by the id of its relay. */
+  /** Shared by the adapters of a room: by the id of each relay, the end of the last session that runs or waits there. */
   readonly sessionsByRelay?: Map<string, Promise<void>>
   /** Null when the relay is joined; otherwise the error. */
   readonly onStatus?: (error: string | null) => void
@@ -102,27 +102,36 @@ class RelaySession {
     }
   }
 
-  /** Joins the relay and resolves when the connection ends; rejects when joining fails. */
+  /**
+   * Joins the relay and resolves when the connection ends; rejects when joining fails. URLs that lead to the same relay take
+   * turns: there, their sessions would replace each other forever.
+   */
   async #joinOnce(joined: () => void): Promise<void> {
-    const connection = await this.#withinJoinTimeout(this.#options.connect)
-    const { sessionsByRelay } = this.#options
+    const { connect, sessionsByRelay } = this.#options
+    let connection = await this.#withinJoinTimeout(connect)
     const relayId = String(connection.remotePeer)
-    const otherSession = sessionsByRelay?.get(relayId)
-    // Two URLs lead to this relay, where their sessions would replace each other forever. It closes the unused connection.
-    if (otherSession !== undefined) return await otherSession
-    const session = this.#runSession(connection, joined).finally(() => sessionsByRelay?.delete(relayId))
-    sessionsByRelay?.set(relayId, session)
-    await session
+    const previous = sessionsByRelay?.get(relayId)
+    let endTurn = () => {}
+    const turn = new Promise<void>(resolve => (endTurn = resolve))
+    sessionsByRelay?.set(relayId, turn)
+    try {
+      if (previous !== undefined) {
+        await previous
+        connection.abort(new Error('the relay closes unused connections'))
+        connection = await this.#withinJoinTimeout(connect)
+        if (String(connection.remotePeer) !== relayId) throw new Error('the relay has changed its key')
+      }
+      await this.#runSession(connection, joined)
+    } finally {
+      connection.abort(new Error('the session has ended'))
+      if (sessionsByRelay?.get(relayId) === turn) sessionsByRelay.delete(relayId)
+      endTurn()
+    }
   }
 
   async #runSession(connection: Connection, joined: () => void): Promise<void> {
-    const stream = await this.#withinJoinTimeout(signal => connection.newStream(relayProtocol, { signal })).catch(
-      error => {
-        connection.abort(error) // or libp2p would return it for the next dial
-        throw error
-      },
-    )
-    if (this.#closed.signal.aborted) return stream.abort(new Error('closed meanwhile'))
+    const stream = await this.#withinJoinTimeout(signal => connection.newStream(relayProtocol, { signal }))
+    if (this.#closed.signal.aborted) return
     if (stream.status !== 'open') return // it has ended already, and will not report that again
     const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
     const ended = new Promise<void>(resolve => {
@@ -147,7 +156,6 @@ class RelaySession {
     this.#stream = null
     this.#peers.clear()
     this.#listener.peersChanged([])
-    stream.abort(new Error('the relay closed the stream'))
   }
 
   /** Counts checks, not time: a page that was suspended has not read the answers yet. Returns the function that stops it. */

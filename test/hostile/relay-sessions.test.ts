@@ -1,0 +1,61 @@
+// Goal: a relay that fails again and again keeps no connections of a page open, and does not keep it from another URL of the same
+// relay. Method: connections in memory, in simulated time.
+
+import type { Connection } from '@libp2p/interface'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { sleep } from '../../src/swarm/async/sleep.ts'
+import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
+import { MemoryStream } from './memory-stream.ts'
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
+
+/** All URLs lead to one relay, unless `relayId` is changed. */
+function openUrl(dialMs: number, sessionsByRelay = new Map<string, Promise<void>>()) {
+  const url = { relayId: 'relay', streams: [] as MemoryStream[], openConnections: new Set<object>() }
+  const connect = async () => {
+    await sleep(dialMs)
+    const connection = {
+      remotePeer: url.relayId,
+      abort: (): void => void url.openConnections.delete(connection),
+      async newStream() {
+        url.streams.push(Object.assign(new MemoryStream(), { remote: new MemoryStream() }))
+        return url.streams.at(-1)
+      },
+    }
+    url.openConnections.add(connection)
+    return connection as unknown as Connection
+  }
+  const adapter = relayAdapter({ self: peerId('ann'), rendezvousId: '00'.repeat(32), connect, sessionsByRelay })
+  onTestFinished(adapter.open({ receive() {}, peersChanged() {} }))
+  return url
+}
+
+async function endSession({ streams }: ReturnType<typeof openUrl>): Promise<void> {
+  await vi.advanceTimersByTimeAsync(3000)
+  streams.at(-1)!.abort()
+  await vi.advanceTimersByTimeAsync(3000)
+}
+
+it('a page closes the connection of each session that has ended', async () => {
+  const url = openUrl(0)
+  for (let count = 0; count < 3; count++) await endSession(url)
+  expect([url.streams.length, url.openConnections.size]).toEqual([4, 1])
+})
+
+it('a URL that has failed lets the other one go first, however slow that is', async () => {
+  const sessions = new Map()
+  const [fast, slow] = [openUrl(0, sessions), openUrl(2000, sessions)]
+  await endSession(fast)
+  expect([fast.streams.length, slow.streams.length]).toEqual([1, 1])
+})
+
+it('a URL that leads to another relay when its turn has come does not hold up the first', async () => {
+  const sessions = new Map()
+  const [honest, hostile] = [openUrl(0, sessions), openUrl(100, sessions)]
+  await vi.advanceTimersByTimeAsync(1000)
+  hostile.relayId = 'another'
+  await endSession(honest)
+  expect(honest.streams).toHaveLength(2)
+})
