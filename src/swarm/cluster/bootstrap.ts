@@ -265,6 +265,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
         sendLogEarly: () => router.sendLogEarly(replica),
         otherWriters: () => router.otherWriters(),
         isHostedBy: router.isHostedBy,
+        awaitsHolder: router.awaitsHolder,
         isAlone: () => router.otherParticipants.length === 0,
       },
     })
@@ -276,6 +277,8 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     this.#options.router.resetPlacement()
     this.#options.replicaChanged(replica)
     replica.mergedLog.copyFrom(entries)
+    // Without permissions, whoever could take a node from its host could also have forged the copy.
+    if (entries.length > 0 && replica.options.permissions !== undefined) this.#options.router.awaitStatuses()
     for (const [peer, status] of this.#claims.statusesIn(replica.options.epoch))
       this.#options.router.updateStatus(replica, peer, status)
   }

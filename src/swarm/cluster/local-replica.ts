@@ -44,6 +44,7 @@ export interface LocalReplicaCallbacks<V extends Vocabulary> {
   /** Log writers of the other participants. */
   otherWriters(): readonly string[]
   isHostedBy(node: PeerId, writer: string): boolean
+  awaitsHolder(node: PeerId, writer: string): boolean
   /** No other page participates, so entries need not wait for others' entries. */
   isAlone(): boolean
 }
@@ -97,6 +98,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       nowMs: () => clock.nowUs / 1000,
       otherWriters: () => callbacks.otherWriters(),
       isHostedBy: (node, writer) => callbacks.isHostedBy(node, writer),
+      awaitsHolder: (node, writer) => callbacks.awaitsHolder(node, writer),
       ownWriter: this.writer,
       hasPermissions: permissions !== undefined,
       mayLogFault: (writer, fault) => mayLogFault(permissions, writer, fault),

@@ -4,7 +4,7 @@
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { utf8Length } from '../../core/bytes.ts'
 import { failCheck } from '../../core/failed-check.ts'
-import type { Digest } from '../../core/ids.ts'
+import type { Digest, PeerId } from '../../core/ids.ts'
 import { isRecord, text, uint } from '../../core/schema.ts'
 import { digest } from '../../core/state-digest.ts'
 import { parseUntrustedJson } from '../../core/untrusted-json.ts'
@@ -70,6 +70,13 @@ export function decodeLogEntry(source: string): ClusterLogEntry {
     offeredTo: offeredTo === undefined ? null : text.check(offeredTo, 'offeredTo'),
     event,
   }
+}
+
+/** The node of a step, or of a fault that is for its host to record. Not validated yet. */
+export function hostedNodeOf({ event }: ClusterLogEntry): PeerId | null {
+  const subject = event.type === 'step' ? event : event.fault
+  if (!isRecord(subject) || subject.type === 'join' || subject.type === 'leave') return null
+  return typeof subject.node === 'string' ? (subject.node as PeerId) : null
 }
 
 const encodeCause = ({ writer, index, writtenUpTo }: ClusterLogCause) =>

@@ -3,9 +3,10 @@
 
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { groupBy } from '../../core/group-by.ts'
+import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { type ClusterLogEntry, decodeLogEntry } from './log-entry.ts'
+import { type ClusterLogEntry, decodeLogEntry, hostedNodeOf } from './log-entry.ts'
 import { MergeQueue } from './merge-queue.ts'
 import { type ClusterLogPosition, logEntryBytesMax, participantOfWriter, writersMax } from './messages.ts'
 import {
@@ -30,6 +31,8 @@ export interface LogMergerOptions {
   readonly nowMs: () => number
   /** Log writers of the other participants: their watermarks are waited for. */
   readonly otherWriters: () => readonly string[]
+  /** Whether it is too early to tell if this writer may record what happens to the node. */
+  readonly awaitsHolder?: (node: PeerId, writer: string) => boolean
   /** A fault of another participant, not validated yet, once all entries before it are here. It is merged later. */
   readonly faultReceived: (position: ClusterLogPosition, fault: unknown, offeredTo: string | null) => void
   /** A writer sent an invalid entry: its log is ignored from then on. */
@@ -67,7 +70,8 @@ export class LogMerger {
       const isFault = event.type === 'fault'
       if (isFault && own === null && index > log.missingIndex && text.length > faultBehindGapLengthMax) return
       const isRestart = isFault && (event.fault as Partial<Fault> | null)?.type === 'restart'
-      const unmerged = { text, atMs, cause, isFault, isRestart, receivedMs: this.#options.nowMs(), own }
+      const node = hostedNodeOf(entry)
+      const unmerged = { text, atMs, cause, node, isFault, isRestart, receivedMs: this.#options.nowMs(), own }
       log.unmergedEntries.set(index, unmerged)
       this.#unmergedLength += lengthOf(unmerged)
       if (this.#unmergedLength > unmergedLengthMax) this.#makeRoom()
@@ -177,8 +181,15 @@ export class LogMerger {
     }
     const openLogs = isImmediate ? [] : [...otherWriters].flatMap(writer => this.#logOf(writer) ?? [])
     const queue = new MergeQueue({ logs: this.#logs, otherWriters, openLogs, nowMs: this.#options.nowMs() })
-    for (const head of queue.drain()) yield this.#take(head)
+    for (const head of queue.drain()) {
+      if (this.#awaitsHolder(head)) break // later entries of all writers wait, too, to keep their order
+      yield this.#take(head)
+    }
     this.#resolveCatchUpWaiters(queue)
+  }
+
+  #awaitsHolder({ log, unmerged: { node } }: LogHead): boolean {
+    return !log.isOwn && node !== null && this.#options.awaitsHolder?.(node, log.writer) === true
   }
 
   /** Removes and returns this entry if it is the next of its writer. */

@@ -95,6 +95,8 @@ export class MessageRouter<V extends Vocabulary, Node> {
   }
 
   readonly isHostedBy = (node: PeerId, writer: string): boolean => this.#migrator.isHostedBy(node, writer)
+  readonly awaitStatuses = (): void => this.#placement.awaitStatuses()
+  readonly awaitsHolder = (node: PeerId, writer: string): boolean => this.#placement.awaitsHolder(node, writer)
   readonly handleNodeLeft = (node: PeerId): void => this.#migrator.cancelMove(node)
 
   /** Log writers of the other participants. */

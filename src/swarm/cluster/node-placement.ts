@@ -4,9 +4,13 @@ import type { PeerId } from '../../core/ids.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import type { LocalReplica } from './local-replica.ts'
 import { isWriterOf, type ParticipantStatus } from './messages.ts'
+import { statusIntervalMs } from './status-sender.ts'
 
 /** Of one participant, which has a new writer after each reload. Above `writersMax`, each evicts a log, which takes 0.3 ms. */
 export const writerChangeRate = { perSecond: 0.2, capacity: 32 } as const
+
+/** A newcomer takes a page from which it has heard nothing for absent after this time. One status may be lost. */
+const firstStatusTimeoutMs = 2 * statusIntervalMs
 
 export interface ReceiverOptions {
   readonly members: readonly PeerId[]
@@ -20,10 +24,34 @@ export class NodePlacement {
   readonly #replica: () => LocalReplica<any, any> | null
   readonly #statuses = new Map<PeerId, ParticipantStatus>()
   readonly #writerChanges = new RateLimiter<PeerId>(writerChangeRate)
+  #awaitsStatusesUntilMs = 0
+  /** Those that have left while statuses were awaited. */
+  readonly #leftParticipants = new Set<PeerId>()
 
   constructor(self: PeerId, replica: () => LocalReplica<any, any> | null) {
     this.#self = self
     this.#replica = replica
+  }
+
+  /** This page has copied a log, and cannot tell yet which of its writers are present. */
+  awaitStatuses(): void {
+    this.#awaitsStatusesUntilMs = performance.now() + firstStatusTimeoutMs
+  }
+
+  /** Whether the node is that of another page, from which this one must hear before it can judge what the writer says about it. */
+  awaitsHolder(node: PeerId, writer: string): boolean {
+    const { mergedLog } = this.#replica()!
+    const holder = mergedLog.holderOf(node)
+    return writer !== holder && writer !== mergedLog.writerOf(node) && this.#isAwaited(holder)
+  }
+
+  #isAwaited(writer: string | undefined): boolean {
+    if (writer === undefined || performance.now() >= this.#awaitsStatusesUntilMs) return false
+    const isOfWriter = (participant: PeerId) => isWriterOf(writer, participant)
+    const status = [...this.#statuses].find(([participant]) => isOfWriter(participant))?.[1]
+    if (status === undefined) return ![this.#self, ...this.#leftParticipants].some(isOfWriter)
+    // If it no longer claims a node, its entries tell to whom it has offered that.
+    return status.writer === writer && this.#replica()!.mergedLog.isMissingEntries(writer, status.entryCount)
   }
 
   /** False if the status is ignored. */
@@ -40,6 +68,7 @@ export class NodePlacement {
   removeParticipant(participant: PeerId): readonly PeerId[] {
     const { hostedNodes = [] } = this.#statuses.get(participant) ?? {}
     this.#statuses.delete(participant)
+    if (performance.now() < this.#awaitsStatusesUntilMs) this.#leftParticipants.add(participant)
     return hostedNodes
   }
 
@@ -66,7 +95,7 @@ export class NodePlacement {
     const holders = this.#holdersOf(node)
     const isPresent =
       holders[0] === replica.writer || [...this.#statuses.values()].some(({ writer }) => writer === holders[0])
-    return holders.includes(writer) || !isPresent
+    return holders.includes(writer) || !(isPresent || this.#isAwaited(holders[0]))
   }
 
   #holdersOf(node: PeerId): readonly string[] {

@@ -1,5 +1,6 @@
 // The log of one writer as the log merger has it: how far it is merged, and the entries that wait.
 
+import type { PeerId } from '../../core/ids.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import type { ClusterLogEntry } from './log-entry.ts'
 
@@ -21,6 +22,8 @@ export interface WriterLog {
 /** Without the parsed event, which can take twenty times the memory of its text. */
 export interface UnmergedEntry extends Pick<ClusterLogEntry, 'atMs' | 'cause'> {
   readonly text: string
+  /** See `hostedNodeOf`. */
+  readonly node: PeerId | null
   readonly isFault: boolean
   readonly isRestart: boolean
   readonly receivedMs: number

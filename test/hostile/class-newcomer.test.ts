@@ -1,0 +1,130 @@
+// Goal: a newcomer to a class agrees with the others about who has a node. Method: a student takes the node before the newcomer has
+// heard from its host. In simulated time.
+
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { sleep } from '../../src/swarm/async/sleep.ts'
+import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
+import {
+  type ClusterPage,
+  InMemoryPages,
+  nodePlacementOf,
+  type RoomOverrides,
+} from '../swarm/cluster/in-memory-pages.ts'
+import { entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+
+const n1 = peerId('n1')
+const crash = { type: 'crash', node: n1, disk: 'lost' } as const
+const pages = new InMemoryPages()
+let leader: ClusterPage<any, any>
+let eve: Awaited<ReturnType<typeof joinEve>>
+
+beforeEach(async () => {
+  vi.useFakeTimers()
+  leader = await openInClass(pages, lecturer)
+  eve = await joinEve(pages)
+})
+afterEach(async () => {
+  await pages.close()
+  vi.useRealTimers()
+})
+
+/** The messages and answers of Ann arrive half a second late. */
+const lateAnn: RoomOverrides = room => ({
+  channel: (name, schemas) => {
+    const channel = room.channel(name, schemas)
+    const [onMessage, ask] = [channel.onMessage.bind(channel), channel.ask.bind(channel)]
+    channel.onMessage = listener =>
+      onMessage((from, message) =>
+        from === 'ann' ? void setTimeout(() => listener(from, message), 500) : listener(from, message),
+      )
+    channel.ask = async (to, ...question) => {
+      if (to === 'ann') await sleep(500)
+      return ask(to, ...question)
+    }
+    return channel
+  },
+})
+
+async function openNewcomer() {
+  const permissions = { epoch, isFounder: false, trustedParticipant: () => lecturer, injectorsOf: () => [lecturer] }
+  const page = pages.open('new', { nodes: 1, protocol: () => effectsProtocol, isObserver: true, permissions }, lateAnn)
+  await vi.advanceTimersByTimeAsync(100)
+  return await page
+}
+
+function takeNode(): void {
+  eve.claim([n1])
+  eve.write([faultEntry(crash), startEntry(n1)])
+}
+
+const hasCrash = ({ cluster }: ClusterPage<any, any>): boolean =>
+  cluster.events.some(event => event.type === 'fault' && event.fault.type === 'crash' && event.fault.disk === 'lost')
+
+it('a student cannot take the node of a host whose status is late', async () => {
+  await openInClass(pages, 'ann')
+  const newcomer = await openNewcomer()
+  takeNode()
+  await vi.advanceTimersByTimeAsync(200)
+  expect.soft(nodePlacementOf(newcomer)).toBe('')
+  leader.cluster.ask(n1, { type: 'keep', amount: 7 })
+  await vi.advanceTimersByTimeAsync(5000)
+  expect([nodePlacementOf(newcomer), newcomer.cluster.node(n1)?.total, hasCrash(newcomer)]).toEqual([
+    'n1@ann',
+    7,
+    false,
+  ])
+})
+
+it('nor a node that is on its way to such a page', async () => {
+  const ann = await joinEve(pages, 'ann')
+  ann.channel.answer(() => new Promise(() => {}))
+  ann.claim([], false)
+  await vi.advanceTimersByTimeAsync(4000)
+  const newcomer = await openNewcomer()
+  ann.claim([], false)
+  takeNode()
+  await vi.advanceTimersByTimeAsync(4000)
+  expect([nodePlacementOf(newcomer), hasCrash(newcomer)]).toEqual(['', false])
+})
+
+it('nor one whose host has offered it in an entry that the newcomer has yet to fetch', async () => {
+  const ann = await joinEve(pages, 'ann')
+  const offer = entryOf({ type: 'fault', fault: { ...crash, disk: 'synced' }, offeredTo: ann.writer })
+  ann.channel.answer(question =>
+    question.type === 'logEntries'
+      ? { type: 'logEntries', entries: [startEntry(n1), offer].slice(question.first), watermarkUs: 0 }
+      : { type: 'nodeAccepted', isTaken: true },
+  )
+  ann.claim([], false)
+  await vi.advanceTimersByTimeAsync(4000)
+  ann.write([startEntry(n1)])
+  await vi.advanceTimersByTimeAsync(4000)
+  const newcomer = await openNewcomer()
+  ann.write([offer]) // ignored before her status
+  ann.claim([])
+  takeNode()
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(hasCrash(newcomer)).toBe(false)
+})
+
+it.each([
+  { when: 'before', withinMs: 10_100 },
+  { when: 'after', withinMs: 200 },
+])('the takeover from a host that left $when the newcomer came is recorded', async ({ when, withinMs }) => {
+  const ann = await openInClass(pages, 'ann')
+  if (when === 'before') await ann.room.leave()
+  const newcomer = await openNewcomer()
+  await ann.room.leave()
+  takeNode()
+  await vi.advanceTimersByTimeAsync(withinMs)
+  expect([nodePlacementOf(newcomer), hasCrash(newcomer)]).toEqual(['n1@a-eve', true])
+})
+
+it('other entries do not wait for a host that has left', async () => {
+  await (await openInClass(pages, 'ann')).room.leave()
+  const newcomer = await openNewcomer()
+  leader.cluster.injectFault({ type: 'heal' })
+  await vi.advanceTimersByTimeAsync(200)
+  expect(newcomer.cluster.events.at(-1)).toMatchObject({ fault: { type: 'heal' } })
+})
