@@ -7,7 +7,7 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { type ClusterLogEntry, decodeLogEntry, hostedNodeOf } from './log-entry.ts'
-import { MergeQueue } from './merge-queue.ts'
+import { MergeQueue, mergeTimeoutMs } from './merge-queue.ts'
 import { type ClusterLogPosition, logEntryBytesMax, participantOfWriter, writersMax } from './messages.ts'
 import {
   emptyWriterLog,
@@ -25,6 +25,8 @@ const unmergedEntriesMax = 20_000
 const faultBehindGapLengthMax = 256
 /** Characters of all entries that wait: twice what a merged log holds. See `#makeRoom`. */
 export const unmergedLengthMax = 4 * logEntryBytesMax
+/** A flood of backdated entries can keep all others from being merged. */
+const catchUpTimeoutMs = 2 * mergeTimeoutMs
 
 export interface LogMergerOptions {
   /** Time of the run, by this page's clock. */
@@ -169,10 +171,10 @@ export class LogMerger {
   }
 
   /**
-   * Removes and returns the entries that can be merged, in order; if `isImmediate`, without waiting for earlier ones of
-   * others.
+   * Removes and returns the entries that can be merged, in order, until the time is up; if `isImmediate`, without waiting for
+   * earlier ones of others.
    */
-  *takeReady(isImmediate: boolean): Generator<ReadyLogEntry> {
+  *takeReady(isImmediate: boolean, isTimeUp: () => boolean = () => false): Generator<ReadyLogEntry> {
     const otherWriters = new Set(this.#options.otherWriters())
     for (const log of this.#logs.values()) {
       // Only its writer can fill a gap. If it returns, it is asked for the later entries again.
@@ -184,6 +186,7 @@ export class LogMerger {
     for (const head of queue.drain()) {
       if (this.#awaitsHolder(head)) break // later entries of all writers wait, too, to keep their order
       yield this.#take(head)
+      if (isTimeUp()) break
     }
     this.#resolveCatchUpWaiters(queue)
   }
@@ -199,7 +202,7 @@ export class LogMerger {
     return log?.nextIndex === index && unmerged !== undefined ? this.#take({ log, unmerged }) : null
   }
 
-  /** Resolves when everything received so far is merged, except restarts whose cause is overdue: it may be invented. */
+  /** Resolves when everything received so far is merged, except restarts whose cause is overdue and may be invented, or on timeout. */
   caughtUp(): Promise<void> {
     return new Promise(resolve => {
       if (this.#heads().length === 0) resolve()
@@ -211,7 +214,7 @@ export class LogMerger {
     const awaited = this.#heads().filter(({ unmerged }) => !queue.isCauseOverdue(unmerged))
     const oldestUnmergedMs = Math.min(...awaited.map(({ unmerged }) => unmerged.receivedMs))
     for (const [resolve, sinceMs] of this.#catchUpWaiters) {
-      if (sinceMs >= oldestUnmergedMs) continue
+      if (sinceMs >= oldestUnmergedMs && this.#options.nowMs() - sinceMs <= catchUpTimeoutMs) continue
       this.#catchUpWaiters.delete(resolve)
       resolve()
     }

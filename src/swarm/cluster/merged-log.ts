@@ -148,14 +148,11 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   /** Merges the entries that are ready, until the time is up; if `isImmediate`, without waiting for earlier ones of others. */
-  mergeReady(isImmediate: boolean, isTimeUp: () => boolean = () => false): void {
-    for (const ready of this.#merger.takeReady(isImmediate)) {
-      this.#append(ready)
-      if (isTimeUp()) break
-    }
+  mergeReady(isImmediate: boolean, isTimeUp?: () => boolean): void {
+    for (const ready of this.#merger.takeReady(isImmediate, isTimeUp)) this.#append(ready)
   }
 
-  /** Resolves when everything received so far is merged. */
+  /** Resolves when everything received so far is merged, or on timeout. */
   caughtUp(): Promise<void> {
     return this.#merger.caughtUp()
   }

@@ -378,3 +378,19 @@ it('ever new writers with early entries delay those of others by the timeout onl
   }
   expect(times()).toEqual([800])
 })
+
+it.each([
+  { flood: 'later', atMs: 900, withinMs: 200 },
+  { flood: 'earlier', atMs: 0, withinMs: 2 * mergeTimeoutMs + 200 },
+])('`caughtUp` resolves although $flood entries use up the time of every pass', async ({ atMs, withinMs }) => {
+  const caughtUp = vi.fn()
+  mergedLog.receiveBatch('red', 0, [start(ann, 800)])
+  void mergedLog.caughtUp().then(caughtUp)
+  for (let index = 0; index < withinMs / 200; index++) {
+    nowMs += 200
+    mergedLog.receiveBatch('blue', index, [skew(atMs)], nowMs)
+    mergedLog.mergeReady(false, () => true)
+  }
+  await Promise.resolve()
+  expect(caughtUp).toHaveBeenCalled()
+})
