@@ -1,13 +1,14 @@
 // Goal: a student who hosts no node adds nothing to the recording of the run of a class. Method: a participant without
 // permissions, and simulated time.
 
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { encode, schemasOf } from '../../src/core/codec.ts'
 import { peerId } from '../../src/core/ids.ts'
 import { mergeTimeoutMs } from '../../src/swarm/cluster/merge-queue.ts'
+import { statusIntervalMs } from '../../src/swarm/cluster/status-sender.ts'
 import { effectsVocabulary } from '../host/effects-on-request-protocol.ts'
 import { type ClusterPage, InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
-import { entryOf, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+import { entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 const [n1, invented, client] = [peerId('n1'), peerId('invented'), peerId('bob')]
@@ -71,7 +72,6 @@ it('messages of an invented node', async () => {
 })
 
 it('requests, which only clients may send', async () => {
-  const { epoch } = everybody[0]!.cluster
   const request = { type: 'request', epoch, node: n1, bytes: encode(schemas.request, keep) } as const
   eve.channel.ask(peerId('ann'), request).catch(() => {})
   await settle()
@@ -90,4 +90,29 @@ it('a node of a student that the lecturer removes leaves on all pages, and canno
   await settle()
   expect(everybody.map(({ cluster }) => cluster.members)).toEqual([[], [], []])
   expect(newEvents()).toMatchObject(everybody.map(() => ({ fault: { type: 'leave', node: n1 } })))
+})
+
+describe.each([
+  { where: 'behind a gap', first: 1, cause: null },
+  { where: 'for an invented cause', first: 0, cause: ['nobody 1', 0] },
+])('a fault that waits $where', ({ first, cause }) => {
+  function leaveFault(): void {
+    const entries = [entryOf({ type: 'fault', fault: { type: 'restart', node: n1 }, cause })]
+    eve.claim([])
+    void eve.channel.broadcast({ type: 'logEntries', epoch, writer: eve.writer, first, entries, watermarkUs: 0 })
+  }
+
+  it('does not keep a node paused whose page has returned', async () => {
+    pages.cut('ann', 'a-eve')
+    await settle()
+    await everybody[2]!.room.leave() // it has recorded the pause, and would end it
+    pages.cut('ann')
+    await settle()
+    leaveFault()
+    await settle()
+    expect(everybody[0]!.cluster.livenessCore).toEqual([])
+    pages.cut()
+    await vi.advanceTimersByTimeAsync(2 * statusIntervalMs)
+    expect(everybody[0]!.cluster.livenessCore).toEqual([n1])
+  })
 })

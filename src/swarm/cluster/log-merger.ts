@@ -150,9 +150,12 @@ export class LogMerger {
     return log !== undefined && headOf(log) !== null
   }
 
-  get hasUnmergedFaults(): boolean {
-    for (const log of this.#logs.values())
-      for (const { isFault } of log.unmergedEntries.values()) if (isFault) return true
+  /** In the own log, or in that of one of these writers. */
+  hasUnmergedFaults(isIncluded: (writer: string) => boolean): boolean {
+    for (const { writer, isOwn, unmergedEntries } of this.#logs.values()) {
+      if (unmergedEntries.size === 0 || !(isOwn || isIncluded(writer))) continue
+      for (const { isFault } of unmergedEntries.values()) if (isFault) return true
+    }
     return false
   }
 

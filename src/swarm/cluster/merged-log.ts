@@ -74,8 +74,11 @@ export class MergedLog<V extends Vocabulary, Node> {
     return this.#usage.isFull
   }
 
+  /** Of writers that have hosted a node or may change the network. Any other could keep one waiting all the time. */
   get hasUnmergedFaults(): boolean {
-    return this.#merger.hasUnmergedFaults
+    return this.#merger.hasUnmergedFaults(
+      writer => this.#writers.hasHosted(writer) || this.mayLogFault(writer, { type: 'heal' }),
+    )
   }
 
   hasPlaceFor(fault: Fault): boolean {
