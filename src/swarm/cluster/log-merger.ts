@@ -159,8 +159,10 @@ export class LogMerger {
     return false
   }
 
+  /** Or dropped for good, with the log of a rejected writer. */
   isTaken({ writer, index }: ClusterLogPosition): boolean {
-    return index < (this.#logs.get(writer)?.nextIndex ?? 0)
+    const log = this.#logs.get(writer)
+    return log !== undefined && (log.isRejected || index < log.nextIndex)
   }
 
   /** Ignores the writer's log from now on. */
