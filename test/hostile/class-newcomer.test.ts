@@ -4,6 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { sleep } from '../../src/swarm/async/sleep.ts'
+import type { ClusterMessage } from '../../src/swarm/cluster/messages.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 import {
   type ClusterPage,
@@ -15,6 +16,8 @@ import { entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry 
 
 const n1 = peerId('n1')
 const crash = { type: 'crash', node: n1, disk: 'lost' } as const
+const permissions = { epoch, isFounder: false, trustedParticipant: () => lecturer, injectorsOf: () => [lecturer] }
+const options = { nodes: 1, protocol: () => effectsProtocol, permissions }
 const pages = new InMemoryPages()
 let leader: ClusterPage<any, any>
 let eve: Awaited<ReturnType<typeof joinEve>>
@@ -29,26 +32,29 @@ afterEach(async () => {
   vi.useRealTimers()
 })
 
-/** The messages and answers of Ann arrive half a second late. */
-const lateAnn: RoomOverrides = room => ({
-  channel: (name, schemas) => {
-    const channel = room.channel(name, schemas)
-    const [onMessage, ask] = [channel.onMessage.bind(channel), channel.ask.bind(channel)]
-    channel.onMessage = listener =>
-      onMessage((from, message) =>
-        from === 'ann' ? void setTimeout(() => listener(from, message), 500) : listener(from, message),
-      )
-    channel.ask = async (to, ...question) => {
-      if (to === 'ann') await sleep(500)
-      return ask(to, ...question)
-    }
-    return channel
-  },
-})
+/** These messages of Ann, and her answers, arrive half a second late. */
+const lateAnn =
+  (isLate: (message: ClusterMessage) => boolean): RoomOverrides =>
+  room => ({
+    channel: (name, schemas) => {
+      const channel = room.channel(name, schemas)
+      const [onMessage, ask] = [channel.onMessage.bind(channel), channel.ask.bind(channel)]
+      channel.onMessage = listener =>
+        onMessage((from, message) =>
+          from === 'ann' && isLate(message as ClusterMessage)
+            ? void setTimeout(() => listener(from, message), 500)
+            : listener(from, message),
+        )
+      channel.ask = async (to, ...question) => {
+        if (to === 'ann') await sleep(500)
+        return ask(to, ...question)
+      }
+      return channel
+    },
+  })
 
-async function openNewcomer() {
-  const permissions = { epoch, isFounder: false, trustedParticipant: () => lecturer, injectorsOf: () => [lecturer] }
-  const page = pages.open('new', { nodes: 1, protocol: () => effectsProtocol, isObserver: true, permissions }, lateAnn)
+async function openNewcomer(isLate = (_: ClusterMessage) => true) {
+  const page = pages.open('new', { ...options, isObserver: true }, lateAnn(isLate))
   await vi.advanceTimersByTimeAsync(100)
   return await page
 }
@@ -74,6 +80,17 @@ it('a student cannot take the node of a host whose status is late', async () => 
     7,
     false,
   ])
+})
+
+it('nor one that has just migrated, and whose start is merged before the claim of its new host', async () => {
+  const observer = await openNewcomer(message => message.type === 'status' && message.hostedNodes.length > 0)
+  await vi.advanceTimersByTimeAsync(20_000)
+  const ann = pages.open('ann', options)
+  await vi.advanceTimersByTimeAsync(250)
+  await ann
+  takeNode()
+  await vi.advanceTimersByTimeAsync(5000)
+  expect([nodePlacementOf(observer), hasCrash(observer)]).toEqual(['n1@ann', false])
 })
 
 it('nor a node that is on its way to such a page', async () => {

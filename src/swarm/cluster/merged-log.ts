@@ -20,8 +20,6 @@ import { NodeWriters, type NodeWritersOptions } from './node-writers.ts'
 export interface MergedLogOptions<V extends Vocabulary, Node> extends LogMergerOptions, NodeWritersOptions {
   readonly protocol: Protocol<V, Node>
   readonly members: MemberList
-  /** Then clients run only on pages that host nodes. */
-  readonly hasPermissions?: boolean
   readonly mayLogFault?: (writer: string, fault: Fault) => boolean
   readonly eventMerged: (event: TraceEvent<V>, entry: MergedLogEntry) => void
 }

@@ -6,6 +6,8 @@ import { NodeReservations } from './node-reservations.ts'
 
 export interface NodeWritersOptions {
   readonly ownWriter?: string
+  /** Then clients run only on pages that host nodes, and a present page gives up a node only by offering it. */
+  readonly hasPermissions?: boolean
   readonly otherWriters: () => readonly string[]
   /** Whether the page of this writer is present and says that it hosts the node. */
   readonly isHostedBy?: (node: PeerId, writer: string) => boolean
@@ -70,7 +72,7 @@ export class NodeWriters {
     }
     if (this.#options.isHostedBy?.(node, latest.writer) === true) return true
     // The status can also arrive before the offer is merged, and anybody can write an entry with an earlier time.
-    return this.#isPresent(latest.writer) && this.#hasUnmergedEntries(latest.writer)
+    return this.#isPresent(latest.writer) && (this.#options.hasPermissions || this.#hasUnmergedEntries(latest.writer))
   }
 
   /** A page that has left may have taken the end of its node with it: then the node is not waited for. */
