@@ -82,6 +82,18 @@ test('the page scrolls to a section once it is loaded, unless a button is being 
   expect(await page.evaluate(() => scrollY)).toBeGreaterThan(100)
 })
 
+test('the page scrolls to a section after a tap, too', async ({ browser }) => {
+  const page = await browser.newPage({ hasTouch: true, reducedMotion: 'reduce' })
+  await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
+  await sectionButton(page, 'Share').tap()
+  await expect(page.locator('.share')).toBeVisible()
+  await sectionButton(page, 'Share').tap() // from now on it opens at once
+  const closedY = await page.evaluate(() => scrollY)
+  await sectionButton(page, 'Share').tap()
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(closedY)
+  await page.close()
+})
+
 test('by keyboard alone: from the start to the split vote, back, and into a branch of the past', async ({ page }) => {
   await openLab(page, 'protocol=raft&scenario=split-vote&seed=7')
   const lab = page.locator('swarm-lab')

@@ -83,10 +83,13 @@ let latestView: LitElement | Event
 /** Scrolls to a section that has opened, where it is below the window, once its views are loaded. */
 export async function showSection(lab: LitElement, opened: readonly LabView[]): Promise<void> {
   latestView = lab
+  // A button that moved away from under the pointer would not be clicked.
+  const stayInPlace = (event: Event) => (latestView = event)
+  lab.addEventListener('pointerdown', stayInPlace)
   await Promise.all(opened.map(({ element }) => loadElement(element)))
   await nextPaint()
-  const isPressed = lab.matches(':active') // a button that moved away from under the pointer would not be clicked
-  if (latestView === lab && !isPressed) scrollTo(lab.renderRoot.querySelector('.opened'))
+  lab.removeEventListener('pointerdown', stayInPlace)
+  if (latestView === lab) scrollTo(lab.renderRoot.querySelector('.opened'))
 }
 
 /** The effect of an action is seen there, and told below it. */
