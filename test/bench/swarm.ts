@@ -21,6 +21,8 @@ const meshTabs = 6
 /** New tabs go on starting and compiling after they have loaded: times that are measured meanwhile are longer, and vary more. */
 const tabStartMs = 700
 const idleMs = 10_000
+/** A single garbage collection can dominate one sample. */
+const idleRoundCount = 3
 /** Then it is idle: a room fetches what it may need later, and V8 collects what twenty megabytes left, nine seconds long. */
 const settleMs = 10_000
 /** What is not there by then has lost its way. */
@@ -77,7 +79,7 @@ async function measurePair(meeting: Meeting, figures: Table[NetworkLibrary]): Pr
     figures.bulk.push(await tab.evaluate(() => window.swarmBench.bulk()))
     await other!.evaluate(() => window.swarmBench.receiveFiles())
     figures.file.push(...[await tab.evaluate(() => window.swarmBench.file())].filter(rate => rate !== null))
-    if (meeting.round === 0) figures['two idle tabs'].push(await idlePercent(meeting.browser))
+    if (meeting.round < idleRoundCount) figures['two idle tabs'].push(await idlePercent(meeting.browser))
   })
 }
 
