@@ -5,19 +5,16 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { sleep } from '../../src/swarm/async/sleep.ts'
 import type { ClusterMessage } from '../../src/swarm/cluster/messages.ts'
-import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 import {
   type ClusterPage,
   InMemoryPages,
   nodePlacementOf,
   type RoomOverrides,
 } from '../swarm/cluster/in-memory-pages.ts'
-import { entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+import { clusterOptionsOf, entryOf, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const n1 = peerId('n1')
 const crash = { type: 'crash', node: n1, disk: 'lost' } as const
-const permissions = { epoch, isFounder: false, trustedParticipant: () => lecturer, injectorsOf: () => [lecturer] }
-const options = { nodes: 1, protocol: () => effectsProtocol, permissions }
 const pages = new InMemoryPages()
 let leader: ClusterPage<any, any>
 let eve: Awaited<ReturnType<typeof joinEve>>
@@ -54,7 +51,7 @@ const lateAnn =
   })
 
 async function openNewcomer(isLate = (_: ClusterMessage) => true) {
-  const page = pages.open('new', { ...options, isObserver: true }, lateAnn(isLate))
+  const page = pages.open('new', { ...clusterOptionsOf('new'), isObserver: true }, lateAnn(isLate))
   await vi.advanceTimersByTimeAsync(100)
   return await page
 }
@@ -85,7 +82,7 @@ it('a student cannot take the node of a host whose status is late', async () => 
 it('nor one that has just migrated, and whose start is merged before the claim of its new host', async () => {
   const observer = await openNewcomer(message => message.type === 'status' && message.hostedNodes.length > 0)
   await vi.advanceTimersByTimeAsync(20_000)
-  const ann = pages.open('ann', options)
+  const ann = pages.open('ann', clusterOptionsOf('ann'))
   await vi.advanceTimersByTimeAsync(250)
   await ann
   takeNode()

@@ -19,8 +19,7 @@ type ClassPageOptions = Partial<ClusterPermissions> & {
   readonly hasNodePerParticipant?: boolean
 }
 
-export async function openInClass(
-  pages: InMemoryPages,
+export function clusterOptionsOf(
   name: string,
   { nodes = 1, store = memoryClusterStore(), hasNodePerParticipant = false, ...overrides }: ClassPageOptions = {},
 ) {
@@ -32,14 +31,18 @@ export async function openInClass(
     injectorsOf: ({ type }: Fault) => (type === 'join' && hasNodePerParticipant ? null : [lecturer]),
     ...overrides,
   }
-  const page = pages.open(name, {
+  return {
     nodes,
     store,
     hasNodePerParticipant,
     protocol: () => effectsProtocol,
     isObserver: isLecturer,
     permissions,
-  })
+  }
+}
+
+export async function openInClass(pages: InMemoryPages, name: string, options?: ClassPageOptions) {
+  const page = pages.open(name, clusterOptionsOf(name, options))
   let isOpen = false
   const opening = page.finally(() => (isOpen = true))
   while (!isOpen) await vi.advanceTimersByTimeAsync(1000) // longer while the log waits for a silent participant
