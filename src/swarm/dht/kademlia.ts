@@ -49,6 +49,7 @@ export class RoomKademlia {
   readonly #channel: DhtChannel
   readonly #environment: LiveHostEnvironment<Kademlia, KademliaNode>
   #members = new MemberList([])
+  /** Kept, as any member can have them searched with each message, and fill the cache of `idOf` with keys. */
   #contacts: readonly Contact[] = []
   /** Who stored each value here first. */
   readonly #storedBy = new Map<string, PeerId>()
