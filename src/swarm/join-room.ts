@@ -4,6 +4,7 @@
 import { assert } from '../core/assert.ts'
 import type { PeerId } from '../core/ids.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
+import type { RelaySignaling, RelaySignalingOptions } from './connections/relay-signaling.ts'
 import { peerIdOfKey } from './identity/ed25519-key-pair.ts'
 import {
   browserSeedStore,
@@ -168,24 +169,19 @@ async function openRoom({
           onStatus: onRelayStatus,
         })
       : null
-  const [relayModule, webSockets] = relays.length > 0 ? await importRelayModules() : []
-  const sessionsByRelay = new Map<string, Promise<void>>()
+  const relaySignaling =
+    relays.length > 0
+      ? await loadRelaySignaling({ self, rendezvousId, relays, openWebSocket, throughServer, onStatus: onRelayStatus })
+      : null
   const node = await createLibp2pNode({
     privateKey,
     preparedConnection,
     ice,
-    relayTransport: webSockets?.webSocketTransport(openWebSocket),
+    relayTransport: relaySignaling?.transport,
     signalingAdapters: dialRelay => [
       ...tabSignalingAdapters(rendezvousId, self).map(({ name, adapter }) => ({ name, adapter: local(adapter) })),
       { name: 'invitation', adapter: local(invitations) },
-      ...relays.map((url, index): SignalingAdapter => {
-        const connect = (signal: AbortSignal) => dialRelay(webSockets!.multiaddrFromUrl(url), signal)
-        const onStatus = (error: string | null) => onRelayStatus(url, error)
-        return {
-          name: index === 0 ? 'relay' : `relay${index + 1}`,
-          adapter: throughServer(relayModule!.relayAdapter({ self, rendezvousId, connect, sessionsByRelay, onStatus })),
-        }
-      }),
+      ...(relaySignaling?.adapters(dialRelay) ?? []),
       ...(meeting?.signalingAdapters ?? []),
     ],
   })
@@ -227,9 +223,11 @@ async function openRoom({
   return opened
 }
 
-/** Loaded only by rooms that use them. */
-const importRelayModules = () =>
-  Promise.all([import('./network-adapters/relay.ts'), import('./libp2p/web-socket-transport.ts')])
+/** Loaded only by rooms that have relays. */
+async function loadRelaySignaling(options: RelaySignalingOptions): Promise<RelaySignaling> {
+  const { relaySignaling } = await import('./connections/relay-signaling.ts')
+  return relaySignaling(options)
+}
 
 /** Loaded only by rooms that use it. */
 async function openMeeting(options: MeetAnywhereOptions): Promise<MeetingAnywhere> {

@@ -4,6 +4,7 @@
 import type { Connection } from '@libp2p/interface'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import type { Semaphore } from '../../src/swarm/async/semaphore.ts'
 import { sleep } from '../../src/swarm/async/sleep.ts'
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
 import { MemoryStream } from './memory-stream.ts'
@@ -12,7 +13,7 @@ beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 /** All URLs lead to one relay, unless `relayId` is changed. */
-function openUrl(dialMs: number, sessionsByRelay = new Map<string, Promise<void>>()) {
+function openUrl(dialMs: number, relayLocks = new Map<string, Semaphore>()) {
   const url = { relayId: 'relay', streams: [] as MemoryStream[], openConnections: new Set<object>() }
   const connect = async () => {
     await sleep(dialMs)
@@ -27,7 +28,7 @@ function openUrl(dialMs: number, sessionsByRelay = new Map<string, Promise<void>
     url.openConnections.add(connection)
     return connection as unknown as Connection
   }
-  const adapter = relayAdapter({ self: peerId('ann'), rendezvousId: '00'.repeat(32), connect, sessionsByRelay })
+  const adapter = relayAdapter({ self: peerId('ann'), rendezvousId: '00'.repeat(32), connect, relayLocks })
   onTestFinished(adapter.open({ receive() {}, peersChanged() {} }))
   return url
 }
@@ -45,15 +46,15 @@ it('a page closes the connection of each session that has ended', async () => {
 })
 
 it('a URL that has failed lets the other one go first, however slow that is', async () => {
-  const sessions = new Map()
-  const [fast, slow] = [openUrl(0, sessions), openUrl(2000, sessions)]
+  const locks = new Map()
+  const [fast, slow] = [openUrl(0, locks), openUrl(2000, locks)]
   await endSession(fast)
   expect([fast.streams.length, slow.streams.length]).toEqual([1, 1])
 })
 
 it('a URL that leads to another relay when its turn has come does not hold up the first', async () => {
-  const sessions = new Map()
-  const [honest, hostile] = [openUrl(0, sessions), openUrl(100, sessions)]
+  const locks = new Map()
+  const [honest, hostile] = [openUrl(0, locks), openUrl(100, locks)]
   await vi.advanceTimersByTimeAsync(1000)
   hostile.relayId = 'another'
   await endSession(honest)

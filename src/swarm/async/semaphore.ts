@@ -1,4 +1,4 @@
-// Counting semaphore with a FIFO queue: it limits how many dials of a tab run concurrently.
+// Counting semaphore with a FIFO queue.
 
 export class Semaphore {
   /** May change at run time; a lower limit takes effect as permits are released. */

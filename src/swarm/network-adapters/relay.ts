@@ -4,6 +4,7 @@ import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import { fromHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { deadline } from '../async/deadline.ts'
+import { Semaphore } from '../async/semaphore.ts'
 import { sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
@@ -38,8 +39,8 @@ export interface RelayAdapterOptions {
   /** See room/keys.ts. */
   readonly rendezvousId: string
   readonly connect: (signal: AbortSignal) => Promise<Connection>
-  /** Shared by the adapters of a room: by the id of each relay, the end of the last session that runs or waits there. */
-  readonly sessionsByRelay?: Map<string, Promise<void>>
+  /** Shared by the adapters of a room: a lock for each relay that is in use, by its id. */
+  readonly relayLocks?: Map<string, Semaphore>
   /** Null when the relay is joined; otherwise the error. */
   readonly onStatus?: (error: string | null) => void
 }
@@ -107,16 +108,15 @@ class RelaySession {
    * turns: there, their sessions would replace each other forever.
    */
   async #joinOnce(joined: () => void): Promise<void> {
-    const { connect, sessionsByRelay } = this.#options
+    const { connect, relayLocks } = this.#options
     let connection = await this.#withinJoinTimeout(connect)
     const relayId = String(connection.remotePeer)
-    const previous = sessionsByRelay?.get(relayId)
-    let endTurn = () => {}
-    const turn = new Promise<void>(resolve => (endTurn = resolve))
-    sessionsByRelay?.set(relayId, turn)
+    const heldLock = relayLocks?.get(relayId)
+    const lock = heldLock ?? new Semaphore(1)
+    relayLocks?.set(relayId, lock)
+    const release = await lock.acquire()
     try {
-      if (previous !== undefined) {
-        await previous
+      if (heldLock !== undefined) {
         connection.abort(new Error('the relay closes unused connections'))
         connection = await this.#withinJoinTimeout(connect)
         if (String(connection.remotePeer) !== relayId) throw new Error('the relay has changed its key')
@@ -124,8 +124,8 @@ class RelaySession {
       await this.#runSession(connection, joined)
     } finally {
       connection.abort(new Error('the session has ended'))
-      if (sessionsByRelay?.get(relayId) === turn) sessionsByRelay.delete(relayId)
-      endTurn()
+      if (lock.waitingCount === 0) relayLocks?.delete(relayId)
+      release()
     }
   }
 
@@ -165,7 +165,7 @@ class RelaySession {
     const check = () => {
       if (silentCount > unansweredKeepAlivesMax) return connection.abort(new Error('the relay does not answer'))
       if (silentCount++ > 0) void this.#sendToRelay({ type: 'ping' })
-      cancel = startTimeout(keepAliveIntervalMs, check)
+      cancel = startTimeout(keepAliveIntervalMs, check) // an interval that is late would fire twice in a row
     }
     let cancel = startTimeout(keepAliveIntervalMs, check)
     return () => cancel()
