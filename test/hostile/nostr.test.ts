@@ -6,7 +6,7 @@ import { peerId } from '../../src/core/ids.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
-import { answerDelayMs } from '../../src/swarm/nostr/announcement-times.ts'
+import { answerDelayMs, peerExpiryMs } from '../../src/swarm/nostr/announcement-times.ts'
 import { type Envelope, EnvelopeCodec } from '../../src/swarm/nostr/envelope.ts'
 import { eventAgeMsMax } from '../../src/swarm/nostr/event-clock.ts'
 import { verificationRate } from '../../src/swarm/nostr/event-rates.ts'
@@ -76,8 +76,9 @@ async function joinOverRelay(clockOffsetMs: Promise<number> | number | null = -D
   const from = peerIdOfKey(key)
   const content = codec.encode({ type: 'announcement', from, signature, isAnswer: false }, author.publicKey)
   const announcement = author.create({ topic: codec.topic, content, createdAtMs: 0 })
-  const announce = (number = 0) => {
-    const repeated = { ...announcement, created_at: number }
+  /** Only the announcement of second 0 has a valid signature. */
+  const announce = (createdAtS = 0) => {
+    const repeated = { ...announcement, created_at: createdAtS }
     receive({ ...repeated, id: eventIdOf(repeated) })
   }
   return {
@@ -100,6 +101,7 @@ async function joinOverRelay(clockOffsetMs: Promise<number> | number | null = -D
 
 it('a peer can still write to a newcomer after somebody has asked for answers for two minutes', async () => {
   const { adapter, published, from, announce } = await joinOverRelay()
+  vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true)
   for (let number = 0; number < 120_000 / answerDelayMs; number++) {
     announce(number)
     await vi.advanceTimersByTimeAsync(answerDelayMs)
@@ -187,7 +189,8 @@ it('a page that is no host lists those who write to it without searching all pag
 })
 
 it('a repeated announcement of a page that was closed does not divert the messages to its peer', async () => {
-  const { adapter, addressedPages, codec, key, from, receive, announce, received, ownPage } = await joinOverRelay()
+  const { adapter, addressedPages, codec, author, key, from, receive, announcement, announce, received, ownPage } =
+    await joinOverRelay()
   announce()
   await vi.advanceTimersByTimeAsync(0) // the page announces itself, too
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
@@ -198,6 +201,7 @@ it('a repeated announcement of a page that was closed does not divert the messag
   receive(reloaded.create({ topic: codec.topic, content, createdAtMs: 5000 }))
   await vi.waitFor(() => expect(received).toEqual([`${from} 1`]))
   announce(1_000_000)
+  receive(author.create({ topic: codec.topic, content: announcement.content, createdAtMs: 1000 }))
   adapter.send(from, Uint8Array.of(2))
   await vi.advanceTimersByTimeAsync(1000)
   expect(addressedPages).toEqual([reloaded.publicKey])
@@ -261,19 +265,38 @@ it('an event with a signature that is no text causes no error', async () => {
   expect(() => receive({ ...announcement, sig: { toString: 0 } as never })).not.toThrow()
 })
 
-it('a relay that sends events without end has only the latest remembered, also while the page publishes', async () => {
-  const { published, receive, announcement } = await joinOverRelay()
-  const decode = vi.spyOn(EnvelopeCodec.prototype, 'decode')
-  const empty = { ...announcement, content: '' }
-  const send = (number: number) => receive({ ...empty, id: eventIdOf(empty), sig: `${number}` })
-  for (let number = 0; number < seenEventsMax; number++) send(number)
+it('somebody who sends events without end has only the latest remembered', async () => {
+  const { announce } = await joinOverRelay()
+  const isSignedByAuthor = vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true)
+  vi.spyOn(pageSignature, 'isPageOf').mockResolvedValue(false)
+  for (let number = 0; number <= seenEventsMax; number++) {
+    announce(number)
+    vi.advanceTimersByTime(1000 / verificationRate.perSecond)
+  }
+  isSignedByAuthor.mockClear()
+  announce(1)
+  expect(isSignedByAuthor).not.toHaveBeenCalled()
+  announce(0)
+  expect(isSignedByAuthor).toHaveBeenCalledOnce()
+})
+
+it.each<[string, (event: NostrEvent) => NostrEvent[]]>([
+  ['with another signature', event => [{ ...event, sig: '00' }]],
+  ['with another time', event => [{ ...event, created_at: 1 }]],
+  [
+    'after many other events',
+    event => [...Array.from({ length: seenEventsMax }, (_, number) => ({ ...event, content: `${number}` })), event],
+  ],
+])('a relay that repeats an announcement %s gets no answer, and does not bring its page back', async (_, replay) => {
+  const { adapter, published, from, receive, announcement } = await joinOverRelay()
+  receive(announcement)
+  await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
+  await vi.advanceTimersByTimeAsync(peerExpiryMs + 1)
   published.length = 0
-  await vi.advanceTimersByTimeAsync(1000)
-  expect(published).toContain('announcement')
-  for (let number = 0; number < seenEventsMax; number++) send(seenEventsMax + number)
-  decode.mockClear()
-  send(seenEventsMax - 1)
-  expect(decode).toHaveBeenCalledOnce()
+  for (const event of replay(announcement)) receive({ ...event, id: eventIdOf(event) })
+  await vi.advanceTimersByTimeAsync(answerDelayMs)
+  expect(published).toEqual([])
+  expect(adapter.peers()).toEqual([])
 })
 
 it('a flood of events does not keep a page busy with their signatures', async () => {

@@ -18,7 +18,7 @@ import { EventClock } from './event-clock.ts'
 import { announcementsPerMinuteMax, messageEventsPerMinuteMax, perMinute, verificationRate } from './event-rates.ts'
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
-import { type EventOutcome, RelayPool } from './relay-pool.ts'
+import { RelayPool } from './relay-pool.ts'
 import { latestPage, RemotePage } from './remote-page.ts'
 import { hostsAmong, hostsMax, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
@@ -219,15 +219,13 @@ class NostrSession {
     this.#pool.publish(this.#author.create({ topic: this.#codec.topic, content, createdAtMs: this.#clock.nowMs }))
   }
 
-  #receive(event: NostrEvent, url: string): EventOutcome {
+  #receive(event: NostrEvent, url: string): boolean {
     const message = this.#clock.isTooOld(event.created_at) ? null : this.#codec.decode(event)
-    if (message === null || message.from === this.#options.self) return 'ignored'
-    if (message.type === 'messages' && message.page !== this.#author.publicKey) return 'ignored'
-    const isRepeatedAnnouncement = message.type === 'announcement' && this.#pages.has(event.pubkey)
-    if (!isRepeatedAnnouncement && !this.#verificationRate.take(url, 1, performance.now())) return 'rateLimited'
-    if (!isRepeatedAnnouncement && !isSignedByAuthor(event)) return 'ignored'
+    if (message === null || message.from === this.#options.self) return false
+    if (message.type === 'messages' && message.page !== this.#author.publicKey) return false
+    if (!this.#verificationRate.take(url, 1, performance.now()) || !isSignedByAuthor(event)) return false
     void this.#handle(event, message)
-    return 'accepted'
+    return true
   }
 
   async #handle(event: NostrEvent, message: Envelope): Promise<void> {

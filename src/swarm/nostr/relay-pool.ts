@@ -14,15 +14,12 @@ export const retiredMs = 60_000
 /** Each relay delivers the same events. */
 export const seenEventsMax = 1024
 
-/** An event that is dropped for the rate of its relay can still be accepted from another one. */
-export type EventOutcome = 'accepted' | 'ignored' | 'rateLimited'
-
 export interface RelayPoolOptions {
   readonly urls: readonly string[]
   readonly topic: string
   readonly openWebSocket: WebSocketFactory
-  /** An event that no other relay has delivered before. */
-  readonly received: (event: NostrEvent, url: string) => EventOutcome
+  /** Returns whether the event is accepted. Further copies of an accepted one are dropped. */
+  readonly received: (event: NostrEvent, url: string) => boolean
   /** A relay can be used: events published before did not reach it. */
   readonly opened: () => void
   /** Null when the relay can be used; otherwise why not. */
@@ -35,6 +32,7 @@ export class RelayPool {
   readonly #connections = new Map<string, RelayConnection>()
   /** Retired relays, with the cancellation of their return. */
   readonly #retired = new Map<string, () => void>()
+  /** Ids of accepted events only, or a relay could hide an event by sending it first with a false signature. */
   readonly #seen = new Set<string>()
 
   constructor(options: RelayPoolOptions) {
@@ -44,7 +42,6 @@ export class RelayPool {
   }
 
   publish(event: NostrEvent): void {
-    addAsLatest(this.#seen, keyOf(event), seenEventsMax) // relays send it back
     for (const connection of this.#connections.values()) connection.publish(event)
   }
 
@@ -84,11 +81,7 @@ export class RelayPool {
   }
 
   #receive(event: NostrEvent, url: string): void {
-    const key = keyOf(event)
-    if (this.#seen.has(key)) return
-    if (this.#options.received(event, url) !== 'rateLimited') addAsLatest(this.#seen, key, seenEventsMax)
+    if (this.#seen.has(event.id)) return
+    if (this.#options.received(event, url)) addAsLatest(this.#seen, event.id, seenEventsMax)
   }
 }
-
-/** With the signature: a relay could send an event with a false one first. */
-const keyOf = ({ id, sig }: NostrEvent): string => id + sig

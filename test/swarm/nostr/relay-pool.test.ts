@@ -19,7 +19,7 @@ function start(urls: readonly string[], topic = 'topic') {
     sockets.push(new FakeSocket())
     return sockets.at(-1)!
   }
-  const pool = new RelayPool({ urls, topic, openWebSocket, onStatus, received: () => 'accepted', opened: () => {} })
+  const pool = new RelayPool({ urls, topic, openWebSocket, onStatus, received: () => true, opened: () => {} })
   onTestFinished(() => pool.close())
   return { pool, sockets, onStatus }
 }
