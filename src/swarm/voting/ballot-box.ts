@@ -4,7 +4,7 @@
 import { signatureBytes } from '../../algorithms/crypto/ed25519.ts'
 import { hashBytes, hmacSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
 import type { ReplicatedStateMachine } from '../../algorithms/replicated-state-machine.ts'
-import { concatBytes, utf8Encode } from '../../core/bytes.ts'
+import { concatBytes, toHex, utf8Encode } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf, enumOf, type Infer, intBetween, list, nullable, peer, record, variantOf } from '../../core/schema.ts'
@@ -119,11 +119,15 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
   forgedPartOf(state: BallotBoxState): PeerId | null {
     const isUnique = (ids: readonly string[], id: string) => ids.indexOf(id) === ids.lastIndexOf(id)
     const voters = this.votersIn(state).map(({ id }) => id)
+    const keys = this.votersIn(state).map(({ publicKey }) => toHex(publicKey))
     const authors = state.ballots.map(({ voter }) => voter)
     const endings = state.endings.map(({ by, phase }) => `${phase} ${by}`)
     return (
       state.admissions.find(
-        ({ voter, signature }) => !isUnique(voters, voter.id) || !this.#isAdmission(voter, signature),
+        ({ voter, signature }) =>
+          !isUnique(voters, voter.id) ||
+          !isUnique(keys, toHex(voter.publicKey)) ||
+          !this.#isAdmission(voter, signature),
       )?.voter.id ??
       state.ballots.find(ballot => !isUnique(authors, ballot.voter) || !this.#isGenuineBallot(state, ballot))?.voter ??
       state.endings.find(

@@ -8,7 +8,13 @@ import { replicatedState } from '../../../src/protocol-families/byzantine-replic
 import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'
 import { BallotBox, type BallotBoxState, VoterCommands } from '../../../src/swarm/voting/ballot-box.ts'
 import { CurrentVote } from '../../../src/swarm/voting/current-vote.ts'
-import { acceptElection, createVoter, type Election } from '../../../src/swarm/voting/election.ts'
+import {
+  acceptElection,
+  createVoter,
+  type Election,
+  signStatement,
+  voter as voterSchema,
+} from '../../../src/swarm/voting/election.ts'
 import { agreementSignatures, type VoteRecord } from '../../../src/swarm/voting/result-certificate.ts'
 import { checkResultFile, resultFileBytesMax, resultFileText } from '../../../src/swarm/voting/vote-result.ts'
 import { zooOrSea } from './in-memory-votes.ts'
@@ -100,6 +106,17 @@ it('a ballot that its voter has not signed is rejected, although the whole commi
     type: 'forged',
     name: 'Ben',
   })
+})
+
+it('a latecomer with the key and a copied signature of a voter is rejected, although chair and committee have signed', () => {
+  const voter = { ...voters[1]!.voter, id: peerId('eve'), name: 'Eve' }
+  const electionId = box.electionId
+  const chairsKey = voters[0]!.secretKey
+  const signature = signStatement(chairsKey, { electionId, purpose: 'admission', content: encode(voterSchema, voter) })
+  const ballots = [...finalState.ballots, { ...finalState.ballots[1]!, voter: voter.id, opening: null }]
+  const ending = new VoterCommands(box, election.chair, chairsKey).end('opening')
+  const { state } = box.apply({ admissions: [{ voter, signature }], ballots, endings: [] }, ending)
+  expect(problemIn(resultFileText(signedRecord(state)))).toEqual({ type: 'forged', name: 'Eve' })
 })
 
 it('a page shows no ballot that its voter has not signed, although the whole committee has signed it', () => {
