@@ -39,9 +39,15 @@ export class NodeOffers {
 
   /** The writers that may have the node by the log, the most recent first: an offer can have been declined. */
   holdersOf(node: PeerId): readonly string[] {
-    const unmerged = [this.#received.get(node), this.#own.get(node)].flatMap(offer =>
+    const unmerged = [this.#receivedOfferOf(node), this.#own.get(node)].flatMap(offer =>
       offer === undefined || this.#log.isMerged(offer) ? [] : [offer.to, offer.writer],
     )
     return [...unmerged, this.#log.holderOf(node), this.#log.writerOf(node)].filter(writer => writer !== undefined)
+  }
+
+  /** Not one whose entry the log has dropped to make room: its writer may never send that again. */
+  #receivedOfferOf(node: PeerId): NodeOffer | undefined {
+    const offer = this.#received.get(node)
+    return offer !== undefined && offer.index < this.#log.missingIndexOf(offer.writer) ? offer : undefined
   }
 }

@@ -10,7 +10,7 @@ import { encodeLogEntry } from '../../../src/swarm/cluster/log-entry.ts'
 import { mergedLogEntriesMax, mergedLogLengthMax } from '../../../src/swarm/cluster/log-limits.ts'
 import { mergeTimeoutMs, restartTimeoutMs } from '../../../src/swarm/cluster/merge-queue.ts'
 import { MergedLog } from '../../../src/swarm/cluster/merged-log.ts'
-import type { ClusterLogCause } from '../../../src/swarm/cluster/messages.ts'
+import { type ClusterLogCause, writersMax } from '../../../src/swarm/cluster/messages.ts'
 import { NodeOffers } from '../../../src/swarm/cluster/node-offers.ts'
 import type { TraceEvent } from '../../../src/trace/event.ts'
 import { type EffectsVocabulary, effectsProtocol } from '../../host/effects-on-request-protocol.ts'
@@ -405,6 +405,19 @@ it('an offer no longer counts when its writer is rejected before it is merged', 
   expect(offers.holdersOf(ann)[0]).toBe('green')
   mergedLog.receiveBatch('red', 2, ['{'])
   present.delete('red')
+  mergedLog.receiveBatch('blue', 0, [start(ann, 820)])
+  mergedLog.mergeReady(true)
+  expect(new Set(offers.holdersOf(ann))).toEqual(new Set(['blue']))
+})
+
+it('nor when its entry is dropped to make room for others', () => {
+  const offers = new NodeOffers(mergedLog)
+  mergedLog.receiveBatch('red', 0, [start(ann, 800)])
+  mergedLog.mergeReady(true)
+  mergedLog.receiveBatch('red', 1, [crash(810, 'green')])
+  offers.addReceived(ann, { writer: 'red', index: 1 }, 'green')
+  present = new Set(['blue', ...Array.from({ length: writersMax - 1 }, (_, number) => `writer ${number}`)])
+  for (const writer of present) mergedLog.receiveBatch(writer, 0, [], 815)
   mergedLog.receiveBatch('blue', 0, [start(ann, 820)])
   mergedLog.mergeReady(true)
   expect(new Set(offers.holdersOf(ann))).toEqual(new Set(['blue']))
