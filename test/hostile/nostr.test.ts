@@ -7,7 +7,7 @@ import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-k
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { answerDelayMs, peerExpiryMs } from '../../src/swarm/nostr/announcement-times.ts'
-import { type Envelope, EnvelopeCodec } from '../../src/swarm/nostr/envelope.ts'
+import { type Envelope, EnvelopeCodec, messagesPerEventMax } from '../../src/swarm/nostr/envelope.ts'
 import { eventAgeMsMax } from '../../src/swarm/nostr/event-clock.ts'
 import { verificationRate } from '../../src/swarm/nostr/event-rates.ts'
 import * as events from '../../src/swarm/nostr/events.ts'
@@ -16,7 +16,6 @@ import { nostrAdapter } from '../../src/swarm/nostr/network-adapter.ts'
 import * as pageSignature from '../../src/swarm/nostr/page-signature.ts'
 import { signPage } from '../../src/swarm/nostr/page-signature.ts'
 import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
-import * as remotePage from '../../src/swarm/nostr/remote-page.ts'
 
 const rendezvousId = 'ab'.repeat(32)
 const [relay, otherRelay] = ['wss://relay.example', 'wss://other.example']
@@ -126,7 +125,7 @@ it('a peer that writes is remembered although more invented ones announce themse
     const signature = await signPage({ rendezvousId, publicKey: pubkey }, key)
     const content = codec.encode({ type: 'announcement', from: peerIdOfKey(key), signature, isAnswer: true }, pubkey)
     const invented = { ...announcement, pubkey, content }
-    receive({ ...invented, id: eventIdOf(invented) })
+    receive({ ...invented, id: eventIdOf(invented) }, number % 2 === 0 ? relay : otherRelay) // within their rates
     latest = peerIdOfKey(key)
     if (number === adapterPeersMax) {
       const batch = { page: ownPage(), number: 0, messages: [Uint8Array.of(1)] }
@@ -162,14 +161,14 @@ it('a page that invented ones have displaced does not get numbers again that it 
       },
       invented.pubkey,
     )
-    receive({ ...invented, id: eventIdOf(invented) })
+    receive({ ...invented, id: eventIdOf(invented) }, number % 2 === 0 ? relay : otherRelay) // within their rates
   }
   await vi.advanceTimersByTimeAsync(0)
   await announceAndWrite(1)
   expect(batchNumbers).toEqual([0, 1])
 })
 
-it('a page that is no host lists those who write to it without searching all pages for each of them', async () => {
+it('a page that is no host lists those who write to it', async () => {
   const { adapter, codec, receive, announcement, ownPage } = await joinOverRelay()
   vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true)
   vi.spyOn(pageSignature, 'isPageOf').mockResolvedValue(true)
@@ -183,9 +182,7 @@ it('a page that is no host lists those who write to it without searching all pag
     receive({ ...invented, id: eventIdOf(invented) })
   }
   await vi.advanceTimersByTimeAsync(0)
-  const searchPages = vi.spyOn(remotePage, 'latestPage')
   expect(adapter.peers()).toEqual(lowIds)
-  expect(searchPages).not.toHaveBeenCalled()
 })
 
 it('a repeated announcement of a page that was closed does not divert the messages to its peer', async () => {
@@ -200,11 +197,10 @@ it('a repeated announcement of a page that was closed does not divert the messag
   const content = codec.encode({ type: 'messages', from, signature, ...batch }, reloaded.publicKey)
   receive(reloaded.create({ topic: codec.topic, content, createdAtMs: 5000 }))
   await vi.waitFor(() => expect(received).toEqual([`${from} 1`]))
-  announce(1_000_000)
-  receive(author.create({ topic: codec.topic, content: announcement.content, createdAtMs: 1000 }))
+  receive(author.create({ topic: codec.topic, content: announcement.content, createdAtMs: 600_000 })) // its clock was ahead
   adapter.send(from, Uint8Array.of(2))
   await vi.advanceTimersByTimeAsync(1000)
-  expect(addressedPages).toEqual([reloaded.publicKey])
+  expect(addressedPages).toEqual([reloaded.publicKey, author.publicKey])
 })
 
 it('a relay cannot say in the name of another page that it leaves', async () => {
@@ -266,12 +262,12 @@ it('an event with a signature that is no text causes no error', async () => {
 })
 
 it('somebody who sends events without end has only the latest remembered', async () => {
-  const { announce } = await joinOverRelay()
+  const { announce } = await joinOverRelay(null)
   const isSignedByAuthor = vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true)
   vi.spyOn(pageSignature, 'isPageOf').mockResolvedValue(false)
   for (let number = 0; number <= seenEventsMax; number++) {
     announce(number)
-    vi.advanceTimersByTime(1000 / verificationRate.perSecond)
+    vi.advanceTimersByTime(100) // within the rate
   }
   isSignedByAuthor.mockClear()
   announce(1)
@@ -316,6 +312,17 @@ it('a flood of events does not keep a page busy with their signatures', async ()
   expect(isSignedByAuthor).toHaveBeenCalledTimes(verificationRate.capacity)
 })
 
+it('events of new pages that are full of messages use up the rate of their relay sooner', async () => {
+  const { codec, from, receive, announcement, ownPage } = await joinOverRelay()
+  await vi.advanceTimersByTimeAsync(0)
+  const isSignedByAuthor = vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(false)
+  const batch = { page: ownPage(), number: 0, messages: Array(messagesPerEventMax).fill(Uint8Array.of(1)) }
+  const content = codec.encode({ type: 'messages', from, signature: new Uint8Array(0), ...batch }, announcement.pubkey)
+  const event = { ...announcement, content }
+  for (let number = 0; number < verificationRate.capacity; number++) receive({ ...event, id: eventIdOf(event) })
+  expect(isSignedByAuthor).toHaveBeenCalledTimes(verificationRate.capacity / 4)
+})
+
 it('a relay that has used up its verifications does not hide the events that it delivers first', async () => {
   const { adapter, from, receive, announcement } = await joinOverRelay()
   for (let number = 0; number < verificationRate.capacity; number++) receive({ ...announcement, sig: `${number}` })
@@ -339,6 +346,7 @@ it('a relay that repeats old announcements does not make a page try peers that h
   const announceAt = (createdAtMs: number) =>
     receive(author.create({ topic: codec.topic, content: announcement.content, createdAtMs }))
   announceAt(-eventAgeMsMax - 1000)
+  announceAt(eventAgeMsMax + 60_000) // by a clock that was far ahead
   expect(isPageOf).not.toHaveBeenCalled()
   announceAt(-eventAgeMsMax + 60_000)
   expect(isPageOf).toHaveBeenCalledOnce()

@@ -1,6 +1,6 @@
 // Clock for the times of Nostr events: that of this computer, corrected once the page's server has told the time.
 
-/** Older events are replays. Relays accept clocks from a minute behind to 15 minutes ahead. */
+/** Events further from now can be replays. Relays accept clocks from a minute behind to 15 minutes ahead. */
 export const eventAgeMsMax = 17 * 60_000
 /** Half of what relays accept. A smaller offset can be the delay of the server's response. */
 export const toleratedOffsetMs = 30_000
@@ -20,7 +20,7 @@ export class EventClock {
     return wasWrong
   }
 
-  isTooOld(createdAtS: number): boolean {
-    return this.#offsetMs !== null && this.nowMs - createdAtS * 1000 > eventAgeMsMax
+  isCurrent(createdAtS: number): boolean {
+    return this.#offsetMs === null || Math.abs(this.nowMs - createdAtS * 1000) <= eventAgeMsMax
   }
 }

@@ -15,11 +15,17 @@ import { sessionAdapter } from '../network-adapters/session-adapter.ts'
 import { announcementDelaysMs, answerDelayMs, nextAnnouncementDelayMs, peerExpiryMs } from './announcement-times.ts'
 import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelope.ts'
 import { EventClock } from './event-clock.ts'
-import { announcementsPerMinuteMax, messageEventsPerMinuteMax, perMinute, verificationRate } from './event-rates.ts'
+import {
+  announcementsPerMinuteMax,
+  costOf,
+  messageEventsPerMinuteMax,
+  perMinute,
+  verificationRate,
+} from './event-rates.ts'
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
 import { RelayPool } from './relay-pool.ts'
-import { latestPage, RemotePage } from './remote-page.ts'
+import { RemotePage } from './remote-page.ts'
 import { hostsAmong, hostsMax, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
 const pagesMax = 2 * adapterPeersMax
@@ -110,8 +116,9 @@ class NostrSession {
     } else this.#cancelLeaving ??= startTimeout(lingerMs, () => this.#leaveRelays())
   }
 
+  /** To each page of the peer: a relay can repeat the announcement of a closed one, and its time can be wrong. */
   send(to: PeerId, bytes: Uint8Array): undefined {
-    this.#pageOf(to)?.send(bytes)
+    for (const page of this.#heardPages()) if (page.peer === to) page.send(bytes)
   }
 
   close(): void {
@@ -123,9 +130,9 @@ class NostrSession {
   #correctClock(offsetMs: number | null): void {
     if (offsetMs === null || !this.#isOpen) return
     const wasWrong = this.#clock.correct(offsetMs)
-    for (const [key, { createdAtS }] of this.#pages) if (this.#clock.isTooOld(createdAtS)) this.#removePage(key)
+    for (const [key, { createdAtS }] of this.#pages) if (!this.#clock.isCurrent(createdAtS)) this.#removePage(key)
     if (!wasWrong || this.#announcementCount === 0) return
-    // Relays that refused the wrong time are retired, and peers that received it rank this page by it.
+    // Relays that refused the wrong time are retired, and peers that received it may have forgotten this page.
     this.#closePage()
     this.#author = new EventAuthor()
     void this.#openPage()
@@ -157,13 +164,12 @@ class NostrSession {
   }
 
   #heardPeers(): PeerId[] {
-    const sinceMs = performance.now() - peerExpiryMs
-    return [...new Set([...this.#pages.values()].filter(({ heardMs }) => heardMs >= sinceMs).map(({ peer }) => peer))]
+    return [...new Set(this.#heardPages().map(({ peer }) => peer))]
   }
 
-  #pageOf(peer: PeerId): RemotePage | undefined {
-    const pages = [...this.#pages.values()].filter(page => page.peer === peer)
-    return latestPage(pages, performance.now() - peerExpiryMs)
+  #heardPages(): RemotePage[] {
+    const sinceMs = performance.now() - peerExpiryMs
+    return [...this.#pages.values()].filter(({ heardMs }) => heardMs >= sinceMs)
   }
 
   #joinRelays(): void {
@@ -220,10 +226,11 @@ class NostrSession {
   }
 
   #receive(event: NostrEvent, url: string): boolean {
-    const message = this.#clock.isTooOld(event.created_at) ? null : this.#codec.decode(event)
+    const message = this.#clock.isCurrent(event.created_at) ? this.#codec.decode(event) : null
     if (message === null || message.from === this.#options.self) return false
     if (message.type === 'messages' && message.page !== this.#author.publicKey) return false
-    if (!this.#verificationRate.take(url, 1, performance.now()) || !isSignedByAuthor(event)) return false
+    const cost = costOf(message, { isPageKnown: this.#pages.has(event.pubkey) })
+    if (!this.#verificationRate.take(url, cost, performance.now()) || !isSignedByAuthor(event)) return false
     void this.#handle(event, message)
     return true
   }
@@ -234,7 +241,7 @@ class NostrSession {
     if (!this.#pages.has(pubkey) && !(await isPageOf(message.from, this.#pageWith(pubkey), message.signature))) return
     if (this.#pool === null || this.#leftPages.has(pubkey)) return // possibly since the signature was checked
     if (message.type === 'announcement') this.#handleAnnouncement(event, message)
-    else this.#heardPage(event, message.from)?.receive(message)
+    else this.#recordPage(event, message.from)?.receive(message)
   }
 
   #pageWith(publicKey: string): SignedPage {
@@ -242,7 +249,7 @@ class NostrSession {
   }
 
   #handleAnnouncement(event: NostrEvent, { from, isAnswer }: Extract<Envelope, { type: 'announcement' }>): void {
-    this.#heardPage(event, from)
+    this.#recordPage(event, from)
     if (isAnswer || !this.#isHost()) return
     this.#cancelAnswer ??= startTimeout(answerDelayMs, () => {
       this.#cancelAnswer = null
@@ -250,7 +257,7 @@ class NostrSession {
     })
   }
 
-  #heardPage({ pubkey: publicKey, created_at }: NostrEvent, peer: PeerId): RemotePage | null {
+  #recordPage({ pubkey: publicKey, created_at }: NostrEvent, peer: PeerId): RemotePage | null {
     const known = this.#pages.get(publicKey)
     if (known !== undefined && known.peer !== peer) return null // a page has one id
     const page = known ?? this.#createPage(publicKey, peer, created_at)

@@ -26,18 +26,6 @@ export interface RemotePageOptions {
   readonly received: (message: Uint8Array) => void
 }
 
-/**
- * The page that a peer has open, of pages in the order in which they were last heard. Anybody can repeat the announcement of a closed
- * page, but not with a later time. One that was heard since `expiryMs` comes first, as the peer's clock may have been set back.
- */
-export const latestPage = (pages: readonly RemotePage[], expiryMs: number): RemotePage | undefined =>
-  pages
-    .toSorted(
-      (left, right) =>
-        Number(left.heardMs >= expiryMs) - Number(right.heardMs >= expiryMs) || left.createdAtS - right.createdAtS,
-    )
-    .at(-1)
-
 export class RemotePage {
   readonly peer: PeerId
   readonly createdAtS: number

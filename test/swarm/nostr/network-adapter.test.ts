@@ -175,7 +175,7 @@ describe('the Nostr adapter', () => {
     await eventually(() => [peersOf(ann), peersOf(bob)]).toEqual([['bob'], ['ann']])
   })
 
-  it('meets before the correction of its clock, and then withdraws the page whose time would outrank a reload', async () => {
+  it('meets before the correction of its clock, and then withdraws the page with the wrong time', async () => {
     const offsetMs = -600_000
     const relays = await start({ clockOffsetMs: offsetMs })
     const room = newRoom()
