@@ -16,7 +16,9 @@ for (const name of runAttributes) {
 }
 document.querySelector<HTMLAnchorElement>('#preparation')!.href = `./course/${language}/lesson-preparation.html`
 
-if (searchParams.get('meet') !== 'anywhere') void offerPublicServers()
+const meet = searchParams.get('meet')
+document.querySelector<HTMLElement>('#invalid-meet')!.hidden = meet === null || meet === 'anywhere'
+if (meet !== 'anywhere') void offerPublicServers()
 else if (remembered('public servers') === null) askForConsent()
 else classroom.setAttribute('meet', 'anywhere')
 

@@ -7,6 +7,7 @@ export interface PageTexts {
   readonly classroom: string
   readonly preparingLesson: string
   readonly withoutRelay: string
+  readonly invalidMeet: string
   readonly consentQuestion: string
   readonly consentNotice: string
   readonly continueWithoutServers: string
@@ -66,6 +67,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     preparingLesson: 'Para docentes: preparar una clase, y diez planes de clase',
     withoutRelay:
       'Este sitio no tiene relay, así que solo pueden entrar pestañas de este navegador. Unos servidores públicos pueden encontrar otros dispositivos; ven las direcciones IP, pero no lo que se envía.',
+    invalidMeet:
+      'Este enlace tiene un error: su parámetro «meet» solo puede ser «anywhere». No se usan servidores públicos, así que puede que no logres conectarte con la clase. Corrige la dirección o pide otro enlace.',
     consentQuestion: '¿Usar servidores públicos?',
     consentNotice:
       'Este enlace pide buscar los dispositivos de la clase mediante servidores públicos de terceros. Ven tu dirección IP, pero no lo que envías. Sin ellos, puede que no logres conectarte con la clase.',
@@ -127,6 +130,8 @@ export const translations: Readonly<Record<'es' | 'pt', PageTexts>> = {
     preparingLesson: 'Para professores: preparar uma aula, e dez planos de aula',
     withoutRelay:
       'Este site não tem relay, então só abas deste navegador podem entrar. Servidores públicos podem encontrar outros dispositivos; eles veem os endereços IP, mas não o que é enviado.',
+    invalidMeet:
+      'Este link tem um erro: o parâmetro “meet” só pode ser “anywhere”. Nenhum servidor público é usado, então talvez você não consiga se conectar à turma. Corrija o endereço ou peça outro link.',
     consentQuestion: 'Usar servidores públicos?',
     consentNotice:
       'Este link pede para procurar os dispositivos da turma por meio de servidores públicos de terceiros. Eles veem o seu endereço IP, mas não o que você envia. Sem eles, talvez você não consiga se conectar à turma.',

@@ -113,5 +113,14 @@ test.describe('the page of classes', () => {
     await page.goto(`${site.origin}/demo/classroom.html`)
     await page.getByRole('link', { name: 'Use public servers' }).click()
     await expect(page.locator('swarm-classroom')).toHaveAttribute('meet', 'anywhere')
+    await expect(page.getByRole('alert')).toHaveCount(0)
+  })
+
+  test('names an invalid parameter of a link without quoting it, and contacts no server', async ({ page }) => {
+    await page.goto(`${site.origin}/demo/classroom.html?class=ABCDEFGH&meet=evil.example&lang=es`)
+    await expect(page.getByRole('alert')).toContainText('«meet» solo puede ser «anywhere»')
+    await expect(page.getByRole('alert')).not.toContainText('evil')
+    await expect(page.getByRole('button', { name: 'Salir' })).toBeVisible()
+    expect([...socketHosts]).toEqual([])
   })
 })
