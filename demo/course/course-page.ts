@@ -18,6 +18,18 @@ try {
 }
 if (recordStore !== null) {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('main a[href^="./"]')) link.search = launchQuery
+  main.prepend(recordStoreNotice(recordStore))
+  // A link can scroll past the top of the page.
+  for (const task of main.querySelectorAll('[data-answer], [data-goal]')) task.after(recordStoreNotice(recordStore))
+}
+
+function recordStoreNotice({ endpoint }: RecordStore): HTMLElement {
+  const notice = document.createElement('p')
+  notice.className = 'record-store quiet'
+  const host = document.createElement('strong')
+  host.textContent = endpoint.host
+  notice.append(`${main.dataset.reportedTo} `, host)
+  return notice
 }
 
 function report(source: Element, progress: Progress): void {

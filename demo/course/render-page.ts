@@ -37,7 +37,7 @@ export function renderCoursePage({ language, name }: CoursePage, sources: Readon
   </head>
   <body>
     ${renderSiteHeader({ root: '../../../', page: 'course', texts: words, language, translationOf: other => `../${other}/${name}.html` })}
-    <main class="column" data-solved="${words.solved}" data-not-reported="${words.notReported}">
+    <main class="column" data-solved="${words.solved}" data-reported-to="${words.reportedTo}" data-not-reported="${words.notReported}">
 ${renderChapter(source)}
     ${name === contentsName ? contentsOf(sources, words) : neighbourLinks(name, sources, words)}
     </main>

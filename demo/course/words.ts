@@ -9,6 +9,7 @@ export interface CourseWords extends HeaderTexts {
   readonly lessons: string
   readonly print: string
   readonly solved: string
+  readonly reportedTo: string
   readonly notReported: string
 }
 
@@ -19,6 +20,7 @@ export const courseWords: Readonly<Record<SupportedLanguage, CourseWords>> = {
     lessons: 'Lesson plans',
     print: 'Print with all pictures',
     solved: 'Solved',
+    reportedTo: 'Your answers and solved exercises are sent to:',
     notReported: 'The course platform does not hear of your progress:',
   },
   es: {
@@ -29,6 +31,7 @@ export const courseWords: Readonly<Record<SupportedLanguage, CourseWords>> = {
     lessons: 'Planes de clase',
     print: 'Imprimir con todas las imágenes',
     solved: 'Resuelto',
+    reportedTo: 'Tus respuestas y ejercicios resueltos se envían a:',
     notReported: 'La plataforma del curso no recibe tu progreso:',
   },
   pt: {
@@ -39,6 +42,7 @@ export const courseWords: Readonly<Record<SupportedLanguage, CourseWords>> = {
     lessons: 'Planos de aula',
     print: 'Imprimir com todas as imagens',
     solved: 'Resolvido',
+    reportedTo: 'Suas respostas e exercícios resolvidos são enviados para:',
     notReported: 'A plataforma do curso não recebe seu progresso:',
   },
 }

@@ -126,6 +126,9 @@ test.describe('opened by a course platform', () => {
     const question = page.getByRole('group', { name: 'What if n5 insisted on the museum?' })
     await question.scrollIntoViewIfNeeded()
     await expect(question.getByText('No acceptor can refuse')).toBeHidden()
+    const notice = 'Your answers and solved exercises are sent to: platform.example'
+    await expect(page.locator('main > :first-child')).toHaveText(notice)
+    await expect(question.locator('+ p')).toHaveText(notice)
     await question.getByLabel('The acceptors would refuse').check()
     await expect(question.getByText('No acceptor can refuse')).toBeVisible()
     await expect(page.locator('#trip .caption')).toContainText('Half of the class takes the wrong bus.')
@@ -134,6 +137,7 @@ test.describe('opened by a course platform', () => {
     await expect(page.locator('#workshop .player')).toBeVisible()
     const exercise = page.locator('.exercise', { hasText: 'Make a server lead without a majority.' })
     await expect(exercise.getByRole('status')).toHaveText('')
+    await expect(exercise.locator('+ p')).toHaveText(notice)
     await exercise.getByRole('link', { name: 'A solution' }).click()
     await expect(exercise.getByRole('status')).toHaveText('✓ Solved')
 
