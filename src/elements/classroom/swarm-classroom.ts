@@ -17,6 +17,7 @@ import { defaultRun } from '../lab/scenario-choice.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
+import { reportJoinError } from '../room/join-error.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
@@ -140,17 +141,17 @@ export class SwarmClassroom extends LitElement {
     this.isJoining = true
     remember('class code', keyHash)
     try {
-      await this.#language.loaded
+      await Promise.all([this.#language.loaded, this.#roomLanguage.loaded])
       const name = recoveryCode === null ? this.name || savedDisplayName() || this.#generatedName() : ''
       if (name !== '') setDisplayNameOfPage(name)
-      const relays = parseRelaysAttribute(this.relays, this.#roomLanguage.texts)
+      const relays = parseRelaysAttribute(this.relays)
       const attributes = { room: `class ${classCode}`, name, password: '', relays, meet: this.meet }
       const [room] = await Promise.all([joinRoomOfElement(attributes), loadElement('swarm-lab')])
       if (!this.isConnected) return void room.leave() // removed from the page while joining
       this.joined = this.#openClass(room, keyHash, recoveryCode)
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     } catch (error) {
-      this.trouble = this.#language.texts.failed((error as Error).message)
+      this.trouble = this.#language.texts.failed(reportJoinError(error, this.#roomLanguage.texts))
     }
     this.isJoining = false
   }

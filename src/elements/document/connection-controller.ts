@@ -6,10 +6,13 @@ import type { LitElement, ReactiveController } from 'lit'
 import type { DocumentStatus, DocumentTrouble } from '../../documents/public-types.ts'
 import type { WritePermit } from '../../documents/write-permission.ts'
 import type { DocumentTexts } from '../../locales/document/texts.ts'
+import { en as roomTexts } from '../../locales/room/en.ts'
 import { loadRoomTexts } from '../../locales/room/load-texts.ts'
+import type { RoomTexts } from '../../locales/room/texts.ts'
 import { IntersectionController } from '../intersection-controller.ts'
-import type { LocalizeController } from '../localize-controller.ts'
+import { LocalizeController } from '../localize-controller.ts'
 import { dispatchRoomEvent } from '../room/events.ts'
+import { RoomSettingError, reportJoinError } from '../room/join-error.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { type Collaborator, Collaborators, displayNameOf } from './collaborators.ts'
 import { dispatchDocumentEvent } from './events.ts'
@@ -52,6 +55,7 @@ export interface DocumentConnectionHost extends LitElement {
 export class DocumentConnectionController implements ReactiveController {
   readonly #host: DocumentConnectionHost
   readonly #intersection: IntersectionController
+  readonly #roomLanguage: LocalizeController<RoomTexts>
   #state: DocumentConnectionState = { type: 'waiting' }
   #reference: DocumentReference | null = null
   #addressKey = ''
@@ -70,6 +74,7 @@ export class DocumentConnectionController implements ReactiveController {
   constructor(host: DocumentConnectionHost) {
     this.#host = host
     this.#intersection = new IntersectionController(host)
+    this.#roomLanguage = new LocalizeController(host, roomTexts, loadRoomTexts)
     host.addController(this)
   }
 
@@ -140,18 +145,21 @@ export class DocumentConnectionController implements ReactiveController {
       if (attempt === this.#attempt) this.#start(reference.current())
     } catch (error) {
       if (attempt !== this.#attempt) return
-      const { message } = error as Error
-      this.#setState({ type: 'failed', trouble: message })
+      const { name, message } = error as Error
+      // An invalid owner or permit is explained to the developer. Its class is loaded only with the document.
+      const trouble = name === 'PermissionError' ? message : reportJoinError(error, this.#roomLanguage.texts)
+      this.#setState({ type: 'failed', trouble })
       dispatchRoomEvent(this.#host, 'swarm-error', { message })
     }
   }
 
   async #acquireReference(): Promise<DocumentReference> {
     const { room, password, meet, document, owner, permit = null, language } = this.#host
+    await Promise.all([language.loaded, this.#roomLanguage.loaded])
     this.#checkLength('document', document, 1, documentAttributeLengthMax)
     this.#checkLength('room', room, 0, roomAttributeLengthMax)
     this.#checkLength('password', password, 0, passwordAttributeLengthMax)
-    const relays = parseRelaysAttribute(this.#host.relays, await loadRoomTexts(language.code))
+    const relays = parseRelaysAttribute(this.#host.relays)
     const [{ acquireDocument }] = await Promise.all([
       import('./reference-counted-documents.ts'),
       this.#host.loadModules(),
@@ -164,7 +172,7 @@ export class DocumentConnectionController implements ReactiveController {
 
   #checkLength(field: string, text: string, least: number, most: number): void {
     if (text.length < least || text.length > most)
-      throw new RangeError(this.#host.language.texts.badLength(field, least, most, text.length))
+      throw new RoomSettingError(() => this.#host.language.texts.badLength(field, least, most, text.length))
   }
 
   #start(opened: OpenedDocument): void {

@@ -1,5 +1,6 @@
 // Validates the options of `configureRooms`. A mistake must not fall back to the defaults, which may contact third parties.
 
+import { RoomSettingError } from './join-error.ts'
 import type { PageRoomOptions } from './page-room-options.ts'
 
 export const serversMax = 32
@@ -16,18 +17,21 @@ const optionChecks: Record<keyof PageRoomOptions, { expected: string; isValid(va
   iceTransportPolicy: { expected: `'all' or 'relay'`, isValid: value => value === 'all' || value === 'relay' },
 }
 
-/** Throws a `TypeError` that names the option. It omits the value, which may contain a password. */
+/** Throws a `RoomSettingError` that names the option. It omits the value, which may contain a password. */
 export function parsePageRoomOptions(options: unknown): PageRoomOptions {
   if (Object.prototype.toString.call(options) !== '[object Object]')
-    throw new TypeError('configureRooms: expected an object of options') // also for a promise, which has no keys
+    throw invalidOption('configureRooms', 'an object of options') // also for a promise, which has no keys
   for (const [name, value] of Object.entries(options as object)) {
     if (!Object.hasOwn(optionChecks, name))
-      throw new TypeError(`${name}: expected one of the options ${Object.keys(optionChecks).join(', ')}`)
+      throw invalidOption(name, `one of the options ${Object.keys(optionChecks).join(', ')}`)
     const { expected, isValid } = optionChecks[name as keyof PageRoomOptions]
-    if (!isValid(value)) throw new TypeError(`${name}: expected ${expected}`)
+    if (!isValid(value)) throw invalidOption(name, expected)
   }
   return options as PageRoomOptions
 }
+
+const invalidOption = (name: string, expected: string): RoomSettingError =>
+  new RoomSettingError(texts => texts.badPageOption(name), `${name}: expected ${expected}`)
 
 const isListOf = (value: unknown, isValid: (item: unknown) => boolean): value is unknown[] =>
   Array.isArray(value) && value.length <= serversMax && value.every(isValid)

@@ -1,17 +1,17 @@
 // Parses the `relays` attribute into a list of URLs.
 
-import type { RoomTexts } from '../../locales/room/texts.ts'
+import { RoomSettingError } from './join-error.ts'
 
 export const relaysMax = 8
 const addressLengthMax = 200
 const shownLengthMax = 60
 
 /** Null if the attribute is empty. URLs may be relative to the page. */
-export function parseRelaysAttribute(attribute: string, texts: RoomTexts): string[] | null {
+export function parseRelaysAttribute(attribute: string): string[] | null {
   const relays = attribute.split(/[\s,]+/).filter(relay => relay !== '')
   const odd = relays.find(relay => relay.length > addressLengthMax || !isRelayUrl(relay))
   if (odd !== undefined || relays.length > relaysMax)
-    throw new Error(texts.badRelays((odd ?? attribute).slice(0, shownLengthMax)))
+    throw new RoomSettingError(texts => texts.badRelays((odd ?? attribute).slice(0, shownLengthMax)))
   return relays.length === 0 ? null : relays
 }
 

@@ -2,6 +2,7 @@
 
 import type { Room } from '../../swarm/room/room.ts'
 import { trackConnectionStatus } from './connection-status.ts'
+import { RoomSettingError } from './join-error.ts'
 import { usePageRoomOptions } from './page-room-options.ts'
 import { parsePageRoomOptions } from './page-room-options-parser.ts'
 
@@ -17,7 +18,9 @@ export interface RoomAttributes {
 }
 
 export async function joinRoomOfElement({ room, name, password, relays, meet }: RoomAttributes): Promise<Room> {
-  const { joinRoom } = await import('../../swarm/join-room.ts')
+  const { joinRoom, roomNameLengthMax } = await import('../../swarm/join-room.ts')
+  if (room === '' || room.length > roomNameLengthMax)
+    throw new RoomSettingError(texts => texts.badRoomName(roomNameLengthMax))
   const joined = await joinRoom({
     ...parsePageRoomOptions(usePageRoomOptions()),
     room,

@@ -20,6 +20,7 @@ import { connectionStatusOf } from './connection-status.ts'
 import { connectivitySteps, type RelayState, stepOfPeerConnection } from './connectivity-steps.ts'
 import { announceLeaving, dispatchRoomEvent } from './events.ts'
 import { InvitationController } from './invitation-controller.ts'
+import { reportJoinError } from './join-error.ts'
 import { parseRelaysAttribute } from './relay-attribute-parser.ts'
 import { joinRoomOfElement, usesServers } from './room-from-attributes.ts'
 import { parseRoomLink } from './room-link.ts'
@@ -101,8 +102,7 @@ export class SwarmRoom extends LitElement {
     this.password = password
     this.joinState = { type: 'joining' }
     try {
-      const { meet, texts } = this
-      const attributes = { room, name, password, relays: parseRelaysAttribute(this.relays, texts), meet }
+      const attributes = { room, name, password, relays: parseRelaysAttribute(this.relays), meet: this.meet }
       this.relayState = (await usesServers(attributes)) ? 'sought' : 'none'
       const joined = await joinRoomOfElement(attributes)
       if (!this.isConnected) return void joined.leave() // removed from the page while joining
@@ -112,7 +112,7 @@ export class SwarmRoom extends LitElement {
       await this.#offerInvitationFromUrl()
     } catch (error) {
       const { message } = error as Error
-      this.joinState = { type: 'outside', trouble: message }
+      this.joinState = { type: 'outside', trouble: reportJoinError(error, this.texts) }
       dispatchRoomEvent(this, 'swarm-error', { message })
     }
   }

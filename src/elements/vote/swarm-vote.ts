@@ -3,6 +3,7 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import { peerId } from '../../core/ids.ts'
+import { en as roomTexts } from '../../locales/room/en.ts'
 import { loadRoomTexts } from '../../locales/room/load-texts.ts'
 import { en } from '../../locales/vote/en.ts'
 import { loadVoteTexts } from '../../locales/vote/load-texts.ts'
@@ -16,6 +17,7 @@ import { saveDisplayName, savedDisplayName } from '../document/saved-display-nam
 import { downloadFile } from '../download-file.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
+import { reportJoinError } from '../room/join-error.ts'
 import { JoinedRoomController } from '../room/joined-room-controller.ts'
 import { acquireRoom, type CountedReference } from '../room/reference-counted-rooms.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
@@ -67,6 +69,7 @@ export class SwarmVote extends LitElement {
   /** After a vote, for another one. */
   declare private isDraftOpen: boolean
   readonly #language = new LocalizeController<VoteTexts>(this, en, loadVoteTexts)
+  readonly #roomLanguage = new LocalizeController(this, roomTexts, loadRoomTexts)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.ownRoom?.value)
   readonly #fileCheck = new ResultFileCheck(this)
   /** By the chair. They stay so when they leave and return. */
@@ -246,13 +249,13 @@ export class SwarmVote extends LitElement {
     this.progress = 'joining'
     this.trouble = ''
     try {
-      const relays = parseRelaysAttribute(this.relays, await loadRoomTexts(this.#language.code))
+      const relays = parseRelaysAttribute(this.relays)
       const joined = await acquireRoom({ room, name, password, relays, meet })
       joined.value.setName(name) // another element may have joined before
       if (this.isConnected) this.ownRoom = joined
       else joined.release()
     } catch (error) {
-      this.trouble = this.#language.texts.failed((error as Error).message)
+      this.trouble = this.#language.texts.failed(reportJoinError(error, this.#roomLanguage.texts))
     }
     this.progress = 'idle'
   }

@@ -14,6 +14,9 @@ export const en: RoomTexts = {
   joining: 'Joining…',
   leave: 'Leave',
   couldNotJoin: 'Could not join',
+  joinAdvice: 'check your connection and reload the page. If it keeps failing, try another browser.',
+  badRoomName: lengthMax => `the name of the room must have 1 to ${lengthMax} characters.`,
+  badPageOption: option => `the setting “${option}” of this page is invalid. Tell its author.`,
   badRelays: value => `relays: expected addresses such as wss://school.example/relay, got ${value}`,
   otherCount: others =>
     others === 0 ? 'No one else is here' : others === 1 ? '1 other is here' : `${others} others are here`,

@@ -14,6 +14,9 @@ export const es: RoomTexts = {
   joining: 'Entrando…',
   leave: 'Salir',
   couldNotJoin: 'No se pudo entrar',
+  joinAdvice: 'revisa tu conexión y recarga la página. Si sigue fallando, prueba con otro navegador.',
+  badRoomName: lengthMax => `el nombre de la sala debe tener de 1 a ${lengthMax} caracteres.`,
+  badPageOption: option => `el ajuste «${option}» de esta página no es válido. Avisa a quien la creó.`,
   badRelays: value => `relays: se esperaban direcciones como wss://school.example/relay, no ${value}`,
   otherCount: others =>
     others === 0 ? 'No hay nadie más' : others === 1 ? 'Hay 1 persona más' : `Hay ${others} personas más`,

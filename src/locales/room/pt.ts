@@ -14,6 +14,9 @@ export const pt: RoomTexts = {
   joining: 'Entrando…',
   leave: 'Sair',
   couldNotJoin: 'Não foi possível entrar',
+  joinAdvice: 'verifique sua conexão e recarregue a página. Se continuar falhando, tente outro navegador.',
+  badRoomName: lengthMax => `o nome da sala deve ter de 1 a ${lengthMax} caracteres.`,
+  badPageOption: option => `a configuração “${option}” desta página é inválida. Avise quem a criou.`,
   badRelays: value => `relays: esperavam-se endereços como wss://school.example/relay, não ${value}`,
   otherCount: others =>
     others === 0

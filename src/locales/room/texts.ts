@@ -39,6 +39,9 @@ export interface RoomTexts {
   readonly joining: string
   readonly leave: string
   readonly couldNotJoin: string
+  readonly joinAdvice: string
+  readonly badRoomName: (lengthMax: number) => string
+  readonly badPageOption: (option: string) => string
   readonly badRelays: (value: string) => string
   // Peers
   readonly otherCount: (others: number) => string

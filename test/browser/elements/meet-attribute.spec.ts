@@ -82,8 +82,25 @@ test('each element says once that it contacts third parties, and why a device is
 
 test('with an invalid option an element names it, and contacts no server', async ({ browser }) => {
   const page = await visit(browser, editor, `iceTransportPolicy: 'turn'`)
-  await expect(page.getByRole('alert')).toContainText('iceTransportPolicy: expected')
+  await expect(page.getByRole('alert')).toContainText(en.badPageOption('iceTransportPolicy'))
   expect([...socketHosts]).toEqual([])
+})
+
+test('each element explains a failed join in its own language, and logs the details', async ({ browser }) => {
+  const page = await visit(
+    browser,
+    `<script>navigator.locks.request = () => Promise.reject(new Error('no locks'))</script>
+    <div lang="es">${editor}<swarm-classroom code="ABCDEFGH"></swarm-classroom><swarm-room room=" "></swarm-room></div>
+    <swarm-vote room="cs101" name="Ann" meet="anywhere"></swarm-vote>`,
+  )
+  await expect(shown(page, es.joinAdvice)).toHaveCount(2)
+  const join = page.locator('swarm-room button.join', { hasText: es.join })
+  await join.click()
+  await expect(shown(page, es.badRoomName(256))).toHaveCount(1)
+  const logged = page.waitForEvent('console', message => message.text().includes('no locks'))
+  await page.getByRole('button', { name: 'Take part' }).click()
+  await expect(shown(page, en.joinAdvice)).toHaveCount(1)
+  await logged
 })
 
 test('the browser of the tests resolves no other host names, not even those that need no DNS', async ({ page }) => {

@@ -1,0 +1,21 @@
+// Why an element could not join its room, in the language of the reader.
+
+import { en } from '../../locales/room/en.ts'
+import type { RoomTexts } from '../../locales/room/texts.ts'
+
+/** An invalid attribute or option. Elements in different languages can share a room, so each translates the error itself. */
+export class RoomSettingError extends Error {
+  override readonly name = 'RoomSettingError'
+  readonly translate: (texts: RoomTexts) => string
+
+  constructor(translate: (texts: RoomTexts) => string, message = translate(en)) {
+    super(message)
+    this.translate = translate
+  }
+}
+
+/** Logs the English details for developers, and returns the reason for the reader. */
+export function reportJoinError(error: unknown, texts: RoomTexts): string {
+  console.warn(error)
+  return error instanceof RoomSettingError ? error.translate(texts) : texts.joinAdvice
+}
