@@ -50,6 +50,8 @@ export class SwarmLiveCluster extends LitElement {
   readonly #language = new LocalizeController<BackendTexts>(this, en, loadBackendTexts)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.#liveSession?.room)
   #liveSession: LiveLabSession | null = null
+  /** Null outside of a room. A cluster that finishes opening in any other room is discarded. */
+  #joinedRoom: Room | null = null
   #onRestartCancelled: (() => void) | null = null
 
   constructor() {
@@ -117,22 +119,28 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   async #open(room: Room): Promise<void> {
+    this.#joinedRoom = room
     this.sessionState = 'opening'
     await this.#attempt('join', async () => {
       const [lab, { LiveLabSession }] = await Promise.all([loadFullLab(this.protocol), import('./live-lab-session.ts')])
+      if (this.#joinedRoom !== room) return
       if (lab === null) throw new Error(`protocol: no lab is called ${this.protocol.slice(0, 40)}`)
-      this.#liveSession = await LiveLabSession.open(lab, room, this.labAttributes, {
+      const session = await LiveLabSession.open(lab, room, this.labAttributes, {
         clusterStarted: opened => this.#show(opened),
         changed: () => this.requestUpdate(),
         trouble: why => this.#showError(this.#language.texts.runProblem, why),
       })
+      if (this.#joinedRoom !== room) return await session.close()
+      this.#liveSession = session
       this.sessionState = 'inside'
-      this.#show(this.#liveSession.current)
+      this.#show(session.current)
     })
-    if (this.#liveSession === null) this.sessionState = 'outside'
+    if (this.#joinedRoom === room && this.#liveSession === null) this.sessionState = 'outside'
   }
 
   #leave(): void {
+    this.#joinedRoom = null
+    if (this.sessionState === 'opening') this.sessionState = 'outside'
     if (this.#liveSession === null) return
     this.#liveSession = null
     this.#cancelRestart()
@@ -141,11 +149,13 @@ export class SwarmLiveCluster extends LitElement {
   }
 
   async #attempt(operation: ClusterOperation, run: () => Promise<void>): Promise<boolean> {
+    const room = this.#joinedRoom
     this.trouble = null
     try {
       await run()
       return true
     } catch (error) {
+      if (this.#joinedRoom !== room) return false // cancelled by leaving
       const { failed, tooManyNodes } = this.#language.texts
       const sentence = error instanceof TooManyNodesError ? tooManyNodes[operation](liveNodesMax) : failed[operation]
       this.#showError(sentence, (error as Error).message)

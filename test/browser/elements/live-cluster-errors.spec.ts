@@ -40,6 +40,31 @@ test('a failure to join or restart is a translated sentence, and its details are
   expect(warnings).toContainEqual(expect.stringContaining('scenario: expected one of'))
 })
 
+test('leaving a room while its cluster is opening is no error, and the next attempt succeeds', async ({ page }) => {
+  await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=leaving&nodes=2&lang=es`)
+  const cluster = page.locator('swarm-live-cluster')
+  await cluster.locator('swarm-room').evaluate((element: HTMLElement) => {
+    const leaveWhenClusterOpens = ({ detail: { room } }: HTMLElementEventMap['swarm-joined']) => {
+      const openChannel = room.channel.bind(room)
+      room.channel = ((...parameters: Parameters<typeof openChannel>) => {
+        element.shadowRoot!.querySelector<HTMLElement>('header button')!.click()
+        return openChannel(...parameters)
+      }) as typeof openChannel
+      room.onLeave(() => element.classList.add('left'))
+    }
+    element.addEventListener('swarm-joined', leaveWhenClusterOpens, { once: true })
+  })
+  await cluster.locator('button.join').click()
+  await expect(cluster.locator('swarm-room')).toHaveClass('left')
+  await expect(cluster.getByText(es.joining)).toBeHidden()
+  await expect(cluster.getByRole('alert')).toHaveCount(0)
+  await expect(cluster.getByText(es.introduction)).toBeVisible()
+
+  await cluster.locator('button.join').click()
+  await expect(cluster.locator('.hosts .node')).toHaveCount(2)
+  await expect(cluster.getByRole('alert')).toHaveCount(0)
+})
+
 test('a failure to open the run of a class is a translated sentence', async ({ page }) => {
   await page.goto(`${site.origin}demo/classroom.html?protocol=ping&lang=pt`)
   await page.getByRole('button', { name: pt.start }).click()
