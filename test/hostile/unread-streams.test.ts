@@ -8,7 +8,7 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it, vi } from 'vitest'
 import { concatBytes } from '../../src/core/bytes.ts'
 import { peerId } from '../../src/core/ids.ts'
-import { PeerStream } from '../../src/swarm/connections/peer-stream.ts'
+import { PeerStream, peerUnsentBytesMax } from '../../src/swarm/connections/peer-stream.ts'
 import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { messagesPerCompaction } from '../../src/swarm/libp2p/buffer-compaction.ts'
@@ -28,7 +28,7 @@ async function connect({ isPortStalled = false } = {}) {
   const connection = new DataChannelMultiaddrConnection({ port, direction: 'outbound', log, remoteAddr })
   const muxer = dataChannelMuxer(connection, 4).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
   const stream = await muxer.createStream({ protocol: '/test/1' })
-  const listener = { received() {}, closed() {} }
+  const listener = { received() {}, closed: vi.fn() }
   const peerStream = new PeerStream(stream, connection as unknown as Connection, listener)
   const returnWindow = async (byteCount: number) => {
     const frame = new Uint8Array(frameHeaderBytes)
@@ -36,7 +36,7 @@ async function connect({ isPortStalled = false } = {}) {
     port.receive(frame)
     await nextTurn()
   }
-  return { connection, port, stream, peerStream, returnWindow }
+  return { connection, port, stream, peerStream, listener, returnWindow }
 }
 
 /** The window is used up, and the messages wait. */
@@ -99,4 +99,14 @@ it('a peer that returns the window for data that has not left is disconnected', 
   }
   expect(connection.status).toBe('aborted')
   expect(port.bufferedBytes).toBeLessThan(portBufferedBytesMax + flowControlWindowBytes)
+})
+
+it('a peer that is disconnected by an answer leaves only after its message is handled, which could list it again for good', async () => {
+  const { stream, peerStream, listener } = await connect()
+  stream.send(new Uint8Array(flowControlWindowBytes + peerUnsentBytesMax + 1))
+  void peerStream.send(Uint8Array.of(1))
+  expect(peerStream.isOpen).toBe(false)
+  expect(listener.closed).not.toHaveBeenCalled()
+  await nextTurn()
+  expect(listener.closed).toHaveBeenCalledOnce()
 })

@@ -268,7 +268,7 @@ export class PeerConnector {
   #retireStream(previous: PeerStream): void {
     previous.closeGracefully(replacedStreamIdleTimeoutMs)
     this.#replacedStreams.add(previous)
-    if (this.#replacedStreams.size > replacedStreamsMax) [...this.#replacedStreams][0]!.abort('replaced too often')
+    for (const oldest of [...this.#replacedStreams].slice(0, -replacedStreamsMax)) oldest.abort('replaced too often')
   }
 
   /** The remote peer may have closed the stream because a new one is being opened: its greeting is then in transit. */

@@ -24,7 +24,7 @@ export const messagesPerTimeSliceMax = 2000
 /** The next slice is longer by the time of that work, up to this: a page that draws slowly would otherwise fall ever further behind. */
 export const timeSliceExtensionMsMax = 75
 
-/** The end of a stream is reported after its last message. */
+/** The end of a stream is reported after its last message, and never during a `send`, whose caller does not expect it. */
 export interface PeerStreamListener {
   received(bytes: Uint8Array): void
   /** The stream is closed in both directions. */
@@ -143,7 +143,9 @@ export class PeerStream {
 
   #report(...reports: (() => void)[]): void {
     this.#deferredReports.push(...reports)
-    if (this.#state !== 'paused') for (const report of this.#deferredReports.splice(0)) report()
+    queueMicrotask(() => {
+      if (this.#state !== 'paused') for (const report of this.#deferredReports.splice(0)) report()
+    })
   }
 
   #handleRemoteEnd(): void {

@@ -213,7 +213,7 @@ export class RoomMembership {
     if (message !== null) this.#handleMessage(from, member, message)
     else if (!this.#rates.takeMalformed(from))
       limitExceeded(from, `more than ${limits.malformedMax} malformed messages`)
-    if (delayMs > 0) this.#adapter.pauseReading?.(from, delayMs) // last: it can report that the member has left
+    if (delayMs > 0) this.#adapter.pauseReading?.(from, delayMs)
   }
 
   #handleMessage(from: PeerId, member: MemberSession, message: RoomMessage): void {
