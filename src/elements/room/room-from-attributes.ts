@@ -21,6 +21,7 @@ export async function joinRoomOfElement({ room, name, password, relays, meet }: 
   const { joinRoom, roomNameLengthMax } = await import('../../swarm/join-room.ts')
   if (room === '' || room.length > roomNameLengthMax)
     throw new RoomSettingError(texts => texts.badRoomName(roomNameLengthMax))
+  if (meet && meet !== 'anywhere') throw new RoomSettingError(texts => texts.badPageOption('meet'))
   const joined = await joinRoom({
     ...parsePageRoomOptions(usePageRoomOptions()),
     room,

@@ -80,9 +80,11 @@ test('each element says once that it contacts third parties, and why a device is
   }
 })
 
-test('with an invalid option an element names it, and contacts no server', async ({ browser }) => {
+test('with an invalid option or attribute an element names it, and contacts no server', async ({ browser }) => {
   const page = await visit(browser, editor, `iceTransportPolicy: 'turn'`)
   await expect(page.getByRole('alert')).toContainText(en.badPageOption('iceTransportPolicy'))
+  await page.locator('swarm-editor').evaluate(editor => editor.setAttribute('meet', 'everywhere'))
+  await expect(page.getByRole('alert')).toContainText(en.badPageOption('meet'))
   expect([...socketHosts]).toEqual([])
 })
 
