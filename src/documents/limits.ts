@@ -50,6 +50,8 @@ export const heartbeatRate = { perSecond: 20, capacity: 500 } as const
  * Further answers are left to the next heartbeat.
  */
 export const announcementRate = { perSecond: 0.5, capacity: 12 } as const
+/** Of the broadcasts that all peers cause, for all documents. Further ones wait, or peers would ignore regular heartbeats, too. */
+export const totalAnnouncementRate = { perSecond: heartbeatRate.perSecond / 2, capacity: heartbeatRate.capacity / 2 }
 /** A peer that missed this many heartbeats is treated as if it had closed the document. */
 export const missedHeartbeatsMax = 3
 /** The stored document is loaded before missing updates are requested, unless that takes longer than this. */
@@ -62,6 +64,8 @@ export const syncResponseTimeoutMs = 10_000
 export const syncTransferTimeoutMs = 30_000
 /** Further changes of a peer's presence within this time are shown together. */
 export const presenceIntervalMs = 50
+/** Makes that interval longer after a large presence: 64 kB of nested arrays take 70 ms to parse and compare. */
+export const presenceBytesPerMs = 128
 /** A peer that types sends one update in each frame. Above this rate its edits are requested, when it pauses. */
 export const updateRate = { perSecond: 100, capacity: 500 } as const
 /** An update counts as so many more for each `comparisonsPerUpdateMax`, and if it could not be applied completely. */

@@ -7,6 +7,7 @@ import { peerId } from '../../src/core/ids.ts'
 import {
   announcementRate,
   bytesPerItem,
+  heartbeatRate,
   readerItemRate,
   stateVectorBytesMax,
   syncResponseTimeoutMs,
@@ -240,7 +241,7 @@ it('the client ids that a reader invents do not become keys of a map, in which t
   expect(responses.map(update => parseUpdateMeta(update).from.get(known))).toEqual([2])
 })
 
-it('a reader without a direct link causes few broadcasts, and others are still answered', async () => {
+function joinLargeRoom() {
   vi.useFakeTimers()
   const broadcast = vi.fn(async () => {})
   const ignore = () => () => {}
@@ -255,7 +256,12 @@ it('a reader without a direct link causes few broadcasts, and others are still a
     onMessage: ignore,
     onRoomLeft: ignore,
   }
-  const channel = openDocumentChannel(room, opened.document, listener)
+  return { broadcast, open: (document: Uint8Array) => openDocumentChannel(room, document, listener) }
+}
+
+it('a reader without a direct link causes few broadcasts, and others are still answered', async () => {
+  const { broadcast, open } = joinLargeRoom()
+  const channel = open(opened.document)
   const answer = async (reader: string) => {
     channel.announce(peerId(reader), opened)
     await vi.advanceTimersByTimeAsync(announcementDelayMs)
@@ -265,4 +271,24 @@ it('a reader without a direct link causes few broadcasts, and others are still a
   broadcast.mockClear()
   await answer('bob')
   expect(broadcast).toHaveBeenCalledOnce()
+})
+
+it('readers of many documents cannot make a writer broadcast more heartbeats than the others accept from it', async () => {
+  const { broadcast, open } = joinLargeRoom()
+  const channels = Array.from({ length: 20 }, (_, number) => open(Uint8Array.of(number)))
+  for (let elapsedMs = 0; elapsedMs < 10_000; elapsedMs += announcementDelayMs) {
+    for (const channel of channels) channel.announce(peerId(`eve ${elapsedMs}`), opened)
+    await vi.advanceTimersByTimeAsync(announcementDelayMs)
+  }
+  expect(broadcast.mock.calls.length).toBeLessThanOrEqual((heartbeatRate.capacity + 10 * heartbeatRate.perSecond) / 2)
+})
+
+it('of a flood of large presences, which are slow to parse, only a few and the latest are shown', async () => {
+  const { writer, send } = await joinReader()
+  const { awareness } = writer.document
+  const shown: unknown[] = []
+  awareness.on('change', () => shown.push(awareness.getStates().get(7)?.clock))
+  for (let clock = 1; clock <= 10; clock++)
+    await send({ type: 'awareness', bytes: bytesOf(1, 7, clock, JSON.stringify({ clock, text: 'x'.repeat(60_000) })) })
+  expect(shown).toEqual([1, 5, 10])
 })

@@ -6,9 +6,9 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Schema } from '../../core/schema.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { setAsLatest } from '../../swarm/limits/least-recently-used.ts'
-import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
+import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
-import { announcementRate, heartbeatRate } from '../limits.ts'
+import { announcementRate, heartbeatRate, totalAnnouncementRate } from '../limits.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
 import { type DocumentMessage, type MessageWithId, type MuxedMessage, messageWithId, muxedMessage } from './messages.ts'
 
@@ -105,6 +105,7 @@ class DocumentMux {
   readonly #heartbeatRate = new RateLimiter<PeerId>(heartbeatRate)
   /** By document and peer. */
   readonly #announcementRate = new RateLimiter<string>(announcementRate)
+  readonly #totalAnnouncementRate = new TokenBucket({ ...totalAnnouncementRate, nowMs: performance.now() })
   /** Of each document, those that will be broadcast soon, by type. */
   readonly #announcements = new Map<number, Map<string, DocumentMessage>>()
   /** No number is used twice: the last chunks of a closed document can follow the heartbeat of the next one. */
@@ -210,7 +211,7 @@ class DocumentMux {
     if (waiting !== undefined) return void waiting.set(message.type, message)
     const announcements = new Map([[message.type as string, message]])
     this.#announcements.set(number, announcements)
-    startTimeout(announcementDelayMs, () => {
+    startTimeout(announcementDelayMs + this.#totalAnnouncementRate.overdraw(1, performance.now()), () => {
       if (this.#announcements.get(number) !== announcements) return // the document was closed
       this.#announcements.delete(number)
       for (const latest of announcements.values()) void this.#broadcast(channel, latest)

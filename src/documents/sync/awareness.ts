@@ -9,7 +9,7 @@ import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { throwLater } from '../../swarm/async/throw-later.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
-import { nestingDepthMax, presenceIntervalMs } from '../limits.ts'
+import { nestingDepthMax, presenceBytesPerMs, presenceIntervalMs } from '../limits.ts'
 import { awarenessBytesMax, type DocumentMessage } from '../network/messages.ts'
 
 export interface AwarenessSyncOptions {
@@ -30,8 +30,9 @@ export class AwarenessSync {
   /** The awareness client id of each peer. */
   readonly #clientIds = new Map<PeerId, number>()
   /** Every change makes editors draw again: a peer that sends thousands would block the page. */
-  readonly #changes = new Throttle<PeerId, Uint8Array>(presenceIntervalMs, (bytes, from) =>
-    this.#applyRemoteState(from, bytes),
+  readonly #changes = new Throttle<PeerId, Uint8Array>(
+    bytes => Math.max(presenceIntervalMs, bytes.length / presenceBytesPerMs),
+    (bytes, from) => this.#applyRemoteState(from, bytes),
   )
   readonly #queries = new Throttle<PeerId, PeerId>(presenceIntervalMs, from => this.sendOwnStateTo(from))
   readonly #stopRenewing: () => void

@@ -4,13 +4,13 @@
 import { startTimeout } from '../async/unthrottled-timers.ts'
 
 export class Throttle<Sender, Change> {
-  readonly #intervalMs: number
+  readonly #intervalMsAfter: (change: Change) => number
   readonly #handle: (change: Change, sender: Sender) => void
   /** Senders whose change was just handled, each with the latest further one. */
   readonly #recent = new Map<Sender, { latest: Change | null }>()
 
-  constructor(intervalMs: number, handle: (change: Change, sender: Sender) => void) {
-    this.#intervalMs = intervalMs
+  constructor(intervalMs: number | ((change: Change) => number), handle: (change: Change, sender: Sender) => void) {
+    this.#intervalMsAfter = typeof intervalMs === 'number' ? () => intervalMs : intervalMs
     this.#handle = handle
   }
 
@@ -22,7 +22,7 @@ export class Throttle<Sender, Change> {
     }
     const waiting: { latest: Change | null } = { latest: null }
     this.#recent.set(sender, waiting)
-    startTimeout(this.#intervalMs, () => {
+    startTimeout(this.#intervalMsAfter(change), () => {
       if (this.#recent.get(sender) !== waiting) return // cleared meanwhile
       this.#recent.delete(sender)
       if (waiting.latest !== null) this.receive(sender, waiting.latest)
