@@ -133,7 +133,9 @@ it('a node that was made Byzantine before another page starts it does not hide t
 })
 
 it('a node that was Byzantine does not hide the page to which it is given', () => {
-  write('eve', ...stepsOf(n1, start), silence, crash)
+  write('eve', ...stepsOf(n1, start), silence)
+  log.receiveBatch('eve', log.missingIndexOf('eve'), [encodeLogEntry(crash, () => null!, 'bob')])
+  log.mergeReady(true)
   write('bob', ...stepsOf(n1, start, keep))
   expect(rejected).toEqual([])
   expect(log.replayerOf(n1)?.node?.total).toBe(1)

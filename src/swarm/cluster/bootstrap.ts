@@ -189,12 +189,14 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     const replica = this.#createReplica({ epoch, config, members }, clock)
     const { disks, offeredNodes } = await this.#stored.join({ epoch, config, members: members.initial })
     this.#switchReplica(replica, entries)
-    const { store, name } = this.#options.clusterOptions
+    const { router, clusterOptions } = this.#options
+    const { store, name } = clusterOptions
     for (const [node, disk] of disks)
       if (replica.members.indexOf(node) < 0) replica.inject({ type: 'join', node }, disk)
-      else if (isDiskOutdated(replica, node, offeredNodes)) void store.deleteDisk(name, epoch.id, node)
-      else if (this.#options.router.participantHosting(node) === undefined) replica.restartNode(node, disk, null)
-    this.#options.router.status.broadcast(true)
+      else if (isDiskOutdated(replica, node, router.isClaimedBy, offeredNodes))
+        void store.deleteDisk(name, epoch.id, node)
+      else if (router.participantHosting(node) === undefined) replica.restartNode(node, disk, null)
+    router.status.broadcast(true)
   }
 
   /**
@@ -264,7 +266,6 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
         reportProblem,
         sendLogEarly: () => router.sendLogEarly(replica),
         otherWriters: () => router.otherWriters(),
-        isHostedBy: router.isHostedBy,
         awaitsHolder: router.awaitsHolder,
         isAlone: () => router.otherParticipants.length === 0,
       },

@@ -43,7 +43,6 @@ export interface LocalReplicaCallbacks<V extends Vocabulary> {
   sendLogEarly(): void
   /** Log writers of the other participants. */
   otherWriters(): readonly string[]
-  isHostedBy(node: PeerId, writer: string): boolean
   awaitsHolder(node: PeerId, writer: string): boolean
   /** No other page participates, so entries need not wait for others' entries. */
   isAlone(): boolean
@@ -97,7 +96,6 @@ export class LocalReplica<V extends Vocabulary, Node> {
       members,
       nowMs: () => clock.nowUs / 1000,
       otherWriters: () => callbacks.otherWriters(),
-      isHostedBy: (node, writer) => callbacks.isHostedBy(node, writer),
       awaitsHolder: (node, writer) => callbacks.awaitsHolder(node, writer),
       ownWriter: this.writer,
       hasPermissions: permissions !== undefined,

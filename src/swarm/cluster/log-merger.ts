@@ -144,12 +144,6 @@ export class LogMerger {
     return this.#logs.get(writer)?.missingIndex ?? 0
   }
 
-  /** Whether the next entry to merge of this writer has been received. */
-  hasNextEntry(writer: string): boolean {
-    const log = this.#logs.get(writer)
-    return log !== undefined && headOf(log) !== null
-  }
-
   /** In the own log, or in that of one of these writers. */
   hasUnmergedFaults(isIncluded: (writer: string) => boolean): boolean {
     for (const { writer, isOwn, unmergedEntries } of this.#logs.values()) {

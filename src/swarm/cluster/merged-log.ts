@@ -20,6 +20,8 @@ import { NodeWriters, type NodeWritersOptions } from './node-writers.ts'
 export interface MergedLogOptions<V extends Vocabulary, Node> extends LogMergerOptions, NodeWritersOptions {
   readonly protocol: Protocol<V, Node>
   readonly members: MemberList
+  /** Then clients run only on pages that host nodes. */
+  readonly hasPermissions?: boolean
   readonly mayLogFault?: (writer: string, fault: Fault) => boolean
   readonly eventMerged: (event: TraceEvent<V>, entry: MergedLogEntry) => void
 }
@@ -50,7 +52,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   constructor(options: MergedLogOptions<V, Node>) {
     this.#options = options
     this.#merger = new LogMerger(options)
-    this.#writers = new NodeWriters(options, writer => this.#merger.hasNextEntry(writer))
+    this.#writers = new NodeWriters(options)
     this.reservations = this.#writers.reservations
     this.#members = options.members
     this.#validator = new LogEventValidator(options.protocol.vocabulary)

@@ -94,7 +94,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     return participants
   }
 
-  readonly isHostedBy = (node: PeerId, writer: string): boolean => this.#migrator.isHostedBy(node, writer)
+  readonly isClaimedBy = (writer: string, node: PeerId): boolean => this.#placement.isClaimedBy(writer, node)
   readonly awaitStatuses = (): void => this.#placement.awaitStatuses()
   readonly awaitsHolder = (node: PeerId, writer: string): boolean => this.#placement.awaitsHolder(node, writer)
   readonly handleNodeLeft = (node: PeerId): void => this.#migrator.cancelMove(node)

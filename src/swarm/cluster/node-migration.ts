@@ -112,13 +112,6 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     return move !== undefined && (move.to === participant || move.unansweredCount > 0)
   }
 
-  /** Whether the page of this log writer is present, hosts the node, and is not giving it away. */
-  isHostedBy(node: PeerId, writer: string): boolean {
-    const replica = this.#options.replica()
-    if (writer === replica?.writer) return replica.environment.hosts.has(node) && !this.isMoving(node)
-    return this.#options.placement().isClaimedBy(writer, node)
-  }
-
   /** Starts the next migration that balances the nodes, unless one is in progress. */
   balance(replica: LocalReplica<V, Node>): void {
     if (this.#isMigrating || this.#isClosing) return

@@ -6,11 +6,7 @@ import { NodeReservations } from './node-reservations.ts'
 
 export interface NodeWritersOptions {
   readonly ownWriter?: string
-  /** Then clients run only on pages that host nodes, and a present page gives up a node only by offering it. */
-  readonly hasPermissions?: boolean
   readonly otherWriters: () => readonly string[]
-  /** Whether the page of this writer is present and says that it hosts the node. */
-  readonly isHostedBy?: (node: PeerId, writer: string) => boolean
 }
 
 interface NodeWriter {
@@ -26,13 +22,11 @@ interface NodeWriter {
 export class NodeWriters {
   readonly reservations = new NodeReservations(writer => this.#isPresent(writer))
   readonly #options: NodeWritersOptions
-  readonly #hasUnmergedEntries: (writer: string) => boolean
   readonly #byNode = new Map<PeerId, NodeWriter>()
   readonly #participantsThatHosted = new Set<string>()
 
-  constructor(options: NodeWritersOptions, hasUnmergedEntries: (writer: string) => boolean) {
+  constructor(options: NodeWritersOptions) {
     this.#options = options
-    this.#hasUnmergedEntries = hasUnmergedEntries
   }
 
   /** Also while the node is down. */
@@ -70,9 +64,7 @@ export class NodeWriters {
       const parties = [latest.writer, latest.offeredTo].map(participantOfWriter)
       return !parties.includes(participantOfWriter(writer)) && this.#isPresent(latest.offeredTo)
     }
-    if (this.#options.isHostedBy?.(node, latest.writer) === true) return true
-    // The status can also arrive before the offer is merged, and anybody can write an entry with an earlier time.
-    return this.#isPresent(latest.writer) && (this.#options.hasPermissions || this.#hasUnmergedEntries(latest.writer))
+    return this.#isPresent(latest.writer)
   }
 
   /** A page that has left may have taken the end of its node with it: then the node is not waited for. */

@@ -10,12 +10,13 @@ import { isWriterOf } from './messages.ts'
 export function isDiskOutdated(
   { mergedLog, options }: LocalReplica<any, any>,
   node: PeerId,
+  isClaimedBy: (writer: string, node: PeerId) => boolean,
   offeredNodes: ReadonlySet<PeerId> = new Set(),
 ): boolean {
   const isOwn = (writer: string | null | undefined) => isWriterOf(writer ?? '', options.self)
   const holder = mergedLog.holderOf(node)
   if (holder === undefined || isOwn(holder)) return false
-  if (options.callbacks.isHostedBy(node, holder)) return true
+  if (isClaimedBy(holder, node)) return true
   if (isOwn(mergedLog.writerOf(node))) return false // the offer may not have been accepted
   const latestHere = mergedLog.events.findLast((event, index) => {
     const entry = mergedLog.entries[index]!

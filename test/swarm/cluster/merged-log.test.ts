@@ -270,10 +270,18 @@ describe('a node that has migrated is kept', () => {
 })
 
 describe('entries that are not merged', () => {
+  it('the takeover of a node whose page is present and has not offered it', () => {
+    mergedLog.receiveBatch('red', 0, [start(ann, 800)])
+    mergedLog.receiveBatch('blue', 0, [crash(810), start(ann, 820)])
+    mergedLog.mergeReady(true)
+    expect(times()).toEqual([800])
+  })
   it('steps of a node that the others had given up, until it starts again', () => {
     mergedLog.receiveBatch('red', 0, [start(ann, 800)])
+    present.delete('red')
     mergedLog.receiveBatch('blue', 0, [crash(810)])
     mergedLog.mergeReady(true)
+    present.add('red')
     const peersHeard = JSON.stringify({ ...JSON.parse(start(ann, 820)), input: { type: 'peers', peers: [bob] } })
     mergedLog.receiveBatch('red', 1, [peersHeard, start(ann, 830)])
     mergedLog.mergeReady(true)
