@@ -75,7 +75,7 @@ it('a student who claims the epoch of the run does not move the page of the lect
   const channel = eve.channel('cluster test', { ask: clusterAsk, answer: clusterAnswer, message: clusterMessage })
   const state = { epoch: { ...epoch, generation: 1 }, config: '', members: [n1], initialMembers: [n1], entries: [] }
   channel.answer(({ type }) =>
-    type === 'time' ? { type, nowUs: 1 } : { type: 'mergedLog', ...state, isLastPage: true },
+    type === 'time' ? { type, nowUs: 1 } : { type: 'mergedLog', ...state, reservations: [], isLastPage: true },
   )
   const status = { epoch, writer: newWriter(eve.self), entryCount: 0, hostedNodes: [], isObserver: true }
   channel.onMessage((from, message) => {

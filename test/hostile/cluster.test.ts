@@ -51,7 +51,16 @@ const answerWithEmptyLog = (
 ): ClusterAnswer =>
   question.type === 'time'
     ? { type: 'time', nowUs }
-    : { type: 'mergedLog', epoch, config: '', members, initialMembers: members, entries: [], isLastPage: true }
+    : {
+        type: 'mergedLog',
+        epoch,
+        config: '',
+        members,
+        initialMembers: members,
+        entries: [],
+        reservations: [],
+        isLastPage: true,
+      }
 
 const status = {
   type: 'status',
@@ -137,6 +146,7 @@ describe('a member that claims', () => {
         members: [],
         initialMembers: [],
         entries: [],
+        reservations: [],
         isLastPage: true,
       }
     })

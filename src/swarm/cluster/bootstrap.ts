@@ -185,12 +185,13 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     })
   }
 
-  async #join({ epoch, config, members, clock, entries }: RemoteClusterState): Promise<void> {
+  async #join({ epoch, config, members, clock, entries, reservations }: RemoteClusterState): Promise<void> {
     const replica = this.#createReplica({ epoch, config, members }, clock)
     const { disks, offeredNodes } = await this.#stored.join({ epoch, config, members: members.initial })
     this.#switchReplica(replica, entries)
     const { router, clusterOptions } = this.#options
     const { store, name } = clusterOptions
+    router.participantNodes?.copyReservations(replica, reservations)
     for (const [node, disk] of disks)
       if (replica.members.indexOf(node) < 0) replica.inject({ type: 'join', node }, disk)
       else if (isDiskOutdated(replica, node, router.isClaimedBy, offeredNodes))
@@ -266,7 +267,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
         reportProblem,
         sendLogEarly: () => router.sendLogEarly(replica),
         otherWriters: () => router.otherWriters(),
-        awaitsHolder: router.awaitsHolder,
+        isAwaited: router.isAwaited,
         isAlone: () => router.otherParticipants.length === 0,
       },
     })

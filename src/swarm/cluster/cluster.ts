@@ -28,7 +28,7 @@ import {
   clusterMessage,
 } from './messages.ts'
 import type { RoomClusterOptions } from './options.ts'
-import { type ClusterPermissions, mayInject } from './permissions.ts'
+import { type ClusterPermissions, mayInject, maySend } from './permissions.ts'
 import { statusIntervalMs } from './status-sender.ts'
 
 /** Interval at which new log entries are sent to the other participants. */
@@ -70,7 +70,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
       replica: () => this.#replica,
       store: options.store,
       name,
-      roomPeerCount: () => room.peers.size,
+      roomPeers: () => [...room.peers.keys()],
       isConnected: peer => room.peers.get(peer)?.route !== viaOtherPeers,
       placementChanged: () => void this.#emitter.emit('placement', undefined),
       reportProblem: (subject, reason) => this.#reportProblem(subject, reason),
@@ -88,8 +88,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
     this.#stopFunctions = [
       channel.onMessage((from, message) => {
         if (message.type === 'closed') return this.#removeParticipant(from, { hasClosed: true })
-        const isForbidden = message.type === 'fault' && !mayInject(options.permissions, from, message.fault)
-        if (!isForbidden) this.#router.handleMessage(from, message)
+        if (maySend(options.permissions, from, message)) this.#router.handleMessage(from, message)
       }),
       channel.answer((request, { from }) => this.#router.handleAsk(from, request)),
       room.on('peer', ({ id }) => this.#router.status.send(id, true)),

@@ -43,7 +43,7 @@ export interface LocalReplicaCallbacks<V extends Vocabulary> {
   sendLogEarly(): void
   /** Log writers of the other participants. */
   otherWriters(): readonly string[]
-  awaitsHolder(node: PeerId, writer: string): boolean
+  isAwaited(writer: string): boolean
   /** No other page participates, so entries need not wait for others' entries. */
   isAlone(): boolean
 }
@@ -96,7 +96,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       members,
       nowMs: () => clock.nowUs / 1000,
       otherWriters: () => callbacks.otherWriters(),
-      awaitsHolder: (node, writer) => callbacks.awaitsHolder(node, writer),
+      isAwaited: writer => callbacks.isAwaited(writer),
       ownWriter: this.writer,
       hasPermissions: permissions !== undefined,
       mayLogFault: (writer, fault) => mayLogFault(permissions, writer, fault),

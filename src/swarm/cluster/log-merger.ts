@@ -28,13 +28,14 @@ export const unmergedLengthMax = 4 * logEntryBytesMax
 /** A flood of backdated entries can keep all others from being merged. */
 const catchUpTimeoutMs = 2 * mergeTimeoutMs
 
+/** Whether it is too early to tell if this writer may record what happens to the node. */
+type AwaitsHolder = (node: PeerId, writer: string) => boolean
+
 export interface LogMergerOptions {
   /** Time of the run, by this page's clock. */
   readonly nowMs: () => number
   /** Log writers of the other participants: their watermarks are waited for. */
   readonly otherWriters: () => readonly string[]
-  /** Whether it is too early to tell if this writer may record what happens to the node. */
-  readonly awaitsHolder?: (node: PeerId, writer: string) => boolean
   /** A fault of another participant, not validated yet, once all entries before it are here. It is merged later. */
   readonly faultReceived: (position: ClusterLogPosition, fault: unknown, offeredTo: string | null) => void
   /** A writer sent an invalid entry: its log is ignored from then on. */
@@ -48,13 +49,15 @@ export interface ReadyLogEntry extends ClusterLogPosition, Pick<UnmergedEntry, '
 
 export class LogMerger {
   readonly #options: LogMergerOptions
+  readonly #awaitsHolder: AwaitsHolder
   readonly #logs = new Map<string, WriterLog>()
   #unmergedLength = 0
   /** Callers of `caughtUp`, each with the time up to which entries must be merged. */
   readonly #catchUpWaiters = new Map<() => void, number>()
 
-  constructor(options: LogMergerOptions) {
+  constructor(options: LogMergerOptions, awaitsHolder: AwaitsHolder = () => false) {
     this.#options = options
+    this.#awaitsHolder = awaitsHolder
   }
 
   /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
@@ -183,15 +186,15 @@ export class LogMerger {
     const openLogs = isImmediate ? [] : [...otherWriters].flatMap(writer => this.#logOf(writer) ?? [])
     const queue = new MergeQueue({ logs: this.#logs, otherWriters, openLogs, nowMs: this.#options.nowMs() })
     for (const head of queue.drain()) {
-      if (this.#awaitsHolder(head)) break // later entries of all writers wait, too, to keep their order
+      if (this.#isUndecided(head)) break // later entries of all writers wait, too, to keep their order
       yield this.#take(head)
       if (isTimeUp()) break
     }
     this.#resolveCatchUpWaiters(queue)
   }
 
-  #awaitsHolder({ log, unmerged: { node } }: LogHead): boolean {
-    return !log.isOwn && node !== null && this.#options.awaitsHolder?.(node, log.writer) === true
+  #isUndecided({ log, unmerged: { node } }: LogHead): boolean {
+    return !log.isOwn && node !== null && this.#awaitsHolder(node, log.writer)
   }
 
   /** Removes and returns this entry if it is the next of its writer. */

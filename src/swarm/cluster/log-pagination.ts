@@ -3,7 +3,7 @@
 import { utf8Length } from '../../core/bytes.ts'
 import type { MemberList } from '../../core/cluster-members.ts'
 import type { MergedLogEntry } from './merged-log.ts'
-import { type ClusterAnswer, type ClusterEpoch, logPageBytesMax } from './messages.ts'
+import { type ClusterAnswer, type ClusterEpoch, logPageBytesMax, type NodeReservation } from './messages.ts'
 
 /** Overhead of an entry: its index and the name of its writer. */
 const entryOverheadBytes = 96
@@ -14,16 +14,26 @@ export interface ReplicatedCluster {
   readonly config: string
   readonly members: MemberList
   readonly entries: readonly MergedLogEntry[]
+  readonly reservations: readonly NodeReservation[]
 }
 
 export function mergedLogPage(
-  { epoch, config, members, entries }: ReplicatedCluster,
+  { epoch, config, members, entries, reservations }: ReplicatedCluster,
   from: number,
 ): Extract<ClusterAnswer, { type: 'mergedLog' }> {
   const page = entries.slice(from, from + countThatFits(entries, from, ({ text }) => text))
   const isLastPage = from + page.length >= entries.length
   const { all, initial } = members
-  return { type: 'mergedLog', epoch, config, members: all, initialMembers: initial, entries: page, isLastPage }
+  return {
+    type: 'mergedLog',
+    epoch,
+    config,
+    members: all,
+    initialMembers: initial,
+    entries: page,
+    reservations,
+    isLastPage,
+  }
 }
 
 /** The entries from an index on that fit into one message, or a single one that does not. */

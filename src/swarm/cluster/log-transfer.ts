@@ -39,7 +39,8 @@ export class LogTransfer {
     }
     // A fault that the new participant received only later would be applied to the next run of its nodes.
     if (request.from === 0) await raceWithSignal(replica.closed.signal, replica.mergedLog.caughtUp())
-    const page = mergedLogPage({ ...replica.options, entries: replica.mergedLog.entries }, request.from)
+    const { entries, reservations } = replica.mergedLog
+    const page = mergedLogPage({ ...replica.options, entries, reservations: reservations.current }, request.from)
     this.#countLongEntry(from, page.entries[0]?.text)
     return page
   }

@@ -51,7 +51,7 @@ export class MergedLog<V extends Vocabulary, Node> {
 
   constructor(options: MergedLogOptions<V, Node>) {
     this.#options = options
-    this.#merger = new LogMerger(options)
+    this.#merger = new LogMerger(options, (node, writer) => this.#writers.awaitsHolder(node, writer))
     this.#writers = new NodeWriters(options)
     this.reservations = this.#writers.reservations
     this.#members = options.members

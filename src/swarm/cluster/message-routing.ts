@@ -27,6 +27,7 @@ import {
 } from './messages.ts'
 import { NodeMigrator } from './node-migration.ts'
 import { NodePlacement } from './node-placement.ts'
+import type { ParticipantNodes } from './participant-nodes.ts'
 import { nodeMessageRate, RateLimitedSender } from './rate-limited-sender.ts'
 import { answerRemoteRequest, askRemoteNode } from './remote-request.ts'
 import { StatusSender } from './status-sender.ts'
@@ -45,7 +46,7 @@ export interface MessageRouterOptions<V extends Vocabulary, Node> {
   readonly hasNodePerParticipant: boolean
   readonly store: ClusterStore
   readonly replica: () => LocalReplica<V, Node> | null
-  readonly roomPeerCount: () => number
+  readonly roomPeers: () => readonly PeerId[]
   readonly isConnected: (peer: PeerId) => boolean
   readonly statusReceived: (from: PeerId, status: ParticipantStatus) => void
   /** Nodes moved, or participants joined or left. */
@@ -78,6 +79,10 @@ export class MessageRouter<V extends Vocabulary, Node> {
     })
   }
 
+  get participantNodes(): ParticipantNodes | null {
+    return this.#migrator.participantNodes
+  }
+
   get otherParticipants(): readonly PeerId[] {
     return this.#placement.otherParticipants
   }
@@ -96,7 +101,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
 
   readonly isClaimedBy = (writer: string, node: PeerId): boolean => this.#placement.isClaimedBy(writer, node)
   readonly awaitStatuses = (): void => this.#placement.awaitStatuses()
-  readonly awaitsHolder = (node: PeerId, writer: string): boolean => this.#placement.awaitsHolder(node, writer)
+  readonly isAwaited = (writer: string): boolean => this.#placement.isAwaited(writer)
   readonly handleNodeLeft = (node: PeerId): void => this.#migrator.cancelMove(node)
 
   /** Log writers of the other participants. */
@@ -122,6 +127,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
       return this.#options.statusReceived(from, message)
     }
     const replica = this.#options.replica()
+    if (message.type === 'nodeReserved') return this.participantNodes?.handleReservation(replica, message)
     if (replica === null) return
     if (message.type === 'message') {
       if (this.#placement.participantHosting(message.from) !== from) return // in the name of another page
@@ -140,10 +146,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
       if (!this.#nodeMessageRate.take(from, faultCost, performance.now())) return
       const status = this.#placement.statusOf(from)
       if (status === undefined) return this.status.send(from, true) // it was lost
-      this.#migrator.participantNodes?.reserveFor(replica, status.writer)
-    } else if (message.type === 'nodeReserved') {
-      if (from === replica.options.permissions?.trustedParticipant())
-        this.#migrator.participantNodes?.handleReservation(replica, message.node, message.writer)
+      this.participantNodes?.reserveFor(replica, status.writer)
     } else if (this.#placement.statusOf(from)?.writer === message.writer) {
       replica.receiveLogBatch(message.writer, message.first, message)
       void this.#logTransfer.fetchMissingEntries(replica, from, message.writer, message.first + message.entries.length)

@@ -29,7 +29,7 @@ export const configBytesMax = 16_384
 /** Entries in one message, which also contains the configuration and the node names. */
 export const logPageBytesMax = channelPayloadBytesMax - 32_768
 /** An entry may contain the whole durable state of a node. One that exceeds a page fits into an answer of its own. */
-export const logEntryBytesMax = multipartBytesMax - 65_536
+export const logEntryBytesMax = multipartBytesMax - 81_920
 const writerNameBytesMax = 64
 export const writerName = textOf(writerNameBytesMax)
 /** Every page load of a participant has a writer of its own. */
@@ -98,6 +98,10 @@ const participantStatus = {
   /** An observer hosts no nodes. */
   isObserver: bool,
 }
+
+/** Only this writer may start the new node. */
+const nodeReservation = record({ node: peer, writer: writerName })
+export type NodeReservation = Infer<typeof nodeReservation>
 
 export const clusterMessage: Schema<ClusterMessage> = variantOf({
   /** Status of the sender; one with `expectsReply` is answered by another. */
@@ -169,6 +173,7 @@ export const clusterAnswer = variantOf({
     members: list(peer, clusterNodesMax),
     initialMembers: list(peer, clusterNodesMax),
     entries: list(record({ writer: writerName, index: uint, text: longTextOf(logEntryBytesMax) })),
+    reservations: list(nodeReservation, clusterNodesMax),
     isLastPage: bool,
   },
   logEntries: logBatch,

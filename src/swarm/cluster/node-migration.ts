@@ -55,7 +55,8 @@ export interface NodeMigratorOptions<V extends Vocabulary, Node> {
   readonly hasNodePerParticipant: boolean
   readonly store: ClusterStore
   readonly replica: () => LocalReplica<V, Node> | null
-  readonly roomPeerCount: () => number
+  readonly roomPeers: () => readonly PeerId[]
+  readonly isConnected: (peer: PeerId) => boolean
   readonly placement: () => NodePlacement
   readonly placementChanged: () => void
   readonly sendLog: (replica: LocalReplica<V, Node>) => void
@@ -146,7 +147,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     const { permissions, clock } = replica.options
     const members = replica.members.all
     const isJoining = permissions !== undefined && isLeaving && clock.nowUs < 1000 * joiningMs
-    const share = isJoining ? members.length / this.#options.roomPeerCount() : Infinity
+    const share = isJoining ? members.length / this.#options.roomPeers().length : Infinity
     const mayReceive = (participant: PeerId, nodeCount: number) => {
       const declined = this.#declinedOffers.get(participant)
       if (this.#isClosing) return declined === undefined

@@ -38,14 +38,8 @@ export class NodePlacement {
     this.#awaitsStatusesUntilMs = performance.now() + firstStatusTimeoutMs
   }
 
-  /** Whether the node is that of another page, from which this one must hear before it can judge what the writer says about it. */
-  awaitsHolder(node: PeerId, writer: string): boolean {
-    const { mergedLog } = this.#replica()!
-    const holder = mergedLog.holderOf(node)
-    return writer !== holder && writer !== mergedLog.writerOf(node) && this.#isAwaited(holder)
-  }
-
-  #isAwaited(writer: string | undefined): boolean {
+  /** Whether it is too early to tell if the page of this writer is present, and which nodes it holds. */
+  isAwaited(writer: string | undefined): boolean {
     if (writer === undefined || performance.now() >= this.#awaitsStatusesUntilMs) return false
     const isOfWriter = (participant: PeerId) => isWriterOf(writer, participant)
     const status = [...this.#statuses].find(([participant]) => isOfWriter(participant))?.[1]
@@ -95,7 +89,7 @@ export class NodePlacement {
     const holders = this.#holdersOf(node)
     const isPresent =
       holders[0] === replica.writer || [...this.#statuses.values()].some(({ writer }) => writer === holders[0])
-    return holders.includes(writer) || !(isPresent || this.#isAwaited(holders[0]))
+    return holders.includes(writer) || !(isPresent || this.isAwaited(holders[0]))
   }
 
   #holdersOf(node: PeerId): readonly string[] {

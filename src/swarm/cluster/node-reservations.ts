@@ -1,6 +1,7 @@
 // Which writer may start a new node for the first time. The order of the log cannot decide that: anybody can backdate an entry.
 
 import type { PeerId } from '../../core/ids.ts'
+import { clusterNodesMax, type NodeReservation } from './messages.ts'
 
 export class NodeReservations {
   readonly #isPresent: (writer: string) => boolean
@@ -10,7 +11,13 @@ export class NodeReservations {
     this.#isPresent = isPresent
   }
 
-  /** A reservation counts only while its page is present. */
+  /** Those that count, and no more than a cluster has nodes. */
+  get current(): readonly NodeReservation[] {
+    const all = [...this.#writers].map(([node, writer]) => ({ node, writer }))
+    return all.filter(({ writer }) => this.#isPresent(writer)).slice(0, clusterNodesMax)
+  }
+
+  /** A reservation counts only while its page is present, or awaited by a newcomer. */
   writerOf(node: PeerId): string | undefined {
     const writer = this.#writers.get(node)
     return writer !== undefined && this.#isPresent(writer) ? writer : undefined

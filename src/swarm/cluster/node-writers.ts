@@ -7,6 +7,8 @@ import { NodeReservations } from './node-reservations.ts'
 export interface NodeWritersOptions {
   readonly ownWriter?: string
   readonly otherWriters: () => readonly string[]
+  /** Whether a newcomer has yet to hear from the page of this writer. */
+  readonly isAwaited?: (writer: string) => boolean
 }
 
 interface NodeWriter {
@@ -20,7 +22,7 @@ interface NodeWriter {
 }
 
 export class NodeWriters {
-  readonly reservations = new NodeReservations(writer => this.#isPresent(writer))
+  readonly reservations = new NodeReservations(writer => this.#isPresent(writer) || this.#isAwaited(writer))
   readonly #options: NodeWritersOptions
   readonly #byNode = new Map<PeerId, NodeWriter>()
   readonly #participantsThatHosted = new Set<string>()
@@ -42,6 +44,12 @@ export class NodeWriters {
   /** The writer that has started the node last, the one to which that has offered it, or the one for which it is reserved. */
   holderOf(node: PeerId): string | undefined {
     return this.#byNode.get(node)?.offeredTo ?? this.latestOf(node) ?? this.reservations.writerOf(node)
+  }
+
+  /** Whether the node is that of another page, from which this one must hear before it can judge what the writer says about it. */
+  awaitsHolder(node: PeerId, writer: string): boolean {
+    const holder = this.holderOf(node) ?? writer
+    return writer !== holder && writer !== this.latestOf(node) && this.#isAwaited(holder)
   }
 
   hasHosted(writer: string): boolean {
@@ -102,6 +110,10 @@ export class NodeWriters {
   left(node: PeerId): void {
     this.#byNode.delete(node)
     this.reservations.delete(node)
+  }
+
+  #isAwaited(writer: string): boolean {
+    return this.#options.isAwaited?.(writer) === true
   }
 
   #isPresent(writer: string): boolean {

@@ -2,9 +2,17 @@
 // that add the same node, the one that claims the earlier time would get it.
 
 import { memberIds, type PeerId } from '../../core/ids.ts'
+import { setAsLatest } from '../limits/least-recently-used.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import type { LocalReplica } from './local-replica.ts'
-import { type ClusterAnswer, type ClusterAsk, type ClusterMessage, clusterNodesMax, isWriterOf } from './messages.ts'
+import {
+  type ClusterAnswer,
+  type ClusterAsk,
+  type ClusterMessage,
+  clusterNodesMax,
+  isWriterOf,
+  type NodeReservation,
+} from './messages.ts'
 import type { NodePlacement } from './node-placement.ts'
 
 /** By then, the others have said which nodes they host. The leader is asked again after the same time. */
@@ -13,6 +21,8 @@ const ownNodeDelayMs = 500
 export interface ParticipantNodesOptions {
   readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
   readonly isObserver: boolean
+  readonly roomPeers: () => readonly PeerId[]
+  readonly isConnected: (peer: PeerId) => boolean
   readonly placement: () => NodePlacement
   readonly placementChanged: () => void
   readonly broadcastStatus: () => void
@@ -20,6 +30,8 @@ export interface ParticipantNodesOptions {
 
 export class ParticipantNodes {
   readonly #options: ParticipantNodesOptions
+  /** Those that arrived before this page had a replica. They can be newer than the log that it copies. */
+  readonly #earlyReservations = new Map<PeerId, NodeReservation>()
   #waitingSinceMs = performance.now()
   /** By entries that the leader was not sent, who would therefore answer with the same name for good. */
   #isReservedNameTaken = false
@@ -44,7 +56,7 @@ export class ParticipantNodes {
 
   /** Only on the page of the leader, which is an observer. */
   reserveFor(replica: LocalReplica<any, any>, writer: string): void {
-    const { channel, isObserver, placement } = this.#options
+    const { channel, isObserver, placement, roomPeers, isConnected } = this.#options
     const { epoch, permissions } = replica.options
     if (!isObserver || permissions === undefined) return
     const { reservations } = replica.mergedLog
@@ -52,13 +64,22 @@ export class ParticipantNodes {
     const node = known ?? freeNamesOf(replica).find(name => replica.mergedLog.holderOf(name) === undefined)
     if (node === undefined) return
     reservations.add(node, writer)
-    for (const to of placement().otherParticipants)
+    // A page that has fetched the log is connected, but not a participant yet.
+    for (const to of new Set([...placement().otherParticipants, ...roomPeers().filter(isConnected)]))
       if (known === undefined || isWriterOf(writer, to))
         void channel.send(to, { type: 'nodeReserved', epoch, node, writer })
   }
 
-  handleReservation(replica: LocalReplica<any, any>, node: PeerId, writer: string): void {
-    if (replica.mergedLog.writerOf(node) === undefined) replica.mergedLog.reservations.add(node, writer)
+  /** With the reservations that came with the copy of the log. */
+  copyReservations(replica: LocalReplica<any, any>, copied: readonly NodeReservation[]): void {
+    for (const reservation of [...copied, ...this.#earlyReservations.values()])
+      this.handleReservation(replica, reservation)
+    this.#earlyReservations.clear()
+  }
+
+  handleReservation(replica: LocalReplica<any, any> | null, { node, writer }: NodeReservation): void {
+    if (replica === null) setAsLatest(this.#earlyReservations, node, { node, writer }, clusterNodesMax)
+    else if (replica.mergedLog.writerOf(node) === undefined) replica.mergedLog.reservations.add(node, writer)
     else if (writer === replica.writer) this.#isReservedNameTaken = true
   }
 

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import type { Fault } from '../../faults/fault.ts'
-import { type ClusterEpoch, compareEpochs, isWriterOf } from './messages.ts'
+import { type ClusterEpoch, type ClusterMessage, compareEpochs, isWriterOf } from './messages.ts'
 
 export interface ClusterPermissions {
   /** The only epoch in which this page takes part. */
@@ -23,6 +23,12 @@ export const mayJoinEpoch = (permissions: ClusterPermissions | undefined, epoch:
 /** Without permissions, everybody may. */
 export const mayInject = (permissions: ClusterPermissions | undefined, participant: PeerId, fault: Fault): boolean =>
   permissions?.injectorsOf(fault)?.includes(participant) ?? true
+
+export function maySend(permissions: ClusterPermissions | undefined, from: PeerId, message: ClusterMessage): boolean {
+  if (message.type === 'fault') return mayInject(permissions, from, message.fault)
+  if (message.type !== 'nodeReserved') return true
+  return from === permissions?.trustedParticipant() && mayJoinEpoch(permissions, message.epoch)
+}
 
 /**
  * Whether the fault may stand in the log of this writer. What happens to a node is written by the page that hosts it, whoever

@@ -7,24 +7,15 @@ import { deadline } from '../async/deadline.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { mergedLogEntriesMax, mergedLogLengthMax } from './log-limits.ts'
+import type { ReplicatedCluster } from './log-pagination.ts'
 import type { MergedLogEntry } from './merged-log.ts'
-import {
-  type ClusterAnswer,
-  type ClusterAsk,
-  type ClusterEpoch,
-  type ClusterMessage,
-  logEntryBytesMax,
-} from './messages.ts'
+import { type ClusterAnswer, type ClusterAsk, type ClusterMessage, logEntryBytesMax } from './messages.ts'
 import { type SynchronizedClock, synchronizeClock } from './synchronized-clock.ts'
 
 /** A participant that needs longer to send its state is not joined. */
 export const stateTimeoutMs = 30_000
 
-export interface RemoteClusterState {
-  readonly epoch: ClusterEpoch
-  readonly config: string
-  readonly members: MemberList
-  readonly entries: readonly MergedLogEntry[]
+export interface RemoteClusterState extends ReplicatedCluster {
   readonly clock: SynchronizedClock
 }
 
@@ -53,14 +44,14 @@ export async function fetchClusterState(
       // A log is full when an entry exceeds the limit.
       if (length > mergedLogLengthMax + logEntryBytesMax) throw new AskError('unknown', 'its log is too long')
       if (!page.isLastPage && page.entries.length > 0 && entries.length < mergedLogEntriesMax) continue
-      const { epoch, config, initialMembers } = page
+      const { epoch, config, initialMembers, reservations } = page
       const members = new MemberList(page.members, initialMembers)
       const askTime = async () => {
         const answer = await channel.ask(peer, { type: 'time' }, { signal, timeoutMs: stateTimeoutMs })
         if (answer.type !== 'time') throw new AskError('unknown', 'unexpected answer')
         return answer.nowUs
       }
-      return { epoch, config, members, entries, clock: await synchronizeClock(askTime) }
+      return { epoch, config, members, entries, reservations, clock: await synchronizeClock(askTime) }
     }
   } finally {
     clear()

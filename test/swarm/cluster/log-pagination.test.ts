@@ -21,5 +21,7 @@ it('the longest entry fits beside the longest names and configuration', () => {
     members: new MemberList(names),
     entries: [{ writer: 'ann 1', index: 0, text: 'x'.repeat(logEntryBytesMax) }],
   }
-  expect(encodeWithSchema(clusterAnswer, mergedLogPage(cluster, 0)).length).toBeLessThanOrEqual(multipartBytesMax)
+  const reservations = cluster.members.all.map(node => ({ node, writer: 'w'.repeat(64) }))
+  const page = mergedLogPage({ ...cluster, reservations }, 0)
+  expect(encodeWithSchema(clusterAnswer, page).length).toBeLessThanOrEqual(multipartBytesMax)
 })
