@@ -29,6 +29,7 @@ import {
 } from './messages.ts'
 import type { RoomClusterOptions } from './options.ts'
 import { type ClusterPermissions, mayInject, maySend } from './permissions.ts'
+import { StatusReceiver } from './status-receiver.ts'
 import { statusIntervalMs } from './status-sender.ts'
 
 /** Interval at which new log entries are sent to the other participants. */
@@ -47,6 +48,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
   readonly #permissions: ClusterPermissions | undefined
   readonly #emitter = new EventEmitter<RoomClusterEvents>()
   readonly #listeners = new TraceEventListeners<V>(error => this.#reportProblem('listener', error.message))
+  readonly #statuses = new StatusReceiver((from, status) => this.#router.handleMessage(from, status))
   readonly #router: MessageRouter<V, Node>
   readonly #bootstrap: ClusterBootstrap<V, Node>
   readonly #stopFunctions: (() => void)[]
@@ -88,10 +90,12 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
     this.#stopFunctions = [
       channel.onMessage((from, message) => {
         if (message.type === 'closed') return this.#removeParticipant(from, { hasClosed: true })
+        if (message.type === 'status') return this.#statuses.receive(from, message)
         if (maySend(options.permissions, from, message)) this.#router.handleMessage(from, message)
       }),
       channel.answer((request, { from }) => this.#router.handleAsk(from, request)),
       room.on('peer', ({ id }) => this.#router.status.send(id, true)),
+      () => this.#statuses.stop(),
       () => this.#router.stop(),
       () => this.#bootstrap.stop(),
       room.on('left', ({ id }) => this.#removeParticipant(id, { hasClosed: false })),
@@ -239,6 +243,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
   }
 
   #removeParticipant(peer: PeerId, how: { readonly hasClosed: boolean }): void {
+    this.#statuses.forget(peer)
     this.#bootstrap.removeParticipant(peer, how)
     this.#router.removeParticipant(peer)
   }

@@ -171,9 +171,10 @@ export class MessageRouter<V extends Vocabulary, Node> {
 
   removeParticipant(peer: PeerId): void {
     const replica = this.#options.replica()
+    const wasParticipant = this.#placement.statusOf(peer) !== undefined
     const hosted = this.#placement.removeParticipant(peer)
     this.#sender.removeParticipant(peer)
-    this.#options.placementChanged()
+    if (wasParticipant) this.#options.placementChanged()
     if (replica !== null) void this.#absentNodes.handlePageLeft(replica, hosted)
   }
 

@@ -1,0 +1,57 @@
+// Goal: a flood of statuses or questions causes little work on a page of a live cluster. Method: a student without a node, in
+// simulated time.
+
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
+import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
+
+let pages: InMemoryPages
+let page: ClusterPage<any, any>
+let eve: Awaited<ReturnType<typeof joinEve>>
+
+beforeEach(async () => {
+  vi.useFakeTimers()
+  pages = new InMemoryPages()
+  page = await openInClass(pages, lecturer)
+  eve = await joinEve(pages)
+})
+afterEach(async () => {
+  await pages.close()
+  vi.useRealTimers()
+  vi.restoreAllMocks()
+})
+
+const floodCount = 500
+const status = { epoch, entryCount: 0, hostedNodes: [], isObserver: true, expectsReply: true }
+
+function flood(type: 'status' | 'closed'): void {
+  const message = type === 'status' ? { type, writer: eve.writer, ...status } : { type }
+  for (let count = 0; count < floodCount; count++) void eve.channel.broadcast(message)
+}
+
+it.each(['status', 'closed'] as const)('a flood of `%s` causes few updates and replies', async type => {
+  const [update, reply] = [vi.fn(), vi.fn()]
+  page.cluster.on('placement', update)
+  eve.channel.onMessage(reply)
+  flood(type)
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(update.mock.calls.length).toBeLessThan(floodCount / 10)
+  expect(reply.mock.calls.length).toBeLessThan(floodCount / 10)
+})
+
+it('the latest status of a flood counts', async () => {
+  await (await openInClass(pages, 'ann')).room.leave()
+  flood('status')
+  eve.claim([peerId('n1')])
+  await vi.advanceTimersByTimeAsync(200)
+  expect(nodePlacementOf(page)).toBe('n1@a-eve')
+})
+
+it('a status that waits does not bring back a page that has left', async () => {
+  flood('status')
+  await vi.advanceTimersByTimeAsync(1)
+  pages.cut('a-eve')
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(page.cluster.otherParticipants).toEqual([])
+})
