@@ -1,9 +1,12 @@
 // Goal: a flood of statuses or questions causes little work on a page of a live cluster. Method: a student without a node, in
 // simulated time.
 
+import { getEventListeners } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import { LogTransfer } from '../../src/swarm/cluster/log-transfer.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
+import { advanceTimeUntil } from '../swarm/simulated-time.ts'
 import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
 
 let pages: InMemoryPages
@@ -54,4 +57,18 @@ it('a status that waits does not bring back a page that has left', async () => {
   pages.cut('a-eve')
   await vi.advanceTimersByTimeAsync(1000)
   expect(page.cluster.otherParticipants).toEqual([])
+})
+
+it('questions that wait for the log add no listeners, and are refused when the page closes', async () => {
+  const answer = vi.spyOn(LogTransfer.prototype, 'answer')
+  eve.claim([])
+  await vi.advanceTimersByTimeAsync(100)
+  page.cluster.injectFault({ type: 'heal' }) // waits for her watermark
+  const ask = () => eve.channel.ask(lecturer, { type: 'mergedLog', from: 0 }).catch(error => error.outcome)
+  const outcomes = Promise.all(Array.from({ length: 20 }, ask))
+  await advanceTimeUntil(() => answer.mock.calls.length === 20)
+  expect(getEventListeners(answer.mock.lastCall![0].closed.signal, 'abort')).toHaveLength(0)
+  await page.cluster.close()
+  await vi.advanceTimersByTimeAsync(100)
+  expect(new Set(await outcomes)).toEqual(new Set(['refused']))
 })

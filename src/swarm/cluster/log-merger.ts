@@ -212,6 +212,12 @@ export class LogMerger {
     })
   }
 
+  /** Nothing more will be merged: ends the waits of `caughtUp`. */
+  close(): void {
+    for (const resolve of this.#catchUpWaiters.keys()) resolve()
+    this.#catchUpWaiters.clear()
+  }
+
   #resolveCatchUpWaiters(queue: MergeQueue): void {
     const awaited = this.#heads().filter(({ unmerged }) => !queue.isCauseOverdue(unmerged))
     const oldestUnmergedMs = Math.min(...awaited.map(({ unmerged }) => unmerged.receivedMs))

@@ -1,7 +1,6 @@
 // Log transfer on request: fetches the entries that did not arrive here from the page that wrote them, and answers such questions.
 
 import type { PeerId } from '../../core/ids.ts'
-import { raceWithSignal } from '../async/deadline.ts'
 import { sleep } from '../async/sleep.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
@@ -38,7 +37,10 @@ export class LogTransfer {
       return { type: 'logEntries', ...batch }
     }
     // A fault that the new participant received only later would be applied to the next run of its nodes.
-    if (request.from === 0) await raceWithSignal(replica.closed.signal, replica.mergedLog.caughtUp())
+    if (request.from === 0) {
+      await replica.mergedLog.caughtUp()
+      replica.closed.signal.throwIfAborted()
+    }
     const { entries, reservations } = replica.mergedLog
     const page = mergedLogPage({ ...replica.options, entries, reservations: reservations.current }, request.from)
     this.#countLongEntry(from, page.entries[0]?.text)

@@ -27,9 +27,7 @@ export interface MergedLogOptions<V extends Vocabulary, Node> extends LogMergerO
 }
 
 /** An entry with its position in the log of its writer. */
-export interface MergedLogEntry {
-  readonly writer: string
-  readonly index: number
+export interface MergedLogEntry extends ClusterLogPosition {
   readonly text: string
 }
 
@@ -158,6 +156,10 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** Resolves when everything received so far is merged, or on timeout. */
   caughtUp(): Promise<void> {
     return this.#merger.caughtUp()
+  }
+
+  close(): void {
+    this.#merger.close()
   }
 
   #add(writer: string, index: number, text: string, own: TraceEvent<V> | null): void {
