@@ -98,8 +98,6 @@ export class Dialer {
   #listener: DialerListener | null = null
   #closeAdapters: (() => void)[] = []
   #preparedConnection: PreparedPeerConnection | null
-  /** Malformed or unexpected messages. */
-  droppedMessageCount = 0
 
   constructor(options: DialerOptions) {
     this.#options = options
@@ -169,14 +167,13 @@ export class Dialer {
 
   #receive(signaling: SignalingAdapter, from: PeerId, bytes: Uint8Array): void {
     const message = decodeOrNull(signalingMessage, bytes, 'signal')
-    if (message === null) return this.#countDropped()
+    if (message === null) return // malformed
     if (message.type === 'dialRequest') return this.#listener?.dialRequested(from)
     const session = this.#sessions.get(`${from} ${message.session}`)
     if (session === undefined) return this.#startIncomingSession(signaling, from, message)
     if (session.type === 'direct') return void session.negotiation.receive(message)
     if (message.type === 'tunnelData') session.port.receive(message.bytes)
     else if (message.type === 'end') session.port.remoteClosed()
-    else this.#countDropped()
   }
 
   #startIncomingSession(signaling: SignalingAdapter, from: PeerId, message: SessionSignalingMessage): void {
@@ -196,7 +193,6 @@ export class Dialer {
       ? this.#startNegotiation(adapter, from, message.session, AbortSignal.timeout(directDialTimeoutMs))
       : null
     if (negotiation === null && !isTunnel) {
-      this.#countDropped()
       // Servers of third parties limit how much this peer sends, so others must not cause refusals there.
       if (carriesTunnels(signaling) && this.#refusalRate.take(1, nowMs))
         adapter.send(from, encodeWithSchema(signalingMessage, { type: 'end', session: message.session }))
@@ -246,10 +242,6 @@ export class Dialer {
     const key = `${dialSession.peer} ${session}`
     this.#sessions.set(key, dialSession)
     return () => this.#sessions.delete(key)
-  }
-
-  #countDropped(): void {
-    this.droppedMessageCount++
   }
 
   #close(): void {

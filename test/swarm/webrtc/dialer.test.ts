@@ -1,5 +1,6 @@
 // Dialer without WebRTC: tunnels through a network adapter, and hostile peers.
 
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import { decodeOrNull, encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
@@ -87,7 +88,7 @@ describe('the dialer', () => {
     closeBob()
     await eventually(near.isClosed).toBe(true)
   })
-  it('drops and counts malformed messages, and limits the sessions of each peer', async () => {
+  it('drops malformed messages, and limits the sessions of each peer', async () => {
     const network = new InMemoryNetwork()
     const target = crossing(network.adapter(ann))
     const stranger = network.adapter(eve)
@@ -103,7 +104,6 @@ describe('the dialer', () => {
     )
     await eventually(() => ends).toBe(6)
     expect(target.arrivals).toHaveLength(sessionsPerPeerMax)
-    expect(target.made.droppedMessageCount).toBe(2 + 5 + 1)
   })
   it('sends no refusals through servers of third parties', async () => {
     const network = new InMemoryNetwork()
@@ -112,9 +112,8 @@ describe('the dialer', () => {
     const received: Uint8Array[] = []
     stranger.open({ receive: (_, bytes) => received.push(bytes), peersChanged: () => {} })
     stranger.send(ann, encodeWithSchema(signalingMessage, { type: 'openTunnel', session: 1 }))
-    await eventually(() => target.made.droppedMessageCount).toBe(1)
-    await Promise.resolve() // a refusal would be delivered now
-    expect(received).toEqual([])
+    await nextTurn() // the network delivers in microtasks
+    expect([target.arrivals, received]).toEqual([[], []])
   })
   it('refuses only some stray messages, as a relay counts refusals against their sender', async () => {
     vi.useFakeTimers({ toFake: ['performance'] })
@@ -125,7 +124,8 @@ describe('the dialer', () => {
     stranger.open({ receive: () => refusalCount++, peersChanged: () => {} })
     const stray = encodeWithSchema(signalingMessage, { type: 'tunnelData', session: 1, bytes: new Uint8Array(0) })
     for (let count = 0; count < 1000; count++) stranger.send(ann, stray)
-    await eventually(() => [target.made.droppedMessageCount, refusalCount]).toEqual([1000, refusalRate.capacity])
+    await nextTurn()
+    expect(refusalCount).toBe(refusalRate.capacity)
   })
   it('accepts a peer over one adapter, although its rate was used up in its name over another', async () => {
     const [forged, honest] = [new InMemoryNetwork(), new InMemoryNetwork()]
@@ -144,12 +144,14 @@ describe('the dialer', () => {
     }
     const openAndEnd = (['openTunnel', 'end'] as const).map(type => ({ type, session: 1 }))
     send(forged, Array(100).fill(openAndEnd).flat())
-    await eventually(() => target.droppedMessageCount).toBe(100 - sessionRate.capacity)
+    await nextTurn()
+    expect(accepted).toHaveBeenCalledTimes(sessionRate.capacity)
     accepted.mockClear()
     send(honest, [{ type: 'openTunnel', session: 2 }])
     await eventually(() => accepted.mock.calls.length).toBe(1)
   })
   it('limits how fast a peer begins sessions, each of which may need a peer connection of the browser', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] })
     const network = new InMemoryNetwork()
     const target = crossing(network.adapter(ann))
     const stranger = network.adapter(eve)
@@ -157,8 +159,8 @@ describe('the dialer', () => {
     for (let session = 0; session < 1000; session++)
       for (const type of ['openTunnel', 'end'] as const)
         stranger.send(ann, encodeWithSchema(signalingMessage, { type, session }))
-    await eventually(() => target.made.droppedMessageCount).toBeGreaterThan(900)
-    expect(target.arrivals.length).toBeLessThan(2 * sessionRate.capacity)
+    await nextTurn()
+    expect(target.arrivals).toHaveLength(sessionRate.capacity)
   })
   it('creates a limited number of peer connections, however many ids send offers, and still accepts tunnels', async () => {
     let created = 0
