@@ -185,6 +185,7 @@ export class ClientSession implements RoomMember, BufferingClient {
     clearTimeout(this.#joinTimeout)
     this.#roomId = toHex(roomId)
     this.#leave = leave
+    if (this.#options.stream.status !== 'open') this.#leaveRoom() // sending it the members has ended its connection
   }
 
   #handleAccept(roomId: string, peer: PeerId): void {

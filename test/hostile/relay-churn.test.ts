@@ -3,7 +3,7 @@
 
 import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
 import { peerId } from '../../src/core/ids.ts'
 import { ClientSession } from '../../src/relay/client-session.ts'
@@ -11,11 +11,16 @@ import { relayLimits } from '../../src/relay/limits.ts'
 import { MemoryLimit } from '../../src/relay/memory-limit.ts'
 import { Metrics } from '../../src/relay/metrics.ts'
 import { createRelayNode } from '../../src/relay/relay-node.ts'
+import { RoomRegistry } from '../../src/relay/room-registry.ts'
+import { TrafficLimit } from '../../src/relay/traffic-limit.ts'
+import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing.ts'
+import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { multiaddrFromUrl, webSocketTransport } from '../../src/swarm/libp2p/web-socket-transport.ts'
+import { RateLimiter } from '../../src/swarm/limits/rate-limiter.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
-import { relayProtocol } from '../../src/swarm/network-adapters/relay-protocol.ts'
+import { relayClientMessage, relayProtocol, roomIdBytes } from '../../src/swarm/network-adapters/relay-protocol.ts'
 import { eventually } from '../swarm/eventually.ts'
 
 it('a relay and a page forget a peer that has disconnected', async () => {
@@ -43,7 +48,7 @@ it('a relay and a page forget a peer that has disconnected', async () => {
   await eventually(storedCounts).toEqual([0, 0])
 })
 
-it('a member that reads slowly cannot collect the notices of ever more ids, each of which slows down its queue', () => {
+function connectSlowReader() {
   const stream = Object.assign(new EventTarget(), {
     status: 'open',
     writeStatus: 'writable',
@@ -55,7 +60,16 @@ it('a member that reads slowly cannot collect the notices of ever more ids, each
   })
   const connection = { remotePeer: 'eve', remoteAddr: '/ip4/198.51.100.1' }
   const shared = { limits: relayLimits, metrics: new Metrics(), memoryLimit: new MemoryLimit(relayLimits) }
-  const session = new ClientSession({ stream, connection, ...shared } as never)
+  const rooms = new RoomRegistry(relayLimits)
+  const rates = {
+    joinRate: new RateLimiter({ perSecond: 1, capacity: 1 }),
+    trafficLimit: new TrafficLimit(relayLimits),
+  }
+  return { stream, rooms, session: new ClientSession({ stream, connection, rooms, ...rates, ...shared } as never) }
+}
+
+it('a member that reads slowly cannot collect the notices of ever more ids, each of which slows down its queue', () => {
+  const { stream, session } = connectSlowReader()
   const announce = (number: number) => {
     const peer = peerId(`eve ${number}`)
     session.send({ type: 'joined', peer }, { peer, network: session.network })
@@ -64,4 +78,13 @@ it('a member that reads slowly cannot collect the notices of ever more ids, each
   expect(stream.status).toBe('open')
   announce(-1)
   expect(stream.status).toBe('aborted')
+})
+
+it('a client whose connection overflows with the answer to its join does not stay in the room', () => {
+  const { stream, rooms } = connectSlowReader()
+  stream.send = vi.fn(stream.abort)
+  const join = encodeWithSchema(relayClientMessage, { type: 'join', roomId: new Uint8Array(roomIdBytes) })
+  stream.dispatchEvent(Object.assign(new Event('message'), { data: withLengthPrefix(join) }))
+  expect(stream.send).toHaveBeenCalledOnce()
+  expect(rooms.memberCount).toBe(0)
 })
