@@ -203,6 +203,21 @@ it('a repeated announcement of a page that was closed does not divert the messag
   expect(addressedPages).toEqual([reloaded.publicKey, author.publicKey])
 })
 
+it('repeated announcements of many closed pages of a peer do not multiply the messages to it', async () => {
+  const { adapter, addressedPages, codec, from, receive, announcement } = await joinOverRelay()
+  vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true)
+  vi.spyOn(pageSignature, 'isPageOf').mockResolvedValue(true)
+  for (const pubkey of 'abcdefgh') {
+    const content = codec.encode({ type: 'announcement', from, signature: new Uint8Array(0), isAnswer: true }, pubkey)
+    const repeated = { ...announcement, pubkey, content }
+    receive({ ...repeated, id: eventIdOf(repeated) })
+  }
+  await vi.advanceTimersByTimeAsync(0)
+  adapter.send(from, Uint8Array.of(1))
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(addressedPages).toEqual(['f', 'g', 'h'])
+})
+
 it('a relay cannot say in the name of another page that it leaves', async () => {
   const { adapter, codec, author, from, receive, announce } = await joinOverRelay()
   announce()

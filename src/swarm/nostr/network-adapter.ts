@@ -29,6 +29,8 @@ import { RemotePage } from './remote-page.ts'
 import { hostsAmong, hostsMax, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
 const pagesMax = 2 * adapterPeersMax
+/** Of a peer, the latest heard. More than one, as a relay can repeat the announcement of a closed page. */
+const addressedPagesMax = 3
 
 export interface NostrAdapterOptions {
   readonly self: PeerId
@@ -116,9 +118,9 @@ class NostrSession {
     } else this.#cancelLeaving ??= startTimeout(lingerMs, () => this.#leaveRelays())
   }
 
-  /** To each page of the peer: a relay can repeat the announcement of a closed one, and its time can be wrong. */
   send(to: PeerId, bytes: Uint8Array): undefined {
-    for (const page of this.#heardPages()) if (page.peer === to) page.send(bytes)
+    const pages = this.#heardPages().filter(({ peer }) => peer === to)
+    for (const page of pages.slice(-addressedPagesMax)) page.send(bytes)
   }
 
   close(): void {
