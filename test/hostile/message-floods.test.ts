@@ -178,6 +178,15 @@ describe('the streams of a peer', () => {
     expect(close).toHaveBeenCalled()
   })
 
+  it('do not leave their connection open when the peer resets only the stream', async () => {
+    const { port, connection } = connect([]).send([])
+    const close = vi.spyOn(connection, 'close')
+    await runTasks(1)
+    port.receive(frame('reset', 0))
+    await runTasks(1)
+    expect(close).toHaveBeenCalled()
+  })
+
   it('do not pile up, each with unread messages, when it reconnects again and again', async () => {
     const { send } = connect([])
     const connections = numbersUpTo(10).map(number => send([number]).connection)

@@ -148,7 +148,10 @@ describe('a dialer', () => {
               adapter.send(ann, encodeWithSchema(signalingMessage, { type, session }))
           else
             await dialer.dial(id, 'others', new AbortController().signal).then(
-              () => dialledCount++,
+              port => {
+                dialledCount++
+                port.close()
+              },
               () => {},
             )
         }

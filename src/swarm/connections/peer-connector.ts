@@ -282,6 +282,7 @@ export class PeerConnector {
     if (this.#replacedStreams.delete(peerStream) && this.#node.self < this.#peer) peerStream.closeConnection()
     if (peerStream !== this.#stream) return
     this.#stream = null
+    peerStream.closeConnection() // the peer may have reset only the stream
     this.#listener.routeChanged(null)
     void this.connect()
   }

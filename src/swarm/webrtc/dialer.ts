@@ -142,7 +142,8 @@ export class Dialer {
       void negotiation.offer()
       return await negotiation.port
     }
-    if (!this.#admitTunnel(route, peer)) throw new Error('this page opens too many tunnels')
+    if (!this.#mayAddSession(signaling.adapter, peer) || !this.#admitTunnel(route, peer))
+      throw new Error('this page opens too many tunnels')
     const port = this.#openTunnel(signaling.adapter, peer, session)
     signaling.adapter.send(peer, encodeWithSchema(signalingMessage, { type: 'openTunnel', session }))
     return port
@@ -179,13 +180,10 @@ export class Dialer {
   #startIncomingSession(signaling: SignalingAdapter, from: PeerId, message: SessionSignalingMessage): void {
     const { name: route, adapter } = signaling
     if (message.type === 'end' || message.type === 'candidate') return // the session has ended here
-    const sessionCount = [...this.#sessions.values()].filter(
-      other => other.peer === from && other.adapter === adapter,
-    ).length
     const nowMs = performance.now()
     const isOpening = message.type === 'offer' || message.type === 'openTunnel' // anybody on the way can forge tunnel data
     const isAllowed =
-      isOpening && sessionCount < sessionsPerPeerMax && this.#sessionRate.take(`${route} ${from}`, 1, nowMs)
+      isOpening && this.#mayAddSession(adapter, from) && this.#sessionRate.take(`${route} ${from}`, 1, nowMs)
     const isDirect = isAllowed && message.type === 'offer' && isWebRtcAvailable() && this.#offerRate.take(1, nowMs)
     const isTunnel =
       isAllowed && message.type === 'openTunnel' && carriesTunnels(signaling) && this.#admitTunnel(route, from)
@@ -219,6 +217,11 @@ export class Dialer {
       if (forget()) send({ type: 'end', session })
     })
     return negotiation
+  }
+
+  #mayAddSession(adapter: NetworkAdapter, peer: PeerId): boolean {
+    const sessions = [...this.#sessions.values()].filter(other => other.peer === peer && other.adapter === adapter)
+    return sessions.length < sessionsPerPeerMax
   }
 
   #admitTunnel(route: PeerRoute, peer: PeerId): boolean {

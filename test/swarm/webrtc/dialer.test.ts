@@ -105,6 +105,14 @@ describe('the dialer', () => {
     await eventually(() => ends).toBe(6)
     expect(target.arrivals).toHaveLength(sessionsPerPeerMax)
   })
+  it('also limits the tunnels that it opens itself, which the peer may keep open', async () => {
+    const network = new InMemoryNetwork()
+    const { made } = crossing(network.adapter(ann))
+    network.adapter(eve).open({ receive() {}, peersChanged() {} })
+    const dial = () => made.dial(eve, 'memory', new AbortController().signal)
+    for (let count = 0; count < sessionsPerPeerMax; count++) await dial()
+    await expect(dial()).rejects.toThrow('too many tunnels')
+  })
   it('sends no refusals through servers of third parties', async () => {
     const network = new InMemoryNetwork()
     const target = crossing(network.adapter(ann), { isForSignalingOnly: true })
@@ -118,7 +126,7 @@ describe('the dialer', () => {
   it('refuses only some stray messages, as a relay counts refusals against their sender', async () => {
     vi.useFakeTimers({ toFake: ['performance'] })
     const network = new InMemoryNetwork()
-    const target = crossing(network.adapter(ann))
+    crossing(network.adapter(ann))
     const stranger = network.adapter(eve)
     let refusalCount = 0
     stranger.open({ receive: () => refusalCount++, peersChanged: () => {} })
