@@ -1,7 +1,6 @@
 // The lobby: code, link and QR code of a class, large enough for the last row.
 
 import { html, nothing, type TemplateResult } from 'lit'
-import { guard } from 'lit/directives/guard.js'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { qrCode } from '../qr-code.ts'
 import { isLocalUrl } from '../room/shared-page-url.ts'
@@ -11,7 +10,7 @@ import { classLink, typedAddress } from './join-link.ts'
 export function renderLobby(keyHash: string, texts: ClassroomTexts): TemplateResult {
   const link = classLink(keyHash)
   return html`<section class="lobby" part="lobby" aria-label=${texts.classCode}>
-    <a href=${link} target="_blank" rel="noopener">${guard([link, texts], () => qrCode(link, texts.qrCode))}</a>
+    <a href=${link} target="_blank" rel="noopener">${qrCode(link, texts.qrCode)}</a>
     <div>
       <p class="lead">${texts.howToJoin}</p>
       <p class="lead">${texts.orOpen}</p>

@@ -25,6 +25,19 @@ async function joinAs(context: BrowserContext, url: string, name: string, hash =
 
 const peersIn = (page: Page) => page.locator('swarm-room .peers li')
 
+/** Counts the QR codes that a page computes from now on: each joins its squares into one path. */
+async function countQrCodes(page: Page): Promise<() => Promise<number>> {
+  await page.evaluate(`{
+    const { join } = Array.prototype
+    window.qrCodeCount = 0
+    Array.prototype.join = function (separator) {
+      if (this[0] === 'M2 2h1v1h-1z') qrCodeCount++
+      return join.call(this, separator)
+    }
+  }`)
+  return () => page.evaluate('qrCodeCount')
+}
+
 test('two tabs of one browser see each other with no server, talk, and the one that leaves is gone', async ({
   context,
 }) => {
@@ -35,9 +48,13 @@ test('two tabs of one browser see each other with no server, talk, and the one t
   await bob.getByRole('textbox', { name: 'Message to everyone' }).fill('hello, class')
   await bob.getByRole('button', { name: 'Send' }).click()
   await expect(ann.locator('.talk li')).toHaveText('Bob hello, class')
+  const qrCodeCount = await countQrCodes(ann)
   await bob.getByRole('button', { name: 'Leave' }).click()
   await expect(peersIn(ann)).toHaveCount(1)
   await expect(ann.locator('swarm-room [aria-live]').last()).toHaveText('Bob has left.')
+  expect(await qrCodeCount(), 'a change of the members does not encode the link again').toBe(0)
+  await invitationOf(ann)
+  expect(await qrCodeCount()).toBe(1)
 })
 
 test('two tabs with different passwords are told why they do not meet, and what to do', async ({ context }) => {
