@@ -14,6 +14,7 @@ import { downloadFile } from '../download-file.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { JoinedRoomController } from '../room/joined-room-controller.ts'
 import { AutomaticDownloads } from './automatic-downloads.ts'
+import { ForgerNames } from './forger-names.ts'
 import { formatBytes } from './format-bytes.ts'
 import { filesStyles } from './styles.ts'
 
@@ -38,6 +39,7 @@ export class SwarmFiles extends LitElement {
   declare private isDropping: boolean
   readonly #language = new LocalizeController<FilesTexts>(this, en, loadFilesTexts)
   readonly #automaticDownloads = new AutomaticDownloads()
+  readonly #forgerNames = new ForgerNames()
   /** Stops reading the files that the user has chosen. They were meant for the room of that moment only. */
   #reading = new AbortController()
   #stopWatching = () => {}
@@ -65,7 +67,8 @@ export class SwarmFiles extends LitElement {
     this.problems = []
     const room = this.joinedRoom
     const stops = room && [
-      room.files.watch(files => this.#show(files)),
+      room.files.watch(files => this.#show(files, room)),
+      room.on('left', peer => this.#forgerNames.recordDeparture(peer)),
       ...(['peer', 'left'] as const).map(name => room.on(name, () => this.requestUpdate())),
     ]
     this.#stopWatching = () => {
@@ -73,7 +76,8 @@ export class SwarmFiles extends LitElement {
     }
   }
 
-  #show(files: readonly RoomFile[]): void {
+  #show(files: readonly RoomFile[], room: Room): void {
+    this.#forgerNames.update(files, room.peers)
     for (const file of files) {
       const { name, status } = file
       const before = this.files.find(({ id }) => id === file.id)
@@ -120,7 +124,7 @@ export class SwarmFiles extends LitElement {
   #renderFile(file: RoomFile): TemplateResult {
     const { texts, code } = this.#language
     const { id, name, size, bytes, status, forgers } = file
-    const nameOf = (peer: (typeof forgers)[number]) => this.joinedRoom?.peers.get(peer)?.name || texts.unnamed
+    const nameOf = (peer: (typeof forgers)[number]) => this.#forgerNames.nameOf(peer) || texts.unnamed
     return html`<li part="file">
       <span class="name">${name}</span>
       <span class="size">${status === 'downloading' ? `${formatBytes(bytes, code)} / ` : ''}${formatBytes(size, code)} · ${this.#copiesText(file)}</span>

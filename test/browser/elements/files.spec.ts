@@ -5,6 +5,7 @@ import { type BrowserContext, expect, type Locator, type Page, test } from '@pla
 import { automaticBytesMax } from '../../../src/elements/files/automatic-downloads.ts'
 import type { SwarmFiles } from '../../../src/elements/files/swarm-files.ts'
 import { fileBytesMax } from '../../../src/swarm/file-transfer/pieces.ts'
+import type { RoomFile } from '../../../src/swarm/file-transfer/room-files.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -59,7 +60,35 @@ test('a dropped file reaches the other member, who saves it by keyboard, and a c
       expect(await eve.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
     },
   })
+
+  await test.step('a forger stays named after she renames herself or leaves', () => expectForgerNamed(ann, eve))
 })
+
+async function expectForgerNamed(ann: Page, eve: Page): Promise<void> {
+  const [members, warning] = [ann.locator('.peers .name'), ann.locator('swarm-files .warning')]
+  await expect(members).toHaveText(['Ann', 'Eve'])
+  const report = await ann.locator('swarm-files').evaluateHandle((element: SwarmFiles) => {
+    const { files, peers } = element.joinedRoom!
+    const file = { id: 'a', name: 'a', type: '', size: 1, bytes: 1, copies: 1, seeders: [], forgers: [...peers.keys()] }
+    let watcher: (listed: readonly RoomFile[]) => void
+    files.watch = added => {
+      watcher = added
+      return () => {}
+    }
+    element.requestUpdate('joinedRoom')
+    return (isListed: boolean) => watcher(isListed ? [{ ...file, status: 'complete' }] : [])
+  })
+  await report.evaluate(report => report(true))
+  await eve.locator('swarm-files').evaluate((element: SwarmFiles) => element.joinedRoom!.setName('Ben'))
+  await expect(members).toHaveText(['Ann', 'Ben'])
+  await eve.locator('swarm-room').evaluate(room => room.remove())
+  await expect(members).toHaveText(['Ann'])
+  await report.evaluate(report => report(true))
+  await expect(warning).toContainText('They came from Eve.')
+  await report.evaluate(report => report(false)) // so the next report is the first, and comes after she has left
+  await report.evaluate(report => report(true))
+  await expect(warning).toContainText('They came from Ben.')
+}
 
 test('the element gets the room that is joined beside it in a closed shadow root', async ({ context }) => {
   const ann = await joinAs(context, 'Ann')
