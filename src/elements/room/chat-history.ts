@@ -15,7 +15,8 @@ export const chatMessageBytesMax = 3 * chatMessageLengthMax
 export const chatChannelOf = (room: Room) => room.channel('tabswarm chat', { message: textOf(chatMessageBytesMax) })
 
 export interface ChatMessage {
-  readonly sender: string
+  /** `null` for the user of this page. */
+  readonly sender: string | null
   readonly text: string
 }
 

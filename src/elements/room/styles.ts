@@ -99,6 +99,7 @@ export const roomStyles = css`
   .talk { display: grid; gap: var(--space-2); }
   .talk form { grid-template-columns: 1fr auto; gap: var(--space-2); }
   .talk ol { max-height: 12rem; overflow-y: auto; overflow-wrap: anywhere; }
+  .talk .own { border-left: 4px solid var(--accent); padding-left: var(--space-2); background: var(--raised); }
   .invite { display: grid; gap: var(--space-3); justify-items: start; }
   .invite a { color: var(--accent); overflow-wrap: anywhere; }
   svg { display: block; width: min(11rem, 100%); border-radius: var(--radius-cell); border: 1px solid var(--line); }

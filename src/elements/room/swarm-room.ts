@@ -173,7 +173,7 @@ export class SwarmRoom extends LitElement {
     const text = String(new FormData(form).get('line') ?? '').trim()
     if (text === '') return
     void chatChannelOf(room).broadcast(truncateText(text, chatMessageBytesMax))
-    this.#chat.append({ sender: this.texts.you, text })
+    this.#chat.append({ sender: null, text })
     this.chatMessages = this.#chat.messages
     form.reset()
   }
@@ -284,7 +284,7 @@ export class SwarmRoom extends LitElement {
     const { texts } = this
     return html`<h3>${texts.chat}</h3>
       <ol aria-label=${texts.chatMessages} aria-live="polite" tabindex="0" ?hidden=${this.chatMessages.length === 0}>
-        ${this.chatMessages.map(({ sender, text }) => html`<li><strong>${sender}</strong> ${text}</li>`)}
+        ${this.chatMessages.map(({ sender, text }) => html`<li class=${sender === null ? 'own' : ''}><strong>${sender ?? texts.you}</strong> ${text}</li>`)}
       </ol>
       <form @submit=${(event: SubmitEvent) => this.#sendChatMessage(event, room)}>
         <input name="line" aria-label=${texts.chat} maxlength=${chatMessageLengthMax} autocomplete="off" />

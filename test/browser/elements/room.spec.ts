@@ -48,6 +48,9 @@ test('two tabs of one browser see each other with no server, talk, and the one t
   await bob.getByRole('textbox', { name: 'Message to everyone' }).fill('hello, class')
   await bob.getByRole('button', { name: 'Send' }).click()
   await expect(ann.locator('.talk li')).toHaveText('Bob hello, class')
+  // The sender does not tell the reader's own lines from others: a member can be named "you".
+  await expect(bob.locator('.talk li')).toHaveCSS('border-left-style', 'solid')
+  await expect(ann.locator('.talk li')).toHaveCSS('border-left-style', 'none')
   const qrCodeCount = await countQrCodes(ann)
   await bob.getByRole('button', { name: 'Leave' }).click()
   await expect(peersIn(ann)).toHaveCount(1)
