@@ -24,7 +24,7 @@ const voterNamed = (name: string) => createVoter(peerId(name), name)
 const [eve, ann, ben] = [voterNamed('eve'), voterNamed('ann'), voterNamed('ben')]
 const election: Election = { ...zooOrSea, chair: eve.voter.id, startedMs: 0, voters: [eve.voter] }
 const signed = { election, acceptances: [acceptElection(election, eve)] }
-const box = new BallotBox(election)
+const box = new BallotBox(signed)
 const by = ({ voter, secretKey }: OwnVoter) => new VoterCommands(box, voter.id, secretKey)
 
 const rooms: Room[] = []

@@ -31,7 +31,7 @@ const voterNamed = (name: string) => createVoter(peerId(name), name)
 const [eve, ann, ben, puppet] = [voterNamed('eve'), voterNamed('ann'), voterNamed('ben'), voterNamed('puppet')]
 const election: Election = { ...zooOrSea, isSecret: true, chair: eve.voter.id, startedMs: 0, voters: [eve.voter] }
 const signed = { election, acceptances: [acceptElection(election, eve)] }
-const box = new BallotBox(election)
+const box = new BallotBox(signed)
 const by = ({ voter, secretKey }: OwnVoter) => new VoterCommands(box, voter.id, secretKey)
 const admit = ({ voter }: OwnVoter) => by(eve).admit(voter)
 const vote = (voter: OwnVoter, choice = 0) => by(voter).vote(choice)

@@ -193,7 +193,7 @@ it('a voter that hands a page many ballots at once does not make the ballot of t
   await eventually(() => room.peers.size).toBe(1)
   await vote.admit(hers.voter)
   await eventually(() => vote.voters.length).toBe(2)
-  const command = new VoterCommands(new BallotBox(vote.election), eve, hers.secretKey).vote(0)
+  const command = new VoterCommands(new BallotBox(vote.signed), eve, hers.secretKey).vote(0)
   await Promise.allSettled(Array.from({ length: 20 }, () => channel.ask(annsRoom.self, { type: 'execute', command })))
   await vote.vote(1)
   await eventually(() => vote.phase).toBe('closed')
@@ -314,7 +314,7 @@ it('a traitor for practice signs no ballot of its own when it is handed that of 
   const ignored = { send() {}, conspire() {}, certified() {}, save: async () => {}, durable: undefined }
   const traitor = new TwoFacedReplica({ ...ignored, signed, self: ann.voter.id, secretKey: ann.secretKey })
   onTestFinished(() => traitor.close())
-  const ballot = new VoterCommands(new BallotBox(election), eve, hers.secretKey).vote(0)
+  const ballot = new VoterCommands(new BallotBox(signed), eve, hers.secretKey).vote(0)
   await traitor.execute(ballot)
   expect(execute.mock.calls).toEqual([[ballot], [ballot]])
 })

@@ -122,12 +122,12 @@ function renderBallot({ vote, texts, join }: CurrentVoteViewOptions): TemplateRe
   </form>`
 }
 
-/** The chair can always end a vote. The others need it only without the chair. */
+/** The chair can always end the voting. The others need it only without the chair. The button stays, or a second click would hit “Leave”. */
 function renderEnding({ vote, texts, isPresent }: CurrentVoteViewOptions): TemplateResult | typeof nothing {
   const { chair } = vote.election
   if (!vote.isChair && isPresent(chair)) return nothing
   return html`<div>
-    <button type="button" part="button" @click=${() => vote.end()}>${texts.countWithout}</button>
-    ${vote.isChair ? nothing : html`<p class="quiet small">${texts.countWithoutHint(nameOf(vote, chair))}</p>`}
+    <button type="button" part="button" ?disabled=${vote.phase !== 'voting'} @click=${() => vote.end()}>${texts.countWithout}</button>
+    ${vote.isChair || vote.phase !== 'voting' ? nothing : html`<p class="quiet small">${texts.countWithoutHint(nameOf(vote, chair))}</p>`}
   </div>`
 }

@@ -16,7 +16,11 @@ export function renderResult({ election, result, texts, language }: ResultViewOp
   const { options } = election
   const { counts, choices } = result
   const all = counts.reduce((sum, count) => sum + count, 0)
+  const countOf = (kind: 'none' | 'unopened') => choices.filter(({ choice }) => choice === kind).length
+  const [unopened, missing] = [countOf('unopened'), countOf('none')]
   return html`<p class="winner">${outcomeText({ election, result, texts, language })}</p>
+    ${unopened === 0 ? nothing : html`<p class="warning">${texts.unopenedCount(unopened, all + unopened)}</p>`}
+    ${missing === 0 ? nothing : html`<p class="warning">${texts.endedEarly(missing, choices.length)}</p>`}
     <dl class="counts">${options.map(
       (option, index) => html`<dt>${option}</dt>
         <dd><span class="bar" aria-hidden="true">${barOf(all === 0 ? 0 : counts[index]! / all)}</span>
@@ -44,7 +48,7 @@ function outcomeText({ election, result, texts, language }: ResultViewOptions): 
   const { counts } = result
   const most = Math.max(...counts)
   const winners = election.options.filter((_, index) => counts[index] === most)
-  if (most === 0) return texts.nobodyVoted
+  if (most === 0) return texts.nothingCounted
   if (winners.length > 1) return texts.tie(new Intl.ListFormat(language).format(winners))
   return texts.wins(
     winners[0]!,

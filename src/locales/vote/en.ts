@@ -42,7 +42,7 @@ export const en: VoteTexts = {
   yourChoice: option => `You chose ${option}.`,
   voted: (count, all) => `${count} of ${all} have voted.`,
   missing: names => `Missing: ${names}`,
-  opening: 'The voting is over. The ballots are being opened.',
+  opening: 'The voting is over. The ballots are being opened. The laptops wait about half a minute for missing ones.',
   stalled: (present, needed) =>
     `The vote waits: ${needed} of the laptops that count must be here, and ${present} are. It goes on when they open this page again.`,
   countWithout: 'Count without the missing',
@@ -53,10 +53,13 @@ export const en: VoteTexts = {
   admit: name => `Let ${name} vote`,
   wins: (option, votes, all) => `${option}, with ${votes} of ${all} votes`,
   tie: options => `A tie between ${options}`,
-  nobodyVoted: 'Nobody has voted',
+  nothingCounted: 'No ballot was counted',
+  unopenedCount: (count, ballots) => `Ballots that were not opened in time, and do not count: ${count} of ${ballots}.`,
+  endedEarly: (missing, voters) =>
+    `The voting was ended early. Voters without a recorded ballot: ${missing} of ${voters}.`,
   whoChoseWhat: 'Who chose what',
-  noBallot: 'did not vote',
-  unopened: 'left before the ballots were opened',
+  noBallot: 'no ballot recorded',
+  unopened: 'ballot not opened in time',
   impersonated:
     'You are on the list of voters, but this page does not have your key. Either it was lost, or somebody else can vote in your name. Tell the others.',
   contradiction: names =>

@@ -42,7 +42,8 @@ export const es: VoteTexts = {
   yourChoice: option => `Elegiste ${option}.`,
   voted: (count, all) => `Han votado ${count} de ${all}.`,
   missing: names => `Faltan: ${names}`,
-  opening: 'La votación ha terminado. Se están abriendo los votos.',
+  opening:
+    'La votación ha terminado. Se están abriendo los votos. Los portátiles esperan cerca de medio minuto a los que faltan.',
   stalled: (present, needed) =>
     `La votación espera: hacen falta ${needed} de los portátiles que cuentan, y hay ${present}. Seguirá cuando vuelvan a abrir esta página.`,
   countWithout: 'Contar sin los que faltan',
@@ -54,10 +55,13 @@ export const es: VoteTexts = {
   admit: name => `Dejar votar a ${name}`,
   wins: (option, votes, all) => `${option}, con ${votes} de ${all} votos`,
   tie: options => `Empate entre ${options}`,
-  nobodyVoted: 'Nadie ha votado',
+  nothingCounted: 'No se contó ningún voto',
+  unopenedCount: (count, ballots) => `Votos que no se abrieron a tiempo y no cuentan: ${count} de ${ballots}.`,
+  endedEarly: (missing, voters) =>
+    `La votación se terminó antes de tiempo. Votantes sin voto registrado: ${missing} de ${voters}.`,
   whoChoseWhat: 'Quién eligió qué',
-  noBallot: 'no votó',
-  unopened: 'se fue antes de que se abrieran los votos',
+  noBallot: 'sin voto registrado',
+  unopened: 'voto no abierto a tiempo',
   impersonated:
     'Estás en la lista de votantes, pero esta página no tiene tu clave. O se perdió, o alguien más puede votar en tu nombre. Avisa a los demás.',
   contradiction: names =>

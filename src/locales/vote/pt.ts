@@ -42,7 +42,8 @@ export const pt: VoteTexts = {
   yourChoice: option => `Você escolheu ${option}.`,
   voted: (count, all) => `${count} de ${all} já votaram.`,
   missing: names => `Faltam: ${names}`,
-  opening: 'A votação terminou. Os votos estão sendo abertos.',
+  opening:
+    'A votação terminou. Os votos estão sendo abertos. Os notebooks esperam cerca de meio minuto pelos que faltam.',
   stalled: (present, needed) =>
     `A votação espera: são necessários ${needed} dos notebooks que contam, e há ${present}. Ela continua quando eles abrirem esta página de novo.`,
   countWithout: 'Contar sem os que faltam',
@@ -54,10 +55,13 @@ export const pt: VoteTexts = {
   admit: name => `Deixar ${name} votar`,
   wins: (option, votes, all) => `${option}, com ${votes} de ${all} votos`,
   tie: options => `Empate entre ${options}`,
-  nobodyVoted: 'Ninguém votou',
+  nothingCounted: 'Nenhum voto foi contado',
+  unopenedCount: (count, ballots) => `Votos que não foram abertos a tempo e não contam: ${count} de ${ballots}.`,
+  endedEarly: (missing, voters) =>
+    `A votação foi encerrada antes da hora. Votantes sem voto registrado: ${missing} de ${voters}.`,
   whoChoseWhat: 'Quem escolheu o quê',
-  noBallot: 'não votou',
-  unopened: 'saiu antes de os votos serem abertos',
+  noBallot: 'sem voto registrado',
+  unopened: 'voto não aberto a tempo',
   impersonated:
     'Você está na lista de votantes, mas esta página não tem a sua chave. Ou ela se perdeu, ou outra pessoa pode votar em seu nome. Avise os outros.',
   contradiction: names =>

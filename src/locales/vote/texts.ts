@@ -43,7 +43,9 @@ export interface VoteTexts {
   readonly admit: (name: string) => string
   readonly wins: (option: string, votes: number, all: number) => string
   readonly tie: (options: string) => string
-  readonly nobodyVoted: string
+  readonly nothingCounted: string
+  readonly unopenedCount: (count: number, ballots: number) => string
+  readonly endedEarly: (missing: number, voters: number) => string
   readonly whoChoseWhat: string
   readonly noBallot: string
   readonly unopened: string

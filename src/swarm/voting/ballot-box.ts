@@ -9,13 +9,16 @@ import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf, enumOf, type Infer, intBetween, list, nullable, peer, record, variantOf } from '../../core/schema.ts'
 import { deepEqual } from '../../core/state-value.ts'
+import { replicaDecisions } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
 import {
   cachedSignatureCheck,
+  committeeOf,
   type Election,
   electionIdOf,
   hash,
   isVoterOf,
   optionsMax,
+  type SignedElection,
   signStatement,
   type Voter,
   voter,
@@ -42,7 +45,7 @@ export const voteCommand = variantOf({
   open: { voter: peer, opening },
   /** By the chair, for a latecomer. */
   admit: admission,
-  /** By the chair, or by more than half of the voters: goes on without those who are missing. */
+  /** Agrees to go on without those who are missing. */
   end: ending,
 })
 export type VoteCommand = Infer<typeof voteCommand>
@@ -69,12 +72,14 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
   readonly initialState = emptyBallotBox
   readonly election: Election
   readonly electionId: string
+  readonly committee: readonly PeerId[]
   /** Each state contains all earlier ballots. */
   readonly #isSignedBy = cachedSignatureCheck()
 
-  constructor(election: Election) {
-    this.election = election
-    this.electionId = electionIdOf(election)
+  constructor(signed: SignedElection) {
+    this.election = signed.election
+    this.electionId = electionIdOf(signed.election)
+    this.committee = committeeOf(signed)
   }
 
   isQuery(): boolean {
@@ -91,13 +96,16 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
   }
 
   phaseOf(state: BallotBoxState): Phase {
-    const { ballots } = state
-    const hasEnded = (phase: Phase) => {
-      const endings = state.endings.filter(ending => ending.phase === phase)
-      return endings.some(({ by }) => by === this.election.chair) || 2 * endings.length > this.votersIn(state).length
-    }
-    if (ballots.length < this.votersIn(state).length && !hasEnded('voting')) return 'voting'
-    return ballots.every(({ opening }) => opening !== null) || hasEnded('opening') ? 'closed' : 'opening'
+    const { ballots, endings } = state
+    const voterCount = this.votersIn(state).length
+    const signersOf = (phase: Phase) => endings.filter(ending => ending.phase === phase).map(({ by }) => by)
+    const voters = signersOf('voting')
+    const hasVotingEnded = voters.includes(this.election.chair) || 2 * voters.length > voterCount
+    if (ballots.length < voterCount && !hasVotingEnded) return 'voting'
+    // Who ends the opening has read ballots, and discards others. A majority of the voters could be latecomers of the chair.
+    const replicas = signersOf('opening').filter(id => this.committee.includes(id))
+    const hasOpeningEnded = replicas.length >= replicaDecisions.quorum(this.committee.length)
+    return hasOpeningEnded || ballots.every(({ opening }) => opening !== null) ? 'closed' : 'opening'
   }
 
   /** Commands only append, and open ballots. After the voting they add no voter and no ballot, and after the opening nothing. */

@@ -30,6 +30,8 @@ export interface CurrentVoteOptions {
 
 /** How long after the execution of a command a page waits for a signed state that contains it. */
 const certificationTimeoutMs = 5000
+/** A latecomer waits ten seconds for each of two traitors before it hands its opening to an honest replica. */
+export const openingGracePeriodMs = 30_000
 
 export class CurrentVote {
   readonly id: string
@@ -46,6 +48,8 @@ export class CurrentVote {
   #hasRequestFailed = false
   #isSending = false
   #isOpening = false
+  #gracePeriodStartMs: number | null = null
+  #isEndingOpening = false
 
   constructor(options: CurrentVoteOptions) {
     this.signed = options.signed
@@ -155,10 +159,9 @@ export class CurrentVote {
     }
   }
 
-  /** As the chair, or together with more than half of the voters: goes on without those who are missing. */
+  /** As the chair, or together with more than half of the voters: ends the voting without those who are missing. */
   async end(): Promise<void> {
-    const { phase } = this
-    if (phase !== 'closed') await this.#execute(commands => commands.end(phase))
+    if (this.phase === 'voting') await this.#execute(commands => commands.end('voting'))
   }
 
   async admit(latecomer: Voter): Promise<void> {
@@ -214,6 +217,23 @@ export class CurrentVote {
     await this.#saving // or a reload would forget that the voting was over when the choice became known
     await this.#execute(commands => commands.open(ballot)).catch(() => {}) // tried again later
     this.#isOpening = false
+  }
+
+  /**
+   * To be called periodically. After the grace period, a replica agrees to count without the unopened ballots. It first has each
+   * opening executed that it has received, since a primary can hold those back for longer, and order the endings before them.
+   */
+  async endOpeningWhenDue(waitingCommands: readonly VoteCommand[]): Promise<void> {
+    const isReplica = this.committee.some(id => id === this.#ownVoter?.voter.id)
+    if (this.phase !== 'opening' || !isReplica || this.#ownBallot?.opening === null) return
+    this.#gracePeriodStartMs ??= performance.now()
+    if (performance.now() - this.#gracePeriodStartMs < openingGracePeriodMs || this.#isEndingOpening) return
+    const opening = waitingCommands.find(command => command.type === 'open' && this.isAcceptable(command))
+    const command = opening ?? this.#commands?.end('opening')
+    if (command === undefined || !this.isAcceptable(command)) return
+    this.#isEndingOpening = true
+    await this.#options.execute(command).catch(() => {}) // tried again until a signed state contains it
+    this.#isEndingOpening = false
   }
 
   /**

@@ -17,7 +17,7 @@ const ask = variantOf({
   sign: { election },
   /** For what the asking page has missed. */
   follow: { electionId: nullable(hash), digest: nullable(hash) },
-  /** By a latecomer: to the chair, and with its ballot to anybody. */
+  /** By a latecomer: to the chair, and with its ballot to the replicas. */
   join: { electionId: hash, voter },
   execute: { command: voteCommand },
 })

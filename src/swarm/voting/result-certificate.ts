@@ -14,7 +14,6 @@ import { BallotBox, type BallotBoxState, emptyBallotBox } from './ballot-box.ts'
 import {
   cachedSignatureCheck,
   committeeMax,
-  committeeOf,
   type Election,
   electionIdOf,
   isSignedElection,
@@ -44,8 +43,8 @@ export class StateVerifier {
   readonly #signer
 
   constructor(signed: SignedElection) {
-    this.box = new BallotBox(signed.election)
-    this.committee = committeeOf(signed)
+    this.box = new BallotBox(signed)
+    this.committee = this.box.committee
     this.#signer = createSigner(agreementSignatures(signed.election, null))
   }
 

@@ -25,7 +25,7 @@ export class TwoFacedReplica implements Replica {
     this.#self = self
     this.#honest = voters.map(({ id }) => id).filter(id => !traitors.includes(id))
     this.#optionCount = signed.election.options.length
-    this.#commands = new VoterCommands(new BallotBox(signed.election), self, secretKey)
+    this.#commands = new VoterCommands(new BallotBox(signed), self, secretKey)
     this.#faces = [0, 1].map(
       face =>
         new VoteReplica({
@@ -37,6 +37,10 @@ export class TwoFacedReplica implements Replica {
           save: face === 0 ? save : async () => {},
         }),
     )
+  }
+
+  get waitingCommands(): readonly VoteCommand[] {
+    return this.#faces.flatMap(face => face.waitingCommands)
   }
 
   async execute(command: VoteCommand): Promise<void> {

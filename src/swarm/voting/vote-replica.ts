@@ -39,6 +39,8 @@ export interface VoteReplicaOptions {
 }
 
 export interface Replica {
+  /** Those of the requests that this node has received, and not yet executed. */
+  readonly waitingCommands: readonly VoteCommand[]
   /** Resolves when the command is executed. Rejects if that is not known. */
   execute(command: VoteCommand): Promise<void>
   receive(from: PeerId, message: Message<Pbft>): void
@@ -55,7 +57,7 @@ export class VoteReplica implements Replica {
     const { signed, self, secretKey, durable, save, send } = options
     this.#options = options
     const protocol = pbft({
-      machine: new BallotBox(signed.election),
+      machine: new BallotBox(signed),
       signatures: agreementSignatures(signed.election, secretKey),
       replicas: committeeOf(signed),
       checkpointInterval: 1, // so that a quorum signs each state
@@ -79,6 +81,11 @@ export class VoteReplica implements Replica {
     })
     this.#environment.startNode(self, durable, null)
     if (durable !== undefined) this.#reportCertifiedState(durable)
+  }
+
+  get waitingCommands(): readonly VoteCommand[] {
+    const requests = this.#environment.hosts.get(this.#options.self)?.node?.waiting.values() ?? []
+    return [...requests].map(({ command }) => command as VoteCommand) // PBFT has checked it against the schema
   }
 
   /** Requests are executed one after the other: a voter that hands over hundreds of ballots would delay that of this page. */

@@ -14,7 +14,7 @@ import { ballotBoxIn, problemWith, type RecordProblem, type VoteRecord, voteReco
 
 export interface VoterChoice {
   readonly voter: Voter
-  /** An index of the options; `none` without a ballot, and `unopened` if its voter has left before it was opened. */
+  /** An index of the options; `none` without a ballot, and `unopened` for a secret one that was not opened. */
   readonly choice: number | 'none' | 'unopened'
 }
 
@@ -50,7 +50,7 @@ export const resultFileBytesMax = 524_288
 function summaryOf({ signed, certified }: VoteRecord): Readonly<Record<string, unknown>> {
   const { election } = signed
   const { question, options, isSecret, startedMs, chair, traitors } = election
-  const result = resultOf(new BallotBox(election), ballotBoxIn(certified))
+  const result = resultOf(new BallotBox(signed), ballotBoxIn(certified))
   const { counts, choices } = result
   const unlessAnOption = (word: string) => (options.includes(word) ? null : word)
   const nameOf = (id: PeerId) => election.voters.find(voter => voter.id === id)!.name
@@ -90,7 +90,7 @@ export function checkResultFile(text: string): CheckedFile {
   const { record, fields } = file
   const { election } = record.signed
   const problem = problemWith(record)
-  const box = new BallotBox(election)
+  const box = new BallotBox(record.signed)
   const state = ballotBoxIn(record.certified)
   if (problem?.type === 'forged') {
     const name = box.votersIn(state).find(({ id }) => id === problem.voter)?.name

@@ -104,6 +104,7 @@ export class VoteSession {
       this.#channel.answer((question, { from }) => this.#answer(from, question)),
       this.#channel.onMessage((from, message) => this.#receive(from, message)),
       startInterval(followIntervalMs, () => this.#follower.follow(this.#vote, this.previousVote)),
+      startInterval(followIntervalMs, () => void this.#vote?.endOpeningWhenDue(this.#replica?.waitingCommands ?? [])),
     ]
     this.#resumed = this.#resume()
   }
@@ -223,10 +224,7 @@ export class VoteSession {
     const vote = this.#createVote(loaded, saved)
     this.#vote = vote
     if (own !== null && signed.election.voters.some(({ id }) => id === self)) {
-      const save = async (state: Durable<Pbft>) => {
-        await saved
-        await this.#saved.saveReplica(signed, state)
-      }
+      const save = (state: Durable<Pbft>) => saved.then(() => this.#saved.saveReplica(signed, state))
       this.#replica = createReplica({ vote, self, secretKey: own.secretKey, channel: this.#channel, durable, save })
     }
     this.#options.changed()
@@ -234,23 +232,20 @@ export class VoteSession {
 
   #createVote({ signed, own, accepted }: LoadedVote, saved: Promise<void>): CurrentVote {
     const execute = (command: VoteCommand) => this.#execute(command)
-    const save = async (state: AcceptedState) => {
-      await saved
-      await this.#saved.saveAccepted(signed, state)
-    }
+    const save = (state: AcceptedState) => saved.then(() => this.#saved.saveAccepted(signed, state))
     return new CurrentVote({ signed, ownVoter: own, execute, changed: this.#options.changed, accepted, save })
   }
 
   async #execute(command: VoteCommand): Promise<void> {
     if (this.#replica !== null) return await this.#replica.execute(command)
-    // A voter may only say that it has passed the command on. Those that know it as executed refuse it.
+    // A replica may only say that it has passed the command on. Those that know it as executed refuse it.
     let isConfirmed = false
-    for (const { id } of this.#vote?.election.voters ?? []) {
+    for (const id of this.#vote?.committee ?? []) {
       if (this.#vote?.isAcceptable(command) !== true) return
       const asked = this.#channel.ask(id, { type: 'execute', command }, { answerBytesMax })
       if ((await asked.catch(() => null)) !== null) isConfirmed = true
     }
-    if (!isConfirmed) throw new AskError('unknown', 'no voter has passed the command on')
+    if (!isConfirmed) throw new AskError('unknown', 'no replica has passed the command on')
   }
 
   async #answer(from: PeerId, question: VoteQuestion): Promise<VoteAnswerMessage> {

@@ -46,7 +46,8 @@ it('who sends the key of another voter, or a false signature, is left out', asyn
 
 it('a latecomer with the key of a voter, whose ballot it could copy, is not admitted', () => {
   const ann = createVoter(peerId('ann'), 'Ann')
-  const box = new BallotBox({ ...zooOrSea, chair: ann.voter.id, startedMs: 1, voters: [ann.voter] })
+  const election = { ...zooOrSea, chair: ann.voter.id, startedMs: 1, voters: [ann.voter] }
+  const box = new BallotBox({ election, acceptances: [] })
   const chair = new VoterCommands(box, ann.voter.id, ann.secretKey)
   const latecomers = [hers.voter, { ...hers.voter, publicKey: ann.voter.publicKey }]
   expect(latecomers.map(voter => box.apply(emptyBallotBox, chair.admit(voter)).answer)).toEqual(['accepted', 'invalid'])

@@ -26,7 +26,11 @@ const election: Election = {
   startedMs: 1_700_000_000_000,
   voters: voters.map(({ voter }) => voter),
 }
-const box = new BallotBox(election)
+const signedByAll = (election: Election) => ({
+  election,
+  acceptances: voters.map(own => acceptElection(election, own)),
+})
+const box = new BallotBox(signedByAll(election))
 const votes = voters.map(({ voter, secretKey }, index) =>
   new VoterCommands(box, voter.id, secretKey).vote(index === 0 ? 1 : 0),
 )
@@ -40,8 +44,7 @@ function signedRecord(machine: BallotBoxState, signers = voters, { election } = 
     const signer = createSigner(agreementSignatures(election, secretKey))
     return { by: id, signature: signer.sign(id, 'checkpoint', checkpoint) }
   })
-  const acceptances = voters.map(own => acceptElection(election, own))
-  return { signed: { election, acceptances }, certified: { stable: { checkpoint, endorsements }, state } }
+  return { signed: signedByAll(election), certified: { stable: { checkpoint, endorsements }, state } }
 }
 
 const record = signedRecord(finalState)
@@ -153,7 +156,7 @@ it.each([
 })
 
 it('a voter without a ballot is not listed under an option that is called "none"', () => {
-  const other = new BallotBox({ ...election, options: ['all', 'none'] })
+  const other = new BallotBox(signedByAll({ ...election, options: ['all', 'none'] }))
   const { voter, secretKey } = voters[0]!
   const { state } = other.apply(other.initialState, new VoterCommands(other, voter.id, secretKey).vote(1))
   const { ballots } = JSON.parse(resultFileText(signedRecord(state, voters, other)))

@@ -1,0 +1,116 @@
+// Goal: a chair cannot discard secret ballots that it has read, and a vote closes without those who have left. Method: an honest
+// page that ignores some requests and makes others, in simulated time.
+
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { renderResult } from '../../src/elements/vote/result-view.ts'
+import { en } from '../../src/locales/vote/en.ts'
+import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { BallotBox, type VoteCommand, VoterCommands } from '../../src/swarm/voting/ballot-box.ts'
+import { openingGracePeriodMs } from '../../src/swarm/voting/current-vote.ts'
+import { acceptElection, committeeOf, createVoter } from '../../src/swarm/voting/election.ts'
+import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
+import { VoteReplica } from '../../src/swarm/voting/vote-replica.ts'
+import { checkResultFile, resultFileText } from '../../src/swarm/voting/vote-result.ts'
+import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
+import { join } from '../swarm/room/in-memory-rooms.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
+import { countsOn, openPage, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+
+vi.setConfig({ testTimeout: longSimulation.timeout })
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.restoreAllMocks())
+
+/** Three pages have chosen the sea, and only Eve, the chair, has not voted. The lowest id is the first primary. */
+async function openVote(evesId: string, isIgnored = (_command: VoteCommand) => false) {
+  const network = new InMemoryNetwork()
+  const room = join(network, peerId(evesId))
+  const channel: VoteChannel = room.channel(voteChannelName(''), voteChannelSchemas)
+  const onMessage = channel.onMessage.bind(channel)
+  channel.onMessage = handler =>
+    onMessage((from, sent) => {
+      const request = sent.type === 'agreement' && sent.message.type === 'request' ? sent.message.request : null
+      if (request === null || !isIgnored(request.command as VoteCommand)) handler(from, sent)
+    })
+  vi.spyOn(room, 'channel').mockReturnValue(channel as never)
+  const eve = new VoteSession(room, { question: '', changed: () => {} })
+  onTestFinished(() => eve.close())
+  const pages = ['ann', 'ben', 'cleo'].map(name => openPage(network, name))
+  await advanceTimeUntil(() => room.peers.size === pages.length)
+  await advanceTimeUntilSettled(eve.start({ ...zooOrSea, isSecret: true }, [...room.peers.keys()]))
+  await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'voting'))
+  await advanceTimeUntilSettled(Promise.all(pages.map(({ session }) => session.vote!.vote(1))))
+  const vote = eve.vote!
+  const voteAndEnd = () => {
+    const byEve = new VoterCommands(new BallotBox(vote.signed), room.self, vote.ownVoter!.secretKey)
+    const execute = vi.spyOn(VoteReplica.prototype, 'execute')
+    void vote.vote(0)
+    const replica = execute.mock.contexts[0] as VoteReplica
+    for (const command of [byEve.open(byEve.vote(0)), byEve.end('opening')]) void replica.execute(command)
+  }
+  return { vote, pages, voteAndEnd }
+}
+
+it.each([
+  ['as the primary', 'a'],
+  ['as a backup', 'zed'],
+])(
+  'a chair that ignores the openings of others and ends the opening at once, %s, discards no ballot',
+  async (_, id) => {
+    const { pages, voteAndEnd } = await openVote(id, ({ type }) => type === 'open')
+    voteAndEnd()
+    await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'closed'))
+    expect(pages.map(countsOn)).toEqual(pages.map(() => [1, 3]))
+  },
+)
+
+it('an opening that the primary holds back beyond the grace period is counted', async () => {
+  const { vote, pages, voteAndEnd } = await openVote(
+    'a',
+    command => command.type === 'open' && command.voter === 'cleo',
+  )
+  voteAndEnd()
+  await vi.advanceTimersByTimeAsync(1500) // Cleo has sent it to all replicas
+  expect(vote.result.counts).toEqual([1, 2])
+  // The clock jumps and the timers do not, as if other requests had kept the primary from being replaced.
+  const now = performance.now.bind(performance)
+  vi.spyOn(performance, 'now').mockImplementation(() => now() + openingGracePeriodMs)
+  await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'closed'))
+  expect(pages.map(countsOn)).toEqual(pages.map(() => [1, 3]))
+})
+
+it('a vote closes without a voter that has left after the grace period, however often the chair ends it', async () => {
+  const { vote, pages } = await openVote('a')
+  const cleo = pages.pop()!
+  cleo.session.close()
+  await cleo.room.leave()
+  await advanceTimeUntilSettled(vote.end())
+  await advanceTimeUntil(() => vote.phase === 'opening')
+  await advanceTimeUntilSettled(vote.end())
+  await vi.advanceTimersByTimeAsync(openingGracePeriodMs - 1000)
+  expect(pages.map(phaseOn)).toEqual(['opening', 'opening'])
+  await vi.advanceTimersByTimeAsync(3000)
+  expect(pages.map(phaseOn)).toEqual(['closed', 'closed'])
+  expect(checkResultFile(resultFileText(vote.record!))).toMatchObject({ type: 'genuine', result: { counts: [0, 2] } })
+  const shown = JSON.stringify(
+    renderResult({ election: vote.election, result: vote.result, texts: en, language: 'en' }),
+  )
+  expect(shown).toContain(en.unopenedCount(1, 3))
+  expect(shown).toContain(en.endedEarly(1, 4))
+})
+
+it('a majority of the voters does not end the opening, and a quorum of the committee does', () => {
+  const keys = [...'abcdefghi'].map(id => createVoter(peerId(id), id))
+  const voters = keys.map(({ voter }) => voter)
+  const election = { ...zooOrSea, isSecret: true, chair: peerId('a'), startedMs: 0, voters }
+  const signed = { election, acceptances: keys.map(own => acceptElection(election, own)) }
+  const [box, committee] = [new BallotBox(signed), committeeOf(signed)]
+  const by = new Map(keys.map(({ voter: { id }, secretKey }) => [id, new VoterCommands(box, id, secretKey)]))
+  const phaseAfter = (replicaCount: number) => {
+    const signers = voters.filter(({ id }) => !committee.slice(replicaCount).includes(id))
+    const chair = by.get(election.chair)!
+    const commands = [chair.vote(0), chair.end('voting'), ...signers.map(({ id }) => by.get(id)!.end('opening'))]
+    return box.phaseOf(commands.reduce((state, command) => box.apply(state, command).state, box.initialState))
+  }
+  expect([phaseAfter(4), phaseAfter(5)]).toEqual(['opening', 'closed'])
+})
