@@ -144,3 +144,13 @@ it('a page with a fixed question follows no vote on another one', async () => {
   }
   session.close()
 })
+
+it('a page whose id is on the roll with another key keeps its warning when it is shown a later vote', async () => {
+  const { ann, channel, showLaterVote } = await openRoom()
+  const { self } = ann.room
+  const forged = createVoter(self, 'Ann')
+  const election = { ...zooOrSea, chair: self, startedMs: 1, voters: [forged.voter] }
+  await channel.send(self, { type: 'begin', signed: { election, acceptances: [acceptElection(election, forged)] } })
+  await showLaterVote(self)
+  expect(ann.session.vote!.isImpersonated(self)).toBe(true)
+})

@@ -200,8 +200,9 @@ export class VoteSession {
     const { startedMs } = signed.election
     const id = electionIdOf(signed.election)
     const own = this.#rollCall.ownVoterIn(id)
-    // A voter follows only votes that it has signed, and so keeps its result until it takes part in the next one.
-    const isLatest = vote === null || (!vote.isVoter && !vote.isParticipating && startedMs > vote.election.startedMs)
+    // A page on the roll follows only votes that it has signed, and so keeps its result, or its warning of an impersonation.
+    const isOnRoll = vote?.voters.some(voter => voter.id === this.#room.self) === true
+    const isLatest = vote === null || (!isOnRoll && !vote.isParticipating && startedMs > vote.election.startedMs)
     const mayWatch = this.#hasResumed && isLatest && startedMs < Date.now() + clockErrorMsMax
     const mayEnter = own === null ? mayWatch : this.#isFree(signed.election.chair)
     const isKnown = [vote?.id, this.previousVote?.id, this.#abandonedId].includes(id)
