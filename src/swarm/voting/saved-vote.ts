@@ -33,13 +33,17 @@ export interface LoadedVote extends StoredVote {
 export class SavedVote {
   readonly #store: ClusterStore
   readonly #name: string
+  /** Waits for the write before it. */
+  #queued: StoredCluster | null = null
+  /** Disks are saved after it, or it would erase them. */
+  #latestWrite = Promise.resolve()
 
   constructor(store: ClusterStore, name: string) {
     this.#store = store
     this.#name = name
   }
 
-  /** Replaces all that was saved. */
+  /** Replaces all that was saved. Writes are coalesced: a member can begin votes faster than the store saves them. */
   async save(current: StoredVote | null, previous: Omit<StoredVote, 'own'> | null): Promise<void> {
     const parts = {
       current: current && { signed: current.signed, own: current.own },
@@ -48,19 +52,23 @@ export class SavedVote {
     const disks = new Map<PeerId, Uint8Array>()
     for (const vote of [current, previous])
       if (vote?.accepted) disks.set(diskOf(vote.signed, 'accepted'), encode(acceptedState, vote.accepted))
-    await this.#store.reset(this.#name, {
+    if (this.#queued === null) this.#latestWrite = this.#writeQueuedAfter(this.#latestWrite)
+    this.#queued = {
       epoch: { generation: 0, startedMs: Date.now(), id: epochId },
       config: toBase64Url(encode(voteParts, parts)),
       members: [],
       disks,
-    })
+    }
+    await this.#latestWrite
   }
 
   async saveReplica(signed: SignedElection, state: Durable<Pbft>): Promise<void> {
+    await this.#latestWrite
     await this.#store.saveDisk(this.#name, epochId, diskOf(signed, 'replica'), encode(vocabulary.durable, state))
   }
 
   async saveAccepted(signed: SignedElection, accepted: AcceptedState): Promise<void> {
+    await this.#latestWrite
     await this.#store.saveDisk(this.#name, epochId, diskOf(signed, 'accepted'), encode(acceptedState, accepted))
   }
 
@@ -74,6 +82,13 @@ export class SavedVote {
       if (error instanceof MalformedError) return null // an incompatible version has written it
       throw error
     }
+  }
+
+  async #writeQueuedAfter(earlierWrite: Promise<void>): Promise<void> {
+    await earlierWrite.catch(() => {}) // reported to its own callers
+    const queued = this.#queued!
+    this.#queued = null
+    await this.#store.reset(this.#name, queued)
   }
 }
 

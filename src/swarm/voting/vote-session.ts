@@ -190,8 +190,8 @@ export class VoteSession {
     const saved = await this.#saved.load().catch(() => null) // the browser denies access to its storage
     this.#hasResumed = true
     if (this.#isClosed) return
-    if (saved?.previous) this.previousVote ??= this.#createVote(saved.previous, Promise.resolve())
-    if (saved?.current && this.#vote === null) this.#enter(saved.current, Promise.resolve())
+    if (saved?.previous) this.previousVote ??= this.#createVote(saved.previous)
+    if (saved?.current && this.#vote === null) this.#enter(saved.current)
     else this.#options.changed()
   }
 
@@ -209,31 +209,32 @@ export class VoteSession {
     if (isKnown || !mayEnter || !this.#isAcceptable(signed.election) || !isSignedElection(signed)) return
     if (own !== null) this.#rollCall.finish()
     this.#keepResult()
-    this.#enter({ signed, own }, this.#saved.save({ signed, own }, this.previousVote))
+    this.#saved.save({ signed, own }, this.previousVote).catch(() => {}) // the saves of its replica fail with it
+    this.#enter({ signed, own })
   }
 
   #keepResult(): void {
     if (this.#vote?.record != null && this.#vote.ownChoice !== null) this.previousVote = this.#vote
   }
 
-  #enter(loaded: LoadedVote, saved: Promise<void>): void {
+  #enter(loaded: LoadedVote): void {
     const { signed, own, replica: durable } = loaded
     const { self } = this.#room
     this.#replica?.close()
     this.#replica = null
     this.#latecomers.clear()
-    const vote = this.#createVote(loaded, saved)
+    const vote = this.#createVote(loaded)
     this.#vote = vote
     if (own !== null && signed.election.voters.some(({ id }) => id === self)) {
-      const save = (state: Durable<Pbft>) => saved.then(() => this.#saved.saveReplica(signed, state))
+      const save = (state: Durable<Pbft>) => this.#saved.saveReplica(signed, state)
       this.#replica = createReplica({ vote, self, secretKey: own.secretKey, channel: this.#channel, durable, save })
     }
     this.#options.changed()
   }
 
-  #createVote({ signed, own, accepted }: LoadedVote, saved: Promise<void>): CurrentVote {
+  #createVote({ signed, own, accepted }: LoadedVote): CurrentVote {
     const execute = (command: VoteCommand) => this.#execute(command)
-    const save = (state: AcceptedState) => saved.then(() => this.#saved.saveAccepted(signed, state))
+    const save = (state: AcceptedState) => this.#saved.saveAccepted(signed, state)
     return new CurrentVote({ signed, ownVoter: own, execute, changed: this.#options.changed, accepted, save })
   }
 
