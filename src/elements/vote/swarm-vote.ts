@@ -1,6 +1,7 @@
 // The element <swarm-vote>: a vote among the laptops of a room, which agree on every ballot. The result can be saved and checked.
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import { cache } from 'lit/directives/cache.js'
 import { repeat } from 'lit/directives/repeat.js'
 import { peerId } from '../../core/ids.ts'
 import { en as roomTexts } from '../../locales/room/en.ts'
@@ -131,12 +132,13 @@ export class SwarmVote extends LitElement {
     this.#session = null
   }
 
+  /** The cache keeps a draft while the vote of another member is shown. */
   protected override render(): TemplateResult {
     const { texts, code } = this.#language
     const vote = this.isDraftOpen ? null : (this.#session?.vote ?? null)
     const previous = this.#session?.previousVote ?? null
     return html`<section class="card" part="card" aria-labelledby="title">
-      ${vote === null ? this.#renderBeginning() : this.#renderVote(vote)}
+      ${cache(vote === null ? this.#renderBeginning() : this.#renderVote(vote))}
       ${this.#connectionNotice.render()}
       ${previous === null ? nothing : renderPreviousVote({ vote: previous, texts, language: code, save: () => void this.#save(previous) })}
       ${this.#fileCheck.render(texts, code)}
@@ -264,7 +266,8 @@ export class SwarmVote extends LitElement {
     event.preventDefault()
     const { texts, code } = this.#language
     const session = this.#session!
-    const fields = new FormData(event.target as HTMLFormElement)
+    const form = event.target as HTMLFormElement
+    const fields = new FormData(form)
     const question = this.question || String(fields.get('question'))
     const options = voteOptions(this.options || String(fields.get('options') ?? ''), question)
     this.progress = 'starting'
@@ -278,6 +281,7 @@ export class SwarmVote extends LitElement {
     }
     const hasBegun = await session.start(draft, chosen('voter'))
     this.progress = 'idle'
+    if (hasBegun) form.reset()
     if (hasBegun || session.busyMembers.length === 0) this.isDraftOpen = false
     if (hasBegun || session !== this.#session) return
     const busy = this.#members().flatMap(({ id, name }) => (session.busyMembers.includes(id) ? [name] : []))

@@ -175,3 +175,13 @@ test('a member that the chair has left out is still left out after joining again
   await eve.locator('swarm-room button.join').click()
   await expect(checkbox).not.toBeChecked()
 })
+
+test('a question that is being typed is still there after the vote of another member', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
+  const [ann, eve] = (await joinAll(context, 'draft', ['Ann', 'Eve'])) as [Page, Page]
+  await voteOn(ann).getByLabel('Question').fill('Tea or')
+  await start(eve, 1)
+  for (const page of [ann, eve]) await voteOn(page).getByRole('button', { name: 'Leave this vote' }).click()
+  expect(await voteOn(ann).getByLabel('Question').inputValue()).toBe('Tea or')
+  expect(await voteOn(eve).getByLabel('Question').inputValue()).toBe('')
+})
