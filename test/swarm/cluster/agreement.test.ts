@@ -54,6 +54,7 @@ it('a page that reloads while a node migrates from it does not start the node fr
 
 it('a page that reloads while a node migrates from it deletes its disk, although its log has only the offer', async () => {
   const first = await open('ann')
+  await settled(pages.open('abe', { ...options, isObserver: true })) // sends the log: that of Bob has the start
   await settled(pages.open('bob', { ...options, store: slowClusterStore(50) }, lateLog(1000)))
   await advanceTimeUntil(() => !first.cluster.livenessCore.includes(n5))
   await settled(first.room.leave())
