@@ -26,7 +26,8 @@ export class AbsentNodes {
 
   async handlePageLeft(replica: LocalReplica<any, any>, hostedNodes: readonly PeerId[]): Promise<void> {
     if (hostedNodes.length === 0) return
-    await sleep(absentPageTimeoutMs, this.#closed.signal)
+    // The last entries of the page can start a node, and wait longer than this timeout to be merged.
+    await Promise.all([sleep(absentPageTimeoutMs, this.#closed.signal), replica.mergedLog.caughtUp()])
     if (this.#closed.signal.aborted || !this.#placement.isCoordinator()) return
     for (const node of hostedNodes) {
       const isHosted = this.#placement.participantHosting(node) !== undefined || replica.environment.hosts.has(node)

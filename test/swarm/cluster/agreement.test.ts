@@ -70,6 +70,19 @@ it('a page that reloads before the others know that it has started a migrated no
   expect(ann.cluster.participantsByNode.get(n5)).toBe('bob')
 })
 
+it('a node of a lost page is paused although its restart is merged late', async () => {
+  const [ann, bob] = [await open('ann'), await settled(pages.open('bob', options))]
+  await wait(1000)
+  bob.cluster.injectFault({ type: 'crash', node: n5, disk: 'synced' })
+  await wait(1000)
+  await settled(pages.open('cyd', { ...options, isObserver: true }, lateLog(10_000))) // its watermarks are waited for
+  bob.cluster.injectFault({ type: 'restart', node: n5 })
+  await settled(bob.room.leave())
+  await wait(10_000)
+  expect(ann.cluster.node(n5)).toBeDefined()
+  expect(ann.cluster.livenessCore).toEqual(['n1', 'n2', 'n3'])
+})
+
 it.each([1, 2, 3])('a page that reloads %i times without a connection returns with its disks', async count => {
   const ann = await open('ann')
   let bob = await open('bob')
