@@ -231,6 +231,14 @@ describe('a full log', () => {
 })
 
 describe('pages that leave', () => {
+  /** A page reports a migrated node before it sends its start. Until that is merged, the node is down in the log. */
+  async function nextStepsOfAllNodes({ cluster }: ClusterPage<any, any>): Promise<void> {
+    const { nowMs } = cluster
+    const hasStepped = (node: PeerId) =>
+      cluster.events.some(event => event.type === 'step' && event.node === node && event.atMs > nowMs)
+    await eventually(() => cluster.members.filter(node => !hasStepped(node))).toEqual([])
+  }
+
   it('a page that closes migrates its nodes, which continue from their disks', async () => {
     const [ann, bob] = await openAll('ann', 'bob')
     await eventually(() => nodePlacementOf(bob!).match(/@bob/g)?.length).toBe(2)
@@ -244,6 +252,7 @@ describe('pages that leave', () => {
     const [ann, bob, cyd] = await openAll('ann', 'bob', 'cyd')
     const participants = () => [...ann!.cluster.participantsByNode.values()].sort().join(' ')
     await eventually(participants).toBe('ann ann bob bob cyd')
+    await nextStepsOfAllNodes(ann!)
     const gone = [...ann!.cluster.participantsByNode].find(([, participant]) => participant === 'cyd')![0]
     await cyd!.room.leave()
     await eventually(() => pausedIn(ann!.cluster)).toEqual([gone])
@@ -285,6 +294,7 @@ describe('pages that leave', () => {
     const [ann, bob] = await openAll('ann', 'bob')
     await eventually(() => nodePlacementOf(bob!).match(/@bob/g)?.length).toBe(2)
     await eventually(() => leaders(ann!.cluster).length).toBe(1)
+    await nextStepsOfAllNodes(ann!)
     const before = nodePlacementOf(ann!)
     const terms = bob!.cluster.members.map(node => (bob!.cluster.node(node) as any).term)
     await bob!.room.leave()
@@ -310,6 +320,7 @@ describe('pages that leave', () => {
     const [ann, bob] = await openAll('ann', 'bob')
     await eventually(() => nodePlacementOf(bob!).match(/@bob/g)?.length).toBe(2)
     await eventually(() => leaders(ann!.cluster).length).toBe(1)
+    await nextStepsOfAllNodes(ann!)
     const { epoch } = ann!.cluster
     const [before, terms] = [
       nodePlacementOf(ann!),
