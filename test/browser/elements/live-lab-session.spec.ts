@@ -229,7 +229,9 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
   const blocksMs = [200, 700, 1500, 3500, 4500] // some exceed the timeouts of elections and of the merged log
   const [loadMs, patiently] = [45_000, { timeout: 90_000 }]
   const errors: string[] = []
+  const warnings: string[] = []
   context.on('weberror', error => errors.push(error.error().message))
+  context.on('console', message => void (message.type() === 'warning' && warnings.push(message.text())))
   const tabs: Page[] = []
   for (const _ of blocksMs) tabs.push(await openLab(context, 'overloaded', '&scenario=handover')) // it has clients
   const stopFunctions: (() => Promise<void>)[] = []
@@ -253,7 +255,7 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
     await expect.poll(advancedNodes, patiently).toHaveLength(5)
     await expect.poll(() => hostsOf(tab), patiently).toEqual(tabs.map(() => expect.stringMatching(/[\d)] n\d$/)))
     expect((await raftRecordingOf(tab)).brokenRules).toEqual([])
-    expect(await tab.locator('.trouble').allTextContents()).toEqual([])
+    expect(await tab.locator('.trouble').allTextContents(), warnings.join('\n')).toEqual([])
   }
   expect(errors).toEqual([])
 })
