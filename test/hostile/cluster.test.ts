@@ -82,6 +82,7 @@ describe('a member that claims', () => {
     await eventually(() => room.peers.size).toBe(1)
     await channel.broadcast(claim)
     const bob = await pages.open('bob', raft)
+    expect(bob.troubles).toEqual([])
     await eventually(() => bob.cluster.epoch).toEqual(ann.cluster.epoch)
     await eventually(() => nodePlacementOf(bob).match(/@bob/g)?.length).toBe(2)
   })

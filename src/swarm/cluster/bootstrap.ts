@@ -133,6 +133,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
   async #joinWinningEpoch(): Promise<boolean> {
     const askedPeers = new Set<PeerId>()
     const found = new AbortController()
+    const failures = new Map<PeerId, string>()
     let unsupported: Error | null = null
     const state = await firstSuccess(() => {
       const winner = this.#winningEpoch(askedPeers)
@@ -140,14 +141,14 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
       askedPeers.add(winner.peer)
       return this.#fetchState(winner, found.signal).catch(error => {
         if (!(error instanceof AskError)) unsupported ??= error
-        else if (!found.signal.aborted)
-          this.#options.reportProblem(winner.peer, `could not fetch its log: ${error.message}`)
+        else failures.set(winner.peer, `could not fetch its log: ${error.message}`)
         throw error
       })
     }, slowStateMs)
     found.abort()
     if (state !== null) await this.#join(state)
     else if (unsupported !== null) throw unsupported
+    else for (const [peer, reason] of failures) this.#options.reportProblem(peer, reason)
     return state !== null
   }
 
