@@ -7,9 +7,10 @@ import { renderResult } from '../../src/elements/vote/result-view.ts'
 import { en } from '../../src/locales/vote/en.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { BallotBox, type VoteCommand, VoterCommands } from '../../src/swarm/voting/ballot-box.ts'
-import { openingGracePeriodMs } from '../../src/swarm/voting/current-vote.ts'
 import { acceptElection, committeeOf, createVoter } from '../../src/swarm/voting/election.ts'
+import { VoteMessageLimiter } from '../../src/swarm/voting/message-limiter.ts'
 import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
+import { openingGracePeriodMs } from '../../src/swarm/voting/opening-deadline.ts'
 import { VoteReplica } from '../../src/swarm/voting/vote-replica.ts'
 import { checkResultFile, resultFileText } from '../../src/swarm/voting/vote-result.ts'
 import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
@@ -48,7 +49,7 @@ async function openVote(evesId: string, isIgnored = (_command: VoteCommand) => f
     const replica = execute.mock.contexts[0] as VoteReplica
     for (const command of [byEve.open(byEve.vote(0)), byEve.end('opening')]) void replica.execute(command)
   }
-  return { vote, pages, voteAndEnd }
+  return { eve, vote, pages, voteAndEnd }
 }
 
 it.each([
@@ -77,6 +78,32 @@ it('an opening that the primary holds back beyond the grace period is counted', 
   vi.spyOn(performance, 'now').mockImplementation(() => now() + openingGracePeriodMs)
   await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'closed'))
   expect(pages.map(countsOn)).toEqual(pages.map(() => [1, 3]))
+})
+
+it('an opening is counted although the requests of its voter get nowhere, as when the chair has filled its queue', async () => {
+  const { vote, pages } = await openVote('a')
+  const { takeMessage } = VoteMessageLimiter.prototype
+  vi.spyOn(VoteMessageLimiter.prototype, 'takeMessage').mockImplementation(function (
+    this: VoteMessageLimiter,
+    from,
+    sent,
+    ...rest
+  ) {
+    const isRequest = sent.type === 'agreement' && sent.message.type === 'request'
+    return !(isRequest && from === 'cleo') && takeMessage.call(this, from, sent, ...rest)
+  })
+  void vote.vote(0)
+  await advanceTimeUntil(() => vote.phase === 'closed' && phaseOn(pages[0]!) === 'closed')
+  expect(countsOn(pages[0]!)).toEqual([1, 3])
+})
+
+it('a chair cannot move a voter to another vote before its secret ballot is opened, until that voter leaves', async () => {
+  const { eve, vote, pages } = await openVote('a')
+  const { room, session } = pages[0]!
+  expect(await advanceTimeUntilSettled(eve.start(zooOrSea, [room.self]))).toBe(false)
+  expect([session.vote!.id, eve.busyMembers]).toEqual([vote.id, [room.self]])
+  session.abandon()
+  expect(await advanceTimeUntilSettled(eve.start(zooOrSea, [room.self]))).toBe(true)
 })
 
 it('a vote closes without a voter that has left after the grace period, however often the chair ends it', async () => {

@@ -28,8 +28,8 @@ import {
 const signature = bytesOf(signatureBytes)
 
 /** Shows what a ballot contains. Without the salt, others could find the choice by trying all. */
-const opening = record({ choice: intBetween(0, optionsMax - 1), salt: bytesOf(hashBytes) })
-export type Opening = Infer<typeof opening>
+export const opening = record({ choice: intBetween(0, optionsMax - 1), salt: bytesOf(hashBytes) })
+export type BallotOpening = Infer<typeof opening>
 
 /** A voter signs the hash of its choice. An open ballot shows the choice at once, a secret one after the voting. */
 const ballot = { voter: peer, commitment: hash, signature, opening: nullable(opening) } as const
@@ -182,7 +182,7 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
     return isSigned && (opening === null || this.#isOpeningOf(ballot, opening))
   }
 
-  #isOpeningOf({ voter, commitment }: Ballot, opening: Opening): boolean {
+  #isOpeningOf({ voter, commitment }: Ballot, opening: BallotOpening): boolean {
     return opening.choice < this.election.options.length && commitmentTo(this.electionId, voter, opening) === commitment
   }
 
@@ -228,7 +228,7 @@ function accept(state: BallotBoxState, command: VoteCommand): BallotBoxState {
 const isPrefix = (prefix: readonly unknown[], items: readonly unknown[]): boolean =>
   deepEqual(prefix, items.slice(0, prefix.length))
 
-const commitmentTo = (electionId: string, voter: PeerId, { choice, salt }: Opening): string =>
+const commitmentTo = (electionId: string, voter: PeerId, { choice, salt }: BallotOpening): string =>
   sha256Hex(concatBytes(utf8Encode(`${electionId} ${voter} ${choice} `), salt))
 
 /** The commands of one voter. */
@@ -259,7 +259,7 @@ export class VoterCommands {
     )
   }
 
-  open(ballot: Ballot): VoteCommand {
+  open(ballot: Ballot): Extract<VoteCommand, { type: 'open' }> {
     return { type: 'open', voter: this.#self, opening: this.#openingFor(this.choiceIn(ballot)) }
   }
 
@@ -272,7 +272,7 @@ export class VoterCommands {
   }
 
   /** The salt is derived from the secret key, so that nothing else must be kept until the ballot is opened. */
-  #openingFor(choice: number): Opening {
+  #openingFor(choice: number): BallotOpening {
     return { choice, salt: hmacSha256({ key: this.#secretKey, message: utf8Encode(this.#box.electionId) }) }
   }
 

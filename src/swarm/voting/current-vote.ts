@@ -4,8 +4,16 @@ import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import { faultyMax } from '../../protocol-families/byzantine-replicas/decision-functions.ts'
 import { pbftDecisions } from '../../protocols/pbft/server/decision-functions.ts'
-import { type Ballot, type BallotBoxState, type Phase, type VoteCommand, VoterCommands } from './ballot-box.ts'
+import {
+  type Ballot,
+  type BallotBoxState,
+  type BallotOpening,
+  type Phase,
+  type VoteCommand,
+  VoterCommands,
+} from './ballot-box.ts'
 import { type Election, electionIdOf, type OwnVoter, type SignedElection, type Voter } from './election.ts'
+import { OpeningDeadline } from './opening-deadline.ts'
 import {
   type AcceptedState,
   ballotBoxIn,
@@ -22,6 +30,7 @@ export interface CurrentVoteOptions {
   readonly ownVoter: OwnVoter | null
   /** Resolves when the committee has executed the command, or rejects if that is not known. */
   readonly execute: (command: VoteCommand) => Promise<unknown>
+  readonly sendOpening?: (to: PeerId, opening: BallotOpening) => void
   readonly changed: () => void
   /** What the page has saved before a reload. */
   readonly accepted?: AcceptedState | null | undefined
@@ -30,8 +39,6 @@ export interface CurrentVoteOptions {
 
 /** How long after the execution of a command a page waits for a signed state that contains it. */
 const certificationTimeoutMs = 5000
-/** A latecomer waits ten seconds for each of two traitors before it hands its opening to an honest replica. */
-export const openingGracePeriodMs = 30_000
 
 export class CurrentVote {
   readonly id: string
@@ -40,6 +47,7 @@ export class CurrentVote {
   readonly #verifier: StateVerifier
   /** The commands of this page that were executed, each with that time, until a signed state contains them. */
   readonly #uncertified = new Map<VoteCommand, number>()
+  readonly #deadline: OpeningDeadline
   #accepted: AcceptedState | null
   #saving: Promise<void> | undefined
   /** It can vote if it is in the roll, or once the chair has admitted it. */
@@ -48,14 +56,14 @@ export class CurrentVote {
   #hasRequestFailed = false
   #isSending = false
   #isOpening = false
-  #gracePeriodStartMs: number | null = null
-  #isEndingOpening = false
 
   constructor(options: CurrentVoteOptions) {
     this.signed = options.signed
     this.id = electionIdOf(options.signed.election)
     this.#options = options
     this.#verifier = new StateVerifier(options.signed)
+    const { execute } = options
+    this.#deadline = new OpeningDeadline({ execute, isAcceptable: command => this.isAcceptable(command) })
     this.#ownVoter = options.ownVoter
     this.#accepted = options.accepted ?? null
   }
@@ -147,6 +155,11 @@ export class CurrentVote {
     return (this.isVoter || this.isLatecomer) && this.phase !== 'closed'
   }
 
+  /** The ballot of this page would not be counted if the page followed another vote. */
+  get hasUnopenedBallot(): boolean {
+    return this.election.isSecret && (this.isSending || this.#ownBallot?.opening === null)
+  }
+
   async vote(choice: number): Promise<void> {
     this.#isSending = true
     this.#options.changed()
@@ -212,28 +225,24 @@ export class CurrentVote {
   /** Called again while others may have missed it. */
   async openOwnBallot(): Promise<void> {
     const ballot = this.#ownBallot
-    if (this.phase !== 'opening' || ballot?.opening !== null || this.#isOpening) return
-    this.#isOpening = true
+    if (this.phase !== 'opening' || ballot?.opening !== null || this.#commands === null) return
+    const command = this.#commands.open(ballot)
     await this.#saving // or a reload would forget that the voting was over when the choice became known
-    await this.#execute(commands => commands.open(ballot)).catch(() => {}) // tried again later
+    for (const id of this.committee) if (id !== ballot.voter) this.#options.sendOpening?.(id, command.opening)
+    if (this.#isOpening) return
+    this.#isOpening = true
+    await this.#options.execute(command).catch(() => {}) // tried again later
     this.#isOpening = false
   }
 
-  /**
-   * To be called periodically. After the grace period, a replica agrees to count without the unopened ballots. It first has each
-   * opening executed that it has received, since a primary can hold those back for longer, and order the endings before them.
-   */
-  async endOpeningWhenDue(waitingCommands: readonly VoteCommand[]): Promise<void> {
-    const isReplica = this.committee.some(id => id === this.#ownVoter?.voter.id)
-    if (this.phase !== 'opening' || !isReplica || this.#ownBallot?.opening === null) return
-    this.#gracePeriodStartMs ??= performance.now()
-    if (performance.now() - this.#gracePeriodStartMs < openingGracePeriodMs || this.#isEndingOpening) return
-    const opening = waitingCommands.find(command => command.type === 'open' && this.isAcceptable(command))
-    const command = opening ?? this.#commands?.end('opening')
-    if (command === undefined || !this.isAcceptable(command)) return
-    this.#isEndingOpening = true
-    await this.#options.execute(command).catch(() => {}) // tried again until a signed state contains it
-    this.#isEndingOpening = false
+  handleOpening(voter: PeerId, opening: BallotOpening): void {
+    if (this.voters.some(({ id }) => id === voter)) this.#deadline.addOpening(voter, opening)
+  }
+
+  /** To be called periodically. */
+  endOpeningWhenDue(): void {
+    if (this.phase !== 'opening' || this.#commands === null || this.#ownBallot?.opening === null) return
+    if (this.committee.some(id => id === this.#ownVoter?.voter.id)) void this.#deadline.check(this.#commands)
   }
 
   /**
@@ -277,6 +286,6 @@ export class CurrentVote {
     if (commands === null) return
     const command = commandOf(commands)
     await this.#options.execute(command)
-    if (command.type !== 'open') this.#uncertified.set(command, performance.now()) // see `openOwnBallot`
+    this.#uncertified.set(command, performance.now())
   }
 }

@@ -1,7 +1,11 @@
-// The members that have asked the chair to admit them.
+// The members that have asked the chair to admit them, and how such a member has its commands executed without a node.
 
 import type { PeerId } from '../../core/ids.ts'
+import { AskError } from '../messaging/request-response.ts'
+import type { VoteCommand } from './ballot-box.ts'
+import type { CurrentVote } from './current-vote.ts'
 import { type Voter, votersMax } from './election.ts'
+import { answerBytesMax, type VoteChannel } from './messages.ts'
 
 export class Latecomers {
   readonly #asking = new Map<PeerId, Voter>()
@@ -29,4 +33,19 @@ export class Latecomers {
   clear(): void {
     this.#asking.clear()
   }
+}
+
+/** Asks each replica, as one may only say that it has passed the command on. Those that know it as executed refuse it. */
+export async function executeAsLatecomer(
+  command: VoteCommand,
+  vote: () => CurrentVote | null,
+  channel: VoteChannel,
+): Promise<void> {
+  let isConfirmed = false
+  for (const id of vote()?.committee ?? []) {
+    if (vote()?.isAcceptable(command) !== true) return
+    const asked = channel.ask(id, { type: 'execute', command }, { answerBytesMax })
+    if ((await asked.catch(() => null)) !== null) isConfirmed = true
+  }
+  if (!isConfirmed) throw new AskError('unknown', 'no replica has passed the command on')
 }

@@ -14,7 +14,7 @@ export const requestRate = { perSecond: 1, capacity: pendingRequestsMax }
 
 export class VoteMessageLimiter {
   readonly #messages = new RateLimiter<PeerId>(messageRate)
-  /** Apart from messages: a primary chooses how many of those the others send, and must not have their questions refused. */
+  /** Apart from messages: a primary chooses how many of those the others send, and must not have their questions or openings refused. */
   readonly #questions = new RateLimiter<PeerId>(messageRate)
   /** By sender and client: honest replicas forward the requests of a client that sends too many. */
   readonly #requests = new RateLimiter<string>(requestRate)
@@ -26,6 +26,7 @@ export class VoteMessageLimiter {
   /** Only the voters of the signed roll have nodes that make or forward requests. */
   takeMessage(from: PeerId, message: VoteMessage, voters: readonly Voter[], nowMs: number): boolean {
     if (message.type === 'begin') return this.#messages.take(from, 1 + message.signed.acceptances.length, nowMs)
+    if (message.type === 'opening') return this.takeQuestion(from, nowMs)
     const sent = message.message
     // A quorum of traitors can sign a state of megabytes, which the replica would save with each step.
     if (sent.type === 'state' && sent.offset + sent.bytes.length > certifiedBytesMax) return false

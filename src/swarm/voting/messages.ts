@@ -7,7 +7,7 @@ import { type Infer, intBetween, nullable, variantOf } from '../../core/schema.t
 import { vocabulary } from '../../protocols/pbft/schemas.ts'
 import { partBytesMax } from '../messaging/multipart-payload.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
-import { voteCommand } from './ballot-box.ts'
+import { opening, voteCommand } from './ballot-box.ts'
 import { acceptance, election, hash, signedElection, voter } from './election.ts'
 import { certifiedState } from './result-certificate.ts'
 
@@ -41,6 +41,8 @@ const message = variantOf({
   agreement: { electionId: hash, message: pbftMessage },
   /** Between traitors, which have two faces. */
   conspiracy: { electionId: hash, face: intBetween(0, 1), message: pbftMessage },
+  /** To each replica, besides the request, which others can keep from arriving. */
+  opening: { electionId: hash, opening },
 })
 export type VoteMessage = Infer<typeof message>
 

@@ -39,10 +39,6 @@ export class TwoFacedReplica implements Replica {
     )
   }
 
-  get waitingCommands(): readonly VoteCommand[] {
-    return this.#faces.flatMap(face => face.waitingCommands)
-  }
-
   async execute(command: VoteCommand): Promise<void> {
     await Promise.any(this.#faces.map((face, index) => face.execute(index === 0 ? command : this.#contradict(command))))
   }

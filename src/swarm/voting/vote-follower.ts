@@ -38,6 +38,8 @@ export class VoteFollower {
   follow(vote: CurrentVote | null, previousVote: CurrentVote | null): void {
     void this.#catchUp(vote)
     vote?.repeatUncertifiedCommands()
+    void vote?.openOwnBallot()
+    vote?.endOpeningWhenDue()
     if (vote !== null) this.#compare(vote, 'current')
     if (previousVote !== null) this.#compare(previousVote, 'previous')
   }
@@ -101,7 +103,6 @@ export class VoteFollower {
     const news = await asked.catch(() => null) // it does not show the vote
     if (news?.type !== 'news' || this.#options.isClosed()) return null
     if (news.certified !== null) vote?.handleCertifiedState(news.certified, false)
-    void vote?.openOwnBallot()
     return news.signed
   }
 }

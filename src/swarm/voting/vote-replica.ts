@@ -39,8 +39,6 @@ export interface VoteReplicaOptions {
 }
 
 export interface Replica {
-  /** Those of the requests that this node has received, and not yet executed. */
-  readonly waitingCommands: readonly VoteCommand[]
   /** Resolves when the command is executed. Rejects if that is not known. */
   execute(command: VoteCommand): Promise<void>
   receive(from: PeerId, message: Message<Pbft>): void
@@ -81,11 +79,6 @@ export class VoteReplica implements Replica {
     })
     this.#environment.startNode(self, durable, null)
     if (durable !== undefined) this.#reportCertifiedState(durable)
-  }
-
-  get waitingCommands(): readonly VoteCommand[] {
-    const requests = this.#environment.hosts.get(this.#options.self)?.node?.waiting.values() ?? []
-    return [...requests].map(({ command }) => command as VoteCommand) // PBFT has checked it against the schema
   }
 
   /** Requests are executed one after the other: a voter that hands over hundreds of ballots would delay that of this page. */

@@ -10,7 +10,6 @@ import { startInterval } from '../async/unthrottled-timers.ts'
 import { browserClusterStore, type ClusterStore, memoryClusterStore } from '../cluster/durable-store.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Room } from '../room/room.ts'
-import type { VoteCommand } from './ballot-box.ts'
 import { createReplica } from './create-replica.ts'
 import { CurrentVote } from './current-vote.ts'
 import {
@@ -26,7 +25,7 @@ import {
   type SignedElection,
   type Voter,
 } from './election.ts'
-import { Latecomers } from './latecomers.ts'
+import { executeAsLatecomer, Latecomers } from './latecomers.ts'
 import { VoteMessageLimiter } from './message-limiter.ts'
 import {
   answerBytesMax,
@@ -37,7 +36,6 @@ import {
   voteChannelName,
   voteChannelSchemas,
 } from './messages.ts'
-import type { AcceptedState } from './result-certificate.ts'
 import { RollCall, type VoteDraft } from './roll-call.ts'
 import { type LoadedVote, SavedVote } from './saved-vote.ts'
 import { TwoFacedReplica } from './two-faced-replica.ts'
@@ -104,7 +102,6 @@ export class VoteSession {
       this.#channel.answer((question, { from }) => this.#answer(from, question)),
       this.#channel.onMessage((from, message) => this.#receive(from, message)),
       startInterval(followIntervalMs, () => this.#follower.follow(this.#vote, this.previousVote)),
-      startInterval(followIntervalMs, () => void this.#vote?.endOpeningWhenDue(this.#replica?.waitingCommands ?? [])),
     ]
     this.#resumed = this.#resume()
   }
@@ -180,9 +177,10 @@ export class VoteSession {
     return isUnique ? name : `${name} ${self.slice(-4)}`
   }
 
-  /** The chair of a vote can replace it by another one. */
+  /** The chair of a vote can replace it by another one, but not for a voter whose secret ballot that would discard. */
   #isFree(chair: PeerId): boolean {
-    return this.#vote?.isParticipating !== true || this.#vote.election.chair === chair
+    if (this.#vote?.isParticipating !== true) return true
+    return this.#vote.election.chair === chair && (this.#vote.isChair || !this.#vote.hasUnopenedBallot)
   }
 
   /** Continues the vote that this page has followed before a reload. */
@@ -233,21 +231,17 @@ export class VoteSession {
   }
 
   #createVote({ signed, own, accepted }: LoadedVote): CurrentVote {
-    const execute = (command: VoteCommand) => this.#execute(command)
-    const save = (state: AcceptedState) => this.#saved.saveAccepted(signed, state)
-    return new CurrentVote({ signed, ownVoter: own, execute, changed: this.#options.changed, accepted, save })
-  }
-
-  async #execute(command: VoteCommand): Promise<void> {
-    if (this.#replica !== null) return await this.#replica.execute(command)
-    // A replica may only say that it has passed the command on. Those that know it as executed refuse it.
-    let isConfirmed = false
-    for (const id of this.#vote?.committee ?? []) {
-      if (this.#vote?.isAcceptable(command) !== true) return
-      const asked = this.#channel.ask(id, { type: 'execute', command }, { answerBytesMax })
-      if ((await asked.catch(() => null)) !== null) isConfirmed = true
-    }
-    if (!isConfirmed) throw new AskError('unknown', 'no replica has passed the command on')
+    const electionId = electionIdOf(signed.election)
+    return new CurrentVote({
+      signed,
+      ownVoter: own,
+      accepted,
+      changed: this.#options.changed,
+      execute: command =>
+        this.#replica?.execute(command) ?? executeAsLatecomer(command, () => this.#vote, this.#channel),
+      sendOpening: (to, opening) => void this.#channel.send(to, { type: 'opening', electionId, opening }),
+      save: state => this.#saved.saveAccepted(signed, state),
+    })
   }
 
   async #answer(from: PeerId, question: VoteQuestion): Promise<VoteAnswerMessage> {
@@ -290,6 +284,7 @@ export class VoteSession {
     if (!this.#limiter.takeMessage(from, message, voters, performance.now())) return // as if it was lost: PBFT asks for it again
     if (message.type === 'begin') this.#begin(message.signed)
     else if (message.electionId !== this.#vote?.id) return
+    else if (message.type === 'opening') this.#vote.handleOpening(from, message.opening)
     else if (message.type === 'agreement') this.#replica?.receive(from, message.message)
     else if (this.#replica instanceof TwoFacedReplica)
       this.#replica.receiveFromTraitor(from, message.face, message.message)
