@@ -97,6 +97,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       nowMs: () => clock.nowUs / 1000,
       otherWriters: () => callbacks.otherWriters(),
       isAwaited: writer => callbacks.isAwaited(writer),
+      holdersOf: node => this.offers.holdersOf(node),
       ownWriter: this.writer,
       hasPermissions: permissions !== undefined,
       mayLogFault: (writer, fault) => mayLogFault(permissions, writer, fault),

@@ -9,6 +9,8 @@ export interface NodeWritersOptions {
   readonly otherWriters: () => readonly string[]
   /** Whether a newcomer has yet to hear from the page of this writer. */
   readonly isAwaited?: (writer: string) => boolean
+  /** The writers that may have the node, also by offers that are not merged yet, the most recent first. */
+  readonly holdersOf?: (node: PeerId) => readonly string[]
 }
 
 interface NodeWriter {
@@ -62,17 +64,16 @@ export class NodeWriters {
 
   /**
    * A page may write about the node of another one only when that page has left, or has offered the node to it. The log tells of
-   * offers, because the status that does so too can arrive after the start.
+   * offers, because the status that does so too can arrive after the start. An offer protects its receiver before it is merged:
+   * a page that closes has left by then, and anybody can backdate a start.
    */
   isHostedElsewhere(node: PeerId, writer: string): boolean {
     const latest = this.#byNode.get(node)
     if (latest === undefined) return this.reservations.isForAnother(node, writer)
     if (latest.writer === writer) return false
-    if (latest.offeredTo !== null) {
-      const parties = [latest.writer, latest.offeredTo].map(participantOfWriter)
-      return !parties.includes(participantOfWriter(writer)) && this.#isPresent(latest.offeredTo)
-    }
-    return this.#isPresent(latest.writer)
+    if (this.#isHeldByOthers(this.#options.holdersOf?.(node) ?? [], writer)) return true
+    if (latest.offeredTo === null) return this.#isPresent(latest.writer)
+    return this.#isHeldByOthers([latest.offeredTo, latest.writer], writer)
   }
 
   /** A page that has left may have taken the end of its node with it: then the node is not waited for. */
@@ -110,6 +111,12 @@ export class NodeWriters {
   left(node: PeerId): void {
     this.#byNode.delete(node)
     this.reservations.delete(node)
+  }
+
+  /** Whether the most recent holder, which is the first, is present, and the participant of the writer is none of them. */
+  #isHeldByOthers(holders: readonly string[], writer: string): boolean {
+    const isHolder = holders.map(participantOfWriter).includes(participantOfWriter(writer))
+    return !isHolder && holders[0] !== undefined && this.#isPresent(holders[0])
   }
 
   #isAwaited(writer: string): boolean {
