@@ -4,7 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
-import { joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+import { entryOf, epoch, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 beforeEach(() => void vi.useFakeTimers())
@@ -34,4 +34,35 @@ it.each([1, 2])('a backdated start does not take a node that %i closing pages ha
   const receiver = students[count]!
   for (const each of [page, receiver])
     expect([nodePlacementOf(each), each.cluster.node(n1)?.total]).toEqual([`n1@${receiver.room.self}`, 7])
+})
+
+it.each([
+  { type: 'crash', node: n1, disk: 'synced' },
+  { type: 'pause', node: n1 },
+  { type: 'byzantine', node: n1, actions: [{ type: 'silent', message: null, to: null }] },
+] as const)('a former host who offers a node again does not undo a fault: $type', async fault => {
+  const page = await open(lecturer)
+  const eve = await joinEve(pages)
+  let offeredTo = ''
+  eve.channel.onMessage((from, message) => {
+    if (from === 'ann' && message.type === 'status') offeredTo = message.writer
+  })
+  eve.channel.answer(() => ({ type: 'nodeAccepted', isTaken: true }))
+  eve.claim([], false)
+  await settle()
+  eve.write([startEntry(n1)])
+  const ann = await open('ann')
+  const offerAs = (writer: string) => {
+    const position = { writer, index: 1 }
+    void eve.channel.ask(ann.room.self, { type: 'acceptNode', epoch, node: n1, disk: null, position })
+    return settle()
+  }
+  eve.claim([])
+  eve.write([entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo })])
+  await offerAs(eve.writer)
+  page.cluster.injectFault(fault)
+  await settle()
+  await offerAs(`${eve.writer}2`)
+  expect(nodePlacementOf(page)).toBe('n1@ann')
+  for (const { cluster } of [page, ann]) expect(cluster.events.at(-1)).toMatchObject({ fault })
 })

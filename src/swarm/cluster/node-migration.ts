@@ -247,15 +247,16 @@ export class NodeMigrator<V extends Vocabulary, Node> {
 
   /**
    * The node was accepted, but the answer was lost. If the sender has reloaded and run it meanwhile, the node is down in the log
-   * since the new offer: it restarts, once, or its steps would be skipped.
+   * since the new offer: it restarts, once, or its steps would be skipped. Any sender can claim that, so it must not undo a fault.
    */
   #acceptAgain(replica: LocalReplica<V, Node>, from: PeerId, node: PeerId, position: ClusterLogPosition): boolean {
     if (this.isMoving(node)) return false
     const sender = this.#senders.get(node) ?? ''
-    if (!isWriterOf(sender, from) || sender === position.writer) return true
+    const host = replica.environment.hosts.get(node)!
+    if (!isWriterOf(sender, from) || sender === position.writer || hasFaultInEffect(host)) return true
     this.#senders.delete(node)
     replica.inject({ type: 'crash', node, disk: 'synced' })
-    replica.restartNode(node, replica.encodeDisk(replica.environment.hosts.get(node)!.disk.durable), position)
+    replica.restartNode(node, replica.encodeDisk(host.disk.durable), position)
     return true
   }
 
@@ -268,4 +269,4 @@ export class NodeMigrator<V extends Vocabulary, Node> {
 
 /** Migration would undo it: the other page starts a new host, with nothing but the disk. */
 const hasFaultInEffect = (host: LiveHost<any, any>): boolean =>
-  !host.isUp || host.isPaused || !host.clock.isExact || host.stepDurationUs > 0
+  !host.isUp || !host.isHonest || host.isPaused || !host.clock.isExact || host.stepDurationUs > 0
