@@ -102,3 +102,15 @@ it('a status that was held back does not take a node from its page', async () =>
   await settle()
   expect(nodePlacementOf(page)).toBe('n1@lecturer n2@ann')
 })
+
+it('the join of a member is not recorded, and causes no steps', async () => {
+  const [page] = [await open(lecturer), await open('ann')]
+  const eve = await joinEve(pages)
+  eve.claim([])
+  eve.write([faultEntry({ type: 'join', node: n3 })])
+  await settle()
+  const { length } = page.cluster.events
+  eve.write(page.cluster.members.map(node => faultEntry({ type: 'join', node })))
+  await settle()
+  expect(page.cluster.events.slice(length)).toEqual([])
+})

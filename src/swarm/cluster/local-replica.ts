@@ -278,7 +278,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.environment.applyFault(fault, cause)
     switch (fault.type) {
       case 'join':
-        if (this.#members.all.length >= clusterNodesMax) return
+        if (this.#members.all.length >= clusterNodesMax || this.#members.indexOf(fault.node) >= 0) return
         this.#setMembers(this.#members.with(fault.node))
         return this.#membersChanges.receive('members', cause)
       case 'leave':
@@ -291,9 +291,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
 
   #setMembers(members: MemberList): void {
     const { store, name, epoch, callbacks } = this.options
-    const isChanged = members.all.length !== this.#members.all.length
+    if (members.all.length === this.#members.all.length) return
     this.#members = members
-    if (!isChanged) return
     const formerMembers = members.initial.filter(node => members.indexOf(node) < 0)
     store.saveFormerMembers(name, epoch.id, formerMembers).catch(error => callbacks.reportProblem(name, error.message))
   }

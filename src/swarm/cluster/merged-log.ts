@@ -262,7 +262,7 @@ export class MergedLog<V extends Vocabulary, Node> {
         this.#replayerFor(fault.node).setByzantineActions(fault.actions)
         break
       case 'join':
-        if (!this.hasPlaceFor(fault)) return false
+        if (!this.hasPlaceFor(fault) || this.#members.indexOf(fault.node) >= 0) return false
         this.#members = this.#members.with(fault.node)
         this.#writers.joined(fault.node, writer)
         break
