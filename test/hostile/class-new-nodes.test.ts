@@ -114,3 +114,22 @@ it('the join of a member is not recorded, and causes no steps', async () => {
   await settle()
   expect(page.cluster.events.slice(length)).toEqual([])
 })
+
+it('a reservation counts on a page that has yet to merge that the former node of this name has left', async () => {
+  const all = [await open(lecturer), await open('ann'), await open('bob')] as const
+  await settle()
+  const [page, , bob] = all
+  const { channel, writer } = await joinEve(pages)
+  const status = { epoch, writer, entryCount: 0, hostedNodes: [n2], isObserver: true, expectsReply: false }
+  void channel.send(bob.room.self, { type: 'status', ...status }) // only his merge waits for her watermark
+  await vi.advanceTimersByTimeAsync(100)
+  page.cluster.injectFault({ type: 'leave', node: n2 })
+  const atMs = page.cluster.nowMs + 100
+  await vi.advanceTimersByTimeAsync(1500)
+  const entries = [faultEntry({ type: 'join', node: n2 }), startEntry(n2)].map(entry =>
+    JSON.stringify({ ...JSON.parse(entry), atMs }),
+  )
+  void channel.send(bob.room.self, { type: 'logEntries', epoch, writer, first: 0, entries, watermarkUs: 0 })
+  await settle()
+  for (const each of all) expect(nodePlacementOf(each)).toBe('n1@lecturer n3@bob n2@ann')
+})

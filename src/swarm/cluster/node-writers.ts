@@ -87,7 +87,7 @@ export class NodeWriters {
   }
 
   started(node: PeerId, writer: string): void {
-    this.reservations.delete(node)
+    this.#endReservation(node)
     this.#byNode.set(node, { writer, isRunning: true, offeredTo: null, isAway: false })
     this.#participantsThatHosted.add(participantOfWriter(writer))
   }
@@ -109,8 +109,13 @@ export class NodeWriters {
   }
 
   left(node: PeerId): void {
+    this.#endReservation(node)
     this.#byNode.delete(node)
-    this.reservations.delete(node)
+  }
+
+  /** If the node has started before, the reservation is for the next node of this name. */
+  #endReservation(node: PeerId): void {
+    if (!this.#byNode.has(node)) this.reservations.delete(node)
   }
 
   /** Whether the most recent holder, which is the first, is present, and the participant of the writer is none of them. */

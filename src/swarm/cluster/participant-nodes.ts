@@ -79,7 +79,7 @@ export class ParticipantNodes {
 
   handleReservation(replica: LocalReplica<any, any> | null, { node, writer }: NodeReservation): void {
     if (replica === null) setAsLatest(this.#earlyReservations, node, { node, writer }, clusterNodesMax)
-    else if (replica.mergedLog.writerOf(node) === undefined) replica.mergedLog.reservations.add(node, writer)
+    else if (!isNameInUse(replica, node)) replica.mergedLog.reservations.add(node, writer)
     else if (writer === replica.writer) this.#isReservedNameTaken = true
   }
 
@@ -95,6 +95,10 @@ export class ParticipantNodes {
     return undefined
   }
 }
+
+/** A node is no member once its `leave` has arrived, but has a writer until that is merged. */
+const isNameInUse = ({ members, mergedLog }: LocalReplica<any, any>, node: PeerId): boolean =>
+  members.indexOf(node) >= 0 && mergedLog.writerOf(node) !== undefined
 
 const freeNamesOf = ({ members, mergedLog }: LocalReplica<any, any>): readonly PeerId[] =>
   memberIds(clusterNodesMax).filter(
