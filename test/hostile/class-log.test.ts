@@ -116,3 +116,12 @@ describe.each([
     expect(everybody[0]!.cluster.livenessCore).toEqual([n1])
   })
 })
+
+it('the report of an invalid entry quotes only the beginning of a long field name', async () => {
+  const reasons: string[] = []
+  everybody[0]!.cluster.on('trouble', ({ reason }) => reasons.push(reason))
+  eve.claim([])
+  eve.write([entryOf({ type: 'fault', fault: { type: 'heal', ['x'.repeat(50_000)]: 0 } })])
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(reasons.map(({ length }) => length)).toEqual([256])
+})

@@ -14,6 +14,7 @@ import type { Workload } from '../../trace/workload.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import { randomId } from '../identity/random-id.ts'
+import { reasonBytesMax, truncateText } from '../messaging/messages.ts'
 import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
 import { ClusterBootstrap } from './bootstrap.ts'
 import type { LocalReplica } from './local-replica.ts'
@@ -40,6 +41,7 @@ export interface RoomClusterEvents {
   epoch: ClusterEpoch
   /** Nodes moved to other pages, or participants joined or left. */
   placement: undefined
+  /** The reason is truncated, and can quote what another participant has sent. */
   trouble: { readonly subject: string; readonly reason: string }
 }
 
@@ -249,7 +251,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
   }
 
   #reportProblem(subject: string, reason: string): void {
-    this.#emitter.emit('trouble', { subject, reason })
+    this.#emitter.emit('trouble', { subject, reason: truncateText(reason, reasonBytesMax) })
   }
 
   #stop(): void {
