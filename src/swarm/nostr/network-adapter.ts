@@ -207,12 +207,11 @@ class NostrSession {
 
   #announce(): void {
     const { self } = this.#options
-    const isConnected = this.#members.length > 0
     const isFirstAnnouncement = this.#announcementCount < announcementDelaysMs.length
     const [speaker] = hostsAmong([self, ...this.#members])
     if (isFirstAnnouncement || speaker === self) this.#publishAnnouncement(false)
     this.#announcedMs = performance.now()
-    this.#scheduleAnnouncement(nextAnnouncementDelayMs(++this.#announcementCount, isConnected))
+    this.#scheduleAnnouncement(nextAnnouncementDelayMs(++this.#announcementCount, this.#members.length > 0))
     this.#listener.peersChanged(this.peers()) // some have expired, and others are tried now
   }
 
