@@ -7,14 +7,18 @@ import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../src/swarm/connections/connection-manager.ts'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
 import { peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
-import { largeRoomNeighboursMax } from '../../src/swarm/connections/topology.ts'
+import { largeRoomNeighboursMax, neighboursOf } from '../../src/swarm/connections/topology.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../src/swarm/connections/unused-connections.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { frameHeaderBytes, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { BufferedPortListener, type Port, type PortListener } from '../../src/swarm/message-ports/message-port.ts'
 import { connectTimeoutMs } from '../../src/swarm/messaging/outbox.ts'
-import { adapterPeersMax, directRoute } from '../../src/swarm/network-adapters/network-adapter.ts'
+import {
+  adapterPeersMax,
+  directRoute,
+  fullMeshNeighboursMax,
+} from '../../src/swarm/network-adapters/network-adapter.ts'
 
 const newPeer = async () => peerIdOfKey(await generateKeyPair())
 const [bob, eve] = [await newPeer(), await newPeer()]
@@ -124,6 +128,18 @@ it('a peer that was banned without a connection cannot open one, also after the 
   adapter.suspend()
   adapter.resume()
   expect([(await dial(eve)).isOpen, (await dial(bob)).isOpen]).toEqual([false, true])
+})
+
+it('a banned peer keeps its place in the topology, or the others would close the connections that this page relies on', async () => {
+  const { adapter, node, reportPeers } = await joinRoom()
+  const discovered = [...crowd.slice(0, fullMeshNeighboursMax), eve]
+  vi.spyOn(node.dialer, 'peers').mockReturnValue(discovered)
+  adapter.ban(eve)
+  reportPeers(discovered)
+  await vi.advanceTimersByTimeAsync(maintenanceIntervalMs)
+  const neighbours = neighboursOf(node.self, discovered)
+  expect(adapter.unconnectedPeers()).toEqual(discovered.filter(peer => peer !== eve && !neighbours.has(peer)))
+  expect(adapter.keepConnected(eve)).toBe(false)
 })
 
 /** This page has written to all of the crowd, and is connected with them. */

@@ -94,7 +94,9 @@ export class ConnectionManager {
 
   /** Discovered peers that this one has no connection with. */
   unconnectedPeers(): PeerId[] {
-    return this.#knownPeers().filter(peer => !this.#neighbours.has(peer) && !this.connectors.get(peer)?.route)
+    return this.#knownPeers().filter(
+      peer => !this.#bannedPeers.has(peer) && !this.#neighbours.has(peer) && !this.connectors.get(peer)?.route,
+    )
   }
 
   hasMet(peer: PeerId): boolean {
@@ -104,7 +106,7 @@ export class ConnectionManager {
   /** Connects with the peer for as long as messages are exchanged with it. False when no route exists. */
   keepConnected(peer: PeerId): boolean {
     const isNew = !this.#onDemand.has(peer)
-    if (!this.#isNeeded(peer) && !this.#knownPeers().includes(peer)) return false
+    if (this.#bannedPeers.has(peer) || (!this.#isNeeded(peer) && !this.#knownPeers().includes(peer))) return false
     this.#onDemand.set(peer, performance.now())
     if (isNew) this.#connectOrRequestDial(peer)
     return true
@@ -138,10 +140,9 @@ export class ConnectionManager {
     return this.#selection.neighbours
   }
 
-  /** Peers that a signaling adapter reports, and connected peers that it no longer reports. */
+  /** Peers that a signaling adapter reports, and connected peers that it no longer reports. Also banned ones: all must compute one topology. */
   #knownPeers(): PeerId[] {
-    const known = this.#node.dialer.peers().filter(peer => !this.#bannedPeers.has(peer))
-    return [...new Set([...known, ...this.peers()])]
+    return [...new Set([...this.#node.dialer.peers(), ...this.peers()])]
   }
 
   #peersChanged(peers: readonly PeerId[]): void {
