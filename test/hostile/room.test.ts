@@ -238,6 +238,20 @@ it('a stream that nobody reads, sent a byte at a time, ends when the memory for 
   await expect(writer.write(Uint8Array.of(0))).rejects.toThrow('no memory left')
 })
 
+it('empty streams that nobody reads count towards the limit of memory, also after their sender has left', async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const ann = join(network, peerId('ann'), { limits: { bufferedBytesMax: 50_000 } })
+  const eve = join(network, peerId('eve'))
+  const unread: ReadableStream[] = []
+  ann.on('stream', ({ readable }) => unread.push(readable))
+  await vi.advanceTimersByTimeAsync(0)
+  for (let number = 0; number < 30; number++) await eve.stream(ann.self, { name: 'empty' }).close()
+  void eve.leave()
+  await vi.advanceTimersByTimeAsync(pingIntervalMs)
+  await expect(unread[0]!.getReader().read()).rejects.toThrow('no memory left')
+})
+
 it('the longest text that a channel without schemas carries does not block a page for seconds', () => {
   const text = 'x'.repeat(16_000_000)
   const bytes = encodeWithSchema(json, text)

@@ -10,6 +10,9 @@ export const unreadStreamsFactor = 32
 /** The flow control window, which both sides must agree on: the bandwidth-delay product of 30 ms at 30 MB/s. */
 export const streamCreditBytes = 1_048_576
 
+/** Of an empty one, measured in Chromium. */
+const streamOverheadBytes = 2000
+
 export class StreamError extends Error {
   override readonly name = 'StreamError'
 }
@@ -106,7 +109,10 @@ export class ByteStreams {
 
   /** Received and not read yet. */
   get bufferedBytes(): number {
-    return [...this.#incoming.values(), ...this.#unread].reduce((sum, { chunks }) => sum + occupiedBytes(chunks), 0)
+    return [...this.#incoming.values(), ...this.#unread].reduce(
+      (sum, { chunks }) => sum + streamOverheadBytes + occupiedBytes(chunks),
+      0,
+    )
   }
 
   /** Ends the streams that the other member opened, and tells it. */
