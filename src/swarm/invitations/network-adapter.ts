@@ -44,6 +44,8 @@ export interface Invitations {
    * connected.
    */
   accept(text: string): Promise<string | null>
+  /** Closes the invited connection with the peer, over which it would be introduced to other guests. */
+  disconnect(peer: PeerId): void
 }
 
 export interface InvitationAdapterOptions {
@@ -70,6 +72,7 @@ export function invitationAdapter(options: InvitationAdapterOptions): NetworkAda
     ...adapter,
     invite: () => whileOpen(open => open.invite()),
     accept: text => whileOpen(open => open.accept(text)),
+    disconnect: peer => session()?.disconnect(peer),
   }
 }
 
@@ -122,6 +125,10 @@ class InvitationSession {
     if ('terms' in decoded) return await this.#answerInvitation(decoded)
     await this.#acceptAnswer(decoded)
     return null
+  }
+
+  disconnect(peer: PeerId): void {
+    this.#ports.get(peer)?.close()
   }
 
   close(): void {

@@ -254,6 +254,7 @@ export class Room {
    */
   ban(peer: PeerId, reason: string): void {
     this.#membership.ban(peer, reason)
+    this.#invitations?.disconnect(peer)
     this.#events.emit('banned', { peer, reason })
   }
 

@@ -78,6 +78,25 @@ test('two guests of one host connect with each other, and stay connected when th
   await closeAll([host, ann, bob])
 })
 
+test('a host closes the invited connection of a guest that it has banned', async () => {
+  const [host, eve] = (await openLaptops(2)) as [RoomTab, RoomTab]
+  const channels = await host.page.evaluateHandle(() => {
+    const created: RTCDataChannel[] = []
+    const { createDataChannel } = RTCPeerConnection.prototype
+    RTCPeerConnection.prototype.createDataChannel = function (...parameters) {
+      created.push(createDataChannel.apply(this, parameters))
+      return created.at(-1)!
+    }
+    return created
+  })
+  const isInvitedChannelOpen = () => channels.evaluate(([invited]) => invited!.readyState === 'open')
+  await meet(host, eve)
+  expect(await isInvitedChannelOpen()).toBe(true)
+  await host.page.evaluate(id => window.room.ban(id, 'spam'), eve.id)
+  await expect.poll(isInvitedChannelOpen).toBe(false)
+  await closeAll([host, eve])
+})
+
 test('an invitation does not replace the password of a room', async () => {
   const passwords = ['correct horse', 'correct horse', 'battery staple']
   const [host, ann, eve] = (await openLaptops(3, passwords)) as [RoomTab, RoomTab, RoomTab]
