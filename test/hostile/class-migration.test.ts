@@ -36,11 +36,8 @@ it.each([1, 2])('a backdated start does not take a node that %i closing pages ha
     expect([nodePlacementOf(each), each.cluster.node(n1)?.total]).toEqual([`n1@${receiver.room.self}`, 7])
 })
 
-it.each([
-  { type: 'crash', node: n1, disk: 'synced' },
-  { type: 'pause', node: n1 },
-  { type: 'byzantine', node: n1, actions: [{ type: 'silent', message: null, to: null }] },
-] as const)('a former host who offers a node again does not undo a fault: $type', async fault => {
+/** Eve has hosted n1, and has written its offer to Ann. */
+async function prepareHandover() {
   const page = await open(lecturer)
   const eve = await joinEve(pages)
   let offeredTo = ''
@@ -59,10 +56,32 @@ it.each([
   }
   eve.claim([])
   eve.write([entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo })])
+  return { page, eve, ann, offerAs }
+}
+
+it.each([
+  { type: 'crash', node: n1, disk: 'synced' },
+  { type: 'pause', node: n1 },
+  { type: 'byzantine', node: n1, actions: [{ type: 'silent', message: null, to: null }] },
+] as const)('a former host who offers a node again does not undo a fault: $type', async fault => {
+  const { page, eve, ann, offerAs } = await prepareHandover()
   await offerAs(eve.writer)
   page.cluster.injectFault(fault)
   await settle()
   await offerAs(`${eve.writer}2`)
   expect(nodePlacementOf(page)).toBe('n1@ann')
   for (const { cluster } of [page, ann]) expect(cluster.events.at(-1)).toMatchObject({ fault })
+})
+
+it('a former host does not keep a claim by an offer to herself that is never merged', async () => {
+  const { page, eve, offerAs } = await prepareHandover()
+  const handedOver = offerAs(eve.writer)
+  eve.write([
+    entryOf({ type: 'fault', fault: { type: 'restart', node: 'n99' }, cause: [eve.writer, 999_999] }),
+    entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo: eve.writer }),
+  ])
+  await handedOver
+  eve.claim([n1])
+  await settle()
+  expect(nodePlacementOf(page)).toBe('n1@ann')
 })

@@ -6,12 +6,17 @@ import type { ClusterLogPosition } from './messages.ts'
 
 /** The position is that of the node's crash; `to` is the writer of the receiver. */
 type NodeOffer = ClusterLogPosition & { readonly to: string }
+/** `chain` has its writer, and those of the unmerged offers that have led to it, the latest first. */
+type ReceivedOffer = NodeOffer & { readonly chain: readonly string[] }
+
+/** Pages that close one after the other hand a node on, each before the previous offer is merged. */
+const chainLengthMax = 32
 
 export class NodeOffers {
   readonly #log: MergedLog<any, any>
   readonly #own = new Map<PeerId, NodeOffer>()
   /** They do not replace own ones, or a receiver could undo an offer with an entry that is skipped. */
-  readonly #received = new Map<PeerId, NodeOffer>()
+  readonly #received = new Map<PeerId, ReceivedOffer>()
 
   constructor(log: MergedLog<any, any>) {
     this.#log = log
@@ -23,7 +28,9 @@ export class NodeOffers {
   }
 
   addReceived(node: PeerId, position: ClusterLogPosition, to: string): void {
-    if (this.holdersOf(node).includes(position.writer)) this.#received.set(node, { ...position, to })
+    if (!this.holdersOf(node).includes(position.writer)) return
+    const earlier = this.#unmergedOffersOf(node).flatMap(offer => ('chain' in offer ? offer.chain : offer.writer))
+    this.#received.set(node, { ...position, to, chain: [position.writer, ...earlier].slice(0, chainLengthMax) })
   }
 
   /** Null unless the own entry at this position is an offer of the node. */
@@ -39,15 +46,27 @@ export class NodeOffers {
 
   /** The writers that may have the node by the log, the most recent first: an offer can have been declined. */
   holdersOf(node: PeerId): readonly string[] {
-    const unmerged = [this.#receivedOfferOf(node), this.#own.get(node)].flatMap(offer =>
-      offer === undefined || this.#log.isMerged(offer) ? [] : [offer.to, offer.writer],
-    )
-    return [...unmerged, this.#log.holderOf(node), this.#log.writerOf(node)].filter(writer => writer !== undefined)
+    return [...this.#unmergedOffersOf(node).flatMap(({ to, writer }) => [to, writer]), ...this.#mergedHoldersOf(node)]
   }
 
-  /** Not one whose entry the log has dropped to make room: its writer may never send that again. */
-  #receivedOfferOf(node: PeerId): NodeOffer | undefined {
+  #mergedHoldersOf(node: PeerId): string[] {
+    return [this.#log.holderOf(node), this.#log.writerOf(node)].filter(writer => writer !== undefined)
+  }
+
+  #unmergedOffersOf(node: PeerId): (NodeOffer | ReceivedOffer)[] {
+    const offers = [this.#receivedOfferOf(node), this.#own.get(node)]
+    return offers.filter(offer => offer !== undefined).filter(offer => !this.#log.isMerged(offer))
+  }
+
+  /**
+   * Not one whose entry the log has dropped to make room: its writer may never send that again. Nor one of writers that have lost
+   * the node meanwhile: they could keep it from being merged, and renew it forever.
+   */
+  #receivedOfferOf(node: PeerId): ReceivedOffer | undefined {
     const offer = this.#received.get(node)
-    return offer !== undefined && offer.index < this.#log.missingIndexOf(offer.writer) ? offer : undefined
+    if (offer === undefined || offer.index >= this.#log.missingIndexOf(offer.writer)) return
+    const own = this.#own.get(node)
+    const holders = [...this.#mergedHoldersOf(node), ...(own && !this.#log.isMerged(own) ? [own.writer] : [])]
+    return holders.some(writer => offer.chain.includes(writer)) ? offer : undefined
   }
 }
