@@ -106,6 +106,13 @@ it('a chair cannot move a voter to another vote before its secret ballot is open
   expect(await advanceTimeUntilSettled(eve.start(zooOrSea, [room.self]))).toBe(true)
 })
 
+it('nor a replica whose own ballot is opened, which the others still need', async () => {
+  const { eve, vote, pages } = await openVote('a', command => command.type === 'open' && command.voter === 'cleo')
+  void vote.vote(0)
+  await advanceTimeUntil(() => pages[0]!.session.vote!.result.counts[1] === 2)
+  expect(await advanceTimeUntilSettled(eve.start(zooOrSea, [pages[0]!.room.self]))).toBe(false)
+})
+
 it('a vote closes without a voter that has left after the grace period, however often the chair ends it', async () => {
   const { vote, pages } = await openVote('a')
   const cleo = pages.pop()!

@@ -155,9 +155,9 @@ export class CurrentVote {
     return (this.isVoter || this.isLatecomer) && this.phase !== 'closed'
   }
 
-  /** The ballot of this page would not be counted if the page followed another vote. */
+  /** A secret ballot, of this page or of another, may not be counted if this page follows another vote. */
   get hasUnopenedBallot(): boolean {
-    return this.election.isSecret && (this.isSending || this.#ownBallot?.opening === null)
+    return this.election.isSecret && (this.isSending || this.#state.ballots.some(({ opening }) => opening === null))
   }
 
   async vote(choice: number): Promise<void> {

@@ -177,7 +177,7 @@ export class VoteSession {
     return isUnique ? name : `${name} ${self.slice(-4)}`
   }
 
-  /** The chair of a vote can replace it by another one, but not for a voter whose secret ballot that would discard. */
+  /** The chair of a vote can replace it by another one, unless that could discard a secret ballot. */
   #isFree(chair: PeerId): boolean {
     if (this.#vote?.isParticipating !== true) return true
     return this.#vote.election.chair === chair && (this.#vote.isChair || !this.#vote.hasUnopenedBallot)
