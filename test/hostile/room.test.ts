@@ -11,6 +11,7 @@ import { slowestHopTimeoutMs } from '../../src/swarm/gossip/broadcast.ts'
 import { newSeed } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { pingIntervalMs, type Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
@@ -251,6 +252,32 @@ it('empty streams that nobody reads count towards the limit of memory, also afte
   await vi.advanceTimersByTimeAsync(pingIntervalMs)
   await expect(unread[0]!.getReader().read()).rejects.toThrow('no memory left')
 })
+
+it.each([
+  { excess: 'bytes', bufferedBytesMax: 50_000, visits: 24 },
+  { excess: 'visits', bufferedBytesMax: 1_000_000, visits: adapterPeersMax + 1 },
+])(
+  'the unread streams of too many $excess of a former member end, not that of a present one',
+  async ({ bufferedBytesMax, visits }) => {
+    vi.useFakeTimers()
+    const network = new InMemoryNetwork()
+    const ann = join(network, peerId('ann'), { limits: { bufferedBytesMax } })
+    const unread: ReadableStream[] = []
+    ann.on('stream', ({ readable }) => unread.push(readable))
+    const bob = join(network, peerId('bob'))
+    for (let visit = 0; visit < visits; visit++) {
+      const eve = join(network, peerId('eve'))
+      await vi.advanceTimersByTimeAsync(0)
+      await eve.stream(ann.self, { name: 'empty' }).close()
+      await eve.leave()
+      await vi.advanceTimersByTimeAsync(0)
+    }
+    await bob.stream(ann.self, { name: 'photo' }).getWriter().write(new Uint8Array(10_000))
+    await vi.advanceTimersByTimeAsync(pingIntervalMs)
+    await expect(unread[0]!.getReader().read()).rejects.toThrow('no memory left')
+    expect((await unread.at(-1)!.getReader().read()).value).toHaveLength(10_000)
+  },
+)
 
 it('the longest text that a channel without schemas carries does not block a page for seconds', () => {
   const text = 'x'.repeat(16_000_000)

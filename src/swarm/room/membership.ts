@@ -267,9 +267,13 @@ export class RoomMembership {
     this.#options.received(author, message, copies)
   }
 
+  /** Former members get what the present ones leave: each visit of one id is another of them. */
   #limitMemory(): void {
-    const members = [...this.#members.values(), ...this.#formerMembers]
-    for (const member of largestAbove(members, this.#options.limits.bufferedBytesMax))
+    const [present, former] = [[...this.#members.values()], [...this.#formerMembers]]
+    const { bufferedBytesMax } = this.#options.limits
+    const leftBytes = present.reduce((left, { bufferedBytes }) => left - bufferedBytes, bufferedBytesMax)
+    const oldest = former.slice(0, -adapterPeersMax)
+    for (const member of [...oldest, ...largestAbove(former, leftBytes), ...largestAbove(present, bufferedBytesMax)])
       member.rejectIncoming('this page has no memory left')
     for (const member of this.#formerMembers) if (member.bufferedBytes === 0) this.#formerMembers.delete(member)
   }
