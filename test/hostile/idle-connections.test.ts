@@ -117,7 +117,9 @@ it('strangers with many ids lose their oldest connections', async () => {
 it('a connection of a banned peer is closed at once', async () => {
   const { adapter, dial } = await joinRoom()
   await dial(eve, peerStreamProtocol)
+  const spare = await dial(eve)
   adapter.ban(eve)
+  expect(spare.isOpen).toBe(false)
   expect((await dial(eve)).isOpen).toBe(false)
 })
 

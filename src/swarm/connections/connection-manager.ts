@@ -114,9 +114,8 @@ export class ConnectionManager {
 
   /** To be called when the peer has been added to the banned ones. */
   disconnectBanned(peer: PeerId): void {
-    const connector = this.connectors.get(peer)
-    if (connector === undefined) return
-    this.#disconnect(peer, connector)
+    this.#closeUnusedConnections()
+    this.#disconnect(peer)
     this.#listener.peersChanged(this.peers())
   }
 
@@ -193,6 +192,9 @@ export class ConnectionManager {
 
   /** The dialer limits tunnels, of which a replaced one may need long to deliver its rest. */
   readonly #closeUnusedConnections = (): void => {
+    for (const connection of this.#node.libp2p.getConnections())
+      if (isPeerAddress(connection.remoteAddr) && this.#bannedPeers.has(peerOf(connection)))
+        connection.abort(new Error('banned'))
     const isUnused = (connection: Connection) =>
       routeOf(connection.remoteAddr) === directRoute && !this.connectors.get(peerOf(connection))?.uses(connection)
     this.#unused.enforce(this.#node.libp2p.getConnections().filter(isUnused), performance.now())
@@ -215,15 +217,16 @@ export class ConnectionManager {
     const up = unneeded.filter(([peer, { route }]) => route !== null && known.has(peer))
     const idle = unneeded.filter(([, { route }]) => route === null)
     const spare = up.slice(missing).filter(([peer]) => (this.#connectedSinceMs.get(peer) ?? 0) <= eldestMs)
-    for (const [peer, connector] of [...idle, ...spare]) this.#disconnect(peer, connector)
+    for (const [peer] of [...idle, ...spare]) this.#disconnect(peer)
     if (spare.length > 0) this.#listener.peersChanged(this.peers())
   }
 
-  #disconnect(peer: PeerId, connector: PeerConnector): void {
+  #disconnect(peer: PeerId): void {
+    const connector = this.connectors.get(peer)
     this.connectors.delete(peer)
     this.#connectedSinceMs.delete(peer)
     this.#onDemand.delete(peer)
-    connector.disconnect()
+    connector?.disconnect()
   }
 
   #connectorFor(peer: PeerId): PeerConnector | null {
@@ -254,14 +257,13 @@ export class ConnectionManager {
     if (connected.length <= adapterPeersMax) return
     const discovered = this.#node.dialer.peers()
     const replaced = connected.findLast(peer => !discovered.includes(peer))
-    if (replaced !== undefined) this.#disconnect(replaced, this.connectors.get(replaced)!)
+    if (replaced !== undefined) this.#disconnect(replaced)
   }
 
   #routeChanged(peer: PeerId, route: string | null): void {
     if (route === null) {
       this.#connectedSinceMs.delete(peer)
-      const connector = this.connectors.get(peer)
-      if (connector !== undefined && !this.#isNeeded(peer)) this.#disconnect(peer, connector) // closed remotely
+      if (!this.#isNeeded(peer)) this.#disconnect(peer) // closed remotely
       this.#removeIfUnreachable(peer)
     } else if (!this.#connectedSinceMs.has(peer)) {
       this.#connectedSinceMs.set(peer, performance.now())
@@ -277,9 +279,7 @@ export class ConnectionManager {
   }
 
   #removeIfUnreachable(peer: PeerId): void {
-    const connector = this.connectors.get(peer)
-    if (connector === undefined || connector.route !== null || this.#node.dialer.peers().includes(peer)) return
-    this.#disconnect(peer, connector)
+    if (this.connectors.get(peer)?.route === null && !this.#node.dialer.peers().includes(peer)) this.#disconnect(peer)
   }
 }
 
