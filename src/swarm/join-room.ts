@@ -20,7 +20,7 @@ import { createLibp2pNode } from './libp2p/node.ts'
 import type { WebSocketFactory } from './libp2p/web-socket-transport.ts'
 import { broadcastChannelAdapter } from './network-adapters/broadcast-channel.ts'
 import type { MeetAnywhereOptions, MeetingAnywhere } from './nostr/meet-anywhere.ts'
-import { signalingProtection } from './password/signaling-protection.ts'
+import { type SignalingProtection, signalingProtection } from './password/signaling-protection.ts'
 import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
 import type { RoomLimits } from './room/limits.ts'
 import { lingeringAdapter } from './room/lingering-adapter.ts'
@@ -156,30 +156,18 @@ async function openRoom({
     onDelay: peer => room?.reportConnectionProblem(peer, 'too many unproven passwords', 'guessLimit'),
   })
   const { local, throughServer } = protection
-  const onRelayStatus = (url: string, error: string | null) => room?.relayChanged(url, error)
+  const onStatus = (url: string, error: string | null) => room?.relayChanged(url, error)
+  const common = { self, rendezvousId, openWebSocket, onStatus }
   const meeting =
-    meet === 'anywhere'
-      ? await openMeeting({
-          self,
-          privateKey,
-          rendezvousId,
-          relays: nostrRelays,
-          openWebSocket,
-          protection,
-          onStatus: onRelayStatus,
-        })
-      : null
-  const relaySignaling =
-    relays.length > 0
-      ? await loadRelaySignaling({ self, rendezvousId, relays, openWebSocket, throughServer, onStatus: onRelayStatus })
-      : null
+    meet === 'anywhere' ? await openMeeting({ ...common, privateKey, relays: nostrRelays, protection }) : null
+  const relaySignaling = relays.length > 0 ? await loadRelaySignaling({ ...common, relays, throughServer }) : null
   const node = await createLibp2pNode({
     privateKey,
     preparedConnection,
     ice,
     relayTransport: relaySignaling?.transport,
     signalingAdapters: dialRelay => [
-      ...tabSignalingAdapters(rendezvousId, self).map(({ name, adapter }) => ({ name, adapter: local(adapter) })),
+      ...tabSignalingAdapters(rendezvousId, self, local),
       { name: 'invitation', adapter: local(invitations) },
       ...(relaySignaling?.adapters(dialRelay) ?? []),
       ...(meeting?.signalingAdapters ?? []),
@@ -236,9 +224,13 @@ async function openMeeting(options: MeetAnywhereOptions): Promise<MeetingAnywher
 }
 
 /** Signaling between the tabs of this browser, where BroadcastChannel exists. */
-function tabSignalingAdapters(rendezvousId: string, self: PeerId): SignalingAdapter[] {
+function tabSignalingAdapters(
+  rendezvousId: string,
+  self: PeerId,
+  protect: SignalingProtection['local'],
+): SignalingAdapter[] {
   if (typeof BroadcastChannel === 'undefined') return []
-  return [{ name: 'tabs', adapter: broadcastChannelAdapter({ channel: `tabswarm ${rendezvousId}`, self }) }]
+  return [{ name: 'tabs', adapter: protect(broadcastChannelAdapter({ channel: `tabswarm ${rendezvousId}`, self })) }]
 }
 
 /**

@@ -2,6 +2,7 @@
 
 import { bytesOf, type Infer, textOf, uint, variantOf } from '../../core/schema.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
+import { randomInteger } from '../identity/random-id.ts'
 import { portMessageBytesMax } from '../message-ports/message-port.ts'
 import { sessionDescription } from './compact-sdp.ts'
 
@@ -28,7 +29,4 @@ export const isTunnelData = (bytes: Uint8Array): boolean => bytes[0] === tunnelD
 const [tunnelDataTag] = encodeWithSchema(signalingMessage, { type: 'tunnelData', session: 0, bytes: new Uint8Array(0) })
 
 /** 48 random bits: unique among the sessions of a pair, and a safe integer. */
-export function newSessionNumber(): number {
-  const [high, low] = crypto.getRandomValues(new Uint32Array(2)) as unknown as [number, number]
-  return (high & 0xffff) * 2 ** 32 + low
-}
+export const newSessionNumber = (): number => randomInteger(16) * 2 ** 32 + randomInteger(32)
