@@ -200,22 +200,22 @@ it('a repeated announcement of a page that was closed does not divert the messag
   receive(author.create({ topic: codec.topic, content: announcement.content, createdAtMs: 600_000 })) // its clock was ahead
   adapter.send(from, Uint8Array.of(2))
   await vi.advanceTimersByTimeAsync(1000)
-  expect(addressedPages).toEqual([reloaded.publicKey, author.publicKey])
+  expect(addressedPages).toEqual([author.publicKey, reloaded.publicKey])
 })
 
-it('repeated announcements of many closed pages of a peer do not multiply the messages to it', async () => {
+it('repeated announcements of many closed pages of a peer neither multiply nor divert the messages to it', async () => {
   const { adapter, addressedPages, codec, from, receive, announcement } = await joinOverRelay()
   vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true)
   vi.spyOn(pageSignature, 'isPageOf').mockResolvedValue(true)
   for (const pubkey of 'abcdefgh') {
     const content = codec.encode({ type: 'announcement', from, signature: new Uint8Array(0), isAnswer: true }, pubkey)
-    const repeated = { ...announcement, pubkey, content }
+    const repeated = { ...announcement, pubkey, content, created_at: pubkey === 'a' ? 60 : 0 }
     receive({ ...repeated, id: eventIdOf(repeated) })
   }
   await vi.advanceTimersByTimeAsync(0)
   adapter.send(from, Uint8Array.of(1))
   await vi.advanceTimersByTimeAsync(1000)
-  expect(addressedPages).toEqual(['f', 'g', 'h'])
+  expect(addressedPages).toEqual(['g', 'h', 'a'])
 })
 
 it('a relay cannot say in the name of another page that it leaves', async () => {

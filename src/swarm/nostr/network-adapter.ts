@@ -29,7 +29,7 @@ import { RemotePage } from './remote-page.ts'
 import { hostsAmong, hostsMax, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
 const pagesMax = 2 * adapterPeersMax
-/** Of a peer, the latest heard. More than one, as a relay can repeat the announcement of a closed page. */
+/** Of a peer, the latest. More than one: a relay can repeat the announcement of a closed page whose clock was ahead. */
 const addressedPagesMax = 3
 
 export interface NostrAdapterOptions {
@@ -119,8 +119,8 @@ class NostrSession {
   }
 
   send(to: PeerId, bytes: Uint8Array): undefined {
-    const pages = this.#heardPages().filter(({ peer }) => peer === to)
-    for (const page of pages.slice(-addressedPagesMax)) page.send(bytes)
+    const pages = this.#heardPages().sort((left, right) => left.createdAtS - right.createdAtS)
+    for (const page of pages.filter(({ peer }) => peer === to).slice(-addressedPagesMax)) page.send(bytes)
   }
 
   close(): void {
