@@ -17,6 +17,8 @@ export class SynchronizedClock {
 }
 
 const clockSamples = 5
+/** No further sample begins after it. Measured between overloaded tabs: five took 18 s, of the 30 that joining may take. */
+const samplingMsMax = 8000
 
 /**
  * Cristian's algorithm: asks another page several times for the time of the run. The fastest answer is the most
@@ -24,7 +26,8 @@ const clockSamples = 5
  */
 export async function synchronizeClock(askNowUs: () => Promise<number>): Promise<SynchronizedClock> {
   let best = { roundTripMs: Number.POSITIVE_INFINITY, originMs: 0 }
-  for (let sample = 0; sample < clockSamples; sample++) {
+  const endMs = performance.now() + samplingMsMax
+  for (let sample = 0; sample < clockSamples && performance.now() < endMs; sample++) {
     const askedMs = performance.now()
     const nowUs = await askNowUs()
     const roundTripMs = performance.now() - askedMs
