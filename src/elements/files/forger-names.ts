@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import type { RoomFile } from '../../swarm/file-transfer/room-files.ts'
+import { setAsLatest } from '../../swarm/limits/least-recently-used.ts'
 import type { Room, RoomPeer } from '../../swarm/room/room.ts'
 
 /** Enough for a large class that leaves at once. */
@@ -9,8 +10,8 @@ const departedPeersMax = 256
 
 export class ForgerNames {
   #names = new Map<PeerId, string>()
-  /** Latest first. Files are reported with a delay, in which a forger can leave. */
-  #departedPeers: readonly RoomPeer[] = []
+  /** Files are reported with a delay, in which a forger can leave. */
+  readonly #departedPeers = new Map<PeerId, RoomPeer>()
 
   /** Empty if the forger had no name. */
   nameOf(forger: PeerId): string {
@@ -18,13 +19,12 @@ export class ForgerNames {
   }
 
   update(files: readonly RoomFile[], peers: Room['peers']): void {
-    const latestNameOf = (id: PeerId) =>
-      (peers.get(id) ?? this.#departedPeers.find(peer => peer.id === id))?.name.trim() ?? ''
+    const latestNameOf = (id: PeerId) => (peers.get(id) ?? this.#departedPeers.get(id))?.name.trim() ?? ''
     const forgers = files.flatMap(file => file.forgers)
     this.#names = new Map(forgers.map(id => [id, this.nameOf(id) || latestNameOf(id)]))
   }
 
   recordDeparture(peer: RoomPeer): void {
-    this.#departedPeers = [peer, ...this.#departedPeers].slice(0, departedPeersMax)
+    setAsLatest(this.#departedPeers, peer.id, peer, departedPeersMax)
   }
 }
