@@ -16,6 +16,7 @@ import { nostrAdapter } from '../../src/swarm/nostr/network-adapter.ts'
 import * as pageSignature from '../../src/swarm/nostr/page-signature.ts'
 import { signPage } from '../../src/swarm/nostr/page-signature.ts'
 import { seenEventsMax } from '../../src/swarm/nostr/relay-pool.ts'
+import * as remotePage from '../../src/swarm/nostr/remote-page.ts'
 
 const rendezvousId = 'ab'.repeat(32)
 const [relay, otherRelay] = ['wss://relay.example', 'wss://other.example']
@@ -168,7 +169,7 @@ it('a page that invented ones have displaced does not get numbers again that it 
   expect(batchNumbers).toEqual([0, 1])
 })
 
-it('a page that is no host lists those who write to it', async () => {
+it('a page that is no host lists those who write to it without searching all pages for each of them', async () => {
   const { adapter, codec, receive, announcement, ownPage } = await joinOverRelay()
   vi.spyOn(events, 'isSignedByAuthor').mockReturnValue(true)
   vi.spyOn(pageSignature, 'isPageOf').mockResolvedValue(true)
@@ -182,7 +183,9 @@ it('a page that is no host lists those who write to it', async () => {
     receive({ ...invented, id: eventIdOf(invented) })
   }
   await vi.advanceTimersByTimeAsync(0)
+  const searchPages = vi.spyOn(remotePage, 'latestPages')
   expect(adapter.peers()).toEqual(lowIds)
+  expect(searchPages).not.toHaveBeenCalled()
 })
 
 it('a repeated announcement of a page that was closed does not divert the messages to its peer', async () => {

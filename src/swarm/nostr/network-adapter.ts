@@ -25,7 +25,7 @@ import {
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
 import { RelayPool } from './relay-pool.ts'
-import { RemotePage } from './remote-page.ts'
+import { latestPages, RemotePage } from './remote-page.ts'
 import { hostsAmong, hostsMax, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
 const pagesMax = 2 * adapterPeersMax
@@ -119,8 +119,8 @@ class NostrSession {
   }
 
   send(to: PeerId, bytes: Uint8Array): undefined {
-    const pages = this.#heardPages().sort((left, right) => left.createdAtS - right.createdAtS)
-    for (const page of pages.filter(({ peer }) => peer === to).slice(-addressedPagesMax)) page.send(bytes)
+    const pages = this.#heardPages().filter(({ peer }) => peer === to)
+    for (const page of latestPages(pages, addressedPagesMax)) page.send(bytes)
   }
 
   close(): void {

@@ -26,6 +26,10 @@ export interface RemotePageOptions {
   readonly received: (message: Uint8Array) => void
 }
 
+/** By their signed times, which no relay can change. */
+export const latestPages = (pages: readonly RemotePage[], count: number): RemotePage[] =>
+  pages.toSorted((left, right) => left.createdAtS - right.createdAtS).slice(-count)
+
 export class RemotePage {
   readonly peer: PeerId
   readonly createdAtS: number
