@@ -13,7 +13,7 @@ import { LiveHostEnvironment } from '../cluster/host-environment.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { AskError } from '../messaging/request-response.ts'
 import { BallotBox, type VoteCommand } from './ballot-box.ts'
-import { committeeOf, type SignedElection } from './election.ts'
+import type { SignedElection } from './election.ts'
 import { agreementSignatures, type CertifiedState } from './result-certificate.ts'
 
 /** Laptops of a class answer within a tenth of a second, or within a second when they are busy. */
@@ -54,10 +54,11 @@ export class VoteReplica implements Replica {
   constructor(options: VoteReplicaOptions) {
     const { signed, self, secretKey, durable, save, send } = options
     this.#options = options
+    const machine = new BallotBox(signed)
     const protocol = pbft({
-      machine: new BallotBox(signed),
+      machine,
       signatures: agreementSignatures(signed.election, secretKey),
-      replicas: committeeOf(signed),
+      replicas: machine.committee,
       checkpointInterval: 1, // so that a quorum signs each state
       ...timeouts,
     })
