@@ -43,9 +43,9 @@ class SessionWindow {
     if (this.has(number)) return false
     this.#numbers.add(number)
     if (this.#numbers.size > numbersPerSessionMax) {
-      const [first] = this.#numbers // sets iterate in insertion order: the oldest number comes first
-      this.#numbers.delete(first!)
-      this.#floor = Math.max(this.#floor, first!)
+      // The lowest number is forgotten. Only after a gap does it have to be searched for.
+      if (!this.#numbers.has(++this.#floor)) this.#floor = Math.min(...this.#numbers)
+      this.#numbers.delete(this.#floor)
     }
     return true
   }

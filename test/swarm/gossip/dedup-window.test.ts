@@ -63,3 +63,10 @@ it('a new session of an author begins with any number, and messages of the previ
   for (let session = sessionsPerAuthorMax; session > 0; session--)
     expect(numbers.addIfNew(ann, { session, number: 0 })).toBe(false)
 })
+
+it('a number that overtakes a long backlog does not make the rest of it count as duplicates', () => {
+  const numbers = new DedupWindow(() => false)
+  const backlog = Array.from({ length: 2 * numbersPerSessionMax }, (_, number) => number)
+  const arriving = [backlog.length, ...backlog, backlog.length]
+  expect(arriving.filter(number => !numbers.addIfNew(ann, { session: 1, number }))).toEqual([backlog.length])
+})
