@@ -12,6 +12,8 @@ import { MemoryDatabase } from './in-memory-store.ts'
 
 /** With more updates than this the store is compacted. yjs decodes a few hundred small ones in as many microseconds. */
 export const updatesBeforeCompactionMax = 500
+/** Nothing more is appended to a store that is so large, and cannot be compacted. */
+export const uncompactedBytesMax = 2 * documentBytesMax
 /** Remote updates are stored by their authors too, so that they can be collected for a moment before they are saved. */
 export const incomingUpdatesSaveDelayMs = 250
 /** After this time the document is usable without its store. Updates are saved when the store opens later. */
@@ -184,6 +186,8 @@ export class DocumentPersistence {
 
   async #append(update: Uint8Array): Promise<void> {
     const store = await this.store
+    if (this.#hasDamagedUpdates && this.#uncompactedBytes > uncompactedBytesMax)
+      throw new StoreError('failed', 'the stored updates are too large, and cannot be compacted')
     let count: number
     try {
       count = await store.append(update)
@@ -201,11 +205,22 @@ export class DocumentPersistence {
     return updateCount > updatesBeforeCompactionMax || this.#uncompactedBytes > documentBytesMax
   }
 
-  /** A failure has no consequences: the updates stay as they are. */
+  /** After a failure, the updates stay as they are. */
   async #compact(store: DocumentStore): Promise<void> {
     if (this.#hasDamagedUpdates) return // compaction would delete the updates that cannot be decoded
-    this.#uncompactedBytes = 0
-    await store.compact(compactUpdates).catch(() => {})
+    await store.compact(updates => this.#merge(updates)).catch(() => {})
+  }
+
+  /** A writer can send two tabs updates that yjs cannot apply together. */
+  #merge(updates: readonly Uint8Array[]): Uint8Array {
+    try {
+      const merged = compactUpdates(updates)
+      this.#uncompactedBytes = 0
+      return merged
+    } catch (error) {
+      this.#hasDamagedUpdates = true
+      throw error
+    }
   }
 
   #handleWriteError(error: unknown): void {

@@ -1,0 +1,48 @@
+// A writer tries to fill the disk of a page, with a small document whose stored updates cannot be compacted.
+
+import { expect, it, vi } from 'vitest'
+import { Doc } from 'yjs'
+import { MemoryDatabase } from '../../src/documents/storage/in-memory-store.ts'
+import {
+  incomingUpdatesSaveDelayMs,
+  storeRetryDelayMs,
+  uncompactedBytesMax,
+} from '../../src/documents/storage/persistence.ts'
+import { attackStoredDocument, bytesOf } from './malicious-document-peer.ts'
+
+vi.mock('../../src/documents/limits.ts', async original => ({
+  ...(await original<object>()),
+  documentBytesMax: 1_000_000,
+}))
+
+const valueBytes = 100_000
+/** Both begin at the same id. Each is valid in a tab that does not have the other, but yjs cannot apply both. */
+const contradictoryUpdates = [bytesOf(1, 1, 7, 0, 0, 1, 0), bytesOf(1, 1, 7, 0, 4, 1, 'text', 'xy', 0)]
+
+it.each(['before', 'after'])(
+  'the store is limited, and the user told, if tabs store contradictory updates %s it is loaded',
+  async when => {
+    const database = new MemoryDatabase()
+    const otherTab = database.open()
+    const spoil = () => Promise.all(contradictoryUpdates.map(update => otherTab.append(update)))
+    if (when === 'before') await spoil()
+    const { member, send } = await attackStoredDocument(database)
+    if (when === 'after') await spoil()
+
+    const doc = new Doc()
+    const overwrites: Uint8Array[] = []
+    doc.on('update', update => overwrites.push(update))
+    while (overwrites.length * valueBytes < 2 * uncompactedBytesMax) doc.getMap().set('key', new Uint8Array(valueBytes))
+    for (const update of overwrites) {
+      await send('update', update)
+      await vi.advanceTimersByTimeAsync(incomingUpdatesSaveDelayMs)
+    }
+    await vi.advanceTimersByTimeAsync(3 * storeRetryDelayMs)
+
+    const stored = await otherTab.load()
+    expect(stored.reduce((sum, { length }) => sum + length, 0)).toBeLessThan(uncompactedBytesMax + 2 * valueBytes)
+    expect(stored).toEqual(expect.arrayContaining(contradictoryUpdates))
+    expect(member.document.status.storage).toBe('memory')
+    expect(member.troubles).toContainEqual(expect.objectContaining({ is: 'storage', reason: 'failed' }))
+  },
+)
