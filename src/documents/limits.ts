@@ -45,6 +45,8 @@ export const documentHeartbeatIntervalMs = 30_000
  * were lost.
  */
 export const heartbeatRate = { perSecond: 20, capacity: 500 } as const
+/** Of one peer about each open document, in addition: others can use up its `heartbeatRate` by editing its other documents. */
+export const reservedHeartbeatRate = { perSecond: 0.1, capacity: 1 } as const
 /**
  * Of the broadcasts that one peer causes for one document, by asking for state or presence in a large room. A newcomer causes four.
  * Further answers are left to the next heartbeat.

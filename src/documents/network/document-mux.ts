@@ -8,7 +8,7 @@ import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { setAsLatest } from '../../swarm/limits/least-recently-used.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
-import { announcementRate, heartbeatRate, totalAnnouncementRate } from '../limits.ts'
+import { announcementRate, heartbeatRate, reservedHeartbeatRate, totalAnnouncementRate } from '../limits.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
 import { type DocumentMessage, type MessageWithId, type MuxedMessage, messageWithId, muxedMessage } from './messages.ts'
 
@@ -73,6 +73,7 @@ interface OpenChannel {
   readonly id: Uint8Array
   readonly number: number
   readonly listener: DocumentChannelListener
+  readonly reservedHeartbeats: RateLimiter<PeerId>
   /** Whether heartbeats have told all peers the number: since the last one to all, nothing was broadcast. */
   isNumberKnown: boolean
 }
@@ -142,7 +143,13 @@ class DocumentMux {
     if (this.#openChannels.has(toHex(id))) throw new Error('document: it is already open in this room')
     if (this.#openChannels.size === openDocumentsPerPeerMax)
       throw new RangeError(`document: ${openDocumentsPerPeerMax} are open in this room already`)
-    const channel: OpenChannel = { id, number: this.#nextNumber++, listener, isNumberKnown: false }
+    const channel: OpenChannel = {
+      id,
+      number: this.#nextNumber++,
+      listener,
+      reservedHeartbeats: new RateLimiter(reservedHeartbeatRate),
+      isNumberKnown: false,
+    }
     this.#openChannels.set(toHex(id), channel)
     return {
       send: (to, messages) => this.#send(channel, to, messages),
@@ -230,8 +237,9 @@ class DocumentMux {
     if (id !== undefined) this.#deliver(from, id, message)
   }
 
-  #isWithinRate(from: PeerId, { type }: DocumentMessage): boolean {
-    return type !== 'heartbeat' || this.#heartbeatRate.take(from, 1, performance.now())
+  #isWithinRate(from: PeerId, message: DocumentMessage): boolean {
+    if (message.type !== 'heartbeat' || this.#heartbeatRate.take(from, 1, performance.now())) return true
+    return this.#openChannels.get(toHex(message.document))?.reservedHeartbeats.take(from, 1, performance.now()) === true
   }
 
   #deliver(from: PeerId, id: string, message: DocumentMessage): void {

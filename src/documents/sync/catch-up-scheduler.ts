@@ -17,6 +17,9 @@ import type { DocumentRoomPeers } from '../network/document-mux.ts'
 import type { PeerSyncState } from './peer-state.ts'
 import { emptyStateDigest } from './state-digest.ts'
 
+/** One of so many requests can go to a peer that did not respond: another can claim to have more forever. */
+const requestsPerRetry = 8
+
 export interface CatchUpSchedulerOptions {
   readonly peerStates: ReadonlyMap<PeerId, PeerSyncState>
   readonly ownStateDigest: () => string
@@ -173,7 +176,7 @@ export class CatchUpScheduler {
     const { peerState, deadlineMs } = this.#pendingRequest!
     const remainingMs = deadlineMs - this.#options.now()
     this.#cancelResponseTimeout = startTimeout(Math.min(syncResponseTimeoutMs, remainingMs), () => {
-      peerState.isUnresponsive = true // it is asked again when no other peer has more
+      peerState.isUnresponsive = true
       this.#finishRequest()
     })
   }
@@ -199,7 +202,8 @@ export class CatchUpScheduler {
         this.#differs(peer),
     )
     const responsive = others.filter(({ isUnresponsive }) => !isUnresponsive)
-    const sources = responsive.length > 0 ? responsive : others
+    const mayRetry = responsive.length === 0 || this.#requestCount % requestsPerRetry === 0
+    const sources = mayRetry ? others : responsive
     const hasFailed = [...this.#options.peerStates.values()].some(({ isUnresponsive }) => isUnresponsive)
     if (hasFailed || this.#requestCount % 2 === 1) {
       const others = sources.filter(source => source !== this.#lastSource)
