@@ -106,6 +106,16 @@ it('a chair cannot move a voter to another vote before its secret ballot is open
   expect(await advanceTimeUntilSettled(eve.start(zooOrSea, [room.self]))).toBe(true)
 })
 
+it('nor a replica that has seen no ballot, without which the chair could read the others and then prevent a quorum', async () => {
+  const network = new InMemoryNetwork()
+  const [eve, ann] = [openPage(network, 'eve'), openPage(network, 'ann')]
+  await advanceTimeUntil(() => eve.room.peers.size === 1)
+  const start = () => advanceTimeUntilSettled(eve.session.start({ ...zooOrSea, isSecret: true }, [ann.room.self]))
+  await start()
+  await advanceTimeUntil(() => phaseOn(ann) === 'voting')
+  expect(await start()).toBe(false)
+})
+
 it('nor a replica whose own ballot is opened, which the others still need', async () => {
   const { eve, vote, pages } = await openVote('a', command => command.type === 'open' && command.voter === 'cleo')
   void vote.vote(0)

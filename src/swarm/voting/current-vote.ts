@@ -155,11 +155,6 @@ export class CurrentVote {
     return (this.isVoter || this.isLatecomer) && this.phase !== 'closed'
   }
 
-  /** A secret ballot, of this page or of another, may not be counted if this page follows another vote. */
-  get hasUnopenedBallot(): boolean {
-    return this.election.isSecret && (this.isSending || this.#state.ballots.some(({ opening }) => opening === null))
-  }
-
   async vote(choice: number): Promise<void> {
     this.#isSending = true
     this.#options.changed()

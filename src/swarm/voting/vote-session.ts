@@ -177,10 +177,10 @@ export class VoteSession {
     return isUnique ? name : `${name} ${self.slice(-4)}`
   }
 
-  /** The chair of a vote can replace it by another one, unless that could discard a secret ballot. */
+  /** The chair of a vote can replace it by another one, unless it is secret: the others need this page to count their ballots. */
   #isFree(chair: PeerId): boolean {
     if (this.#vote?.isParticipating !== true) return true
-    return this.#vote.election.chair === chair && (this.#vote.isChair || !this.#vote.hasUnopenedBallot)
+    return this.#vote.election.chair === chair && (this.#vote.isChair || !this.#vote.election.isSecret)
   }
 
   /** Continues the vote that this page has followed before a reload. */
