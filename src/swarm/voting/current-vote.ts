@@ -257,7 +257,7 @@ export class CurrentVote {
   #accept(accepted: AcceptedState): void {
     this.#accepted = accepted
     this.#saving = this.#options.save?.(accepted).catch(() => {}) // the browser denies access to its storage
-    void this.openOwnBallot()
+    if (!this.#isOpening) void this.openOwnBallot()
     this.#options.changed()
   }
 
