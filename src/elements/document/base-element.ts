@@ -5,7 +5,6 @@ import type { Doc, UndoManager } from 'yjs'
 import type { WritePermit } from '../../documents/write-permission.ts'
 import type { DocumentTexts } from '../../locales/document/texts.ts'
 import type { LocalizeController } from '../localize-controller.ts'
-import { ConnectionNotice } from '../room/connection-notice.ts'
 import { type Tool, Toolbar, toolIcons } from '../roving-tabindex-toolbar.ts'
 import { textAttribute } from '../text-attribute.ts'
 import { renderCollaboratorList } from './collaborator-list.ts'
@@ -58,7 +57,6 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   declare private panel: OpenPanel
   declare private isNameFormOpen: boolean
   protected readonly connection = new DocumentConnectionController(this)
-  readonly #connectionNotice = new ConnectionNotice(this, () => this.connection.handle?.room)
   readonly #toolbar = new Toolbar(this)
   readonly #invitationPanel = new InvitationPanel(this)
   readonly #versionHistoryPanel = new VersionHistoryPanel(this, {
@@ -155,7 +153,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
           rename: name => this.#rename(name),
         })}</div>
       </header>
-      ${this.#connectionNotice.render()}
+      ${this.connection.notice.render()}
       ${this.#toolbar.render(texts.tools, [
         ...(this.isReadOnly ? [] : [...this.editingTools(), ...this.#undoTools()]),
         ...this.readerTools(),

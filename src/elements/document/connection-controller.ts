@@ -6,11 +6,9 @@ import type { LitElement, ReactiveController } from 'lit'
 import type { DocumentStatus, DocumentTrouble } from '../../documents/public-types.ts'
 import type { WritePermit } from '../../documents/write-permission.ts'
 import type { DocumentTexts } from '../../locales/document/texts.ts'
-import { en as roomTexts } from '../../locales/room/en.ts'
-import { loadRoomTexts } from '../../locales/room/load-texts.ts'
-import type { RoomTexts } from '../../locales/room/texts.ts'
 import { IntersectionController } from '../intersection-controller.ts'
-import { LocalizeController } from '../localize-controller.ts'
+import type { LocalizeController } from '../localize-controller.ts'
+import { ConnectionNotice } from '../room/connection-notice.ts'
 import { dispatchRoomEvent } from '../room/events.ts'
 import { RoomSettingError, reportJoinError } from '../room/join-error.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
@@ -53,9 +51,9 @@ export interface DocumentConnectionHost extends LitElement {
 }
 
 export class DocumentConnectionController implements ReactiveController {
+  readonly notice: ConnectionNotice
   readonly #host: DocumentConnectionHost
   readonly #intersection: IntersectionController
-  readonly #roomLanguage: LocalizeController<RoomTexts>
   #state: DocumentConnectionState = { type: 'waiting' }
   #reference: DocumentReference | null = null
   #addressKey = ''
@@ -74,8 +72,8 @@ export class DocumentConnectionController implements ReactiveController {
   constructor(host: DocumentConnectionHost) {
     this.#host = host
     this.#intersection = new IntersectionController(host)
-    this.#roomLanguage = new LocalizeController(host, roomTexts, loadRoomTexts)
     host.addController(this)
+    this.notice = new ConnectionNotice(host, () => this.handle?.room)
   }
 
   get state(): DocumentConnectionState {
@@ -147,7 +145,7 @@ export class DocumentConnectionController implements ReactiveController {
       if (attempt !== this.#attempt) return
       const { name, message } = error as Error
       // An invalid owner or permit is explained to the developer. Its class is loaded only with the document.
-      const trouble = name === 'PermissionError' ? message : reportJoinError(error, this.#roomLanguage.texts)
+      const trouble = name === 'PermissionError' ? message : reportJoinError(error, this.notice.language.texts)
       this.#setState({ type: 'failed', trouble })
       dispatchRoomEvent(this.#host, 'swarm-error', { message })
     }
@@ -155,7 +153,7 @@ export class DocumentConnectionController implements ReactiveController {
 
   async #acquireReference(): Promise<DocumentReference> {
     const { room, password, meet, document, owner, permit = null, language } = this.#host
-    await Promise.all([language.loaded, this.#roomLanguage.loaded])
+    await Promise.all([language.loaded, this.notice.language.loaded])
     this.#checkLength('document', document, 1, documentAttributeLengthMax)
     this.#checkLength('room', room, 0, roomAttributeLengthMax)
     this.#checkLength('password', password, 0, passwordAttributeLengthMax)

@@ -15,16 +15,16 @@ export const connectionNoticeStyles = css`
 `
 
 export class ConnectionNotice implements ReactiveController {
+  readonly language: LocalizeController<RoomTexts>
   readonly #host: LitElement
   readonly #room: () => Room | null | undefined
-  readonly #language: LocalizeController<RoomTexts>
   #status: ConnectionStatus | null = null
   #shownText = ''
 
   constructor(host: LitElement, room: () => Room | null | undefined) {
     this.#host = host
     this.#room = room
-    this.#language = new LocalizeController(host, en, loadRoomTexts)
+    this.language = new LocalizeController(host, en, loadRoomTexts)
     host.addController(this)
   }
 
@@ -54,7 +54,7 @@ export class ConnectionNotice implements ReactiveController {
   get #sentences(): readonly [servers: string, unreached: string] {
     if (this.#status === null) return ['', '']
     const { meetsAnywhere, servers, failures } = this.#status
-    const { texts } = this.#language
+    const { texts } = this.language
     return [meetsAnywhere ? publicServersText(servers !== 'failed', texts) : '', unreachedDevicesText(failures, texts)]
   }
 }

@@ -4,8 +4,6 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { cache } from 'lit/directives/cache.js'
 import { repeat } from 'lit/directives/repeat.js'
 import { peerId } from '../../core/ids.ts'
-import { en as roomTexts } from '../../locales/room/en.ts'
-import { loadRoomTexts } from '../../locales/room/load-texts.ts'
 import { en } from '../../locales/vote/en.ts'
 import { loadVoteTexts } from '../../locales/vote/load-texts.ts'
 import type { VoteTexts } from '../../locales/vote/texts.ts'
@@ -70,7 +68,6 @@ export class SwarmVote extends LitElement {
   /** After a vote, for another one. */
   declare private isDraftOpen: boolean
   readonly #language = new LocalizeController<VoteTexts>(this, en, loadVoteTexts)
-  readonly #roomLanguage = new LocalizeController(this, roomTexts, loadRoomTexts)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.ownRoom?.value)
   readonly #fileCheck = new ResultFileCheck(this)
   /** By the chair. They stay so when they leave and return. */
@@ -257,7 +254,7 @@ export class SwarmVote extends LitElement {
       if (this.isConnected) this.ownRoom = joined
       else joined.release()
     } catch (error) {
-      this.trouble = this.#language.texts.failed(reportJoinError(error, this.#roomLanguage.texts))
+      this.trouble = this.#language.texts.failed(reportJoinError(error, this.#connectionNotice.language.texts))
     }
     this.progress = 'idle'
   }
