@@ -1,6 +1,7 @@
 // Byte streams between two members as web streams, with credit-based flow control.
 
 import { ByteWriter } from '../../core/byte-reader-writer.ts'
+import { randomInteger } from '../identity/random-id.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { type RoomMessage, reasonBytesMax, streamChunkBytesMax, truncateText } from './messages.ts'
 
@@ -57,7 +58,8 @@ export class ByteStreams {
   readonly #incoming = new Map<number, IncomingStreamState>()
   /** Finished before the connection was lost. They have no number any more, but count until they are read. */
   readonly #unread = new Set<IncomingStreamState>()
-  #nextStream = 0
+  /** Random: credits and resets for an earlier session on this connection can still arrive. */
+  #nextStream = randomInteger(32)
 
   constructor(options: ByteStreamsOptions) {
     this.#options = options

@@ -4,6 +4,7 @@
 import { raceWithSignal } from '../async/deadline.ts'
 import { callIsolated } from '../async/throw-later.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
+import { randomInteger } from '../identity/random-id.ts'
 import { type RoomMessage, reasonBytesMax, truncateText } from './messages.ts'
 import { MultipartPayload, splitPayload } from './multipart-payload.ts'
 
@@ -79,7 +80,8 @@ export class RequestResponse {
   readonly #options: RequestResponseOptions
   readonly #pendingAsks = new Map<number, PendingAsk>()
   readonly #incomingAsks = new Map<number, IncomingAsk>()
-  #nextCall = 0
+  /** Random, as in TCP: answers to an earlier session on this connection can still arrive. */
+  #nextCall = randomInteger(32)
 
   constructor(options: RequestResponseOptions) {
     this.#options = options
@@ -183,11 +185,10 @@ export class RequestResponse {
     await firstPartSent
     let sent = size - parts.reduce((sum, part) => sum + part.length, 0)
     for (const bytes of parts) {
-      const pending = this.#pendingAsks.get(call)
-      if (pending === undefined) return // settled, or aborted
+      if (!this.#pendingAsks.has(call)) return // settled, or aborted
       await this.#options.send({ type: 'part', call, isAnswer: false, bytes })
       sent += bytes.length
-      pending.progressed({ direction: 'question', bytes: sent, size })
+      this.#pendingAsks.get(call)?.progressed({ direction: 'question', bytes: sent, size })
     }
   }
 

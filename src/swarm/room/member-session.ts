@@ -39,7 +39,6 @@ export class MemberSession {
   hasReceivedHello = false
   /** Pings since the last message of the member: any message shows that it is present, also a late answer. */
   unansweredPingCount = 0
-  #wasHelloRequested = false
   readonly #options: MemberSessionOptions
   readonly #outbox: Outbox
   #lastPingNumber = 0
@@ -75,7 +74,7 @@ export class MemberSession {
   /** A connection opened: sends the hello and the queued messages. */
   connected(): void {
     this.isConnected = true
-    this.#sendNow({ type: 'hello', ...this.#options.ownHello(), expectsReply: true })
+    this.requestHello()
     this.#outbox.flush(bytes => this.#options.send(bytes))
   }
 
@@ -83,20 +82,18 @@ export class MemberSession {
   disconnected(reason: string): void {
     this.isConnected = false
     this.hasReceivedHello = false
-    this.#wasHelloRequested = false
     this.unansweredPingCount = 0
     this.close(reason)
     if (this.peer !== null) this.peer = { ...this.peer, route: viaOtherPeers, roundTripMs: null }
   }
 
   /**
-   * Returns whether earlier state is lost: on the first hello, and on a second request, which means that the other side
+   * Returns whether earlier state is lost: on the first hello, and on a later request, which means that the other side
    * reconnected.
    */
   handleHello(expectsReply: boolean): boolean {
-    const isReconnection = expectsReply && this.#wasHelloRequested
+    const isReconnection = expectsReply && this.hasReceivedHello
     if (isReconnection) this.close('the other side reconnected')
-    this.#wasHelloRequested ||= expectsReply
     const isFirst = !this.hasReceivedHello
     this.hasReceivedHello = true
     if (isFirst) this.ping()
@@ -104,7 +101,6 @@ export class MemberSession {
     return isReconnection || isFirst
   }
 
-  /** It is connected but has sent no hello. */
   requestHello(): void {
     this.#sendNow({ type: 'hello', ...this.#options.ownHello(), expectsReply: true })
   }

@@ -171,7 +171,8 @@ describe('a multipart payload that differs from its announced size', () => {
     const { room, send, received } = await joinRawMember()
     const answer = room.channel('a').ask(eve, Uint8Array.of(1))
     await eventually(() => received.some(({ type }) => type === 'ask')).toBe(true)
-    send({ type: 'answer', call: 0, size: 2, bytes: new Uint8Array(3) })
+    const { call } = received.find(message => message.type === 'ask')!
+    send({ type: 'answer', call, size: 2, bytes: new Uint8Array(3) })
     await expect(answer).rejects.toMatchObject({
       outcome: 'unknown',
       message: 'the answer does not have its announced size',
