@@ -15,11 +15,13 @@ import {
 import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/offer-limits.ts'
 import { digestOf, fileBytesMax, pieceBytesOf, pieceCountOf, piecesMax } from '../../src/swarm/file-transfer/pieces.ts'
 import type { RoomFile } from '../../src/swarm/file-transfer/room-files.ts'
+import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { bytesIn, offerIn, publicOffer, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
+import { answerSlowly } from './slow-answerer.ts'
 
 const [ann, bob] = [peerId('ann'), peerId('bob')]
 const file = testFile(12 * pieceBytesOf(1))
@@ -58,6 +60,22 @@ async function downloadFrom(
   await eve.broadcast({ type: 'have', root, size, bitfield: bitfieldOf(allPieces) })
   return { room, list, download }
 }
+
+it('an answer that is larger than any piece is not collected', async () => {
+  const network = new InMemoryNetwork()
+  const asks = vi.spyOn(RequestResponse.prototype, 'ask')
+  const adapter = answerSlowly(network.adapter(peerId('eve')), { isSlow: () => true, intervalMs: 9000 })
+  const eve = join(network, adapter.self, { adapter }).channel(filesChannelName, {
+    ask: pieceRequest,
+    answer: pieceAnswer,
+    message: filesMessage,
+  })
+  const { download } = await downloadFrom(eve, network)
+  await eventually(() => asks.mock.settledResults[0]?.value?.message).toMatch('the answer exceeds')
+  asks.mockRestore()
+  await join(network, bob).files.share(file)
+  await download
+})
 
 it('a forged piece is rejected, its sender is named and asked for no more, and the file arrives from others', async () => {
   const network = new InMemoryNetwork()

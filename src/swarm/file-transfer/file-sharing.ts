@@ -15,6 +15,7 @@ import { type FileDescription, type FileStore, noFileStore, type StoredPiece } f
 import { offerOf, viewOf } from './file-views.ts'
 import { MessageLimit } from './message-limit.ts'
 import {
+  answerBytesMax,
   bitfieldOf,
   type FileKey,
   type FileOffer,
@@ -191,7 +192,7 @@ export class FileSharing {
       members: before?.members ?? new Map(),
       store,
       request: async (to, number) =>
-        await this.#channel.ask(to, { root, size, number }, { timeoutMs: requestTimeoutMs }),
+        await this.#channel.ask(to, { root, size, number }, { timeoutMs: requestTimeoutMs, answerBytesMax }),
       announce: (to, pieces) =>
         void this.#channel.send(to, {
           type: 'have',

@@ -43,6 +43,8 @@ export const pieceAnswer = record({
   isPrivate: bool,
 })
 export type PieceAnswer = Infer<typeof pieceAnswer>
+/** The largest piece and its proof. */
+export const answerBytesMax = pieceBytesMax + 1024
 
 export function bitfieldOf(pieces: ReadonlySet<number>): Uint8Array {
   const bitfield = new Uint8Array(piecesMax / 8)
