@@ -4,7 +4,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { noise, yamuxMuxer } from '../../src/swarm/libp2p/noise-and-yamux.ts'
 import { partsPerMessageMax } from '../../src/swarm/libp2p/noise-message-limits.ts'
@@ -79,14 +79,18 @@ it('a peer that sends an encrypted message byte by byte is disconnected', async 
   expect(victim.status).toBe('aborted')
 })
 
-it('a peer that sends encrypted messages of length zero between its frames is disconnected', async () => {
-  const { port, eve, victim } = await connect()
-  for (let count = 0; count < 2; count++) {
-    eve.send(dataFrame(1, Uint8Array.of(0)))
-    await nextTurn()
-    expect(victim.status).toBe('open')
-    port.send(new Uint8Array(60_000))
-  }
+it('a peer is disconnected at its first encrypted message of length zero', async () => {
+  const { port, victim } = await connect()
+  port.send(new Uint8Array(2))
   await nextTurn()
   expect(victim.status).toBe('aborted')
+})
+
+it('what arrived together with a violation is not decrypted', async () => {
+  const { eve, victim } = await connect()
+  const decrypt = vi.spyOn(victim as unknown as { decrypt(): unknown }, 'decrypt')
+  eve.send(header(data, 0, 1, streamWindowBytes + 1))
+  for (let count = 0; count < 1000; count++) eve.send(Uint8Array.of(0))
+  await nextTurn()
+  expect(decrypt).toHaveBeenCalledTimes(1)
 })

@@ -1,6 +1,8 @@
 // Limits of the encrypted bytes of a connection. The library keeps each part of a message and removes them in quadratic time, and
-// it skips messages of length zero, which nobody else would count.
+// it skips empty messages, which nobody else would count.
 
+import type { MessageStream } from '@libp2p/interface'
+import type { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 
 /** An honest peer sends a message in three parts at most. */
@@ -8,26 +10,24 @@ export const partsPerMessageMax = 64
 
 const lengthPrefixBytes = 2
 const authenticationTagBytes = 16
-const messageBytesMax = lengthPrefixBytes + 65_535
 
-export class NoiseMessageLimits {
-  /** Since the latest message was decrypted. */
-  #partCount = 0
-  #undecryptedBytes = 0
+/** Private to the library. It reads the length after each part and after each message, and aborts the connection on an error. */
+interface NoiseDecoder {
+  lengthDecoder(unread: Uint8ArrayList): number
+}
 
-  /** Throws `MalformedError`. */
-  decrypted(byteCount: number): void {
-    if (byteCount === 0) throw new MalformedError('message: empty') // the muxer would never count it
-    this.#partCount = 0
-    this.#undecryptedBytes -= lengthPrefixBytes + byteCount + authenticationTagBytes
-  }
-
-  /** To be called when the messages that these bytes complete have been decrypted. Returns the violation, if there is one. */
-  received(byteCount: number): MalformedError | null {
-    this.#undecryptedBytes += byteCount
-    if (this.#undecryptedBytes > messageBytesMax) return new MalformedError('message.length: expected more than 0')
-    if (++this.#partCount > partsPerMessageMax)
-      return new MalformedError(`message: more than ${partsPerMessageMax} parts`)
-    return null
+export function limitDecryption(connection: MessageStream & { readonly decoder?: NoiseDecoder }): void {
+  const { decoder } = connection
+  if (decoder === undefined) return // not encrypted
+  const { lengthDecoder } = decoder
+  let partCount = 0
+  decoder.lengthDecoder = unread => {
+    if (connection.status === 'aborted') throw new MalformedError('message: its connection has ended')
+    if (unread.byteLength > 0 && ++partCount > partsPerMessageMax)
+      throw new MalformedError(`message: more than ${partsPerMessageMax} parts`)
+    const length = lengthDecoder(unread)
+    if (length <= authenticationTagBytes) throw new MalformedError('message: empty')
+    if (unread.byteLength >= lengthPrefixBytes + length) partCount = 0
+    return length
   }
 }

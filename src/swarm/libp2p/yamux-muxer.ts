@@ -1,6 +1,6 @@
 // Yamux stream muxer with the limits that rooms and the relay share.
 
-import type { MessageStream, Stream, StreamMuxerFactory } from '@libp2p/interface'
+import type { Stream, StreamMuxerFactory } from '@libp2p/interface'
 import { AbstractMessageStream, AbstractStream, AbstractStreamMuxer } from '@libp2p/utils'
 import { yamux } from '@libp2p/yamux'
 import { assert } from '../../core/assert.ts'
@@ -8,7 +8,7 @@ import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { compactBuffer } from './buffer-compaction.ts'
 import { streamsPerConnectionMax } from './data-channel-muxer.ts'
-import { NoiseMessageLimits } from './noise-message-limits.ts'
+import { limitDecryption } from './noise-message-limits.ts'
 import { limitNegotiation } from './stream-negotiation.ts'
 import { type AdmitFrames, frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
 import { WindowUpdateCombiner, windowUpdateBytesMin } from './yamux-window-updates.ts'
@@ -42,26 +42,13 @@ export function yamuxMuxer(admitFrames: AdmitFrames = () => true): StreamMuxerFa
       const muxer = factory.createStreamMuxer(connection)
       assert(muxer instanceof AbstractStreamMuxer, 'yamux extends the muxer of libp2p')
       assert(connection instanceof AbstractMessageStream, 'noise extends the message stream of libp2p')
-      limitDecryption(connection, new NoiseMessageLimits())
+      limitDecryption(connection)
       limitReceiving(muxer, new YamuxFrameLimits(admitFrames))
       limitSending(muxer, connection)
       limitNegotiations(muxer)
       return muxer
     },
   }
-}
-
-function limitDecryption(connection: AbstractMessageStream, limits: NoiseMessageLimits): void {
-  const handleDecrypted = connection.onData.bind(connection)
-  connection.onData = bytes => {
-    limits.decrypted(bytes.byteLength)
-    handleDecrypted(bytes)
-  }
-  const encrypted = (connection as unknown as { stream?: MessageStream }).stream // it is private
-  encrypted?.addEventListener('message', ({ data }) => {
-    const violation = limits.received(data.byteLength)
-    if (violation !== null) connection.abort(violation)
-  })
 }
 
 function limitReceiving(muxer: AbstractStreamMuxer, limits: YamuxFrameLimits): void {
