@@ -64,7 +64,8 @@ export class Acceptor {
     this.#messageRate = new RateLimiter({ perSecond, capacity })
     const { webSocketBytesPerSecondMax, webSocketByteBurstMax } = options.limits
     this.#byteRate = new RateLimiter({ perSecond: webSocketBytesPerSecondMax, capacity: webSocketByteBurstMax })
-    this.#pingTimer = setInterval(() => this.#pingAll(), pingIntervalMs)
+    // After a stall, timers run before the pongs that have arrived meanwhile are read, and immediates after that.
+    this.#pingTimer = setInterval(() => setImmediate(() => this.#pingAll()), pingIntervalMs)
   }
 
   get connectionCount(): number {
@@ -145,6 +146,7 @@ export class Acceptor {
   }
 
   #pingAll(): void {
+    this.#pingTimer.refresh() // reading may have taken most of the interval
     for (const [socket, state] of this.#sockets) {
       if (state.unansweredPing !== null) socket.terminate()
       state.unansweredPing = randomUUID()

@@ -182,8 +182,22 @@ describe('[R3] a relay disconnects a client', () => {
     deaf.pong()
     expect(await Promise.all([deaf, honest].map(isServed))).toEqual([true, true])
     vi.advanceTimersByTime(pingIntervalMs)
+    await once(honest, 'ping')
     expect(await Promise.all([deaf, honest].map(isServed))).toEqual([false, true])
   })
+})
+
+it('[R4] a relay that was kept busy reads the pongs that have arrived before it disconnects anybody', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const { pingIntervalMs } = relayLimits
+  const honest = await opened(new WebSocket(urlOf(await start({ pingIntervalMs })), { autoPong: false }))
+  vi.advanceTimersByTime(pingIntervalMs)
+  const [payload] = await once(honest, 'ping')
+  await new Promise(resolve => setTimeout(resolve)) // the phase of the event loop in which timers run
+  honest.pong(payload)
+  vi.advanceTimersByTime(pingIntervalMs)
+  await Promise.race([once(honest, 'ping'), once(honest, 'close')])
+  expect(honest.readyState).toBe(WebSocket.OPEN)
 })
 
 describe('[R3] a frame with thousands of messages', () => {
