@@ -4,7 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
-import { entryOf, epoch, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+import { blockingEntry, entryOf, epoch, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 beforeEach(() => void vi.useFakeTimers())
@@ -77,11 +77,32 @@ it('a former host does not keep a claim by an offer to herself that is never mer
   const { page, eve, offerAs } = await prepareHandover()
   const handedOver = offerAs(eve.writer)
   eve.write([
-    entryOf({ type: 'fault', fault: { type: 'restart', node: 'n99' }, cause: [eve.writer, 999_999] }),
+    blockingEntry(eve.writer),
     entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo: eve.writer }),
   ])
   await handedOver
   eve.claim([n1])
   await settle()
   expect(nodePlacementOf(page)).toBe('n1@ann')
+})
+
+it('nor does a student who has declined the node get its faults by such an offer', async () => {
+  const page = await openInClass(pages, lecturer, { nodes: 2 })
+  const ann = await open('ann')
+  await vi.advanceTimersByTimeAsync(12_000)
+  const eve = await joinEve(pages)
+  const fault = { type: 'crash', node: n1, disk: 'synced' } as const
+  const entries = [blockingEntry(eve.writer), entryOf({ type: 'fault', fault, offeredTo: eve.writer })]
+  eve.channel.answer(() => {
+    eve.claim([])
+    setTimeout(() => eve.write(entries), 50)
+    return { type: 'nodeAccepted', isTaken: false }
+  })
+  eve.claim([], false)
+  await settle()
+  eve.claim([n1])
+  await settle()
+  page.cluster.injectFault(fault)
+  await settle()
+  expect([nodePlacementOf(page), ann.cluster.livenessCore]).toEqual(['n1@ann n2@ann', ['n2']])
 })

@@ -85,3 +85,7 @@ export function startEntry(node: PeerId): string {
   const input = { type: 'start', durable: undefined, random: [1, 2, 3, 4] } as const
   return encodeLogEntry({ type: 'step', node, index: 0, atMs: 0, cause: null, input, effects: [] }, () => null!)
 }
+
+/** Holds back the later entries of its writer for half a minute. */
+export const blockingEntry = (writer: string): string =>
+  entryOf({ type: 'fault', fault: { type: 'restart', node: 'n99' }, cause: [writer, 999_999] })
