@@ -169,3 +169,36 @@ it('who claims a node while it moves neither speaks for it nor hands it to anoth
   await vi.advanceTimersByTimeAsync(100)
   expect(await answer).toEqual({ type: 'nodeAccepted', isTaken: false })
 })
+
+it('who declines nodes, which she can start all the same, is offered only her share', async () => {
+  await open(lecturer, 4)
+  const eve = await joinEve(pages)
+  const students = [await joinEve(pages, 'ann'), await joinEve(pages, 'bob'), await joinEve(pages, 'cy')]
+  const offered = new Set<PeerId>()
+  eve.channel.answer(question => {
+    if (question.type === 'acceptNode') offered.add(question.node)
+    return { type: 'nodeAccepted', isTaken: false }
+  })
+  eve.claim([], false)
+  for (const student of students) {
+    await vi.advanceTimersByTimeAsync(1000)
+    student.channel.answer(() => ({ type: 'nodeAccepted', isTaken: true }))
+    student.claim([], false)
+  }
+  await vi.advanceTimersByTimeAsync(3000)
+  expect([...offered]).toEqual(['n4'])
+})
+
+it('who has declined a node is offered it again', async () => {
+  await open(lecturer, 2)
+  await open('ann', 2)
+  const bob = await joinEve(pages, 'bob')
+  const offered: PeerId[] = []
+  bob.channel.answer(question => {
+    if (question.type === 'acceptNode') offered.push(question.node)
+    return { type: 'nodeAccepted', isTaken: offered.length > 1 }
+  })
+  bob.claim([], false)
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(offered).toEqual([n1, n1])
+})

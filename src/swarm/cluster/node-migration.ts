@@ -29,6 +29,14 @@ interface NodeMove {
   readonly startedMs: number
 }
 
+/** Of one participant. */
+interface DeclinedOffers {
+  readonly count: number
+  readonly nodes: ReadonlySet<PeerId>
+  /** It gets no offer before this time. */
+  readonly untilMs: number
+}
+
 /**
  * Then the node starts here again. If the other page has it, too, it gives it up when it sees that in the log.
  */
@@ -73,7 +81,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   /** By node: the writer whose offer this page has accepted. */
   readonly #senders = new Map<PeerId, string>()
   /** Every offer stops the node: participants that decline again and again must not keep it from working. */
-  readonly #declinedOffers = new Map<PeerId, { readonly count: number; readonly untilMs: number }>()
+  readonly #declinedOffers = new Map<PeerId, DeclinedOffers>()
   #isMigrating = false
   #isClosing = false
 
@@ -153,8 +161,16 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       if (this.#isClosing) return declined === undefined
       return nodeCount < share && performance.now() >= (declined?.untilMs ?? 0)
     }
+    const hasDeclined = (participant: PeerId, node: PeerId) =>
+      permissions !== undefined && this.#declinedOffers.get(participant)?.nodes.has(node) === true
     const placement = this.#options.placement()
-    const to = placement.nextReceiver({ members, ownNodes: hostedNodes, isObserver: isLeaving, mayReceive })
+    const to = placement.nextReceiver({
+      members,
+      ownNodes: hostedNodes,
+      isObserver: isLeaving,
+      mayReceive,
+      hasDeclined,
+    })
     if (to === null) return null
     for (const node of hostedNodes.toReversed()) {
       if (!this.#isClosing && hasFaultInEffect(replica.environment.hosts.get(node)!)) continue
@@ -192,10 +208,12 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     if (this.#moves.get(move.node) !== move) return // another epoch began, the node left, or its new page reported it
     this.#moves.delete(move.node)
     if (isAccepted) return this.removeNode(replica, move.node)
-    const count = (this.#declinedOffers.get(move.to)?.count ?? 0) + 1
+    const earlier = this.#declinedOffers.get(move.to)
+    const count = (earlier?.count ?? 0) + 1
+    const nodes = new Set(earlier?.nodes).add(move.node)
     const nowMs = performance.now()
     const durationMs = Math.max(offerDurationMsMin, nowMs - move.startedMs)
-    this.#declinedOffers.set(move.to, { count, untilMs: nowMs + durationMs * 2 ** count })
+    this.#declinedOffers.set(move.to, { count, nodes, untilMs: nowMs + durationMs * 2 ** count })
     replica.storeDisk(move.node, move.stopped.disk) // no longer offered
     replica.inject({ type: 'restart', node: move.node })
   }

@@ -17,6 +17,8 @@ export interface ReceiverOptions {
   readonly ownNodes: readonly PeerId[]
   readonly isObserver: boolean
   readonly mayReceive: (participant: PeerId, nodeCount: number) => boolean
+  /** Then the node counts for the participant, which may have started it all the same, in the logs of other pages only. */
+  readonly hasDeclined: (participant: PeerId, node: PeerId) => boolean
 }
 
 export class NodePlacement {
@@ -122,7 +124,7 @@ export class NodePlacement {
    * The participant to which this page should migrate a node: when it has the lowest id of those with the most nodes, and
    * the other has at least two fewer. An observer gives all its nodes away as soon as another participant is available.
    */
-  nextReceiver({ members, ownNodes, isObserver, mayReceive }: ReceiverOptions): PeerId | null {
+  nextReceiver({ members, ownNodes, isObserver, mayReceive, hasDeclined }: ReceiverOptions): PeerId | null {
     const ownCount = ownNodes.length
     if (ownCount === 0) return null
     const hosts = [...this.#statuses].flatMap(([id, status]) => (status.isObserver ? [] : [id]))
@@ -132,14 +134,18 @@ export class NodePlacement {
         const host = this.participantHosting(node)
         // Who passes a node on gets no other for it, unless its new host takes part in balancing with this page.
         const isBalanced = !isObserver && host !== undefined && hosts.includes(host)
-        return { host, holders: [...this.#holdersOf(node), ...(isBalanced ? [] : this.#receiversOf(node))] }
+        return { node, host, holders: [...this.#holdersOf(node), ...(isBalanced ? [] : this.#receiversOf(node))] }
       })
     const counts = hosts.map(id => ({ id, count: others.filter(({ host }) => host === id).length }))
     // Also the nodes that a participant has accepted and does not report, or has offered to nobody: or it would get all.
     const heldBy = (id: PeerId) =>
-      others.filter(({ host, holders }) => host === id || holders.some(holder => isWriterOf(holder, id)))
+      others
+        .filter(({ host, holders }) => host === id || holders.some(holder => isWriterOf(holder, id)))
+        .map(({ node }) => node)
+    // The last own node is offered next, and may be offered again.
+    const declinedBy = (id: PeerId) => members.filter(node => node !== ownNodes.at(-1) && hasDeclined(id, node))
     const receivers = hosts
-      .map(id => ({ id, count: heldBy(id).length }))
+      .map(id => ({ id, count: new Set([...heldBy(id), ...declinedBy(id)]).size }))
       .filter(({ id, count }) => mayReceive(id, count))
     // Of those with equally few, the one that has been here longest: a member can choose its id.
     const [receiver] = receivers.sort((left, right) => left.count - right.count)
