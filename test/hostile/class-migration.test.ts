@@ -3,6 +3,7 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import { newWriter } from '../../src/swarm/cluster/messages.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { blockingEntry, entryOf, epoch, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
@@ -71,6 +72,14 @@ it.each([
   await offerAs(`${eve.writer}2`)
   expect(nodePlacementOf(page)).toBe('n1@ann')
   for (const { cluster } of [page, ann]) expect(cluster.events.at(-1)).toMatchObject({ fault })
+})
+
+it('a former host does not restart a node by an offer in the name of another page', async () => {
+  const { eve, ann, offerAs } = await prepareHandover()
+  await offerAs(eve.writer)
+  const { length } = ann.cluster.events
+  await offerAs(newWriter(lecturer))
+  expect(ann.cluster.events.slice(length)).toEqual([])
 })
 
 it('a former host does not keep a claim by an offer to herself that is never merged', async () => {

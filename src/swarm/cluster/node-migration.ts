@@ -235,7 +235,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     from: PeerId,
     { epoch, node, position, disk }: Extract<ClusterAsk, { type: 'acceptNode' }>,
   ): Promise<boolean> {
-    if (epoch.id !== replica.options.epoch.id) return false
+    if (epoch.id !== replica.options.epoch.id || !isWriterOf(position.writer, from)) return false
     if (replica.environment.hosts.has(node)) return this.#acceptAgain(replica, from, node, position)
     const placement = this.#options.placement()
     // The claim of a third page counts only if the log does not contradict it.
