@@ -2,10 +2,10 @@
 // in simulated time.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../src/core/ids.ts'
+import { memberIds, peerId } from '../../src/core/ids.ts'
 import { MergedLog } from '../../src/swarm/cluster/merged-log.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
-import { epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+import { blockingEntry, entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 beforeEach(() => void vi.useFakeTimers())
@@ -132,4 +132,32 @@ it('a reservation counts on a page that has yet to merge that the former node of
   void channel.send(bob.room.self, { type: 'logEntries', epoch, writer, first: 0, entries, watermarkUs: 0 })
   await settle()
   for (const each of all) expect(nodePlacementOf(each)).toBe('n1@lecturer n3@bob n2@ann')
+})
+
+it('joins that are not recorded do not use up the names of new nodes', async () => {
+  const page = await open(lecturer)
+  const eve = await joinEve(pages)
+  eve.claim([])
+  await vi.advanceTimersByTimeAsync(100)
+  eve.write([entryOf({ type: 'invalid' }), ...memberIds(128).map(node => faultEntry({ type: 'join', node }))])
+  await settle()
+  expect(page.cluster.events.at(-1)).toMatchObject({ node: 'n1', input: { type: 'peers', peers: [] } })
+  await open('bob')
+  await settle()
+  expect([page.cluster.members, nodePlacementOf(page)]).toEqual([['n1', n2], 'n1@lecturer n2@bob'])
+})
+
+it('a join that is held back until its node has left counts on all pages alike', async () => {
+  const page = await open(lecturer)
+  const eve = await joinEve(pages)
+  eve.claim([])
+  await vi.advanceTimersByTimeAsync(100)
+  eve.write([blockingEntry(eve.writer), faultEntry({ type: 'join', node: n2 })])
+  await settle()
+  expect(page.cluster.members).toContain(n2)
+  page.cluster.injectFault({ type: 'leave', node: n2 })
+  await vi.advanceTimersByTimeAsync(30_000)
+  const bob = await open('bob')
+  await settle()
+  for (const { cluster } of [page, bob]) expect(cluster.members).toEqual(['n1', n2, n3])
 })

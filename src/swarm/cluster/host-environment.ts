@@ -215,7 +215,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   }
 
   /** Tells the running nodes that members joined or left. */
-  sendPeersToNodes(cause: number): void {
+  sendPeersToNodes(cause: number | null): void {
     for (const host of this.hosts.values()) {
       const peers = [...this.members.peersOf(host.peer)]
       if (host.isUp) this.#crashNodeOnError(host, () => host.receive({ type: 'peers', peers }, cause))

@@ -13,12 +13,13 @@ import { AskError } from '../messaging/request-response.ts'
 import { CauseNumbers } from './cause-numbers.ts'
 import type { ClusterStore } from './durable-store.ts'
 import { type ForwardingResult, LiveHostEnvironment } from './host-environment.ts'
+import { type LiveMemberChange, LiveMembers } from './live-members.ts'
 import { encodeLogEntry, sendableEntry } from './log-entry.ts'
 import { exceedsNetworkLimits } from './log-limits.ts'
 import { liveNetworkConditions } from './logged-network.ts'
 import { MergedLog, type MergedLogEntry } from './merged-log.ts'
 import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
-import { clusterNodesMax, newWriter } from './messages.ts'
+import { newWriter } from './messages.ts'
 import { NodeOffers } from './node-offers.ts'
 import { OwnLog } from './own-log.ts'
 import { PausedNodes } from './paused-nodes.ts'
@@ -76,8 +77,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
   readonly mergedLog: MergedLog<V, Node>
   readonly offers: NodeOffers
   readonly closed = new AbortController()
-  #members: MemberList
-  readonly #membersChanges = new Throttle<'members', number>(membersIntervalMs, cause =>
+  readonly #members: LiveMembers
+  readonly #membersChanges = new Throttle<'members', { cause: number | null }>(membersIntervalMs, ({ cause }) =>
     this.environment.sendPeersToNodes(cause),
   )
   readonly #causeNumbers: CauseNumbers
@@ -89,7 +90,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.options = options
     this.writer = newWriter(options.self)
     this.#causeNumbers = new CauseNumbers(this.writer)
-    this.#members = members
+    this.#members = new LiveMembers(members)
     this.ownLog = new OwnLog(clock)
     this.mergedLog = new MergedLog<V, Node>({
       protocol,
@@ -113,7 +114,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       nowUs: () => clock.nowUs,
       seed: randomInteger(32),
       firstTicket: randomInteger(28) * 2 ** 24 + 1,
-      members: () => this.#members,
+      members: () => this.members,
       appendToLog: event => this.#appendToLog(event),
       forwardMessage: (from, to, message, cause) => this.#forwardMessage(from, to, message, cause),
       saveDisk: (node, disk) => store.saveDisk(name, epoch.id, node, this.encodeDisk(disk)),
@@ -123,7 +124,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   }
 
   get members(): MemberList {
-    return this.#members
+    return this.#members.list
   }
 
   get hostedNodes(): readonly PeerId[] {
@@ -208,7 +209,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.environment.injectFault(fault, index => {
       this.#pausedNodes.apply(fault)
       this.#applyFault(fault, index)
-      if (fault.type === 'join' && this.#members.indexOf(fault.node) >= 0 && !this.environment.hosts.has(fault.node)) {
+      if (fault.type === 'join' && this.members.indexOf(fault.node) >= 0 && !this.environment.hosts.has(fault.node)) {
         this.storeDisk(fault.node, disk) // or a reload loses a node that has saved nothing
         this.startNode(fault.node, disk, null)
       }
@@ -232,11 +233,13 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.mergedLog.receiveBatch(writer, first, entries, watermarkUs / 1000)
   }
 
-  /** Faults of the network apply on arrival, in another order on each page. In the end, that of the merged log counts. */
+  /** Changes of the network and the members apply on arrival, in another order on each page. In the end, that of the merged log counts. */
   mergeReady(isImmediate: boolean, isTimeUp: () => boolean): void {
     this.mergedLog.mergeReady(isImmediate, isTimeUp)
     const [{ network }, { conditions }] = [this.environment, this.mergedLog.network]
     if (network.conditions !== conditions && !this.mergedLog.hasUnmergedFaults) network.conditions = conditions
+    for (const change of this.#members.correctionsFrom(this.mergedLog, this.hostedNodes))
+      this.#changeMembers(change, null)
   }
 
   close(): void {
@@ -276,24 +279,18 @@ export class LocalReplica<V extends Vocabulary, Node> {
   #applyFault(fault: Fault, cause: number): void {
     if (exceedsNetworkLimits(this.environment.network.conditions, fault)) return
     this.environment.applyFault(fault, cause)
-    switch (fault.type) {
-      case 'join':
-        if (this.#members.all.length >= clusterNodesMax || this.#members.indexOf(fault.node) >= 0) return
-        this.#setMembers(this.#members.with(fault.node))
-        return this.#membersChanges.receive('members', cause)
-      case 'leave':
-        this.#setMembers(this.#members.without(fault.node))
-        this.options.callbacks.nodeLeft(fault.node)
-        if (this.environment.hosts.has(fault.node)) this.removeNode(fault.node)
-        return this.#membersChanges.receive('members', cause)
-    }
+    if (fault.type === 'join' || fault.type === 'leave') this.#changeMembers(fault, cause)
   }
 
-  #setMembers(members: MemberList): void {
+  #changeMembers(change: LiveMemberChange, cause: number | null): void {
     const { store, name, epoch, callbacks } = this.options
-    if (members.all.length === this.#members.all.length) return
-    this.#members = members
-    const formerMembers = members.initial.filter(node => members.indexOf(node) < 0)
+    if (!this.#members.apply(change, cause === null ? null : this.#causeNumbers.causeOf(cause))) return
+    const formerMembers = this.members.initial.filter(node => this.members.indexOf(node) < 0)
     store.saveFormerMembers(name, epoch.id, formerMembers).catch(error => callbacks.reportProblem(name, error.message))
+    if (change.type === 'leave') {
+      callbacks.nodeLeft(change.node)
+      if (this.environment.hosts.has(change.node)) this.removeNode(change.node)
+    }
+    this.#membersChanges.receive('members', { cause })
   }
 }
