@@ -19,7 +19,7 @@ import { historySeeds, runHistory } from './random-history.ts'
 const slowViews = { viewChangeTimeoutMs: 2000, viewChangeTimeoutMaxMs: 8000, retransmissionMs: 1000 }
 /** With slow timers, so that a history has few steps. With the seeds, a gap makes a rule seem broken; Paxos has shown none. */
 const protocols: readonly { lab: Lab; options: LiveRunParameters['options']; seedsWithGap: readonly number[] }[] = [
-  { lab: raft, options: { heartbeatIntervalMs: 900, electionTimeoutMs: [1500, 3000] }, seedsWithGap: [8] },
+  { lab: raft, options: { heartbeatIntervalMs: 900, electionTimeoutMs: [1500, 3000] }, seedsWithGap: [20] },
   { lab: paxos, options: { variant: 'multi' }, seedsWithGap: [] },
   { lab: zab, options: { leaderTimeoutMs: 3000 }, seedsWithGap: [1] },
   { lab: pbft, options: { ...slowViews, statusIntervalMs: 1000 }, seedsWithGap: [20] },
