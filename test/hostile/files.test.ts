@@ -17,7 +17,7 @@ import { digestOf, fileBytesMax, pieceBytesOf, pieceCountOf, piecesMax } from '.
 import type { RoomFile } from '../../src/swarm/file-transfer/room-files.ts'
 import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import type { Room } from '../../src/swarm/room/room.ts'
+import type { Room, RoomOptions } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { bytesIn, offerIn, publicOffer, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
@@ -34,8 +34,8 @@ const keyOfFile = (async () => {
 
 afterEach(leaveRooms)
 
-function joinAsAttacker(network: InMemoryNetwork, name = 'eve'): FilesChannel {
-  const room = join(network, peerId(name))
+function joinAsAttacker(network: InMemoryNetwork, name = 'eve', options: Partial<RoomOptions> = {}): FilesChannel {
+  const room = join(network, peerId(name), options)
   return room.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
 }
 
@@ -65,11 +65,7 @@ it('an answer that is larger than any piece is not collected', async () => {
   const network = new InMemoryNetwork()
   const asks = vi.spyOn(RequestResponse.prototype, 'ask')
   const adapter = answerSlowly(network.adapter(peerId('eve')), { isSlow: () => true, intervalMs: 9000 })
-  const eve = join(network, adapter.self, { adapter }).channel(filesChannelName, {
-    ask: pieceRequest,
-    answer: pieceAnswer,
-    message: filesMessage,
-  })
+  const eve = joinAsAttacker(network, 'eve', { adapter })
   const { download } = await downloadFrom(eve, network)
   await eventually(() => asks.mock.settledResults[0]?.value?.message).toMatch('the answer exceeds')
   asks.mockRestore()
