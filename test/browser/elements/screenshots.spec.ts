@@ -22,7 +22,7 @@ const lettersOf = (page: Page): Promise<Record<string, string | number>> =>
   page.evaluate(() => {
     const pen = document.createElement('canvas').getContext('2d')!
     const widthIn = (font: string): number => {
-      pen.font = `100px ${font}`
+      pen.font = `14px ${font}` // small enough for hinting to change the width
       return Math.round(pen.measureText('Wer führt? n1 leads term 3 ▲◇●✕').width)
     }
     const { fontFamily } = getComputedStyle(document.body)
