@@ -126,7 +126,10 @@ export class SwarmLiveCluster extends LitElement {
       if (this.#joinedRoom !== room) return
       if (lab === null) throw new Error(`protocol: no lab is called ${this.protocol.slice(0, 40)}`)
       const session = await LiveLabSession.open(lab, room, this.labAttributes, {
-        clusterStarted: opened => this.#show(opened),
+        clusterStarted: opened => {
+          this.trouble = null
+          this.#show(opened)
+        },
         changed: () => this.requestUpdate(),
         trouble: why => this.#showError(this.#language.texts.runProblem, why),
       })

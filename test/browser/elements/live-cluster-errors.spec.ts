@@ -1,6 +1,6 @@
 // What a reader is told when a live cluster cannot be joined or restarted.
 
-import { expect, test } from '@playwright/test'
+import { expect, type Locator, test } from '@playwright/test'
 import type { LabAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'
 import type { SwarmLiveCluster } from '../../../src/elements/live-cluster/swarm-live-cluster.ts'
 import { es } from '../../../src/locales/backend/es.ts'
@@ -12,6 +12,12 @@ test.beforeAll(async () => {
   site = await serveSite()
 })
 test.afterAll(() => site.close())
+
+const restartWith = (cluster: Locator, attributes: LabAttributes) =>
+  cluster.evaluate(
+    (element: SwarmLiveCluster, labAttributes) => Object.assign(element, { labAttributes }).requestRestart(() => {}),
+    attributes,
+  )
 
 test('a failure to join or restart is a translated sentence, and its details are in the console', async ({ page }) => {
   const warnings: string[] = []
@@ -28,16 +34,31 @@ test('a failure to join or restart is a translated sentence, and its details are
   await cluster.locator('button.join').click()
   await expect(cluster.locator('.hosts .node')).toHaveCount(2)
 
-  const restartWith = (attributes: LabAttributes) =>
-    cluster.evaluate(
-      (element: SwarmLiveCluster, labAttributes) => Object.assign(element, { labAttributes }).requestRestart(() => {}),
-      attributes,
-    )
-  await restartWith({ nodes: '129' })
+  await restartWith(cluster, { nodes: '129' })
   await expectError(es.tooManyNodes.restart(128))
-  await restartWith({ scenario: 'unknown' })
+  await restartWith(cluster, { scenario: 'unknown' })
   await expectError(es.failed.restart)
   expect(warnings).toContainEqual(expect.stringContaining('scenario: expected one of'))
+})
+
+test('an error disappears when another participant starts a new run', async ({ context }) => {
+  const join = async () => {
+    const page = await context.newPage()
+    await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=new-run&nodes=2&lang=es`)
+    const cluster = page.locator('swarm-live-cluster')
+    await cluster.locator('button.join').click()
+    await expect(cluster.locator('.hosts .node')).toHaveCount(2)
+    return cluster
+  }
+  const first = await join()
+  await restartWith(first, { scenario: 'unknown' })
+  const second = await join()
+  await expect(first.locator('.trouble')).toBeVisible()
+
+  await second.locator('button.restart').click()
+  await second.getByRole('button', { name: es.confirmRestart(2) }).click()
+
+  await expect(first.locator('.trouble')).toBeHidden()
 })
 
 test('leaving a room while its cluster is opening is no error, and the next attempt succeeds', async ({ page }) => {
