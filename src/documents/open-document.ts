@@ -95,7 +95,6 @@ class OpenDocument implements SharedDocument {
     })
     this.#synchronizer = new DocumentSynchronizer({
       updates,
-      documentId,
       channel,
       canWrite: this.#canWrite,
       writerProof,

@@ -128,7 +128,6 @@ describe('in a room', () => {
     const messages: DocumentMessage[] = [
       {
         type: 'heartbeat',
-        document: documentIdOf(identity),
         stateDigest: new Uint8Array(stateDigestBytesMax),
         expectsReply: true,
         writerProof: stolen,
@@ -138,14 +137,13 @@ describe('in a room', () => {
       { type: 'chunk', transfer: 1, step: 'update', at: 0, size: bytes.length, bytes },
       {
         type: 'heartbeat',
-        document: documentIdOf(identity),
         stateDigest: new Uint8Array(stateDigestBytesMax),
         expectsReply: true,
         writerProof: null,
       },
       { type: 'sync', step: 'missing', bytes },
     ]
-    for (const message of messages) await channel.send(ann, { documentNumber: 0, message })
+    for (const message of messages) await channel.send(ann, { document: documentIdOf(identity), message })
     await eventually(() => member.troubles).toEqual([{ is: 'reader', peer: 'bob' }])
     await eventually(() => denied.length).toBe(1)
     expect(encodedStateOf(member.document.doc)).toBe(before)
@@ -173,7 +171,6 @@ describe('in a room', () => {
     await eventually(() => room.peers.size).toBe(1)
     const heartbeat = (writerProof: WriterProof | null): DocumentMessage => ({
       type: 'heartbeat',
-      document: documentIdOf(identity),
       stateDigest: new Uint8Array(stateDigestBytesMax),
       expectsReply: false,
       writerProof,
@@ -187,7 +184,7 @@ describe('in a room', () => {
       heartbeat(createWriterProof(identity, bob, writerOptions.permit)),
       update,
     ]) {
-      await channel.send(ann, { documentNumber: 0, message })
+      await channel.send(ann, { document: documentIdOf(identity), message })
     }
     await eventually(() => textOf(member)).toBe('now I may')
     expect(member.troubles).toEqual([{ is: 'reader', peer: 'bob' }])

@@ -18,9 +18,10 @@ it('false proofs of a writer are verified at a limited rate, also if their sende
   const mayWrite = vi.spyOn(writePermission, 'mayWrite')
   onTestFinished(() => mayWrite.mockRestore())
   const writerProof = { writer: new Uint8Array(32), grant: new Uint8Array(64), proof: new Uint8Array(64) }
-  const opened = { ...heartbeat, document: writePermission.documentIdOf({ name: 'notes', owner }), writerProof }
+  const document = writePermission.documentIdOf({ name: 'notes', owner })
+  const opened = { ...heartbeat, writerProof }
   for (let count = 0; count < 2 * syncRequestRate.capacity; count++)
-    for (const message of [opened, { type: 'closed' }] as const) await channel.send(ann, { documentNumber: 0, message })
+    for (const message of [opened, { type: 'closed' }] as const) await channel.send(ann, { document, message })
   await vi.advanceTimersByTimeAsync(100)
   expect(mayWrite).toHaveBeenCalledTimes(syncRequestRate.capacity)
 })

@@ -34,7 +34,7 @@ import { ann, attackStoredDocument, bytesOf, heartbeat, times } from './maliciou
 
 const { publicKey: owner, secretKey } = newDocumentKeys()
 const textLength = 8_200_000
-const opened = { ...heartbeat, document: documentIdOf({ name: 'notes', owner }) }
+const documentId = documentIdOf({ name: 'notes', owner })
 
 it('a newcomer gets the document after readers that read nothing have left', async () => {
   vi.useFakeTimers()
@@ -55,8 +55,8 @@ it('a newcomer gets the document after readers that read nothing have left', asy
   await vi.advanceTimersByTimeAsync(100)
   for (const eve of eves) {
     const channel = eve.channel(documentsChannelName, { message: muxedMessage })
-    for (const message of [opened, { type: 'sync', step: 'stateVector', bytes: Uint8Array.of(0) }] as const)
-      await channel.send(ann, { documentNumber: 0, message })
+    for (const message of [heartbeat, { type: 'sync', step: 'stateVector', bytes: Uint8Array.of(0) }] as const)
+      await channel.send(ann, { document: documentId, message })
   }
   await vi.advanceTimersByTimeAsync(100)
   const bob = rooms.join('bob', { owner })
@@ -80,8 +80,8 @@ it('a reader cannot take the place of the writer among those whom a newcomer see
   const claim: DocumentMessage = { type: 'awareness', bytes: bytesOf(1, client, 1, '{"name":"Eve"}') }
   await vi.advanceTimersByTimeAsync(100)
   // Eve is nearer to Bob than Ann is: her answer comes first.
-  void channel.send(bobsRoom.self, { documentNumber: 0, message: opened })
-  void channel.send(bobsRoom.self, { documentNumber: 0, message: claim })
+  void channel.send(bobsRoom.self, { document: documentId, message: heartbeat })
+  void channel.send(bobsRoom.self, { document: documentId, message: claim })
   const bob = rooms.open(bobsRoom, { owner })
   await vi.advanceTimersByTimeAsync(20_000)
   const seen = { state: bob.document.awareness.getStates().get(client), mayWrite: bob.document.mayWrite(client) }
@@ -94,11 +94,11 @@ async function joinReader() {
   const writer = rooms.join('ann', { owner, permit: { secretKey } })
   const channel = rooms.room('eve').channel(documentsChannelName, { message: muxedMessage })
   const send = async (message: DocumentMessage) => {
-    await channel.send(ann, { documentNumber: 0, message })
+    await channel.send(ann, { document: documentId, message })
     await vi.advanceTimersByTimeAsync(100)
   }
   await vi.advanceTimersByTimeAsync(100)
-  await send(opened)
+  await send(heartbeat)
   return { writer, send, channel, rooms }
 }
 
@@ -151,7 +151,7 @@ it('a hundred queries for presence at once get two answers', async () => {
   const answers: string[] = []
   channel.onMessage((_from, { message }) => void answers.push(message.type))
   for (let query = 0; query < 100; query++)
-    void channel.send(ann, { documentNumber: 0, message: { type: 'queryAwareness' } })
+    void channel.send(ann, { document: documentId, message: { type: 'queryAwareness' } })
   await vi.advanceTimersByTimeAsync(500)
   expect(answers.filter(type => type === 'awareness')).toHaveLength(2)
 })
@@ -261,9 +261,9 @@ function joinLargeRoom() {
 
 it('a reader without a direct link causes few broadcasts, and others are still answered', async () => {
   const { broadcast, open } = joinLargeRoom()
-  const channel = open(opened.document)
+  const channel = open(documentId)
   const answer = async (reader: string) => {
-    channel.announce(peerId(reader), opened)
+    channel.announce(peerId(reader), heartbeat)
     await vi.advanceTimersByTimeAsync(announcementDelayMs)
   }
   for (let elapsedMs = 0; elapsedMs < 10_000; elapsedMs += announcementDelayMs) await answer('eve')
@@ -277,7 +277,7 @@ it('readers of many documents cannot make a writer broadcast more heartbeats tha
   const { broadcast, open } = joinLargeRoom()
   const channels = Array.from({ length: 20 }, (_, number) => open(Uint8Array.of(number)))
   for (let elapsedMs = 0; elapsedMs < 10_000; elapsedMs += announcementDelayMs) {
-    for (const channel of channels) channel.announce(peerId(`eve ${elapsedMs}`), opened)
+    for (const channel of channels) channel.announce(peerId(`eve ${elapsedMs}`), heartbeat)
     await vi.advanceTimersByTimeAsync(announcementDelayMs)
   }
   expect(broadcast.mock.calls.length).toBeLessThanOrEqual((heartbeatRate.capacity + 10 * heartbeatRate.perSecond) / 2)

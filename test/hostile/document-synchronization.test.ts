@@ -8,20 +8,21 @@ import {
   missedHeartbeatsMax,
   syncResponseTimeoutMs,
 } from '../../src/documents/limits.ts'
-import { idChannelName } from '../../src/documents/network/document-mux.ts'
-import { messageWithId } from '../../src/documents/network/messages.ts'
+import { documentsChannelName } from '../../src/documents/network/document-mux.ts'
+import { muxedMessage } from '../../src/documents/network/messages.ts'
 import { CatchUpScheduler } from '../../src/documents/sync/catch-up-scheduler.ts'
 import { PeerSyncState } from '../../src/documents/sync/peer-state.ts'
 import { documentIdOf } from '../../src/documents/write-permission.ts'
+import { InMemoryRooms } from '../documents/in-memory-rooms.ts'
 import { ann, attackStoredDocument, heartbeat } from './malicious-document-peer.ts'
 
 it('a peer stays in a document while edits of others use up its heartbeats in further documents', async () => {
   const { member, eve: peer, post } = await attackStoredDocument()
-  const channel = peer.channel(idChannelName, { message: messageWithId })
+  new InMemoryRooms().open(member.room, {}, 'another')
+  const channel = peer.channel(documentsChannelName, { message: muxedMessage })
   const document = documentIdOf({ name: 'another' })
   for (let round = 0; round <= missedHeartbeatsMax + 1; round++) {
-    for (let sent = 0; sent < heartbeatRate.capacity; sent++)
-      void channel.send(ann, { document, message: { ...heartbeat, document } })
+    for (let sent = 0; sent < heartbeatRate.capacity; sent++) void channel.send(ann, { document, message: heartbeat })
     void post(heartbeat)
     await vi.advanceTimersByTimeAsync(documentHeartbeatIntervalMs)
   }

@@ -12,7 +12,7 @@ import { documentsChannelName } from '../../src/documents/network/document-mux.t
 import { type DocumentMessage, muxedMessage } from '../../src/documents/network/messages.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { heartbeat, joinMaliciousPeer, update } from './malicious-document-peer.ts'
+import { documentId, heartbeat, joinMaliciousPeer, update } from './malicious-document-peer.ts'
 
 /** Independent of other processes. */
 async function cpuMsOf(run: () => Promise<unknown>): Promise<number> {
@@ -120,7 +120,7 @@ it('a peer cannot make one member request the document so often that another one
   const rooms = new InMemoryRooms()
   const [bob, eve, ann] = [rooms.join('bob'), rooms.room('eve'), rooms.join('ann')]
   const channel = eve.channel(documentsChannelName, { message: muxedMessage })
-  const send = (message: DocumentMessage) => channel.send(ann.room.self, { documentNumber: 0, message })
+  const send = (message: DocumentMessage) => channel.send(ann.room.self, { document: documentId, message })
   await vi.advanceTimersByTimeAsync(100)
   const forged = new Doc()
   forged.clientID = bob.document.doc.clientID

@@ -13,7 +13,14 @@ import { type DocumentMessage, muxedMessage } from '../../src/documents/network/
 import { emptyStateDigest } from '../../src/documents/sync/state-digest.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { ann, attackStoredDocument, heartbeat, joinMaliciousPeer, update } from './malicious-document-peer.ts'
+import {
+  ann,
+  attackStoredDocument,
+  documentId,
+  heartbeat,
+  joinMaliciousPeer,
+  update,
+} from './malicious-document-peer.ts'
 
 function updateOf(edit: (doc: Doc) => void): Uint8Array {
   const doc = new Doc()
@@ -107,7 +114,7 @@ describe('a malicious peer', () => {
     const channel = room.channel(documentsChannelName, { message: muxedMessage })
     await eventually(() => room.peers.size).toBe(1)
     const bytes = updateOf(doc => doc.getText('text').insert(0, 'evil'))
-    await channel.send(ann, { documentNumber: 0, message: update(bytes) })
+    await channel.send(ann, { document: documentId, message: update(bytes) })
     const bob = rooms.join('bob')
     insertText(bob, 'good')
     await eventually(() => textOf(member)).toBe('good')
@@ -155,7 +162,7 @@ describe('a malicious peer', () => {
     insertText(bob, 'lesson')
     const channel = eve.channel(documentsChannelName, { message: muxedMessage })
     const newcomer = rooms.join('ann')
-    const send = (message: DocumentMessage) => channel.send(ann, { documentNumber: 0, message })
+    const send = (message: DocumentMessage) => channel.send(ann, { document: documentId, message })
     const chunk = { type: 'chunk', transfer: 1, step: 'missing', size: 1_000_000, bytes: new Uint8Array(1) } as const
     await vi.advanceTimersByTimeAsync(1)
     for (let at = 0; at * 1000 <= syncTransferTimeoutMs; at++) {
@@ -182,11 +189,11 @@ it('a participant that asks for the document again and again, and reads none of 
   const transfers = new Set<number>()
   channel.onMessage((_, { message }) => void (message.type === 'chunk' && transfers.add(message.transfer)))
   await eventually(() => eve.peers.size).toBe(1)
-  await channel.send(ann, { documentNumber: 0, message: heartbeat })
+  await channel.send(ann, { document: documentId, message: heartbeat })
   await eventually(() => member.document.status.peerCount).toBe(1)
   for (let client = 0; client < syncRequestRate.capacity; client++) {
     const bytes = Uint8Array.of(1, client, 1) // each request needs another encoding of the document
-    await channel.send(ann, { documentNumber: 0, message: { type: 'sync', step: 'stateVector', bytes } })
+    await channel.send(ann, { document: documentId, message: { type: 'sync', step: 'stateVector', bytes } })
   }
   await eventually(() => transfers.size).toBe(1)
   const bob = rooms.join('bob')
@@ -200,7 +207,7 @@ it('many participants that are nearest and answer nothing do not keep a newcomer
   for (let number = 0; number < 10; number++) {
     const eve = rooms.room(`eve ${number}`)
     const channel = eve.channel(documentsChannelName, { message: muxedMessage })
-    eve.on('peer', ({ id }) => void channel.send(id, { documentNumber: 0, message: heartbeat }))
+    eve.on('peer', ({ id }) => void channel.send(id, { document: documentId, message: heartbeat }))
   }
   const bob = rooms.join('bob')
   insertText(bob, 'lesson')
@@ -238,11 +245,14 @@ it('a participant that is nearest, and always claims another state, does not hid
   let claims = 0
   channel.onMessage(async (from, { message }) => {
     if (from !== ann || message.type !== 'sync' || message.step !== 'stateVector') return
-    await channel.send(ann, { documentNumber: 0, message: { ...heartbeat, stateDigest: Uint8Array.of(++claims, 1) } })
+    await channel.send(ann, {
+      document: documentId,
+      message: { ...heartbeat, stateDigest: Uint8Array.of(++claims, 1) },
+    })
     const bytes = updateOf(doc => doc.getMap('claims').set(`${claims}`, claims)) // it answers each request with something new
-    await channel.send(ann, { documentNumber: 0, message: { type: 'sync', step: 'missing', bytes } })
+    await channel.send(ann, { document: documentId, message: { type: 'sync', step: 'missing', bytes } })
   })
-  eve.on('peer', ({ id }) => void channel.send(id, { documentNumber: 0, message: heartbeat }))
+  eve.on('peer', ({ id }) => void channel.send(id, { document: documentId, message: heartbeat }))
   const newcomer = rooms.join('ann')
   await vi.advanceTimersByTimeAsync(5000)
   expect(claims).toBeGreaterThan(0)

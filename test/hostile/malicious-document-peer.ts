@@ -19,6 +19,7 @@ import { encodedStateOf, InMemoryRooms, insertText } from '../documents/in-memor
 import { eventually } from '../swarm/eventually.ts'
 
 export const ann = peerId('ann')
+export const documentId = documentIdOf({ name: 'notes' })
 
 /** The peer has announced itself. */
 export async function joinMaliciousPeer(stateDigest: Uint8Array = heartbeat.stateDigest) {
@@ -28,7 +29,7 @@ export async function joinMaliciousPeer(stateDigest: Uint8Array = heartbeat.stat
   const room = rooms.room('eve')
   const channel = room.channel(documentsChannelName, { message: muxedMessage })
   await eventually(() => room.peers.size).toBe(1)
-  const send = (message: DocumentMessage, to = ann) => channel.send(to, { documentNumber: 0, message })
+  const send = (message: DocumentMessage, to = ann) => channel.send(to, { document: documentId, message })
   await send({ ...heartbeat, stateDigest })
   await eventually(() => member.document.status.peerCount).toBe(1)
   return { member, send, before: encodedStateOf(member.document.doc), rooms }
@@ -43,7 +44,7 @@ export async function attackStoredDocument(database = new MemoryDatabase(), text
   insertText(member, text)
   const eve = rooms.room('eve')
   const channel = eve.channel(documentsChannelName, { message: muxedMessage })
-  const post = (message: DocumentMessage) => channel.send(ann, { documentNumber: 0, message })
+  const post = (message: DocumentMessage) => channel.send(ann, { document: documentId, message })
   await vi.advanceTimersByTimeAsync(100)
   await post({ ...heartbeat, stateDigest: fromHex(emptyStateDigest) })
   const send = async (step: SyncStep, bytes: Uint8Array) => {
@@ -82,7 +83,6 @@ export const times = (count: number, partsOf: (index: number) => readonly Update
 
 export const heartbeat = {
   type: 'heartbeat',
-  document: documentIdOf({ name: 'notes' }),
   stateDigest: new Uint8Array(stateDigestBytesMax),
   expectsReply: false,
   writerProof: null,

@@ -54,10 +54,9 @@ it.each(Array.from({ length: seedCount }, (_, index) => index + 1))('seed %i', a
       expectsReply: true,
     })
     const heartbeat: MuxedMessage = {
-      documentNumber: 0,
+      document: documentIdOf({ name: 'notes' }),
       message: {
         type: 'heartbeat',
-        document: documentIdOf({ name: 'notes' }),
         stateDigest: new Uint8Array(8),
         expectsReply: true,
         writerProof: null,
@@ -79,7 +78,8 @@ const message = (schema: Schema<MuxedMessage>, message: MuxedMessage): RoomMessa
 
 function randomMessage(random: SeededRandom): RoomMessage {
   if (random.chance(0.4)) return roomMessage.sample(random)
-  if (random.chance(0.7)) return message(muxedMessage, { ...muxedMessage.sample(random), documentNumber: 0 })
+  if (random.chance(0.7))
+    return message(muxedMessage, { ...muxedMessage.sample(random), document: documentIdOf({ name: 'notes' }) })
   const channel = filesChannelName
   if (random.chance(0.5))
     return { type: 'message', channel, bytes: encodeWithSchema(filesMessage, filesMessage.sample(random)) }

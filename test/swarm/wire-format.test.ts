@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import type { Schema } from '../../src/core/schema.ts'
 import { SeededRandom } from '../../src/core/seeded-random.ts'
 import { digest } from '../../src/core/state-digest.ts'
+import { muxedMessage } from '../../src/documents/network/messages.ts'
 import { clusterAnswer, clusterAsk, clusterMessage } from '../../src/swarm/cluster/messages.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { filesMessage } from '../../src/swarm/file-transfer/messages.ts'
@@ -26,6 +27,7 @@ const schemas: Readonly<Record<string, Schema<unknown>>> = {
   clusterAnswer,
   passwordMessage,
   mediaOffer,
+  muxedMessage,
 }
 
 test.each(Object.entries(schemas))('%s keeps its encoding', (_name, schema) => {

@@ -4,7 +4,7 @@ import { Awareness, applyAwarenessUpdate, encodeAwarenessUpdate } from 'y-protoc
 import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateAsUpdateV2, encodeStateVector } from 'yjs'
 import { fromHex, toHex } from '../../src/core/bytes.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
-import { type DocumentMessage, muxedMessage } from '../../src/documents/network/messages.ts'
+import { type DocumentMessage, documentMessage } from '../../src/documents/network/messages.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { type Format, hex, integer, listOf, mapOf, objectOf, optional, parseJson, text } from './format.ts'
 import { type CaseResult, compare, defineTopic, notCovered } from './topic.ts'
@@ -114,8 +114,7 @@ function messageCases(name: string, fact: unknown, updates: readonly string[]): 
   }
 }
 
-const encodeMessage = (message: DocumentMessage): string =>
-  toHex(encodeWithSchema(muxedMessage, { documentNumber: 0, message }))
+const encodeMessage = (message: DocumentMessage): string => toHex(encodeWithSchema(documentMessage, message))
 
 function documentOf(updates: readonly string[]): Doc {
   const doc = new Doc()

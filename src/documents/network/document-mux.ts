@@ -1,24 +1,19 @@
-// Multiplexes the documents of a room. In a full mesh, each peer assigns numbers to the documents that it has open, and sends their
-// ids only in heartbeats. Broadcasts always contain the id: others can deliver them after a reload, when the numbers are new.
+// Multiplexes the documents of a room on one channel, and chooses the route of each message.
 
 import { toHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Schema } from '../../core/schema.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
-import { setAsLatest } from '../../swarm/limits/least-recently-used.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
 import { announcementRate, heartbeatRate, reservedHeartbeatRate, totalAnnouncementRate } from '../limits.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
-import { type DocumentMessage, type MessageWithId, type MuxedMessage, messageWithId, muxedMessage } from './messages.ts'
+import { type DocumentMessage, type MuxedMessage, muxedMessage } from './messages.ts'
 
 /** One letter, as it is part of every message. */
 export const documentsChannelName = 'd'
-export const idChannelName = 'tabswarm documents'
 /** In one room: one for each of its members. */
 export const openDocumentsPerPeerMax = 128
-/** Of its open documents, which each heartbeat renews, and of those that it has closed lately. */
-const numbersPerPeerMax = 4 * openDocumentsPerPeerMax
 /** Announcements to peers without a direct link wait for others within this time. */
 export const announcementDelayMs = 100
 
@@ -61,7 +56,7 @@ export interface DocumentChannel {
 
 export interface DocumentChannelListener {
   onPeerJoined(peer: PeerId): void
-  /** The peer has a new route. The first message on it must be a heartbeat, which contains the document id. */
+  /** The peer has a new route. The first message on it must be a heartbeat: it may overtake an earlier one. */
   onRouteChanged(peer: PeerId): void
   onPeerLeft(peer: PeerId): void
   onMessage(from: PeerId, message: DocumentMessage): void
@@ -71,16 +66,15 @@ export interface DocumentChannelListener {
 
 interface OpenChannel {
   readonly id: Uint8Array
-  readonly number: number
   readonly listener: DocumentChannelListener
   readonly reservedHeartbeats: RateLimiter<PeerId>
-  /** Whether heartbeats have told all peers the number: since the last one to all, nothing was broadcast. */
-  isNumberKnown: boolean
+  /** Those that will be broadcast soon, by type. */
+  readonly announcements: Map<string, DocumentMessage>
 }
 
 /**
  * The mux belongs to the room, not to this module: a page can load the module twice, from two packages or versions, and both
- * copies would assign the same numbers.
+ * copies must know which documents are open.
  */
 const muxProperty = Symbol.for('tabswarm document mux')
 
@@ -97,37 +91,25 @@ export function openDocumentChannel(
 
 class DocumentMux {
   readonly #room: DocumentRoom
-  readonly #numberChannel: MuxChannel<MuxedMessage>
-  readonly #idChannel: MuxChannel<MessageWithId>
+  readonly #roomChannel: MuxChannel<MuxedMessage>
   readonly #tabTransport: BroadcastChannelTransport | null
   readonly #openChannels = new Map<string, OpenChannel>()
-  /** The documents of each peer, by the numbers that it assigned. */
-  readonly #documentIdsByPeer = new Map<PeerId, Map<number, string>>()
   readonly #heartbeatRate = new RateLimiter<PeerId>(heartbeatRate)
   /** By document and peer. */
   readonly #announcementRate = new RateLimiter<string>(announcementRate)
   readonly #totalAnnouncementRate = new TokenBucket({ ...totalAnnouncementRate, nowMs: performance.now() })
-  /** Of each document, those that will be broadcast soon, by type. */
-  readonly #announcements = new Map<number, Map<string, DocumentMessage>>()
-  /** No number is used twice: the last chunks of a closed document can follow the heartbeat of the next one. */
-  #nextNumber = 0
 
   constructor(room: DocumentRoom) {
     this.#room = room
-    this.#numberChannel = room.channel(documentsChannelName, { message: muxedMessage })
-    this.#idChannel = room.channel(idChannelName, { message: messageWithId })
+    this.#roomChannel = room.channel(documentsChannelName, { message: muxedMessage })
     const unsubscribes = [
-      this.#numberChannel.onMessage((from, message) => this.#receiveWithNumber(from, message)),
-      this.#idChannel.onMessage((from, { document, message }) => {
-        if (this.#isWithinRate(from, message)) this.#deliver(from, toHex(document), message)
-      }),
+      this.#roomChannel.onMessage((from, message) => this.#receive(from, message)),
       room.on('peer', ({ id }) => {
         this.#tabTransport?.addPeer(id)
         this.#notifyListeners(listener => listener.onPeerJoined(id))
       }),
       room.on('left', ({ id }) => {
         this.#tabTransport?.removePeer(id)
-        this.#documentIdsByPeer.delete(id)
         this.#notifyListeners(listener => listener.onPeerLeft(id))
       }),
     ]
@@ -145,23 +127,19 @@ class DocumentMux {
       throw new RangeError(`document: ${openDocumentsPerPeerMax} are open in this room already`)
     const channel: OpenChannel = {
       id,
-      number: this.#nextNumber++,
       listener,
       reservedHeartbeats: new RateLimiter(reservedHeartbeatRate),
-      isNumberKnown: false,
+      announcements: new Map(),
     }
     this.#openChannels.set(toHex(id), channel)
     return {
       send: (to, messages) => this.#send(channel, to, messages),
       announce: (to, message) => this.#announce(channel, to, message),
-      broadcast: message => {
-        if (message.type === 'heartbeat') channel.isNumberKnown = true
-        return this.#multicast(channel, [...this.#room.peers.keys()], [message])
-      },
+      broadcast: message => this.#multicast(channel, [...this.#room.peers.keys()], [message]),
       multicast: (ids, messages) => this.#multicast(channel, ids, messages),
       close: () => {
         this.#openChannels.delete(toHex(id))
-        this.#announcements.delete(channel.number)
+        channel.announcements.clear()
       },
     }
   }
@@ -174,7 +152,7 @@ class DocumentMux {
       name: `tabswarm documents ${id}`,
       self,
       onTabFound: peer => this.#notifyListeners(listener => listener.onRouteChanged(peer)),
-      onMessage: (from, message) => this.#receiveWithNumber(from, message),
+      onMessage: (from, message) => this.#receive(from, message),
     })
     for (const peer of peers.keys()) transport.addPeer(peer)
     return transport
@@ -189,7 +167,7 @@ class DocumentMux {
     const tabPeers = ids.filter(id => this.#tabTransport?.has(id))
     const roomPeers = ids.filter(id => !this.#tabTransport?.has(id))
     if (tabPeers.length > 0)
-      for (const message of messages) this.#tabTransport?.send(tabPeers, { documentNumber: channel.number, message })
+      for (const message of messages) this.#tabTransport?.send(tabPeers, { document: channel.id, message })
     const linked = roomPeers.filter(id => this.#isLinked(id))
     const [first] = messages
     if (linked.length < roomPeers.length && first!.type !== 'chunk') return await this.#broadcast(channel, first!)
@@ -198,30 +176,24 @@ class DocumentMux {
 
   async #send(channel: OpenChannel, to: PeerId, messages: Iterable<DocumentMessage>): Promise<void> {
     if (this.#tabTransport?.has(to)) return await this.#multicast(channel, [to], messages)
-    for (const message of messages) {
-      if (channel.isNumberKnown) await this.#numberChannel.send(to, { documentNumber: channel.number, message })
-      else await this.#idChannel.send(to, { document: channel.id, message })
-    }
+    for (const message of messages) await this.#roomChannel.send(to, { document: channel.id, message })
   }
 
   #broadcast(channel: OpenChannel, message: DocumentMessage): Promise<void> {
-    channel.isNumberKnown = false
-    return this.#idChannel.broadcast({ document: channel.id, message })
+    return this.#roomChannel.broadcast({ document: channel.id, message })
   }
 
   /** When a class opens a document, each peer has to answer all others: one broadcast does that. */
   #announce(channel: OpenChannel, to: PeerId, message: DocumentMessage): void {
-    const { number } = channel
+    const { id, announcements } = channel
     if (this.#tabTransport?.has(to) || this.#isLinked(to)) return void this.#send(channel, to, [message])
-    if (!this.#announcementRate.take(`${number} ${to}`, 1, performance.now())) return
-    const waiting = this.#announcements.get(number)
-    if (waiting !== undefined) return void waiting.set(message.type, message)
-    const announcements = new Map([[message.type as string, message]])
-    this.#announcements.set(number, announcements)
+    if (!this.#announcementRate.take(`${toHex(id)} ${to}`, 1, performance.now())) return
+    const isScheduled = announcements.size > 0
+    announcements.set(message.type, message)
+    if (isScheduled) return
     startTimeout(announcementDelayMs + this.#totalAnnouncementRate.overdraw(1, performance.now()), () => {
-      if (this.#announcements.get(number) !== announcements) return // the document was closed
-      this.#announcements.delete(number)
       for (const latest of announcements.values()) void this.#broadcast(channel, latest)
+      announcements.clear()
     })
   }
 
@@ -230,26 +202,14 @@ class DocumentMux {
     return route !== viaOtherPeers
   }
 
-  #receiveWithNumber(from: PeerId, { documentNumber, message }: MuxedMessage): void {
-    if (!this.#isWithinRate(from, message)) return
-    if (message.type === 'heartbeat') this.#registerNumber(from, documentNumber, toHex(message.document))
-    const id = this.#documentIdsByPeer.get(from)?.get(documentNumber)
-    if (id !== undefined) this.#deliver(from, id, message)
+  #receive(from: PeerId, { document, message }: MuxedMessage): void {
+    const channel = this.#openChannels.get(toHex(document))
+    if (channel === undefined) return // the document is not open here
+    if (message.type !== 'heartbeat' || this.#takeHeartbeat(channel, from)) channel.listener.onMessage(from, message)
   }
 
-  #isWithinRate(from: PeerId, message: DocumentMessage): boolean {
-    if (message.type !== 'heartbeat' || this.#heartbeatRate.take(from, 1, performance.now())) return true
-    return this.#openChannels.get(toHex(message.document))?.reservedHeartbeats.take(from, 1, performance.now()) === true
-  }
-
-  #deliver(from: PeerId, id: string, message: DocumentMessage): void {
-    this.#openChannels.get(id)?.listener.onMessage(from, message) // otherwise the document is not open here
-  }
-
-  #registerNumber(from: PeerId, number: number, id: string): void {
-    const documentIds = this.#documentIdsByPeer.get(from) ?? new Map<number, string>()
-    this.#documentIdsByPeer.set(from, documentIds)
-    setAsLatest(documentIds, number, id, numbersPerPeerMax)
+  #takeHeartbeat({ reservedHeartbeats }: OpenChannel, from: PeerId): boolean {
+    return this.#heartbeatRate.take(from, 1, performance.now()) || reservedHeartbeats.take(from, 1, performance.now())
   }
 
   #notifyListeners(notify: (listener: DocumentChannelListener) => void): void {

@@ -2,18 +2,7 @@
 // outer type, then what `y-protocols/sync`, `y-protocols/awareness` and `y-protocols/auth` write. The others are our own.
 
 import { publicKeyBytes, signatureBytes } from '../../algorithms/crypto/ed25519.ts'
-import {
-  bool,
-  bytesOf,
-  enumOf,
-  type Infer,
-  nullable,
-  record,
-  type Schema,
-  textOf,
-  uint,
-  variantOf,
-} from '../../core/schema.ts'
+import { bool, bytesOf, enumOf, type Infer, nullable, record, textOf, uint, variantOf } from '../../core/schema.ts'
 import { payloadBytesMax } from '../../swarm/messaging/messages.ts'
 
 /** A message of the room has this much space for an update: less than a kilobyte is needed for what surrounds it. */
@@ -43,7 +32,6 @@ export const documentMessage = variantOf({
   queryAwareness: {},
   /** The sender has the document open, in this state. */
   heartbeat: {
-    document: bytesOf(documentIdBytes),
     stateDigest: bytesOf(stateDigestBytesMax),
     expectsReply: bool,
     writerProof: nullable(writerProofSchema),
@@ -56,28 +44,6 @@ export const documentMessage = variantOf({
 export type DocumentMessage = Infer<typeof documentMessage>
 export type SyncStep = Infer<typeof syncStep>
 
-export const messageWithId = record({ document: bytesOf(documentIdBytes), message: documentMessage })
-export type MessageWithId = Infer<typeof messageWithId>
-
-/** A message with the number of its document. The number 0 is not encoded, which saves a byte. */
-export interface MuxedMessage {
-  readonly documentNumber: number
-  readonly message: DocumentMessage
-}
-
-export const muxedMessage: Schema<MuxedMessage> = {
-  name: `${documentMessage.name}, of a document`,
-  check(value, path) {
-    return record({ documentNumber: uint, message: documentMessage }).check(value, path)
-  },
-  write({ documentNumber, message }, writer) {
-    documentMessage.write(message, writer)
-    if (documentNumber > 0) writer.varUint(documentNumber)
-  },
-  read(reader) {
-    const message = documentMessage.read(reader)
-    if (reader.remaining === 0) return { documentNumber: 0, message }
-    return { documentNumber: reader.varUint() || reader.fail('document number 0, which must be left out'), message }
-  },
-  sample: random => ({ documentNumber: random.between(0, 3), message: documentMessage.sample(random) }),
-}
+/** A shorter key than the id could mean another document to its receiver than to its sender, who may have reloaded. */
+export const muxedMessage = record({ document: bytesOf(documentIdBytes), message: documentMessage })
+export type MuxedMessage = Infer<typeof muxedMessage>

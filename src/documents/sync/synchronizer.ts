@@ -29,7 +29,6 @@ import type { DocumentUpdates } from './update-origins.ts'
 
 export interface DocumentSynchronizerOptions {
   readonly updates: DocumentUpdates
-  readonly documentId: Uint8Array
   readonly channel: DocumentChannel
   readonly canWrite: boolean
   /** Sent to peers as proof that this one may write. */
@@ -149,7 +148,7 @@ export class DocumentSynchronizer {
     this.#options.channel.announce(peer, this.#heartbeat(true))
   }
 
-  /** The first message on a new route must say to which document its number belongs. */
+  /** Messages on the new route may overtake the first heartbeat, and would be ignored. */
   handleRouteChanged(peer: PeerId): void {
     this.#options.channel.announce(peer, this.#heartbeat(false))
   }
@@ -289,7 +288,7 @@ export class DocumentSynchronizer {
   }
 
   #heartbeat(expectsReply: boolean): HeartbeatMessage {
-    const { documentId: document, writerProof } = this.#options
-    return { type: 'heartbeat', document, stateDigest: this.#encodedState.digest.bytes, expectsReply, writerProof }
+    const { writerProof } = this.#options
+    return { type: 'heartbeat', stateDigest: this.#encodedState.digest.bytes, expectsReply, writerProof }
   }
 }

@@ -14,7 +14,6 @@ import { eventually } from '../../swarm/eventually.ts'
 const document = Uint8Array.of(1)
 const heartbeat: DocumentMessage = {
   type: 'heartbeat',
-  document,
   stateDigest: document,
   expectsReply: false,
   writerProof: null,

@@ -9,8 +9,7 @@ import { decodeOrNull, encodeWithSchema } from '../../../src/swarm/encoding/sche
 import { testGroundTruth } from '../../ground-truth.ts'
 import { documentMessages } from '../../truth/document-messages.ts'
 
-const hex = (message: DocumentMessage, documentNumber = 0) =>
-  toHex(encodeWithSchema(muxedMessage, { documentNumber, message }))
+const hex = (message: DocumentMessage) => toHex(encodeWithSchema(documentMessage, message))
 
 testGroundTruth('messages, beside y-protocols', documentMessages)
 
@@ -24,8 +23,10 @@ describe('the messages of y-protocols that no recorded bytes cover', () => {
 })
 
 describe('a multiplexed message', () => {
-  it('ends with the number of its document, unless that is 0', () => {
-    expect([hex({ type: 'closed' }), hex({ type: 'closed' }, 2)]).toEqual(['06', '0602'])
+  const id = 'ab'.repeat(16)
+  it('begins with the id of its document', () => {
+    const bytes = encodeWithSchema(muxedMessage, { document: fromHex(id), message: { type: 'closed' } })
+    expect(toHex(bytes)).toBe(`10${id}06`)
   })
   it('is decoded to the value that was encoded', () => {
     const random = new SeededRandom(11)
@@ -34,9 +35,8 @@ describe('a multiplexed message', () => {
       expect(decodeOrNull(muxedMessage, encodeWithSchema(muxedMessage, sample), 'message')).toEqual(sample)
     }
   })
-  it('is invalid with trailing bytes, or with an encoded number 0', () => {
-    expect(decodeOrNull(muxedMessage, fromHex('060203'), 'message')).toBeNull()
-    expect(decodeOrNull(muxedMessage, fromHex('0600'), 'message')).toBeNull()
+  it('is invalid with trailing bytes', () => {
+    expect(decodeOrNull(muxedMessage, fromHex(`10${id}0603`), 'message')).toBeNull()
     expect(decodeOrNull(documentMessage, fromHex('0603'), 'message')).toBeNull()
   })
 })

@@ -5,30 +5,21 @@ import { describe, expect, it, vi } from 'vitest'
 import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
 import { ByteWriter } from '../../../src/core/byte-reader-writer.ts'
 import { peerId } from '../../../src/core/ids.ts'
-import type { Schema } from '../../../src/core/schema.ts'
 import {
   documentHeartbeatIntervalMs,
   missedHeartbeatsMax,
   syncResponseTimeoutMs,
 } from '../../../src/documents/limits.ts'
-import {
-  documentsChannelName,
-  idChannelName,
-  openDocumentsPerPeerMax,
-} from '../../../src/documents/network/document-mux.ts'
-import { type DocumentMessage, messageWithId, muxedMessage } from '../../../src/documents/network/messages.ts'
+import { documentsChannelName, openDocumentsPerPeerMax } from '../../../src/documents/network/document-mux.ts'
+import { type DocumentMessage, muxedMessage } from '../../../src/documents/network/messages.ts'
 import { MemoryDatabase } from '../../../src/documents/storage/in-memory-store.ts'
+import { documentIdOf } from '../../../src/documents/write-permission.ts'
 import { decodeOrNull } from '../../../src/swarm/encoding/schema-codec.ts'
 import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
 import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import type { Room, RoomNetworkAdapter } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../../swarm/eventually.ts'
 import { encodedStateOf, InMemoryRooms, insertText, type RoomDocument, textOf } from '../in-memory-rooms.ts'
-
-const schemasByChannel: Readonly<Record<string, Schema<{ readonly message: DocumentMessage }>>> = {
-  [documentsChannelName]: muxedMessage,
-  [idChannelName]: messageWithId,
-}
 
 /** Records the messages between documents, and drops some of them. */
 function recordMessages(isDropped: (from: string, to: string, message: DocumentMessage) => boolean = () => false) {
@@ -38,8 +29,8 @@ function recordMessages(isDropped: (from: string, to: string, message: DocumentM
     send(to, bytes) {
       const message = decodeOrNull(roomMessage, bytes, 'room')
       const isChannelMessage = message?.type === 'message' || message?.type === 'broadcast'
-      const schema = isChannelMessage && schemasByChannel[message.channel]
-      const decoded = schema ? decodeOrNull(schema, message.bytes, 'message') : null
+      const isOfDocument = isChannelMessage && message.channel === documentsChannelName
+      const decoded = isOfDocument ? decodeOrNull(muxedMessage, message.bytes, 'message') : null
       if (decoded !== null) {
         if (isDropped(adapter.self, to, decoded.message)) return
         sent.push({ from: adapter.self, to, message: decoded.message })
@@ -385,13 +376,13 @@ describe('a peer', () => {
     const channel = room.channel(documentsChannelName, { message: muxedMessage })
     await eventually(() => room.peers.size).toBe(1)
     const { message: heartbeat } = sent.find(({ message }) => message.type === 'heartbeat')!
-    await channel.send(peerId('ann'), { documentNumber: 0, message: heartbeat })
+    await channel.send(peerId('ann'), { document: documentIdOf({ name: 'notes' }), message: heartbeat })
     const doc = new Doc()
     channel.onMessage((_, { message }) => {
       if (message.type === 'sync' && message.step === 'missing') applyUpdate(doc, message.bytes)
     })
     await channel.send(peerId('ann'), {
-      documentNumber: 0,
+      document: documentIdOf({ name: 'notes' }),
       message: { type: 'sync', step: 'stateVector', bytes: Uint8Array.of(0) },
     })
     await eventually(() => doc.getText('text').toString()).toBe('plain')
