@@ -1,8 +1,7 @@
 // Goal: no member of a room can disturb the others. Method: peers with the whole network stack, one of which sends valid
 // messages in unfriendly sequences.
 
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
+import { collectGarbage } from '../collect-garbage.ts'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { decodeOrNull, encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
@@ -96,8 +95,7 @@ describe('the others notice nothing of a member that', () => {
     const asked = eve.channel('slow').ask(ann.self, new Uint8Array(64_000), { signal: cancellation.signal })
     await expect(asked).rejects.toThrow('aborted')
     await new Promise(setImmediate) // a weak reference keeps its target until the end of the task
-    setFlagsFromString('--expose-gc')
-    runInNewContext('gc')()
+    collectGarbage()
     expect(question!.deref()).toBeUndefined()
   })
 

@@ -27,18 +27,32 @@ export function deadline(withinMs: number, other: AbortSignal): Deadline {
   }
 }
 
-/** Rejects when the signal aborts; the work itself may continue. */
+/** A handler cannot be removed from a promise. So each has only one: that of a full stream is shared by all senders, for long. */
+const waitersByWork = new WeakMap<Promise<unknown>, Set<() => void>>()
+
+/** Rejects when the signal aborts; the work itself may continue, and keeps nothing of the caller in memory. */
 export async function raceWithSignal<Result>(signal: AbortSignal, work: Promise<Result>): Promise<Result> {
-  let giveUp!: () => void
-  const late = new Promise<never>((_, reject) => {
-    giveUp = () => reject(signal.reason)
-    signal.addEventListener('abort', giveUp)
-    if (signal.aborted) giveUp()
+  const waiters = waitersByWork.get(work) ?? subscribeTo(work)
+  signal.throwIfAborted()
+  return await new Promise((resolve, reject) => {
+    const settle = () => {
+      waiters.delete(settle)
+      signal.removeEventListener('abort', settle)
+      if (signal.aborted) reject(signal.reason)
+      else resolve(work)
+    }
+    waiters.add(settle)
+    signal.addEventListener('abort', settle)
   })
-  work.catch(() => {}) // it may still reject after the signal aborted
-  try {
-    return await Promise.race([work, late])
-  } finally {
-    signal.removeEventListener('abort', giveUp)
+}
+
+function subscribeTo(work: Promise<unknown>): Set<() => void> {
+  const waiters = new Set<() => void>()
+  const notify = () => {
+    waitersByWork.delete(work)
+    for (const settle of waiters) settle()
   }
+  waitersByWork.set(work, waiters)
+  work.then(notify, notify)
+  return waiters
 }

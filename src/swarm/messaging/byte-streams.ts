@@ -1,6 +1,7 @@
 // Byte streams between two members as web streams, with credit-based flow control.
 
 import { ByteWriter } from '../../core/byte-reader-writer.ts'
+import { raceWithSignal } from '../async/deadline.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { type RoomMessage, reasonBytesMax, streamChunkBytesMax, truncateText } from './messages.ts'
@@ -40,6 +41,7 @@ export interface ByteStreamsOptions {
 interface OutgoingStreamState {
   creditBytes: number
   wake: (() => void) | null
+  readonly failed: AbortSignal
   fail(reason: string): void
 }
 
@@ -70,18 +72,19 @@ export class ByteStreams {
     if (this.#outgoing.size >= concurrentStreamsMax)
       throw new StreamError(`${concurrentStreamsMax} streams are open to this peer`)
     const stream = this.#nextStream++
-    const outgoing: OutgoingStreamState = { creditBytes: streamCreditBytes, wake: null, fail: () => {} }
+    const failure = new AbortController()
+    const outgoing: OutgoingStreamState = { creditBytes: streamCreditBytes, wake: null, failed: failure.signal, fail() {} }
     this.#outgoing.set(stream, outgoing)
     const writable = new WritableStream<Uint8Array>({
       start: controller => {
         outgoing.fail = reason => {
-          controller.error(new StreamError(`${name}: ${reason}`))
-          outgoing.wake?.()
+          failure.abort(new StreamError(`${name}: ${reason}`))
+          controller.error(failure.signal.reason)
         }
         // The sink's own `abort` is called only after the current write, which may never settle.
         controller.signal.addEventListener('abort', () => {
           this.#reset(this.#outgoing, stream, true, reasonText(controller.signal.reason))
-          outgoing.wake?.()
+          failure.abort(controller.signal.reason)
         })
       },
       write: bytes => this.#write(stream, outgoing, bytes),
@@ -144,16 +147,13 @@ export class ByteStreams {
       throw error
     }
     for (let at = 0; at < bytes.length; ) {
-      while (outgoing.creditBytes === 0 && this.#outgoing.has(stream)) {
-        await new Promise<void>(resolve => {
-          outgoing.wake = resolve
-        })
-      }
-      if (!this.#outgoing.has(stream)) return // it was reset: the stream is in its error state
+      while (outgoing.creditBytes === 0)
+        await raceWithSignal(outgoing.failed, new Promise<void>(resolve => (outgoing.wake = resolve)))
+      outgoing.failed.throwIfAborted()
       const chunk = bytes.subarray(at, at + Math.min(streamChunkBytesMax, outgoing.creditBytes))
       outgoing.creditBytes -= chunk.length
       at += chunk.length
-      await this.#options.send({ type: 'chunk', stream, bytes: chunk })
+      await raceWithSignal(outgoing.failed, Promise.resolve(this.#options.send({ type: 'chunk', stream, bytes: chunk })))
     }
   }
 

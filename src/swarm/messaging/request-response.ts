@@ -110,6 +110,7 @@ export class RequestResponse {
         stopWaiting()
         signal?.removeEventListener('abort', abort)
         this.#pendingAsks.delete(call)
+        rest.length = 0 // neither sent nor kept
       }
       this.#pendingAsks.set(call, {
         answer: null,
@@ -185,7 +186,6 @@ export class RequestResponse {
     await firstPartSent
     let sent = size - parts.reduce((sum, part) => sum + part.length, 0)
     for (const bytes of parts) {
-      if (!this.#pendingAsks.has(call)) return // settled, or aborted
       await this.#options.send({ type: 'part', call, isAnswer: false, bytes })
       sent += bytes.length
       this.#pendingAsks.get(call)?.progressed({ direction: 'question', bytes: sent, size })

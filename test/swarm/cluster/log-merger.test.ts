@@ -1,7 +1,6 @@
 // Log merger: what it does with entries behind a gap, which may never be merged.
 
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
+import { collectGarbage } from '../../collect-garbage.ts'
 import { beforeEach, expect, it } from 'vitest'
 import { LogMerger, unmergedLengthMax } from '../../../src/swarm/cluster/log-merger.ts'
 import { writersMax } from '../../../src/swarm/cluster/messages.ts'
@@ -24,9 +23,8 @@ beforeEach(() => {
 const entry = (event: object): string => JSON.stringify({ atMs: 0, cause: null, ...event })
 
 it('keeps only the text of an entry that waits', () => {
-  setFlagsFromString('--expose-gc')
   const usedBytes = () => {
-    runInNewContext('gc')()
+    collectGarbage()
     return process.memoryUsage().heapUsed
   }
   const text = entry({ padding: Array(20_000).fill({}) })

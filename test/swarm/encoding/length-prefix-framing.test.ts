@@ -1,7 +1,6 @@
 // Length-prefix framing over a stream that is split at arbitrary positions.
 
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
+import { collectGarbage } from '../../collect-garbage.ts'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../../../src/swarm/encoding/length-prefix-framing.ts'
@@ -29,9 +28,8 @@ it('a message over the limit is rejected at its length prefix, before it is buff
 })
 
 it('an unfinished message that arrives byte by byte occupies little more than its length', () => {
-  setFlagsFromString('--expose-gc')
   const heapBytes = () => {
-    runInNewContext('gc')()
+    collectGarbage()
     return process.memoryUsage().heapUsed
   }
   const decoder = new LengthPrefixDecoder(200_000)

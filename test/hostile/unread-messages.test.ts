@@ -1,0 +1,46 @@
+// Goal: questions and streams that have ended do not stay in memory, where no limit counts them, while their member reads nothing.
+// Method: as on a full stream, all senders get the same promise, which never resolves.
+
+import { setImmediate as nextTask } from 'node:timers/promises'
+import { expect, it } from 'vitest'
+import { ByteStreams } from '../../src/swarm/messaging/byte-streams.ts'
+import { partBytesMax } from '../../src/swarm/messaging/multipart-payload.ts'
+import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
+import { collectGarbage } from '../collect-garbage.ts'
+
+const drained = new Promise<void>(() => {})
+const send = () => drained
+
+async function isKept(reference: WeakRef<object>): Promise<boolean> {
+  await nextTask() // a weak reference keeps its target until the end of the task
+  collectGarbage()
+  return reference.deref() !== undefined
+}
+
+it('a question that is cancelled after its answer was written is not kept', async () => {
+  let question!: WeakRef<object>
+  const handler = async (_: Uint8Array, signal: AbortSignal) => {
+    question = new WeakRef(signal) // the bytes of a question are kept together with its signal
+    return Uint8Array.of(1)
+  }
+  const requests = new RequestResponse({ send, handlerOf: () => handler, concurrentAsksMax: 1 })
+  requests.receive({ type: 'ask', call: 1, channel: '', size: 100, bytes: new Uint8Array(100) })
+  expect(await isKept(question)).toBe(true)
+  requests.receive({ type: 'cancel', call: 1 })
+  expect(await isKept(question)).toBe(false)
+})
+
+it('the unsent parts of a question that has timed out are not kept', async () => {
+  const requests = new RequestResponse({ send, handlerOf: () => undefined, concurrentAsksMax: 1 })
+  const question = new WeakRef(new ArrayBuffer(3 * partBytesMax))
+  const outcome = await requests.ask('', new Uint8Array(question.deref()!), { timeoutMs: 1 }).catch(String)
+  expect(outcome).toMatch('no answer')
+  expect(await isKept(question)).toBe(false)
+})
+
+it('a stream can be aborted during a write', { timeout: 5000 }, async () => {
+  const writer = new ByteStreams({ send, opened() {}, concurrentStreamsMax: 1 }).open({ name: '' }).getWriter()
+  void writer.write(new Uint8Array(1)).catch(() => {})
+  await nextTask()
+  await expect(writer.abort()).resolves.toBeUndefined()
+})
