@@ -56,8 +56,6 @@ export const announcementRate = { perSecond: 0.5, capacity: 12 } as const
 export const totalAnnouncementRate = { perSecond: heartbeatRate.perSecond / 2, capacity: heartbeatRate.capacity / 2 }
 /** A peer that missed this many heartbeats is treated as if it had closed the document. */
 export const missedHeartbeatsMax = 3
-/** The stored document is loaded before missing updates are requested, unless that takes longer than this. */
-export const storageLoadTimeoutMs = 500
 /** After joining, this time is left for peers to answer before the nearest one gets a request. */
 export const peerDiscoveryMs = 20
 /** If a peer sends nothing for this time after a request, another one gets it. */

@@ -5,8 +5,7 @@ import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
 import { toHex } from '../core/bytes.ts'
 import { type PeerId, peerId } from '../core/ids.ts'
 import { EventEmitter } from '../swarm/async/event-emitter.ts'
-import { startTimeout } from '../swarm/async/unthrottled-timers.ts'
-import { documentBytesMax, storageLoadTimeoutMs } from './limits.ts'
+import { documentBytesMax } from './limits.ts'
 import {
   type DocumentChannel,
   type DocumentChannelListener,
@@ -111,9 +110,7 @@ class OpenDocument implements SharedDocument {
     const openStore = storeOpenerFor(storage, `tabswarm document ${room?.id ?? ''} ${toHex(documentId)}`)
     this.#persistence = new DocumentPersistence({ updates, openStore, onStatusChange, onTrouble })
     this.#status = this.#currentStatus()
-    const startSync = () => this.#synchronizer.start()
-    this.loaded = this.#persistence.loaded.then(startSync)
-    startTimeout(storageLoadTimeoutMs, startSync)
+    this.loaded = this.#persistence.loaded.then(() => this.#synchronizer.start())
     this.versions = new StoredVersionHistory({
       doc,
       loaded: this.loaded,

@@ -1,4 +1,4 @@
-// A writer tries to fill the disk of a page, with a small document whose stored updates cannot be compacted.
+// A writer tries to fill the disk of a page: with updates that cannot be compacted, or that arrive before the stored ones are loaded.
 
 import { expect, it, vi } from 'vitest'
 import { Doc } from 'yjs'
@@ -8,7 +8,9 @@ import {
   storeRetryDelayMs,
   uncompactedBytesMax,
 } from '../../src/documents/storage/persistence.ts'
-import { attackStoredDocument, bytesOf } from './malicious-document-peer.ts'
+import { sleep } from '../../src/swarm/async/sleep.ts'
+import { InMemoryRooms, textOf } from '../documents/in-memory-rooms.ts'
+import { attackStoredDocument, bytesOf, heartbeat } from './malicious-document-peer.ts'
 
 vi.mock('../../src/documents/limits.ts', async original => ({
   ...(await original<object>()),
@@ -46,3 +48,17 @@ it.each(['before', 'after'])(
     expect(member.troubles).toContainEqual(expect.objectContaining({ is: 'storage', reason: 'failed' }))
   },
 )
+
+it.each([50, 2000])('what is stored counts for the size of a document that takes %i ms to load', async loadMs => {
+  const database = new MemoryDatabase()
+  const { member, post, send } = await attackStoredDocument(database, 'x'.repeat(9 * valueBytes))
+  await member.document.close()
+  const reloaded = new InMemoryRooms().open(member.room, { storage: () => sleep(loadMs).then(() => database.open()) })
+
+  await vi.advanceTimersByTimeAsync(loadMs / 2)
+  await post(heartbeat)
+  await send('missing', bytesOf(1, 1, 7, 0, 4, 1, 'text', 'y'.repeat(9 * valueBytes), 0))
+  await vi.advanceTimersByTimeAsync(loadMs)
+
+  expect(textOf(reloaded).length).toBe(9 * valueBytes)
+})

@@ -126,7 +126,7 @@ export class DocumentSynchronizer {
 
   /** To be called when the stored document is loaded, or when loading takes too long. */
   start(): void {
-    if (!this.#isWaitingForStorage || this.#isClosed) return
+    if (this.#isClosed) return
     this.#isWaitingForStorage = false
     const isEmpty = this.#doc.store.clients.size === 0
     this.#catchUp.start(isEmpty)
@@ -226,6 +226,7 @@ export class DocumentSynchronizer {
 
   #applyRemoteUpdate(peerState: PeerSyncState, step: SyncStep, update: Uint8Array): void {
     if (!peerState.mayWrite) return this.#denyWrite(peerState)
+    if (this.#isWaitingForStorage) return this.#requestEdits(peerState.id) // the size of the document is not known yet
     const isMissingEdits = this.#incoming.receive(peerState.id, step, update)
     if (step === 'missing') this.#catchUp.handleResponse(peerState, !isMissingEdits)
     else if (isMissingEdits) this.#requestEdits(peerState.id)
