@@ -60,3 +60,16 @@ it('a URL that leads to another relay when its turn has come does not hold up th
   await endSession(honest)
   expect(honest.streams).toHaveLength(2)
 })
+
+it('a page that is refused again and again leaves the rates of its network to other rooms', async () => {
+  const { streams } = openUrl(0)
+  const refuseForAMinute = async () => {
+    for (let second = 0; second < 60; second++) {
+      await vi.advanceTimersByTimeAsync(1000)
+      streams.at(-1)?.abort()
+    }
+    return streams.splice(0).length
+  }
+  await refuseForAMinute()
+  expect(await refuseForAMinute()).toBeOneOf([1, 2])
+})

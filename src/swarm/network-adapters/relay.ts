@@ -28,6 +28,9 @@ import { sessionAdapter } from './session-adapter.ts'
 export const joinTimeoutMs = 8000
 /** A relay that restarts is reconnected within two and a half seconds. */
 export const reconnectDelaysMs = [100, 250, 500, 1000, 2000] as const
+/** Doubles with each refused join: all rooms of a network share its rates at the relay, which a displaced class would use up. */
+const refusedDelayMsMin = 250
+const refusedDelayMsMax = 30_000
 /** Spreads the reconnections of a whole class. */
 export const reconnectJitter = 0.25
 /** A relay that has sent nothing for this long is pinged: it may hang, or the path to it may be gone. */
@@ -89,25 +92,25 @@ class RelaySession {
   }
 
   async #reconnectForever(): Promise<void> {
+    let refusedDelayMs = 0
     for (let tries = 0; !this.#closed.signal.aborted; tries++) {
       try {
-        await this.#joinOnce(() => {
-          tries = 0
-        })
+        if (await this.#joinOnce()) tries = refusedDelayMs = 0
+        else refusedDelayMs = Math.min(2 * refusedDelayMs || refusedDelayMsMin, refusedDelayMsMax)
         this.#options.onStatus?.('the relay closed the connection')
       } catch (error) {
         if (!this.#closed.signal.aborted) this.#options.onStatus?.((error as Error).message)
       }
-      const baseMs = reconnectDelaysMs[Math.min(tries, reconnectDelaysMs.length - 1)]!
+      const baseMs = Math.max(reconnectDelaysMs[tries] ?? reconnectDelaysMs.at(-1)!, refusedDelayMs)
       await sleep(baseMs * (1 + reconnectJitter * Math.random()), this.#closed.signal)
     }
   }
 
   /**
-   * Joins the relay and resolves when the connection ends; rejects when joining fails. URLs that lead to the same relay take
+   * Resolves when the connection ends, to whether the room was joined; rejects if none opens. URLs that lead to the same relay take
    * turns: there, their sessions would replace each other forever.
    */
-  async #joinOnce(joined: () => void): Promise<void> {
+  async #joinOnce(): Promise<boolean> {
     const { connect, relayLocks } = this.#options
     let connection = await this.#withinJoinTimeout(connect)
     const relayId = String(connection.remotePeer)
@@ -121,7 +124,7 @@ class RelaySession {
         connection = await this.#withinJoinTimeout(connect)
         if (String(connection.remotePeer) !== relayId) throw new Error('the relay has changed its key')
       }
-      await this.#runSession(connection, joined)
+      return await this.#runSession(connection)
     } finally {
       connection.abort(new Error('the session has ended'))
       if (lock.waitingCount === 0) relayLocks?.delete(relayId)
@@ -129,10 +132,11 @@ class RelaySession {
     }
   }
 
-  async #runSession(connection: Connection, joined: () => void): Promise<void> {
+  async #runSession(connection: Connection): Promise<boolean> {
     const stream = await this.#withinJoinTimeout(signal => connection.newStream(relayProtocol, { signal }))
-    if (this.#closed.signal.aborted) return
-    if (stream.status !== 'open') return // it has ended already, and will not report that again
+    if (this.#closed.signal.aborted) return false
+    if (stream.status !== 'open') return false // it has ended already, and will not report that again
+    let hasJoined = false
     const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
     const ended = new Promise<void>(resolve => {
       const end = () => resolve()
@@ -141,7 +145,7 @@ class RelaySession {
     })
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => {
       try {
-        for (const message of decoder.push(data)) if (this.#handleMessage(stream, message)) joined()
+        for (const message of decoder.push(data)) if (this.#handleMessage(stream, message)) hasJoined = true
       } catch (error) {
         stream.abort(error as Error)
       }
@@ -152,10 +156,11 @@ class RelaySession {
     const stopKeepAlive = this.#keepAlive(stream, connection)
     await ended
     stopKeepAlive()
-    if (this.#closed.signal.aborted) return
+    if (this.#closed.signal.aborted) return hasJoined
     this.#stream = null
     this.#peers.clear()
     this.#listener.peersChanged([])
+    return hasJoined
   }
 
   /** Counts checks, not time: a page that was suspended has not read the answers yet. Returns the function that stops it. */
