@@ -26,7 +26,7 @@ function join(network: InMemoryNetwork, self: PeerId, guessLimit = new GuessLimi
   const delays: PeerId[] = []
   const adapter = passwordAdapter({
     adapter: network.adapter(self),
-    password: utf8Encode('correct horse'),
+    passwordFor: () => utf8Encode('correct horse'),
     guessLimit,
     onDelay: peer => void delays.push(peer),
   })
@@ -94,7 +94,7 @@ it('members that meet on several relays at once do not use up the guesses', asyn
     const newcomer = peerId(`ben${number}`)
     const closers = relays.map(relay => {
       const adapter = delayed(relay.adapter(newcomer), 20) // the three exchanges overlap
-      const options = { adapter, password: utf8Encode('correct horse'), guessLimit: new GuessLimit() }
+      const options = { adapter, passwordFor: () => utf8Encode('correct horse'), guessLimit: new GuessLimit() }
       return passwordAdapter(options).open({ receive() {}, peersChanged() {} })
     })
     await vi.advanceTimersByTimeAsync(100)
@@ -136,7 +136,7 @@ it.each([
   const peersChanged = vi.fn()
   const members = [peerId('ben'), max].map(self => {
     const adapter = { ...delayed(network.adapter(self), delayMs), ...(hasAcceptance && { acceptPeer() {} }) }
-    return passwordAdapter({ adapter, password: utf8Encode('correct horse'), guessLimit: new GuessLimit() })
+    return passwordAdapter({ adapter, passwordFor: () => utf8Encode('correct horse'), guessLimit: new GuessLimit() })
   })
   for (const member of members) onTestFinished(member.open({ receive() {}, peersChanged }))
   await vi.advanceTimersByTimeAsync(60_000)

@@ -29,7 +29,7 @@ function join(network: InMemoryNetwork, self: PeerId, password = 'correct horse'
   }
   const adapter = passwordAdapter({
     adapter: { ...inner, open },
-    password: new TextEncoder().encode(password),
+    passwordFor: () => new TextEncoder().encode(password),
     guessLimit: new GuessLimit(),
   })
   const received: PeerId[] = []

@@ -57,7 +57,7 @@ function relayInMemory(changedLimits: Partial<RelayLimits> = {}) {
 }
 
 const withPassword = (adapter: NetworkAdapter, password = 'correct horse') =>
-  passwordAdapter({ adapter, password: utf8Encode(password), guessLimit: new GuessLimit() })
+  passwordAdapter({ adapter, passwordFor: () => utf8Encode(password), guessLimit: new GuessLimit() })
 
 /** Sends the greeting to each peer as soon as it is listed, and returns the senders of what arrives. */
 function open(adapter: NetworkAdapter, greeting?: Uint8Array): PeerId[] {
@@ -152,7 +152,7 @@ describe('[R7] in a room with a password', () => {
       const { adapterOf, streams } = relayInMemory()
       const sender = passwordAdapter({
         adapter: adapterOf(name, honestNetwork),
-        password: utf8Encode('correct horse'),
+        passwordFor: () => utf8Encode('correct horse'),
         guessLimit: new GuessLimit(),
         isEncrypted: () => isEncrypted,
       })

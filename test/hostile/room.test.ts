@@ -1,7 +1,6 @@
 // Goal: no member of a room can disturb the others. Method: peers with the whole network stack, one of which sends valid
 // messages in unfriendly sequences.
 
-import { collectGarbage } from '../collect-garbage.ts'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { decodeOrNull, encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
@@ -13,6 +12,7 @@ import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { pingIntervalMs, type Room } from '../../src/swarm/room/room.ts'
+import { collectGarbage } from '../collect-garbage.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { join, joinPair, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 import { hostileNetwork, joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from './real-network.ts'

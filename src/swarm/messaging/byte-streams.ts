@@ -73,7 +73,12 @@ export class ByteStreams {
       throw new StreamError(`${concurrentStreamsMax} streams are open to this peer`)
     const stream = this.#nextStream++
     const failure = new AbortController()
-    const outgoing: OutgoingStreamState = { creditBytes: streamCreditBytes, wake: null, failed: failure.signal, fail() {} }
+    const outgoing: OutgoingStreamState = {
+      creditBytes: streamCreditBytes,
+      wake: null,
+      failed: failure.signal,
+      fail() {},
+    }
     this.#outgoing.set(stream, outgoing)
     const writable = new WritableStream<Uint8Array>({
       start: controller => {
@@ -153,7 +158,10 @@ export class ByteStreams {
       const chunk = bytes.subarray(at, at + Math.min(streamChunkBytesMax, outgoing.creditBytes))
       outgoing.creditBytes -= chunk.length
       at += chunk.length
-      await raceWithSignal(outgoing.failed, Promise.resolve(this.#options.send({ type: 'chunk', stream, bytes: chunk })))
+      await raceWithSignal(
+        outgoing.failed,
+        Promise.resolve(this.#options.send({ type: 'chunk', stream, bytes: chunk })),
+      )
     }
   }
 

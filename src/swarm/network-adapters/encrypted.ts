@@ -2,15 +2,13 @@
 // and how much. Peer ids contain public keys, so that two peers have a common key without an exchange.
 
 import type { PrivateKey } from '@libp2p/interface'
-import { peerIdFromString } from '@libp2p/peer-id'
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
-import { ed25519, x25519 } from '@noble/curves/ed25519.js'
 import { hkdfSha256 } from '../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf, type Infer, variantOf } from '../../core/schema.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { seedBytes } from '../identity/ed25519-key-pair.ts'
+import { sharedSecretWith } from '../identity/shared-secret.ts'
 import { adapterMessageBytesMax, assertMessageFits, type NetworkAdapter } from './network-adapter.ts'
 
 const nonceBytes = 24
@@ -81,19 +79,5 @@ export function encryptedAdapter({ adapter, privateKey, isEncrypted }: Encrypted
           listener.peersChanged(peers)
         },
       }),
-  }
-}
-
-/** X25519, with the Ed25519 keys converted to its curve. Null if the peer's id contains no valid one. */
-function sharedSecretWith(peer: PeerId, privateKey: PrivateKey): Uint8Array | null {
-  try {
-    const { publicKey } = peerIdFromString(peer)
-    if (publicKey?.type !== 'Ed25519') return null
-    return x25519.getSharedSecret(
-      ed25519.utils.toMontgomerySecret(privateKey.raw.subarray(0, seedBytes)),
-      ed25519.utils.toMontgomery(publicKey.raw),
-    )
-  } catch {
-    return null
   }
 }

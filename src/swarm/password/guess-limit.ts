@@ -37,7 +37,7 @@ export class GuessLimit {
     this.#queue.cancel(answer)
   }
 
-  /** The peer has proven that it knows the password. That forgives one exchange only: the others may be guesses of a relay. */
+  /** The peer has proven that it knows the password. That forgives one exchange only: the others may be those of a relay. */
   proven(peer: PeerId): void {
     const unfinished = this.#unfinishedExchanges.get(peer) ?? 0
     if (unfinished === 0) this.#queue.refund() // the exchange began before the first proof, as one does on each adapter

@@ -27,7 +27,7 @@ export const requestsMax = 5
  * peer that has proven the password before: others can send in its name.
  */
 const retryIntervalMs = 30_000
-/** `start` allows no guess, but takes 2 ms to compute: a full room at once, and then 6 % of a processor. */
+/** `start` allows no guess, but takes 4 ms to compute: a full room at once, and then 12 % of a processor. */
 export const startRate = { perSecond: 32, capacity: adapterPeersMax }
 /** Of the `delayed` messages of one peer that are reported. Honest ones send one in `retryIntervalMs`. */
 const noticeRate = { perSecond: 0.1, capacity: 1 }
@@ -36,8 +36,8 @@ const encryptionOverheadBytesMax = 48
 
 export interface PasswordAdapterOptions {
   readonly adapter: NetworkAdapter
-  /** The password, or a key derived from it. */
-  readonly password: Uint8Array
+  /** The password, or a key derived from it for the exchange with this peer. */
+  readonly passwordFor: (peer: PeerId) => Uint8Array
   /** Shared by all adapters of the room. */
   readonly guessLimit: GuessLimit
   /** Whether the layer above has encrypted this message end to end. */
@@ -190,7 +190,7 @@ class PasswordSession {
   #createExchange(peer: PeerId, role: 'initiator' | 'responder', session: Uint8Array): PasswordExchange {
     const { self } = this.#adapter
     const [initiator, responder] = role === 'initiator' ? [self, peer] : [peer, self]
-    return new PasswordExchange({ password: this.#options.password, initiator, responder, role, session })
+    return new PasswordExchange({ password: this.#options.passwordFor(peer), initiator, responder, role, session })
   }
 
   #handleRequest(from: PeerId): void {

@@ -32,13 +32,8 @@ export async function signalingProtection({
 }: SignalingProtectionOptions): Promise<SignalingProtection> {
   const unchanged = (adapter: NetworkAdapter) => adapter
   if (passwordKey !== null) {
-    const [{ passwordAdapter }, { GuessLimit }] = await Promise.all([
-      import('./password-adapter.ts'),
-      import('./guess-limit.ts'),
-    ])
-    const guessLimit = new GuessLimit()
-    const protect = (adapter: NetworkAdapter) =>
-      passwordAdapter({ adapter, password: passwordKey, guessLimit, isEncrypted: isTunnelData, ...listeners })
+    const { passwordProtection } = await import('./password-protection.ts')
+    const protect = passwordProtection({ privateKey, passwordKey, isEncrypted: isTunnelData, ...listeners })
     return { local: protect, throughServer: protect }
   }
   if (!hasServers) return { local: unchanged, throughServer: unchanged }

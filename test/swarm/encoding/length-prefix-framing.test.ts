@@ -1,9 +1,9 @@
 // Length-prefix framing over a stream that is split at arbitrary positions.
 
-import { collectGarbage } from '../../collect-garbage.ts'
 import { expect, it } from 'vitest'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../../../src/swarm/encoding/length-prefix-framing.ts'
+import { collectGarbage } from '../../collect-garbage.ts'
 
 it('messages are restored wherever the stream is split', () => {
   const random = new SeededRandom(5)

@@ -45,7 +45,10 @@ describe('the password adapter', () => {
       listen(protect(network.adapter(ann), { onWrongPassword: peer => wrong.push(`ann ${peer}`) })),
       listen(protect(network.adapter(bob))),
       listen(
-        protect(network.adapter(eve), { password: wrongPassword, onWrongPassword: peer => wrong.push(`eve ${peer}`) }),
+        protect(network.adapter(eve), {
+          passwordFor: () => wrongPassword,
+          onWrongPassword: peer => wrong.push(`eve ${peer}`),
+        }),
       ),
     ]
     await eventually(() => [left.adapter.peers(), right.adapter.peers()]).toEqual([[bob], [ann]])
@@ -225,7 +228,7 @@ describe('the guess limit', () => {
 function protect(adapter: NetworkAdapter, options: Partial<Parameters<typeof passwordAdapter>[0]> = {}) {
   return passwordAdapter({
     adapter,
-    password,
+    passwordFor: () => password,
     guessLimit: new GuessLimit(),
     isEncrypted: bytes => bytes[0] === encryptedMark,
     ...options,

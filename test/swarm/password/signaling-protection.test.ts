@@ -1,6 +1,7 @@
 // Signaling protection: what a server on the way can read.
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import type { PeerId } from '../../../src/core/ids.ts'
 import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
@@ -8,15 +9,16 @@ import { signalingProtection } from '../../../src/swarm/password/signaling-prote
 import { type SignalingMessage, signalingMessage } from '../../../src/swarm/webrtc/signaling-messages.ts'
 import { eventually } from '../eventually.ts'
 
-async function join(network: InMemoryNetwork, passwordKey: Uint8Array | null) {
+async function join(network: InMemoryNetwork, passwordKey: Uint8Array | null, claimedId?: PeerId) {
   const privateKey = await generateKeyPair()
-  const protection = await signalingProtection({ privateKey, passwordKey, hasServers: true, onWrongPassword: () => {} })
-  const server = network.adapter(peerIdOfKey(privateKey))
+  const onWrongPassword = vi.fn()
+  const protection = await signalingProtection({ privateKey, passwordKey, hasServers: true, onWrongPassword })
+  const server = network.adapter(claimedId ?? peerIdOfKey(privateKey))
   const sent = vi.spyOn(server, 'send')
   const adapter = protection.throughServer(server)
   const received: number[][] = []
   onTestFinished(adapter.open({ receive: (_, bytes) => received.push([...bytes]), peersChanged: () => {} }))
-  return { adapter, sent, received }
+  return { adapter, sent, received, onWrongPassword }
 }
 
 describe.each([
@@ -40,4 +42,14 @@ describe.each([
   it('does not encrypt tunnel data a second time', async () => {
     expect(await isSeenByServer({ type: 'tunnelData', session: 1, bytes: new Uint8Array(16).fill(7) })).toBe(true)
   })
+})
+
+it('a server that knows the password cannot exchange keys in the name of a member', async () => {
+  const [network, passwordKey] = [new InMemoryNetwork(), new Uint8Array(32)]
+  const ann = await join(network, passwordKey)
+  const impostor = await join(network, passwordKey, peerIdOfKey(await generateKeyPair()))
+  await eventually(() => [ann, impostor].map(({ onWrongPassword }) => onWrongPassword.mock.calls.length)).toEqual([
+    1, 1,
+  ])
+  expect(ann.adapter.peers()).toEqual([])
 })
