@@ -85,7 +85,7 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
 
   /**
    * Receives messages and broadcasts until the returned function is called. Those of one sender arrive in order, except for
-   * broadcasts in a room of more than 13.
+   * broadcasts while it has no connection with some member, as in a room of more than 13.
    */
   onMessage(listener: (from: PeerId, message: Message) => void): () => void {
     return this.#transport.addMessageListener((from, bytes) => {

@@ -244,10 +244,8 @@ export class RoomMembership {
   #acceptsBroadcast(author: PeerId, length: number, path: BroadcastPath): boolean {
     if (this.#bannedPeers.has(author)) return false
     if (!this.#members.has(author) && !this.#findSlotFor(author)) return false
-    if (this.#rates.takeBroadcast(author, path, length, this.#options.now())) return true
-    // Others choose when a forwarded one arrives.
-    if (path === 'direct') this.#options.limitExceeded(author, exceededRates(this.#options.limits))
-    return false
+    // No reason for a ban: gossip does not make its author wait, and others can cause its use.
+    return this.#rates.takeBroadcast(author, path, length, this.#options.now())
   }
 
   /** In a full room, a discovered peer replaces one that is only heard: anybody can sign heartbeats for ids that have left. */

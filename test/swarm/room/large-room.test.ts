@@ -136,7 +136,7 @@ it('a room of thirteen never loads gossipsub', async () => {
   expect(all.map(({ room }) => room.meshNeighbours())).toEqual(Array(fullMeshNeighboursMax + 1).fill(null))
 })
 
-it('a flooding member is banned by its neighbours, which forward no more than the limit', longSimulation, async () => {
+it('broadcasts above the limit are dropped, and their author stays', longSimulation, async () => {
   // Everybody verifies each broadcast within the limit.
   const size = fullMeshNeighboursMax + 2
   const all = await enter(new PartialMeshNetwork(), size, {
@@ -144,10 +144,13 @@ it('a flooding member is banned by its neighbours, which forward no more than th
   })
   await advanceTimeUntil(() => seen(all).every(count => count === size - 1))
   const [first, ...rest] = all as [Guest, ...Guest[]]
-  const cutBy = new Set<PeerId>()
-  for (const { room } of rest) room.on('banned', ({ peer }) => peer === first.room.self && cutBy.add(room.self))
+  const onBanned = vi.fn()
+  for (const { room } of rest) room.on('banned', onBanned)
   for (let number = 0; number < 1000; number++) void first.room.broadcast(new Uint8Array(1))
-  await advanceTimeUntil(() => linksOf(first).every(id => cutBy.has(id)))
+  await advanceTimeUntil(() => rest.every(({ broadcasts }) => broadcasts.length > 100))
+  first.room.setPresence('later') // each heartbeat repeats it
+  await advanceTimeUntil(() => rest.every(({ room }) => room.peers.get(first.room.self)?.presence === 'later'))
+  expect(onBanned).not.toHaveBeenCalled()
   for (const { broadcasts } of rest) expect(broadcasts.length).toBeLessThan(400)
 })
 
