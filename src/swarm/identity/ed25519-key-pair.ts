@@ -6,6 +6,7 @@ import type { PrivateKey } from '@libp2p/interface'
 import { peerIdFromPrivateKey, peerIdFromPublicKey, peerIdFromString } from '@libp2p/peer-id'
 import { concatBytes, fromHex } from '../../core/bytes.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
+import { fromBase64Url } from '../encoding/base64url.ts'
 
 export const seedBytes = 32
 
@@ -51,8 +52,7 @@ async function derivePublicKey(seed: Uint8Array): Promise<Uint8Array | null> {
     const pkcs8 = new Uint8Array(concatBytes(pkcs8Prefix, seed))
     const key = await crypto.subtle.importKey('pkcs8', pkcs8, 'Ed25519', true, ['sign'])
     const { x } = await crypto.subtle.exportKey('jwk', key)
-    const base64 = x!.replaceAll('-', '+').replaceAll('_', '/')
-    return Uint8Array.from(atob(base64), character => character.charCodeAt(0))
+    return fromBase64Url(x!)
   } catch {
     return null
   }

@@ -14,8 +14,8 @@ import {
   adapterMessageBytesMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
+  sessionAdapter,
 } from '../network-adapters/network-adapter.ts'
-import { sessionAdapter } from '../network-adapters/session-adapter.ts'
 import type { ManualConnection } from './manual-signaling.ts'
 import {
   clockSkewSMax,

@@ -11,9 +11,9 @@ import {
   adapterPeersMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
+  sessionAdapter,
 } from './network-adapter.ts'
 import { pairwiseChannelName } from './pairwise-channel-name.ts'
-import { sessionAdapter } from './session-adapter.ts'
 
 /**
  * Discovery interval. Timers of a hidden tab may be delayed by a minute, but its messages are not: one tab's request

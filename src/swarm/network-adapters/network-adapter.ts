@@ -2,6 +2,7 @@
 // a relay or libp2p. Every implementation passes the acceptance suite of the guarantees L1 to L8,
 // test/swarm/network-adapters/network-adapter.acceptance.ts.
 
+import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 
 /** 256 KiB: the largest data channel message that Chromium and Firefox accept. Larger data needs a stream. */
@@ -55,5 +56,42 @@ export interface NetworkAdapter {
 export function assertMessageFits(bytes: Uint8Array, bytesMax: number = adapterMessageBytesMax): void {
   if (bytes.length > bytesMax) {
     throw new RangeError(`message: expected at most ${bytesMax} bytes, got ${bytes.length}`)
+  }
+}
+
+export interface AdapterSession extends Pick<NetworkAdapter, 'peers' | 'send'> {
+  close(): void
+}
+
+export interface SessionAdapter<Session> extends NetworkAdapter {
+  /** Null while the adapter is closed. */
+  session(): Session | null
+}
+
+/** Makes an adapter of a class whose instance is one session: the time from opening the adapter to closing it. */
+export function sessionAdapter<Session extends AdapterSession>(
+  self: PeerId,
+  messageBytesMax: number,
+  openSession: (listener: NetworkAdapterListener) => Session,
+): SessionAdapter<Session> {
+  let session: Session | null = null
+  return {
+    self,
+    messageBytesMax,
+    session: () => session,
+    peers: () => session?.peers() ?? [],
+    send(to, bytes) {
+      assertMessageFits(bytes, messageBytesMax)
+      return session?.send(to, bytes)
+    },
+    open(listener) {
+      assert(session === null, 'a network adapter can only be open once')
+      const opened = openSession(listener)
+      session = opened
+      return () => {
+        opened.close()
+        if (session === opened) session = null
+      }
+    },
   }
 }

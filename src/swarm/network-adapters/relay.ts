@@ -15,6 +15,7 @@ import {
   adapterPeersMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
+  sessionAdapter,
 } from './network-adapter.ts'
 import {
   type RelayClientMessage,
@@ -23,7 +24,6 @@ import {
   relayProtocol,
   relayServerMessage,
 } from './relay-protocol.ts'
-import { sessionAdapter } from './session-adapter.ts'
 
 export const joinTimeoutMs = 8000
 /** A relay that restarts is reconnected within two and a half seconds. */

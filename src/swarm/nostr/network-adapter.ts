@@ -10,8 +10,8 @@ import {
   adapterPeersMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
+  sessionAdapter,
 } from '../network-adapters/network-adapter.ts'
-import { sessionAdapter } from '../network-adapters/session-adapter.ts'
 import { announcementDelaysMs, answerDelayMs, nextAnnouncementDelayMs, peerExpiryMs } from './announcement-times.ts'
 import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelope.ts'
 import { EventClock } from './event-clock.ts'

@@ -11,8 +11,8 @@ import {
   adapterPeersMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
+  sessionAdapter,
 } from '../network-adapters/network-adapter.ts'
-import { sessionAdapter } from '../network-adapters/session-adapter.ts'
 import type { ExchangeState } from './exchange-state.ts'
 import { ExchangeTimeouts, exchangeTimeoutMs } from './exchange-timeouts.ts'
 import type { GuessLimit } from './guess-limit.ts'
