@@ -17,7 +17,7 @@ export interface RoomMember extends Sender {
 interface Room {
   readonly id: string
   /** The network of the member who opened the room. */
-  readonly network: string
+  readonly openedBy: string
   readonly members: Map<PeerId, RoomMember>
 }
 
@@ -61,7 +61,7 @@ export class RoomRegistry {
 
   #openRoom(id: string, network: string): Room | null {
     if (this.#rooms.size >= this.#limits.roomsMax && !this.#closeRoomFor(network)) return null
-    const room: Room = { id, network, members: new Map() }
+    const room: Room = { id, openedBy: network, members: new Map() }
     this.#rooms.set(id, room)
     return room
   }
@@ -69,8 +69,8 @@ export class RoomRegistry {
   /** The smallest, and of these the latest; of the newcomer's own network, only one in which a member waits alone. */
   #closeRoomFor(newcomerNetwork: string): boolean {
     const isWaiting = ({ members }: Room) => members.size === 1
-    const rooms = evictable(this.#rooms.values(), networkOf, newcomerNetwork)
-    const ownRooms = [...this.#rooms.values()].filter(({ network }) => network === newcomerNetwork)
+    const rooms = evictable(this.#rooms.values(), ownerOf, newcomerNetwork)
+    const ownRooms = [...this.#rooms.values()].filter(room => ownerOf(room) === newcomerNetwork)
     const smallest = rooms.toSorted((left, right) => right.members.size - left.members.size).at(-1)
     const room = smallest ?? ownRooms.find(isWaiting)
     for (const member of room?.members.values() ?? []) this.#expel(room!, member, 'the relay is full')
@@ -96,4 +96,10 @@ export class RoomRegistry {
   }
 }
 
-const networkOf = ({ network }: { readonly network: string }): string => network
+const networkOf = ({ network }: RoomMember): string => network
+
+/** The network for which the room counts: the one that opened it while that has a member there, and else that of the oldest member. */
+function ownerOf({ openedBy, members }: Room): string {
+  const networks = [...members.values()].map(networkOf)
+  return networks.includes(openedBy) ? openedBy : networks[0]!
+}
