@@ -131,6 +131,8 @@ export class ClientSession implements RoomMember, BufferingClient {
     const { peer, network } = this
     try {
       while (this.#unread.byteLength > 0 && stream.status === 'open') {
+        const networkWaitMs = trafficLimit.waitMsBefore(network, performance.now())
+        if (networkWaitMs > 0) return this.#pause(networkWaitMs)
         const bytes = this.#unread.subarray(0, Math.min(readBytesMax, this.#unread.byteLength))
         this.#unread.consume(bytes.length)
         const messages = this.#handleBytes(bytes)

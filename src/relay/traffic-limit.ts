@@ -11,6 +11,9 @@ interface Traffic {
   readonly messages: number
 }
 
+/** Each session can overdraw the rates, and a network can have thousands. Its other clients wait for that, also after these have left. */
+const networkDebtMsMax = 2000
+
 export class TrafficLimit {
   readonly #bytes: RateLimiter<string>
   readonly #messages: RateLimiter<string>
@@ -24,6 +27,15 @@ export class TrafficLimit {
     this.#messages = rateOf(messagesPerSecondMax, messageBurstMax)
     this.#networkBytes = rateOf(peersAtFullRateMax * bytesPerSecondMax, peersAtFullRateMax * byteBurstMax)
     this.#networkMessages = rateOf(peersAtFullRateMax * messagesPerSecondMax, peersAtFullRateMax * messageBurstMax)
+  }
+
+  /** For how long to read nothing from any client of this network. */
+  waitMsBefore(network: string, nowMs: number): number {
+    const debtMs = Math.max(
+      this.#networkBytes.waitMsFor(network, 0, nowMs),
+      this.#networkMessages.waitMsFor(network, 0, nowMs),
+    )
+    return debtMs > networkDebtMsMax ? debtMs : 0
   }
 
   /** Counts what was received, and returns for how long to read nothing more from this client. */

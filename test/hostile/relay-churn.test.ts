@@ -20,7 +20,12 @@ import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { multiaddrFromUrl, webSocketTransport } from '../../src/swarm/libp2p/web-socket-transport.ts'
 import { RateLimiter } from '../../src/swarm/limits/rate-limiter.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
-import { relayClientMessage, relayProtocol, roomIdBytes } from '../../src/swarm/network-adapters/relay-protocol.ts'
+import {
+  type RelayClientMessage,
+  relayClientMessage,
+  relayProtocol,
+  roomIdBytes,
+} from '../../src/swarm/network-adapters/relay-protocol.ts'
 import { eventually } from '../swarm/eventually.ts'
 
 it('a relay and a page forget a peer that has disconnected', async () => {
@@ -48,7 +53,7 @@ it('a relay and a page forget a peer that has disconnected', async () => {
   await eventually(storedCounts).toEqual([0, 0])
 })
 
-function connectSlowReader() {
+function connectSlowReader(trafficLimit = new TrafficLimit(relayLimits)) {
   const stream = Object.assign(new EventTarget(), {
     status: 'open',
     writeStatus: 'writable',
@@ -63,7 +68,7 @@ function connectSlowReader() {
   const rooms = new RoomRegistry(relayLimits)
   const rates = {
     joinRate: new RateLimiter({ perSecond: 1, capacity: 1 }),
-    trafficLimit: new TrafficLimit(relayLimits),
+    trafficLimit,
   }
   return { stream, rooms, session: new ClientSession({ stream, connection, rooms, ...rates, ...shared } as never) }
 }
@@ -87,4 +92,22 @@ it('a client whose connection overflows with the answer to its join does not sta
   stream.dispatchEvent(Object.assign(new Event('message'), { data: withLengthPrefix(join) }))
   expect(stream.send).toHaveBeenCalledOnce()
   expect(rooms.memberCount).toBe(0)
+})
+
+it('hundreds of sessions that send at once, and leave, keep their network waiting for seconds only', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const trafficLimit = new TrafficLimit(relayLimits)
+  const frameOf = (message: RelayClientMessage) => withLengthPrefix(encodeWithSchema(relayClientMessage, message))
+  const pings = Array(500).fill(frameOf({ type: 'ping' }))
+  const data = Buffer.concat([frameOf({ type: 'join', roomId: new Uint8Array(roomIdBytes) }), ...pings])
+  for (let count = 0; count < 800; count++) {
+    const { stream } = connectSlowReader(trafficLimit)
+    stream.dispatchEvent(Object.assign(new Event('message'), { data }))
+    stream.abort()
+  }
+  const traffic = { peer: peerId('ann'), network: '198.51.100.1', bytes: 1, messages: 1 }
+  const waitMs = trafficLimit.waitMsAfter(traffic, performance.now())
+  expect(waitMs).toBeGreaterThan(0)
+  expect(waitMs).toBeLessThan(3000)
 })
