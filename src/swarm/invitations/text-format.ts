@@ -57,7 +57,7 @@ const invitationOrAnswer = variantOf({
 
 /** The signed content. An answer is bound to one invitation and its sender. */
 const signedInvitationStatement = record({
-  purpose: enumOf('tabswarm invitation 1'),
+  purpose: textOf(32),
   from: peer,
   to: nullable(peer),
   session: uint,

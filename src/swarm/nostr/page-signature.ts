@@ -3,14 +3,14 @@
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../core/ids.ts'
-import { enumOf, record, textOf } from '../../core/schema.ts'
+import { record, textOf } from '../../core/schema.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { isSignedBy } from '../identity/ed25519-key-pair.ts'
 
 export const signatureBytes = 64
 
 const signedPage = record({
-  purpose: enumOf('tabswarm nostr page 1'),
+  purpose: textOf(32),
   rendezvousId: textOf(64),
   publicKey: textOf(64),
 })

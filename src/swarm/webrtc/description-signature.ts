@@ -1,7 +1,7 @@
 // Signature of a session description, which authenticates a direct connection.
 
 import type { PeerId } from '../../core/ids.ts'
-import { enumOf, peer, record, uint } from '../../core/schema.ts'
+import { enumOf, peer, record, textOf, uint } from '../../core/schema.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { isSignedBy } from '../identity/ed25519-key-pair.ts'
 import { type SessionDescription, sessionDescription } from './compact-sdp.ts'
@@ -13,7 +13,7 @@ import { type SessionDescription, sessionDescription } from './compact-sdp.ts'
  * missing.
  */
 const signedStatement = record({
-  purpose: enumOf('tabswarm direct connection 1'),
+  purpose: textOf(32),
   role: enumOf('offer', 'answer'),
   from: peer,
   to: peer,
