@@ -30,7 +30,7 @@ async function attack(options: Partial<RoomOptions> = {}, discovered: readonly P
     await vi.advanceTimersByTimeAsync(1)
   }
   await send(hello)
-  return { ann, send, leave }
+  return { ann, adapter, send, leave }
 }
 
 it('a neighbour is banned for its own messages, not for the gossip that it forwards', async () => {
@@ -92,4 +92,13 @@ it('heartbeats of ids that have left cannot keep a discovered member out of a fu
     if (gossip.shouldForward(author, heartbeat, author))
       gossip.received(author, heartbeat, { firstFrom: author, duplicatesFrom: new Set() })
   expect([ann.peers.size, ann.peers.has(stranger), ann.peers.has(bob)]).toEqual([adapterPeersMax, false, true])
+})
+
+it('the gossip of a connected member is accepted after so many other ids that its discovery is forgotten', async () => {
+  const openGossip = vi.fn((_: GossipListener) => new Promise<never>(() => {}))
+  const { adapter, send } = await attack({ openGossip })
+  await send({ type: 'gossip', isFirst: true, bytes: new Uint8Array() })
+  Object.assign(adapter, { hasMet: () => false })
+  const [listener] = openGossip.mock.calls[0]!
+  expect([peerId('eve'), peerId('invented')].map(listener.hasMet)).toEqual([true, false])
 })

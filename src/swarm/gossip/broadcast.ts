@@ -226,7 +226,7 @@ export class Broadcaster {
     openGossip({
       send: (to, { isFirst, bytes }) =>
         this.#options.send(to, encodeWithSchema(roomMessage, { type: 'gossip', isFirst, bytes })),
-      hasMet,
+      hasMet: author => this.#connectedPeers.has(author) || hasMet(author),
       shouldForward: (author, bytes, from) => this.#shouldForward(author, bytes, from),
       received: (author, bytes, copies) => {
         const message = decodeBroadcast(bytes)
