@@ -3,9 +3,11 @@
 
 import { setImmediate as nextTask } from 'node:timers/promises'
 import { expect, it } from 'vitest'
+import { peerUnsentBytesMax } from '../../src/swarm/connections/peer-stream.ts'
 import { ByteStreams } from '../../src/swarm/messaging/byte-streams.ts'
 import { partBytesMax } from '../../src/swarm/messaging/multipart-payload.ts'
 import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
+import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { collectGarbage } from '../collect-garbage.ts'
 
 const drained = new Promise<void>(() => {})
@@ -17,16 +19,17 @@ async function isKept(reference: WeakRef<object>): Promise<boolean> {
   return reference.deref() !== undefined
 }
 
-it('a question that is cancelled after its answer was written is not kept', async () => {
+it.each([1, 100])('the last of %i questions is not kept if it is cancelled while its answer waits', async count => {
   let question!: WeakRef<object>
   const handler = async (_: Uint8Array, signal: AbortSignal) => {
     question = new WeakRef(signal) // the bytes of a question are kept together with its signal
     return Uint8Array.of(1)
   }
-  const requests = new RequestResponse({ send, handlerOf: () => handler, concurrentAsksMax: 1 })
-  requests.receive({ type: 'ask', call: 1, channel: '', size: 100, bytes: new Uint8Array(100) })
+  const requests = new RequestResponse({ send, handlerOf: () => handler, concurrentAsksMax: count })
+  for (let call = 1; call <= count; call++)
+    requests.receive({ type: 'ask', call, channel: '', size: 100, bytes: new Uint8Array(100) })
   expect(await isKept(question)).toBe(true)
-  requests.receive({ type: 'cancel', call: 1 })
+  requests.receive({ type: 'cancel', call: count })
   expect(await isKept(question)).toBe(false)
 })
 
@@ -43,4 +46,23 @@ it('a stream can be aborted during a write', { timeout: 5000 }, async () => {
   void writer.write(new Uint8Array(1)).catch(() => {})
   await nextTask()
   await expect(writer.abort()).resolves.toBeUndefined()
+})
+
+it('the answers to all questions that a member may ask at once take turns, and do not get it disconnected', async () => {
+  const { concurrentAsksMax } = defaultLimits
+  const unread: (() => void)[] = []
+  const requests = new RequestResponse({
+    send: () => new Promise(resolve => unread.push(resolve)),
+    handlerOf: () => async () => new Uint8Array(2 * partBytesMax),
+    concurrentAsksMax,
+  })
+  for (let call = 0; call < concurrentAsksMax; call++)
+    requests.receive({ type: 'ask', call, channel: '', size: 0, bytes: new Uint8Array() })
+  let readCount = 0
+  for (await nextTask(); unread.length > 0; await nextTask()) {
+    expect(unread.length * partBytesMax).toBeLessThan(peerUnsentBytesMax / 2)
+    readCount += unread.length
+    for (const read of unread.splice(0)) read()
+  }
+  expect(readCount).toBe(2 * concurrentAsksMax)
 })

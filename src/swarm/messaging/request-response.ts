@@ -2,6 +2,7 @@
 // refusal or unknown.
 
 import { raceWithSignal } from '../async/deadline.ts'
+import { Semaphore } from '../async/semaphore.ts'
 import { callIsolated } from '../async/throw-later.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { randomInteger } from '../identity/random-id.ts'
@@ -13,6 +14,8 @@ export const answerTimeoutMs = 10_000
 export const incompleteQuestionBytesMax = 67_108_864
 /** Limit of the answers to one peer that it has not read completely. */
 export const unreadAnswerBytesMax = 67_108_864
+/** Of all answers to one peer. With one of each, so much would be unsent that even a fast reader is disconnected. */
+const unsentPartsMax = 32
 /** A handler can go on after its question was cancelled. It counts as a concurrent one until it ends, or for this time. */
 export const abortedHandlerTimeoutMs = 30_000
 
@@ -80,6 +83,7 @@ export class RequestResponse {
   readonly #options: RequestResponseOptions
   readonly #pendingAsks = new Map<number, PendingAsk>()
   readonly #incomingAsks = new Map<number, IncomingAsk>()
+  readonly #unsentParts = new Semaphore(unsentPartsMax)
   /** Random, as in TCP: answers to an earlier session on this connection can still arrive. */
   #nextCall = randomInteger(32)
 
@@ -252,10 +256,8 @@ export class RequestResponse {
     const { channel, question, controller } = incoming
     const { send, handlerOf } = this.#options
     const { signal } = controller
-    const sendUnlessAborted = async (message: RoomMessage) => {
-      signal.throwIfAborted()
-      await raceWithSignal(signal, Promise.resolve(send(message)))
-    }
+    const sendUnlessAborted = (message: RoomMessage) =>
+      this.#unsentParts.run(signal, () => raceWithSignal(signal, Promise.resolve(send(message))))
     try {
       const answer = await handlerOf(channel)!(question.bytes, signal)
       incoming.answerBytes = answer.length
