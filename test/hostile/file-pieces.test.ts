@@ -16,7 +16,7 @@ import {
   pieceRequest,
 } from '../../src/swarm/file-transfer/messages.ts'
 import { offersMax, offersPerMemberMax, placeForOffer } from '../../src/swarm/file-transfer/offer-limits.ts'
-import { readsPerMemberMax } from '../../src/swarm/file-transfer/piece-reads.ts'
+import { readsPerMemberMax } from '../../src/swarm/file-transfer/member-semaphores.ts'
 import { pieceBytesOf, pieceDigestsOf } from '../../src/swarm/file-transfer/pieces.ts'
 import type { SharedFile } from '../../src/swarm/file-transfer/shared-file.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
@@ -220,4 +220,26 @@ it('hundreds of requests that a member cancels cause only a few reads, for which
   for (const finish of finishReads) finish(new ArrayBuffer(1))
   await eves!.ask(ann, request)
   expect(read).toHaveBeenCalledTimes(readsPerMemberMax + 2)
+})
+
+it('the downloads of many files from one member leave room for other questions to it', async () => {
+  const network = new InMemoryNetwork()
+  const [seeder, room] = [join(network, ann), join(network, bob, { limits: { concurrentAsksMax: 20 } })]
+  const listed = watchFiles(room)
+  for (let seed = 1; seed <= 12; seed++) await seeder.files.share(testFile(file.size, seed))
+  await eventually(() => listed().length).toBe(12)
+  const read = vi.spyOn(Blob.prototype, 'arrayBuffer').mockReturnValue(new Promise(() => {}))
+  onTestFinished(() => read.mockRestore())
+  vi.useFakeTimers()
+  for (const { id } of listed()) room.files.download(id).catch(() => {})
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(read).toHaveBeenCalled()
+  seeder.channel('echo').answer(value => value)
+  expect(await room.channel('echo').ask(ann, 1)).toBe(1)
+})
+
+it('a page that could not load its stored files does not overwrite who may read them', async () => {
+  const store = { ...noFileStore, load: () => Promise.reject(new Error('busy')), saveFile: vi.fn(async () => {}) }
+  await join(new InMemoryNetwork(), bob, { openFileStore: async () => store }).files.share(file)
+  expect(store.saveFile).not.toHaveBeenCalled()
 })

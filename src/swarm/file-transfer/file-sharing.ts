@@ -28,15 +28,15 @@ import {
   piecesIn,
 } from './messages.ts'
 import { hasManyFreePlaces, placeForOffer, reassignOneOffer } from './offer-limits.ts'
-import { PieceReads } from './piece-reads.ts'
+import { MemberSemaphores } from './member-semaphores.ts'
 import { fileBytesMax, pieceDigestsOf, pieceOf } from './pieces.ts'
 import { FileError, type FilesRoom, type OpenFileStore, type RoomFile, type ShareOptions } from './room-files.ts'
 import { SharedFile } from './shared-file.ts'
 
 /** Of one member about one file: for a file with thousands of pieces, each takes some milliseconds. */
 const announcementIntervalMs = 100
-/** Without progress. The piece is then requested from others. */
-const requestTimeoutMs = 30_000
+/** After this time without progress, the piece is requested from others. */
+const askOptions = { timeoutMs: 30_000, answerBytesMax }
 /** Changes of this time are reported together. */
 const reportDelayMs = 100
 
@@ -56,9 +56,9 @@ export async function openFileSharing({
   ...options
 }: Omit<FileSharingOptions, 'store'> & { readonly openStore: OpenFileStore | null }): Promise<FileSharing> {
   const store = (await openStore?.()) ?? noFileStore
-  const stored = await store.load().catch(() => []) // the browser denies access to it
-  const sharing = new FileSharing({ ...options, store })
-  for (const { file, pieces } of stored) sharing.resume(file, pieces)
+  const stored = await store.load().catch(() => null) // then nothing is saved: it could make a private file public
+  const sharing = new FileSharing({ ...options, store: stored === null ? noFileStore : store })
+  for (const { file, pieces } of stored ?? []) sharing.resume(file, pieces)
   sharing.greetPeers()
   return sharing
 }
@@ -68,7 +68,7 @@ export class FileSharing {
   readonly #channel: FilesChannel
   readonly #files = new Map<string, SharedFile>()
   readonly #messageLimit = new MessageLimit(to => void this.#channel.send(to, { type: 'hello' }))
-  readonly #reads = new PieceReads()
+  readonly #semaphores = new MemberSemaphores()
   readonly #announcements = new Throttle<string, PiecesAnnouncement>(announcementIntervalMs, ({ from, message }) =>
     this.#files.get(idOf(message))?.receiveAnnouncement(from, piecesIn(message.bitfield)),
   )
@@ -83,7 +83,7 @@ export class FileSharing {
     this.#channel = room.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
     this.#channel.onMessage((from, message) => this.#receive(from, message))
     this.#channel.answer(({ number, ...key }, context) =>
-      this.#reads.run(context, () => {
+      this.#semaphores.of(context.from).reads.run(context.signal, () => {
         const file = this.#fileFor(context.from, key) // not earlier: it can become private while the request waits
         if (file === undefined) throw new AskError('refused', 'this file is not here')
         return file.answer(context.from, number)
@@ -92,10 +92,10 @@ export class FileSharing {
     room.on('peer', () => this.greetPeers())
     room.on('changed', () => this.greetPeers())
     room.on('left', ({ id }) => {
-      this.#reads.forget(id)
       this.#partlyListed.delete(id)
       for (const file of this.#files.values()) this.#memberLeft(file, id)
       this.greetPeers()
+      this.#semaphores.forget(id)
     })
     room.onLeave(() => {
       for (const file of this.#files.values()) file.close(new FileError(`${file.file.name}: this page left the room`))
@@ -191,8 +191,8 @@ export class FileSharing {
       offeredBy,
       members: before?.members ?? new Map(),
       store,
-      request: async (to, number) =>
-        await this.#channel.ask(to, { root, size, number }, { timeoutMs: requestTimeoutMs, answerBytesMax }),
+      request: (to, number, signal) =>
+        this.#semaphores.of(to).requests.run(signal, () => this.#channel.ask(to, { root, size, number }, askOptions)),
       announce: (to, pieces) =>
         void this.#channel.send(to, {
           type: 'have',

@@ -39,7 +39,7 @@ export interface SharedFileOptions {
   /** The other members that have the file or download it. */
   readonly members: Map<PeerId, FilePossession>
   readonly store: FileStore
-  readonly request: (to: PeerId, number: number) => Promise<PieceAnswer>
+  readonly request: (to: PeerId, number: number, signal: AbortSignal) => Promise<PieceAnswer>
   readonly announce: (to: PeerId, pieces: ReadonlySet<number>) => void
   readonly completed: () => void
   readonly changed: () => void
@@ -232,7 +232,7 @@ export class SharedFile {
       this.#latePieces.add(number)
       this.#requestPieces()
     })
-    const answer = await this.#options.request(from, number).catch(() => null)
+    const answer = await this.#options.request(from, number, this.#closed.signal).catch(() => null)
     if (answer !== null) await this.#receivePiece(from, number, answer)
     stopWaiting()
     this.#node!.requested.delete(number) // it is here, or has to be requested again
