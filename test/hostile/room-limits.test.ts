@@ -30,7 +30,7 @@ async function attack(options: Partial<RoomOptions> = {}, discovered: readonly P
     await vi.advanceTimersByTimeAsync(1)
   }
   await send(hello)
-  return { ann, adapter, send, leave }
+  return { ann, network, adapter, send, leave }
 }
 
 it('a neighbour is banned for its own messages, not for the gossip that it forwards', async () => {
@@ -102,3 +102,27 @@ it('the gossip of a connected member is accepted after so many other ids that it
   const [listener] = openGossip.mock.calls[0]!
   expect([peerId('eve'), peerId('invented')].map(listener.hasMet)).toEqual([true, false])
 })
+
+it.each([
+  { visits: 1, streamCount: 300 },
+  { visits: adapterPeersMax + 1, streamCount: 1 },
+])(
+  'one id with $visits x $streamCount streams does not displace that of a member that has left',
+  async ({ visits, streamCount }) => {
+    const { ann, network, send, leave } = await attack({ limits: { bufferedBytesMax: 500_000 } })
+    const streams: IncomingStream[] = []
+    ann.on('stream', stream => streams.push(stream))
+    await send(...finishedStream(0))
+    leave()
+    for (let visit = 1; visit <= visits; visit++) {
+      const visitor = new Room({ adapter: network.adapter(peerId('visitor')) })
+      onTestFinished(() => visitor.leave())
+      await vi.advanceTimersByTimeAsync(1)
+      for (let count = 0; count < streamCount; count++) await visitor.stream(ann.self, { name: 'empty' }).close()
+      if (visit < visits) await visitor.leave()
+      await vi.advanceTimersByTimeAsync(1)
+    }
+    await vi.advanceTimersByTimeAsync(pingIntervalMs)
+    expect((await streams[0]!.readable.getReader().read()).value).toHaveLength(6000)
+  },
+)

@@ -9,12 +9,12 @@ import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from
 import type { BroadcastCopies } from '../gossip/gossipsub.ts'
 import type { BroadcastPath } from '../gossip/session-proofs.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
-import { largestAbove } from '../limits/memory-budget.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
 import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { AskHandler } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { adapterPeersMax, type NetworkAdapter, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { BufferLimit } from './buffer-limit.ts'
 import { EclipseProtection, unheardCheckIntervalMs } from './eclipse-protection.ts'
 import { exceededRates, MemberRates, type RoomLimits, readDelayMsMax } from './limits.ts'
 import { MemberSession } from './member-session.ts'
@@ -64,8 +64,7 @@ export class RoomMembership {
   readonly #options: RoomMembershipOptions
   readonly #adapter: RoomNetworkAdapter
   readonly #members = new Map<PeerId, MemberSession>()
-  /** Their finished streams can still be read. */
-  readonly #formerMembers = new Set<MemberSession>()
+  readonly #bufferLimit = new BufferLimit()
   readonly #broadcaster: Broadcaster
   readonly #rates: MemberRates
   /** Broadcasts of banned peers are not accepted through others either. */
@@ -198,7 +197,7 @@ export class RoomMembership {
     this.#broadcaster.removePeer(id)
     this.#members.delete(id)
     member?.close(`the connection to ${id} was lost: ${reason}`)
-    if (member?.bufferedBytes) this.#formerMembers.add(member)
+    if (member?.bufferedBytes) this.#bufferLimit.addFormer(member)
     if (member?.peer) this.#options.left(member.peer)
   }
 
@@ -265,17 +264,6 @@ export class RoomMembership {
     this.#options.received(author, message, copies)
   }
 
-  /** Former members get what the present ones leave: each visit of one id is another of them. */
-  #limitMemory(): void {
-    const [present, former] = [[...this.#members.values()], [...this.#formerMembers]]
-    const { bufferedBytesMax } = this.#options.limits
-    const leftBytes = present.reduce((left, { bufferedBytes }) => left - bufferedBytes, bufferedBytesMax)
-    const oldest = former.slice(0, -adapterPeersMax)
-    for (const member of [...oldest, ...largestAbove(former, leftBytes), ...largestAbove(present, bufferedBytesMax)])
-      member.rejectIncoming('this page has no memory left')
-    for (const member of this.#formerMembers) if (member.bufferedBytes === 0) this.#formerMembers.delete(member)
-  }
-
   /**
    * A page that was suspended runs its late timers at once, before it reads the answers: only the first of them counts.
    */
@@ -283,7 +271,7 @@ export class RoomMembership {
     const nowMs = this.#options.now()
     if (nowMs - this.#pingedMs < pingIntervalMs / 2) return
     this.#pingedMs = nowMs
-    this.#limitMemory()
+    this.#bufferLimit.enforce(this.#members.values(), this.#options.limits.bufferedBytesMax)
     for (const [id, member] of this.#members) {
       if (!member.isConnected) continue
       if (member.unansweredPingCount === unansweredPingsMax - 1) this.#broadcaster.suspect(id)
