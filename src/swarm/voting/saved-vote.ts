@@ -27,7 +27,8 @@ export interface StoredVote extends Infer<typeof votePart> {
 }
 
 export interface LoadedVote extends StoredVote {
-  readonly replica?: Durable<Pbft> | undefined
+  /** A replica whose disk is unreadable must not start again: it could contradict what it has signed. */
+  readonly replica?: Durable<Pbft> | 'unreadable' | undefined
 }
 
 export class SavedVote {
@@ -62,9 +63,12 @@ export class SavedVote {
     await this.#latestWrite
   }
 
+  /** Rejects a state that could not be loaded, which stops the replica: a quorum of traitors can make its numbers overflow. */
   async saveReplica(signed: SignedElection, state: Durable<Pbft>): Promise<void> {
+    const disk = encode(vocabulary.durable, state)
+    decodeReplica(disk)
     await this.#latestWrite
-    await this.#store.saveDisk(this.#name, epochId, diskOf(signed, 'replica'), encode(vocabulary.durable, state))
+    await this.#store.saveDisk(this.#name, epochId, diskOf(signed, 'replica'), disk)
   }
 
   async saveAccepted(signed: SignedElection, accepted: AcceptedState): Promise<void> {
@@ -75,13 +79,9 @@ export class SavedVote {
   async load(): Promise<{ readonly current: LoadedVote | null; readonly previous: LoadedVote | null } | null> {
     const stored = await this.#store.load(this.#name)
     if (stored?.epoch.id !== epochId || Date.now() - stored.epoch.startedMs > lifetimeMs) return null
-    try {
-      const { current, previous } = decode(voteParts, fromBase64Url(stored.config), 'votes', savedBytesMax)
-      return { current: current && withDisks(current, stored), previous: previous && withDisks(previous, stored) }
-    } catch (error) {
-      if (error instanceof MalformedError) return null // an incompatible version has written it
-      throw error
-    }
+    const parts = unlessMalformed(() => decode(voteParts, fromBase64Url(stored.config), 'votes', savedBytesMax))
+    const loadVote = (vote: StoredVote | null) => vote && unlessMalformed(() => withDisks(vote, stored))
+    return parts && { current: loadVote(parts.current), previous: loadVote(parts.previous) }
   }
 
   async #writeQueuedAfter(earlierWrite: Promise<void>): Promise<void> {
@@ -97,8 +97,19 @@ function withDisks(vote: StoredVote, { disks }: StoredCluster): LoadedVote {
   const accepted = disks.get(diskOf(vote.signed, 'accepted'))
   return {
     ...vote,
-    replica: replica ? decode(vocabulary.durable, replica, 'replica', durableBytesMax) : undefined,
+    replica: replica ? (unlessMalformed(() => decodeReplica(replica)) ?? 'unreadable') : undefined,
     accepted: accepted ? decode(acceptedState, accepted, 'accepted', savedBytesMax) : undefined,
+  }
+}
+
+const decodeReplica = (disk: Uint8Array): Durable<Pbft> => decode(vocabulary.durable, disk, 'replica', durableBytesMax)
+
+function unlessMalformed<Part>(read: () => Part): Part | null {
+  try {
+    return read()
+  } catch (error) {
+    if (error instanceof MalformedError) return null // an incompatible version has written it
+    throw error
   }
 }
 

@@ -223,7 +223,7 @@ export class VoteSession {
     this.#latecomers.clear()
     const vote = this.#createVote(loaded)
     this.#vote = vote
-    if (own !== null && signed.election.voters.some(({ id }) => id === self)) {
+    if (own !== null && durable !== 'unreadable' && signed.election.voters.some(({ id }) => id === self)) {
       const save = (state: Durable<Pbft>) => this.#saved.saveReplica(signed, state)
       this.#replica = createReplica({ vote, self, secretKey: own.secretKey, channel: this.#channel, durable, save })
     }
