@@ -13,6 +13,7 @@ import { concatBytes, toHex, utf8Encode } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bool, bytesOf, type Infer, intBetween, list, peer, record, textOf } from '../../core/schema.ts'
+import { setAsLatest } from '../limits/least-recently-used.ts'
 import { truncateText } from '../messaging/messages.ts'
 
 export const votersMax = 30
@@ -77,16 +78,15 @@ export const signStatement = (secretKey: Uint8Array, statement: Statement): Uint
 export const isSignedBy = (publicKey: Uint8Array, statement: Statement, signature: Uint8Array): boolean =>
   verifySignature({ publicKey, message: messageOf(statement), signature })
 
-const verifiedSignaturesMax = 2_048
+export const verifiedSignaturesMax = 2_048
 
 /** As `isSignedBy`, for signatures that come again and again: to verify one takes a hundred times as long as a look-up. */
 export function cachedSignatureCheck(): typeof isSignedBy {
-  const verified = new Set<string>()
+  const verified = new Map<string, true>()
   return (publicKey, statement, signature) => {
     const claim = sha256Hex(concatBytes(utf8Encode(`${toHex(publicKey)} ${toHex(signature)} `), messageOf(statement)))
-    if (verified.has(claim)) return true
-    const isGenuine = isSignedBy(publicKey, statement, signature)
-    if (isGenuine && verified.size < verifiedSignaturesMax) verified.add(claim)
+    const isGenuine = verified.has(claim) || isSignedBy(publicKey, statement, signature)
+    if (isGenuine) setAsLatest(verified, claim, true, verifiedSignaturesMax)
     return isGenuine
   }
 }

@@ -1,14 +1,20 @@
 // Rate limits of what the members of a room send to the votes of a page. Time is an input.
 
 import type { PeerId } from '../../core/ids.ts'
-import { pendingRequestsMax } from '../../protocol-families/byzantine-replicas/signed-requests.ts'
+import { type Endorsements, pendingRequestsMax } from '../../protocol-families/byzantine-replicas/signed-requests.ts'
+import type { PbftMessage, SignedViewChange } from '../../protocols/pbft/schemas.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
-import type { Voter } from './election.ts'
+import { committeeMax, type Voter } from './election.ts'
 import type { VoteMessage } from './messages.ts'
 import { certifiedBytesMax } from './result-certificate.ts'
 
 /** In signatures, each of which takes a millisecond or two to verify. A ballot takes five messages of each member. */
 const messageRate = { perSecond: 100, capacity: 500 }
+/**
+ * In signatures, for messages with certificates. The largest valid new view has 156. A replica repeats a view change of up to 22, and
+ * a state of up to 21, every 0.7 seconds.
+ */
+const certificateRate = { perSecond: 100, capacity: 300 }
 /** For each request, the committee verifies the signatures of all its members. A voter needs only a few in all. */
 export const requestRate = { perSecond: 1, capacity: pendingRequestsMax }
 
@@ -16,6 +22,8 @@ export class VoteMessageLimiter {
   readonly #messages = new RateLimiter<PeerId>(messageRate)
   /** Apart from messages: a primary chooses how many of those the others send, and must not have their questions or openings refused. */
   readonly #questions = new RateLimiter<PeerId>(messageRate)
+  /** Apart from messages too, or a steady stream of those would never leave enough tokens for a new view. */
+  readonly #certificates = new RateLimiter<PeerId>(certificateRate)
   /** By sender and client: honest replicas forward the requests of a client that sends too many. */
   readonly #requests = new RateLimiter<string>(requestRate)
 
@@ -35,6 +43,22 @@ export class VoteMessageLimiter {
       const areVoters = [from, client].every(member => voters.some(({ id }) => id === member))
       if (!areVoters || !this.#requests.take(`${from} ${client}`, 1, nowMs)) return false
     }
-    return this.#messages.take(from, 1, nowMs)
+    if (sent.type === 'state' || sent.type === 'viewChange' || sent.type === 'newView')
+      return this.#certificates.take(from, Math.max(1, signaturesIn(sent)), nowMs)
+    return this.#messages.take(from, sent.type === 'prePrepare' ? 2 : 1, nowMs) // signed by primary and client
   }
 }
+
+/** How many a replica verifies at most. Repeated ones count too: the sender can evict them from the cache. */
+function signaturesIn(message: PbftMessage<'state' | 'viewChange' | 'newView'>): number {
+  if (message.type === 'state') return signaturesInCertificate(message.stable)
+  if (message.type === 'viewChange') return signaturesInViewChange(message.signed)
+  return message.viewChanges.reduce((sum, signed) => sum + signaturesInViewChange(signed), message.assignments.length)
+}
+
+const signaturesInViewChange = ({ content: { stable, prepared } }: SignedViewChange): number =>
+  [stable, ...prepared].reduce((sum, certificate) => sum + signaturesInCertificate(certificate), 1)
+
+/** No more are verified. A traitor can pad the initial checkpoint, which needs no proof, and honest replicas forward it. */
+const signaturesInCertificate = ({ endorsements }: { readonly endorsements: Endorsements }): number =>
+  Math.min(endorsements.length, committeeMax)
