@@ -22,7 +22,7 @@ export const optionsMax = 10
 export const committeeMax = 7
 export const questionBytesMax = 256
 export const optionBytesMax = 64
-const voterNameBytesMax = 64
+export const voterNameBytesMax = 64
 const drawBytes = 16
 /** ECMA-262 §21.4.1.1. */
 const latestDateMs = 8_640_000_000_000_000

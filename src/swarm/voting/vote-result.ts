@@ -9,7 +9,14 @@ import type { PeerId } from '../../core/ids.ts'
 import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { BallotBox } from './ballot-box.ts'
-import { type Election, electionIdOf, type Voter, voter as voterSchema } from './election.ts'
+import {
+  cleanText,
+  type Election,
+  electionIdOf,
+  type Voter,
+  voterNameBytesMax,
+  voter as voterSchema,
+} from './election.ts'
 import { ballotBoxIn, problemWith, type RecordProblem, type VoteRecord, voteRecord } from './result-certificate.ts'
 
 export interface VoterChoice {
@@ -94,7 +101,7 @@ export function checkResultFile(text: string): CheckedFile {
   const state = ballotBoxIn(record.certified)
   if (problem?.type === 'forged') {
     const name = box.votersIn(state).find(({ id }) => id === problem.voter)?.name
-    return rejected({ type: 'forged', name: name ?? problem.voter })
+    return rejected({ type: 'forged', name: cleanText(name ?? problem.voter, voterNameBytesMax) })
   }
   if (problem !== null) return rejected(problem)
   const summary = summaryOf(record)

@@ -122,6 +122,17 @@ it('a latecomer with the key and a copied signature of a voter is rejected, alth
   expect(problemIn(resultFileText(signedRecord(state)))).toEqual({ type: 'forged', name: 'Eve' })
 })
 
+it('the name or id of a forged voter cannot change the direction of the text around it', () => {
+  const text = '\u202eEve\n'
+  const admissions = [{ voter: { ...createVoter(peerId('eve'), '').voter, name: text }, signature: new Uint8Array(64) }]
+  const ballots = [{ ...finalState.ballots[0]!, voter: peerId(text) }]
+  for (const forged of [{ admissions }, { ballots }])
+    expect(problemIn(resultFileText(signedRecord({ ...finalState, ...forged })))).toEqual({
+      type: 'forged',
+      name: 'Eve',
+    })
+})
+
 it('a page shows no ballot that its voter has not signed, although the whole committee has signed it', () => {
   const vote = new CurrentVote({ signed: record.signed, ownVoter: null, execute: async () => {}, changed: () => {} })
   const [first, second, ...others] = finalState.ballots
