@@ -19,7 +19,7 @@ import { viaOtherPeers } from '../../src/swarm/network-adapters/network-adapter.
 import type { Room } from '../../src/swarm/room/room.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
-import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
+import { clusterOptionsOf, epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 afterEach(async () => {
@@ -69,7 +69,7 @@ it('a student who claims the crashed node of another one does not keep the lectu
   expect([nodePlacementOf(page), ann.cluster.livenessCore]).toEqual(['n1@ann', [n1]])
 })
 
-it('a student who claims the epoch of the run does not move the page of the lecturer into another one', async () => {
+it('a student who claims the epoch of the run does not move the next page of the lecturer into another one', async () => {
   vi.useFakeTimers()
   const eve = pages.join('eve')
   const channel = eve.channel('cluster test', { ask: clusterAsk, answer: clusterAnswer, message: clusterMessage })
@@ -82,7 +82,11 @@ it('a student who claims the epoch of the run does not move the page of the lect
     if (message.type === 'status' && message.expectsReply)
       void channel.send(from, { type: 'status', ...status, expectsReply: false })
   })
-  const page = await open(lecturer, { trustedParticipant: () => null })
+  const options = clusterOptionsOf(lecturer, { isFounder: false, trustedParticipant: () => null })
+  const opening = pages.open('next', { ...options, discoveryMs: 10_000 })
+  await vi.advanceTimersByTimeAsync(1000) // only Eve answers
+  await open(lecturer)
+  const page = await settled(opening)
   expect(page.cluster.epoch).toEqual(epoch)
   expect(page.troubles).toContain('eve: could not fetch its log: it is in another epoch than it claims')
 })

@@ -163,7 +163,9 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
 
   /** The best of the epochs that beat this page's own. The best of all may not: generations wrap around, so their order has cycles. */
   #winningEpoch(askedPeers: ReadonlySet<PeerId> = new Set()): ClaimedEpoch | null {
-    const trusted = this.#options.clusterOptions.permissions?.trustedParticipant() ?? null
+    const { permissions } = this.#options.clusterOptions
+    if (permissions?.isFounder) return null // a log of an epoch that it has yet to start is forged
+    const trusted = permissions?.trustedParticipant() ?? null
     const own = this.#options.replica()?.options.epoch
     const beatsOwn = (epoch: ClusterEpoch) => own === undefined || compareEpochs(epoch, own) < 0
     return this.#claims.winner(

@@ -7,7 +7,7 @@ import { type ClusterEpoch, type ClusterMessage, compareEpochs, isWriterOf } fro
 export interface ClusterPermissions {
   /** The only epoch in which this page takes part. */
   readonly epoch: ClusterEpoch
-  /** This page starts the epoch. All others wait for it. */
+  /** This page starts the epoch, and copies the log of nobody. All others wait for it. */
   readonly isFounder: boolean
   /** The only participant whose copy of the log a newcomer accepts, as others could forge it; null for any. */
   readonly trustedParticipant: () => PeerId | null
