@@ -115,3 +115,12 @@ it('nor does a student who has declined the node get its faults by such an offer
   await settle()
   expect([nodePlacementOf(page), ann.cluster.livenessCore]).toEqual(['n1@ann n2@ann', ['n2']])
 })
+
+it('the question of a stranger does not decline an offer that arrives with it', async () => {
+  const { page, eve, ann, offerAs } = await prepareHandover()
+  const stranger = await joinEve(pages, 'stranger')
+  const position = { writer: stranger.writer, index: 1 }
+  const answer = stranger.channel.ask(ann.room.self, { type: 'acceptNode', epoch, node: n1, disk: null, position })
+  await offerAs(eve.writer)
+  expect([await answer, nodePlacementOf(page)]).toEqual([{ type: 'nodeAccepted', isTaken: false }, 'n1@ann'])
+})

@@ -19,6 +19,8 @@ import {
 import type { NodePlacement } from './node-placement.ts'
 import { ParticipantNodes } from './participant-nodes.ts'
 
+type AcceptNodeRequest = Extract<ClusterAsk, { type: 'acceptNode' }>
+
 /** A node that is moving to another page: stopped here, and hosted by nobody until that page has confirmed it. */
 interface NodeMove {
   readonly node: PeerId
@@ -77,6 +79,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   readonly participantNodes: ParticipantNodes | null
   readonly #options: NodeMigratorOptions<V, Node>
   readonly #moves = new Map<PeerId, NodeMove>()
+  /** Only offers that have passed the checks: further questions about the node get the same answer. */
   readonly #arrivals = new Map<PeerId, Promise<boolean>>()
   /** By node: the writer whose offer this page has accepted. */
   readonly #senders = new Map<PeerId, string>()
@@ -219,23 +222,10 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   }
 
   /** Starts a node that another page migrates to this one; false when it is not accepted. */
-  acceptNode(
-    replica: LocalReplica<V, Node>,
-    from: PeerId,
-    request: Extract<ClusterAsk, { type: 'acceptNode' }>,
-  ): Promise<boolean> {
-    const { node } = request
-    const arrival = this.#arrivals.get(node) ?? this.#startMovedNode(replica, from, request)
-    this.#arrivals.set(node, arrival)
-    return arrival.finally(() => this.#arrivals.delete(node))
-  }
-
-  async #startMovedNode(
-    replica: LocalReplica<V, Node>,
-    from: PeerId,
-    { epoch, node, position, disk }: Extract<ClusterAsk, { type: 'acceptNode' }>,
-  ): Promise<boolean> {
+  async acceptNode(replica: LocalReplica<V, Node>, from: PeerId, request: AcceptNodeRequest): Promise<boolean> {
+    const { epoch, node, position, disk } = request
     if (epoch.id !== replica.options.epoch.id || !isWriterOf(position.writer, from)) return false
+    if (this.#arrivals.has(node)) return this.#arrivals.get(node)!
     if (replica.environment.hosts.has(node)) return this.#acceptAgain(replica, from, node, position)
     const placement = this.#options.placement()
     // The claim of a third page counts only if the log does not contradict it.
@@ -251,6 +241,13 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       if (!(error instanceof MalformedError)) throw error
       return false
     }
+    const arrival = this.#startMovedNode(replica, request).finally(() => this.#arrivals.delete(node))
+    this.#arrivals.set(node, arrival)
+    return arrival
+  }
+
+  async #startMovedNode(replica: LocalReplica<V, Node>, request: AcceptNodeRequest): Promise<boolean> {
+    const { epoch, node, position, disk } = request
     await this.#options.store.saveDisk(this.#options.name, epoch.id, node, disk)
     if (this.#isClosing || this.#options.replica() !== replica || replica.members.indexOf(node) < 0) {
       await this.#options.store.deleteDisk(this.#options.name, epoch.id, node)
