@@ -7,6 +7,7 @@ import { peerId } from '../../src/core/ids.ts'
 import { fileOf } from '../../src/protocols/files/hash-tree.ts'
 import { Semaphore } from '../../src/swarm/async/semaphore.ts'
 import { type FileDescription, noFileStore } from '../../src/swarm/file-transfer/file-store.ts'
+import { readsPerMemberMax } from '../../src/swarm/file-transfer/member-semaphores.ts'
 import {
   bitfieldOf,
   type FileKey,
@@ -16,7 +17,6 @@ import {
   pieceRequest,
 } from '../../src/swarm/file-transfer/messages.ts'
 import { offersMax, offersPerMemberMax, placeForOffer } from '../../src/swarm/file-transfer/offer-limits.ts'
-import { readsPerMemberMax } from '../../src/swarm/file-transfer/member-semaphores.ts'
 import { pieceBytesOf, pieceDigestsOf } from '../../src/swarm/file-transfer/pieces.ts'
 import type { SharedFile } from '../../src/swarm/file-transfer/shared-file.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'

@@ -2,11 +2,37 @@
 // implementation is loaded with the first request, whether local or remote.
 
 import type { PeerId } from '../../core/ids.ts'
-import { bytesOf } from '../../core/schema.ts'
+import { bytesOf, type Schema } from '../../core/schema.ts'
 import { deadline, raceWithSignal } from '../async/deadline.ts'
 import { loadOnce } from '../async/load-once.ts'
+import type { RoomPeer } from '../messaging/room-peer.ts'
+import type { Channel } from '../messaging/typed-channel.ts'
 import type { RoomKademlia } from './kademlia.ts'
-import { DhtError, type DhtOptions, type DhtRoom, dhtMessageBytesMax, dhtTimeoutMs } from './limits.ts'
+
+/** A value as text, and the ids of peers closer to its key. */
+export const dhtMessageBytesMax = 65_536
+/** Three hops, each of which may meet a peer that does not answer. */
+export const dhtTimeoutMs = 10_000
+
+export class DhtError extends Error {
+  override readonly name = 'DhtError'
+}
+
+export interface DhtOptions {
+  readonly timeoutMs?: number
+  readonly signal?: AbortSignal
+}
+
+/** The part of a room that the distributed hash table needs. */
+export interface DhtRoom {
+  readonly self: PeerId
+  readonly peers: ReadonlyMap<PeerId, RoomPeer>
+  channel(name: string, schemas: { message: Schema<Uint8Array> }): DhtChannel
+  on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
+  onLeave(handler: () => void): void
+}
+
+export type DhtChannel = Pick<Channel<Uint8Array, Uint8Array>, 'send' | 'onMessage'>
 
 export class DistributedHashTable {
   readonly #open: () => Promise<RoomKademlia>
@@ -48,7 +74,7 @@ export class DistributedHashTable {
     try {
       return await raceWithSignal(timeout.signal, this.#open().then(run))
     } catch (error) {
-      throw error === timeout.signal.reason ? new DhtError(`lookup: ${(error as Error).message}`) : error
+      throw new DhtError(`lookup: ${(error as Error).message}`, { cause: error })
     } finally {
       timeout.clear()
     }

@@ -21,7 +21,10 @@ import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { evictable } from '../limits/eviction.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
-import { type DhtChannel, DhtError, type DhtRoom, dhtKeyBytesMax, dhtValueBytesMax } from './limits.ts'
+import type { DhtChannel, DhtRoom } from './distributed-hash-table.ts'
+
+export const dhtKeyBytesMax = 128
+export const dhtValueBytesMax = 32_768
 
 /** Number of members that store a value (Maymounkov and Mazières 2002, section 2.3). */
 export const replicationFactor = 8
@@ -85,20 +88,20 @@ export class RoomKademlia {
   /** Returns the other members that have confirmed their copy. */
   async put(key: string, bytes: Uint8Array): Promise<readonly PeerId[]> {
     if (bytes.length > dhtValueBytesMax)
-      throw new DhtError(`value: expected at most ${dhtValueBytesMax} bytes, got ${bytes.length}`)
+      throw new Error(`value: expected at most ${dhtValueBytesMax} bytes, got ${bytes.length}`)
     const copy = { key: checkedKey(key), value: toBase64Url(bytes) }
     const put = new OpenPut(copy)
     this.#openPuts.add(put)
     await this.#ask({ type: 'put', ...copy })
     await put.repliesReceived()
     this.#openPuts.delete(put)
-    if (put.holders.length === 0 && this.#room.peers.size > 0) throw new DhtError(`${key}: no peer stored the value`)
+    if (put.holders.length === 0 && this.#room.peers.size > 0) throw new Error(`${key}: no peer stored the value`)
     return put.holders
   }
 
   async get(key: string): Promise<Uint8Array | null> {
     const outcome = await this.#ask({ type: 'get', key: checkedKey(key) })
-    if (outcome.type !== 'answered') throw new DhtError(`${key}: ${outcome.reason}`)
+    if (outcome.type !== 'answered') throw new Error(`${key}: ${outcome.reason}`)
     return outcome.answer === null ? null : fromBase64Url(outcome.answer as string)
   }
 
@@ -254,5 +257,5 @@ const isAcceptable = ({ value, sequence }: ValueVersion): boolean =>
 function checkedKey(key: string): string {
   const { length } = new TextEncoder().encode(key)
   if (length > 0 && length <= dhtKeyBytesMax) return key
-  throw new DhtError(`key: expected 1 to ${dhtKeyBytesMax} bytes, got ${length}`)
+  throw new Error(`key: expected 1 to ${dhtKeyBytesMax} bytes, got ${length}`)
 }

@@ -13,6 +13,7 @@ import { safeFileType, sanitizeFileName } from './file-name.ts'
 import { mayRead, nonReadersOf } from './file-readers.ts'
 import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
 import { offerOf, viewOf } from './file-views.ts'
+import { MemberSemaphores } from './member-semaphores.ts'
 import { MessageLimit } from './message-limit.ts'
 import {
   answerBytesMax,
@@ -28,7 +29,6 @@ import {
   piecesIn,
 } from './messages.ts'
 import { hasManyFreePlaces, placeForOffer, reassignOneOffer } from './offer-limits.ts'
-import { MemberSemaphores } from './member-semaphores.ts'
 import { fileBytesMax, pieceDigestsOf, pieceOf } from './pieces.ts'
 import { FileError, type FilesRoom, type OpenFileStore, type RoomFile, type ShareOptions } from './room-files.ts'
 import { SharedFile } from './shared-file.ts'

@@ -15,7 +15,10 @@ export class MemberSemaphores {
 
   of(member: PeerId): PieceSemaphores {
     if (!this.#byMember.has(member))
-      this.#byMember.set(member, { reads: new Semaphore(readsPerMemberMax), requests: new Semaphore(requestsPerMemberMax) })
+      this.#byMember.set(member, {
+        reads: new Semaphore(readsPerMemberMax),
+        requests: new Semaphore(requestsPerMemberMax),
+      })
     return this.#byMember.get(member)!
   }
 
