@@ -13,7 +13,7 @@ import { concatBytes, toHex, utf8Encode } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bool, bytesOf, type Infer, intBetween, list, peer, record, textOf } from '../../core/schema.ts'
-import { setAsLatest } from '../limits/least-recently-used.ts'
+import { addAsLatest } from '../limits/least-recently-used.ts'
 import { truncateText } from '../messaging/messages.ts'
 
 export const votersMax = 30
@@ -82,11 +82,11 @@ export const verifiedSignaturesMax = 2_048
 
 /** As `isSignedBy`, for signatures that come again and again: to verify one takes a hundred times as long as a look-up. */
 export function cachedSignatureCheck(): typeof isSignedBy {
-  const verified = new Map<string, true>()
+  const verified = new Set<string>()
   return (publicKey, statement, signature) => {
     const claim = sha256Hex(concatBytes(utf8Encode(`${toHex(publicKey)} ${toHex(signature)} `), messageOf(statement)))
     const isGenuine = verified.has(claim) || isSignedBy(publicKey, statement, signature)
-    if (isGenuine) setAsLatest(verified, claim, true, verifiedSignaturesMax)
+    if (isGenuine) addAsLatest(verified, claim, verifiedSignaturesMax)
     return isGenuine
   }
 }
