@@ -4,7 +4,6 @@
 import { assert } from '../core/assert.ts'
 import type { PeerId } from '../core/ids.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
-import type { RelaySignaling, RelaySignalingOptions } from './connections/relay-signaling.ts'
 import { peerIdOfKey } from './identity/ed25519-key-pair.ts'
 import {
   browserSeedStore,
@@ -19,7 +18,6 @@ import { roomNameInInvitation } from './invitations/text-format.ts'
 import { createLibp2pNode } from './libp2p/node.ts'
 import type { WebSocketFactory } from './libp2p/web-socket-transport.ts'
 import { broadcastChannelAdapter } from './network-adapters/broadcast-channel.ts'
-import type { MeetAnywhereOptions, MeetingAnywhere } from './nostr/meet-anywhere.ts'
 import { type SignalingProtection, signalingProtection } from './password/signaling-protection.ts'
 import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
 import type { RoomLimits } from './room/limits.ts'
@@ -159,8 +157,18 @@ async function openRoom({
   const onStatus = (url: string, error: string | null) => room?.relayChanged(url, error)
   const common = { self, rendezvousId, openWebSocket, onStatus }
   const meeting =
-    meet === 'anywhere' ? await openMeeting({ ...common, privateKey, relays: nostrRelays, protection }) : null
-  const relaySignaling = relays.length > 0 ? await loadRelaySignaling({ ...common, relays, throughServer }) : null
+    meet === 'anywhere'
+      ? (await import('./nostr/meet-anywhere.ts')).meetAnywhere({
+          ...common,
+          privateKey,
+          relays: nostrRelays,
+          protection,
+        })
+      : null
+  const relaySignaling =
+    relays.length > 0
+      ? (await import('./connections/relay-signaling.ts')).relaySignaling({ ...common, relays, throughServer })
+      : null
   const node = await createLibp2pNode({
     privateKey,
     preparedConnection,
@@ -209,18 +217,6 @@ async function openRoom({
     await node.stop()
   })
   return opened
-}
-
-/** Loaded only by rooms that have relays. */
-async function loadRelaySignaling(options: RelaySignalingOptions): Promise<RelaySignaling> {
-  const { relaySignaling } = await import('./connections/relay-signaling.ts')
-  return relaySignaling(options)
-}
-
-/** Loaded only by rooms that use it. */
-async function openMeeting(options: MeetAnywhereOptions): Promise<MeetingAnywhere> {
-  const { meetAnywhere } = await import('./nostr/meet-anywhere.ts')
-  return meetAnywhere(options)
 }
 
 /** Signaling between the tabs of this browser, where BroadcastChannel exists. */
