@@ -132,6 +132,17 @@ describe('the streams of a peer', () => {
     expect(events).toEqual([0, 250, 500].flatMap(start => [...numbers.slice(start, start + 250), 'lost']))
   })
 
+  it('report a loss before the next message if a relay drops the end of a replaced stream', async () => {
+    const events: unknown[] = []
+    const { send } = connect(events)
+    send([0])
+    send([2])
+    await runTasks(1)
+    await vi.advanceTimersByTimeAsync(5000)
+    await runTasks(1)
+    expect(events).toEqual([0, 'lost', 2])
+  })
+
   it('are not taken for idle while the page pauses them', async () => {
     const events: unknown[] = []
     const { connector, send } = connect(events)
@@ -152,6 +163,7 @@ describe('the streams of a peer', () => {
     const { connector, send } = connect(events)
     const { port } = send(numbersUpTo(3 * timeSliceMs))
     send([3 * timeSliceMs])
+    port.receive(frame('closeWrite', 0))
     port.remoteClosed()
     const received = vi.spyOn(events, 'push').mockImplementationOnce(number => {
       connector.pauseReading(100)

@@ -31,7 +31,7 @@ export interface PeerConnectorListener {
   received(bytes: Uint8Array): void
   /** The route over which the peer can be reached now; null when the connection is lost. */
   routeChanged(route: PeerRoute | null): void
-  /** The connection was lost, and replaced before its last messages were read. They have been now. The peer may have reloaded. */
+  /** A replaced connection was lost, and what arrived over it has been read. The peer may have reloaded. */
   reconnected(): void
   failed(error: ConnectError): void
 }
@@ -260,12 +260,15 @@ export class PeerConnector {
     this.#stream = peerStream
     // In a task of its own, or a peer could escape the end of its time slice by opening another stream.
     void peerStream.pauseUntil(() => Promise.resolve(previous?.ended).then(nextTask))
-    if (previous?.isOpen === false) void previous.ended.then(() => this.#listener.reconnected())
     if (previous !== null) this.#retireStream(previous)
     this.#listener.routeChanged(peerStream.route)
   }
 
   #retireStream(previous: PeerStream): void {
+    const wasOpen = previous.isOpen
+    void previous.ended.then(isComplete => {
+      if (!wasOpen || !isComplete) this.#listener.reconnected() // messages may be missing
+    })
     previous.closeGracefully(replacedStreamIdleTimeoutMs)
     this.#replacedStreams.add(previous)
     for (const oldest of [...this.#replacedStreams].slice(0, -replacedStreamsMax)) oldest.abort('replaced too often')

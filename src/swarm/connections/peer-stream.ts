@@ -43,9 +43,9 @@ export class PeerStream {
   /** Of chunks and of messages. */
   #receivedCount = 0
   #timeSlice = newTimeSlice(0)
-  #resolveEnded = () => {}
-  /** Resolves after the last message, when the remote peer has closed its writing side: it migrated to another stream, or left. */
-  readonly ended = new Promise<void>(resolve => (this.#resolveEnded = resolve))
+  #resolveEnded = (_isComplete: boolean) => {}
+  /** Resolves after the last message. True if none is missing: the remote peer has closed its writing side, as it migrated or left. */
+  readonly ended = new Promise<boolean>(resolve => (this.#resolveEnded = resolve))
   isRemoteEnded = false
 
   constructor(stream: Stream, connection: Connection, listener: PeerStreamListener) {
@@ -53,8 +53,10 @@ export class PeerStream {
     this.#stream = stream
     this.connection = connection
     this.#listener = listener
-    stream.addEventListener('remoteCloseWrite', () => this.#report(() => this.#handleRemoteEnd()))
-    stream.addEventListener('close', () => this.#report(() => this.#handleRemoteEnd(), listener.closed))
+    stream.addEventListener('remoteCloseWrite', () =>
+      this.#report(() => this.#handleRemoteEnd(this.#state !== 'aborted')),
+    )
+    stream.addEventListener('close', () => this.#report(() => this.#handleRemoteEnd(false), listener.closed))
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => this.#receive(data))
     if (stream instanceof DataChannelStream) stream.receiveDirectly(bytes => this.#receive(bytes))
   }
@@ -148,9 +150,9 @@ export class PeerStream {
     })
   }
 
-  #handleRemoteEnd(): void {
+  #handleRemoteEnd(isComplete: boolean): void {
     this.isRemoteEnded = true
-    this.#resolveEnded()
+    this.#resolveEnded(isComplete)
   }
 }
 
