@@ -17,6 +17,8 @@ const messageRate = { perSecond: 100, capacity: 500 }
 const certificateRate = { perSecond: 100, capacity: 300 }
 /** For each request, the committee verifies the signatures of all its members. A voter needs only a few in all. */
 export const requestRate = { perSecond: 1, capacity: pendingRequestsMax }
+/** A result has up to a hundred signatures, and a replica sends it once. */
+const resultRate = { perSecond: 1, capacity: 2 }
 
 export class VoteMessageLimiter {
   readonly #messages = new RateLimiter<PeerId>(messageRate)
@@ -26,6 +28,7 @@ export class VoteMessageLimiter {
   readonly #certificates = new RateLimiter<PeerId>(certificateRate)
   /** By sender and client: honest replicas forward the requests of a client that sends too many. */
   readonly #requests = new RateLimiter<string>(requestRate)
+  readonly #results = new RateLimiter<PeerId>(resultRate)
 
   takeQuestion(from: PeerId, nowMs: number): boolean {
     return this.#questions.take(from, 1, nowMs)
@@ -35,13 +38,14 @@ export class VoteMessageLimiter {
   takeMessage(from: PeerId, message: VoteMessage, voters: readonly Voter[], nowMs: number): boolean {
     if (message.type === 'begin') return this.#messages.take(from, 1 + message.signed.acceptances.length, nowMs)
     if (message.type === 'opening') return this.takeQuestion(from, nowMs)
+    const isVoter = (member: PeerId) => voters.some(({ id }) => id === member)
+    if (message.type === 'result') return isVoter(from) && this.#results.take(from, 1, nowMs)
     const sent = message.message
     // A quorum of traitors can sign a state of megabytes, which the replica would save with each step.
     if (sent.type === 'state' && sent.offset + sent.bytes.length > certifiedBytesMax) return false
     if (message.type === 'agreement' && sent.type === 'request') {
       const { client } = sent.request
-      const areVoters = [from, client].every(member => voters.some(({ id }) => id === member))
-      if (!areVoters || !this.#requests.take(`${from} ${client}`, 1, nowMs)) return false
+      if (!isVoter(from) || !isVoter(client) || !this.#requests.take(`${from} ${client}`, 1, nowMs)) return false
     }
     if (sent.type === 'state' || sent.type === 'viewChange' || sent.type === 'newView')
       return this.#certificates.take(from, Math.max(1, signaturesIn(sent)), nowMs)

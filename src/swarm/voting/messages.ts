@@ -43,6 +43,8 @@ const message = variantOf({
   conspiracy: { electionId: hash, face: intBetween(0, 1), message: pbftMessage },
   /** To each replica, besides the request, which others can keep from arriving. */
   opening: { electionId: hash, opening },
+  /** To each voter, by a replica that is about to forget it. */
+  result: { electionId: hash, certified: certifiedState },
 })
 export type VoteMessage = Infer<typeof message>
 

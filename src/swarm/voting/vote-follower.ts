@@ -8,6 +8,7 @@ import type { Room } from '../room/room.ts'
 import type { CurrentVote } from './current-vote.ts'
 import type { SignedElection } from './election.ts'
 import { answerBytesMax, type VoteChannel } from './messages.ts'
+import type { VoteRecord } from './result-certificate.ts'
 
 export interface VoteFollowerOptions {
   readonly room: Room
@@ -47,6 +48,14 @@ export class VoteFollower {
   /** A member has asked with the digest of another state. It is asked in return, so that a contradiction warns both. */
   handleOtherState(member: PeerId, vote: CurrentVote): void {
     if (vote.provenTraitors.length === 0) this.#roundOf(vote).unasked.add(member)
+  }
+
+  /** A replica sends the voters a result for which they can no longer ask it. */
+  handOver(vote: CurrentVote, { certified }: VoteRecord): void {
+    const { room, channel } = this.#options
+    if (!vote.isVoter || !vote.committee.includes(room.self)) return
+    for (const { id } of vote.voters)
+      if (room.peers.has(id)) void channel.send(id, { type: 'result', electionId: vote.id, certified })
   }
 
   async #catchUp(vote: CurrentVote | null): Promise<void> {

@@ -156,7 +156,7 @@ export class VoteSession {
 
   /** Stops following a vote that cannot be finished, or a closed one that hides another. */
   abandon(): void {
-    this.#keepResult()
+    this.#keepOrHandOverResult()
     this.#abandonedId = this.#vote?.id ?? null
     this.#replica?.close()
     this.#replica = this.#vote = null
@@ -206,13 +206,17 @@ export class VoteSession {
     const isKnown = [vote?.id, this.previousVote?.id, this.#abandonedId].includes(id)
     if (isKnown || !mayEnter || !this.#isAcceptable(signed.election) || !isSignedElection(signed)) return
     if (own !== null) this.#rollCall.finish()
-    this.#keepResult()
+    this.#keepOrHandOverResult()
     this.#saved.save({ signed, own }, this.previousVote).catch(() => {}) // the saves of its replica fail with it
     this.#enter({ signed, own })
   }
 
-  #keepResult(): void {
-    if (this.#vote?.record != null && this.#vote.ownChoice !== null) this.previousVote = this.#vote
+  /** A primary can let the vote close on this page alone, and the others may have no quorum without its replica. */
+  #keepOrHandOverResult(): void {
+    const vote = this.#vote
+    if (vote?.record == null) return
+    if (vote.ownChoice !== null) this.previousVote = vote
+    else this.#follower.handOver(vote, vote.record)
   }
 
   #enter(loaded: LoadedVote): void {
@@ -285,6 +289,7 @@ export class VoteSession {
     if (message.type === 'begin') this.#begin(message.signed)
     else if (message.electionId !== this.#vote?.id) return
     else if (message.type === 'opening') this.#vote.handleOpening(from, message.opening)
+    else if (message.type === 'result') this.#vote.handleCertifiedState(message.certified, false)
     else if (message.type === 'agreement') this.#replica?.receive(from, message.message)
     else if (this.#replica instanceof TwoFacedReplica)
       this.#replica.receiveFromTraitor(from, message.face, message.message)

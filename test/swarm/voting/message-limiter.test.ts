@@ -5,7 +5,7 @@ import { peerId } from '../../../src/core/ids.ts'
 import type { Message } from '../../../src/core/protocol.ts'
 import { replicasMax } from '../../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import type { Pbft } from '../../../src/protocols/pbft/schemas.ts'
-import { committeeMax } from '../../../src/swarm/voting/election.ts'
+import { committeeMax, createVoter } from '../../../src/swarm/voting/election.ts'
 import { VoteMessageLimiter } from '../../../src/swarm/voting/message-limiter.ts'
 
 const repeat = <Item>(count: number, item: Item): Item[] => Array(count).fill(item)
@@ -60,4 +60,22 @@ it('a padded new view passes within five seconds after the limit was reached, an
   expect(passed(limiter, [newView, commit])).toEqual([commit])
   const rounds = [1, 2, 3, 4, 5, 6, 7]
   expect(rounds.flatMap(round => passed(limiter, [...retransmission, newView], round * intervalMs))).toContain(newView)
+})
+
+it('a result passes once a second, only from a voter, and however many other messages that has sent', () => {
+  const limiter = new VoteMessageLimiter()
+  const result = {
+    type: 'result',
+    electionId: '',
+    certified: { stable, state: { machine: null, clients: [] } },
+  } as const
+  const voters = [createVoter(by, 'Ann').voter]
+  passed(limiter, [...repeat(500, commit), ...repeat(500, state)])
+  expect(limiter.takeMessage(peerId('eve'), result, voters, 0)).toBe(false)
+  expect([0, 0, 0, 1000].map(nowMs => limiter.takeMessage(by, result, voters, nowMs))).toEqual([
+    true,
+    true,
+    false,
+    true,
+  ])
 })
