@@ -30,6 +30,8 @@ const catchUpTimeoutMs = 2 * mergeTimeoutMs
 
 /** Whether it is too early to tell if this writer may record what happens to the node. */
 type AwaitsHolder = (node: PeerId, writer: string) => boolean
+/** Those with an entry in the merged log. */
+type MergedWriters = Pick<ReadonlySet<string>, 'has'>
 
 export interface LogMergerOptions {
   /** Time of the run, by this page's clock. */
@@ -50,14 +52,22 @@ export interface ReadyLogEntry extends ClusterLogPosition, Pick<UnmergedEntry, '
 export class LogMerger {
   readonly #options: LogMergerOptions
   readonly #awaitsHolder: AwaitsHolder
+  readonly #mergedWriters: MergedWriters
   readonly #logs = new Map<string, WriterLog>()
+  /** Without their entries. Only of merged writers, so `mergedLogEntriesMax` limits them. */
+  readonly #evictedLogs = new Map<string, WriterLog>()
   #unmergedLength = 0
   /** Callers of `caughtUp`, each with the time up to which entries must be merged. */
   readonly #catchUpWaiters = new Map<() => void, number>()
 
-  constructor(options: LogMergerOptions, awaitsHolder: AwaitsHolder = () => false) {
+  constructor(
+    options: LogMergerOptions,
+    awaitsHolder: AwaitsHolder = () => false,
+    mergedWriters: MergedWriters = new Set(),
+  ) {
     this.#options = options
     this.#awaitsHolder = awaitsHolder
+    this.#mergedWriters = mergedWriters
   }
 
   /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
@@ -140,11 +150,11 @@ export class LogMerger {
 
   /** Whether some of the writer's entries before this index have not been received. */
   isMissingEntries(writer: string, beforeIndex: number): boolean {
-    return this.#logs.get(writer)?.isRejected !== true && this.missingIndexOf(writer) < beforeIndex
+    return this.#knownLogOf(writer)?.isRejected !== true && this.missingIndexOf(writer) < beforeIndex
   }
 
   missingIndexOf(writer: string): number {
-    return this.#logs.get(writer)?.missingIndex ?? 0
+    return this.#knownLogOf(writer)?.missingIndex ?? 0
   }
 
   /** In the own log, or in that of one of these writers. */
@@ -158,7 +168,7 @@ export class LogMerger {
 
   /** Or dropped for good, with the log of a rejected writer. */
   isTaken({ writer, index }: ClusterLogPosition): boolean {
-    const log = this.#logs.get(writer)
+    const log = this.#knownLogOf(writer)
     return log !== undefined && (log.isRejected || index < log.nextIndex)
   }
 
@@ -228,7 +238,11 @@ export class LogMerger {
     }
   }
 
-  /** A further writer replaces the shortest log of the participant with the most absent ones, which is merged again if it returns. */
+  #knownLogOf(writer: string): WriterLog | undefined {
+    return this.#logs.get(writer) ?? this.#evictedLogs.get(writer)
+  }
+
+  /** A further writer evicts the shortest log of the participant with the most absent ones. */
   #logOf(writer: string, isOwn = false): WriterLog | null {
     const known = this.#logs.get(writer)
     if (known !== undefined) return known
@@ -240,8 +254,10 @@ export class LogMerger {
       const left = crowded.reduce((least, log) => (log.nextIndex < least.nextIndex ? log : least))
       this.#removeFrom(left, left.nextIndex)
       this.#logs.delete(left.writer)
+      if (this.#mergedWriters.has(left.writer)) this.#evictedLogs.set(left.writer, left)
     }
-    const log = emptyWriterLog(writer, isOwn)
+    const log = this.#evictedLogs.get(writer) ?? emptyWriterLog(writer, isOwn)
+    this.#evictedLogs.delete(writer)
     this.#logs.set(writer, log)
     return log
   }

@@ -49,8 +49,8 @@ export class MergedLog<V extends Vocabulary, Node> {
 
   constructor(options: MergedLogOptions<V, Node>) {
     this.#options = options
-    this.#merger = new LogMerger(options, (node, writer) => this.#writers.awaitsHolder(node, writer))
     this.#writers = new NodeWriters(options)
+    this.#merger = new LogMerger(options, this.#writers.awaitsHolder.bind(this.#writers), this.#mergedIndexes)
     this.reservations = this.#writers.reservations
     this.#members = options.members
     this.#validator = new LogEventValidator(options.protocol.vocabulary)
