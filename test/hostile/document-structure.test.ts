@@ -107,6 +107,19 @@ describe('after an error in the cleanup of a transaction', () => {
     expect(observer).toHaveBeenCalledOnce()
     expect(textOf(await reload())).toBe('gracious')
   })
+  it('a page whose clocks that transaction has used up loses no edits', async () => {
+    const { member, reload } = await attackStoredDocument(undefined, '')
+    const { doc } = member.document
+    doc.gcFilter = () => {
+      throw new Error('in yjs')
+    }
+    applyUpdate(doc, bytesOf(1, 1, 7, 0, 4, 1, 'other', 'x', 0))
+    const allClocksAndADeletion = bytesOf(1, 1, doc.clientID, 0, [0, Number.MAX_SAFE_INTEGER], 1, [7, 1, 0, 1])
+    expect(() => applyUpdate(doc, allClocksAndADeletion)).toThrow('in yjs')
+    await vi.advanceTimersByTimeAsync(100)
+    for (const letter of 'abcd') insertText(member, letter)
+    expect(textOf(await reload())).toBe('dcba')
+  })
   it('a document that cannot be encoded is not reported as saved', async () => {
     const database = new MemoryDatabase()
     await database.open().append(bytesOf(1, 1, 7, 0, 8, 1, 'x', 1, 118, 1, '__proto__', 116, 0, 0))

@@ -3,6 +3,7 @@
 import { applyUpdate, type Doc, getState, type Transaction } from 'yjs'
 import type { PeerId } from '../../core/ids.ts'
 import { throwLater } from '../../swarm/async/throw-later.ts'
+import { randomInteger } from '../../swarm/identity/random-id.ts'
 import { applyGuarded, type IntegrationResult } from './guarded-integration.ts'
 import type { UpdateSummary } from './update-validator.ts'
 
@@ -127,6 +128,7 @@ export class DocumentUpdates {
     queueMicrotask(() => {
       if (this.doc._transactionCleanups.length === 0) return
       this.doc._transactionCleanups = []
+      this.doc.clientID = randomInteger(32) // yjs has not checked whether the transaction used clocks of this page
       for (const { onUnreportedChange } of [...this.#listeners]) onUnreportedChange?.()
     })
 }
