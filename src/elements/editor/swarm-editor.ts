@@ -1,6 +1,7 @@
 // The element <swarm-editor>: a collaborative Markdown editor with a live preview.
 
 import { html, nothing, type PropertyDeclarations, type PropertyValues, type TemplateResult } from 'lit'
+import { guard } from 'lit/directives/guard.js'
 import type { Doc, UndoManager } from 'yjs'
 import { en } from '../../locales/editor/en.ts'
 import { loadEditorTexts } from '../../locales/editor/load-texts.ts'
@@ -117,7 +118,12 @@ export class SwarmEditor extends DocumentElement {
       ${this.isReadOnly ? nothing : html`<p class="keys quiet" id="keys">${texts.keyboardHint}</p>`}`
   }
 
+  /** Each presence of a peer renders the element, and comparing long texts takes tens of milliseconds. */
   protected override renderVersion(doc: Doc): TemplateResult {
+    return html`${guard([doc, this.#editor?.content, this.language.texts], () => this.#renderDifferences(doc))}`
+  }
+
+  #renderDifferences(doc: Doc): TemplateResult {
     const hunks = diffLines(doc.getText('text').toString(), `${this.#editor?.content ?? ''}`)
     const isSame = hunks.every(({ type }) => type === 'same')
     const { texts } = this.language
