@@ -17,6 +17,7 @@ import {
   relayServerMessage,
   roomIdBytes,
 } from '../swarm/network-adapters/relay-protocol.ts'
+import { runInBackground } from './background-tasks.ts'
 import { networkOf } from './client-address.ts'
 import { FairQueue, type Sender } from './fair-queue.ts'
 import type { RelayLimits } from './limits.ts'
@@ -92,6 +93,12 @@ export class ClientSession implements RoomMember, BufferingClient {
     const bytes = withLengthPrefix(encodeWithSchema(relayServerMessage, message))
     if (message.type !== 'message') this.unsent.addNotice(from, bytes)
     else if (!this.unsent.add(from, bytes)) return metrics.increment('messages_dropped_total')
+    // Departures have no rate limit: when a network leaves its full rooms at once, sending all notices takes ten seconds.
+    if (message.type === 'left') runInBackground(this.#startSending)
+    else this.#startSending()
+  }
+
+  readonly #startSending = (): void => {
     if (!this.#isSending) this.#sendQueue().catch(error => this.disconnect(error.message))
   }
 

@@ -111,3 +111,17 @@ it('hundreds of sessions that send at once, and leave, keep their network waitin
   expect(waitMs).toBeGreaterThan(0)
   expect(waitMs).toBeLessThan(3000)
 })
+
+it('a relay goes on with other work while it tells many members that others have left', async () => {
+  const send = vi.fn()
+  const eve = { peer: peerId('eve'), network: 'hers' }
+  for (let count = 0; count < 100; count++) {
+    const { stream, session } = connectSlowReader()
+    stream.send = send
+    onTestFinished(stream.abort)
+    session.send({ type: 'left', peer: eve.peer }, eve)
+  }
+  await new Promise(setImmediate)
+  expect(send.mock.calls.length).toBeLessThan(10)
+  await eventually(() => send.mock.calls.length).toBe(100)
+})
