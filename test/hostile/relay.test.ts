@@ -66,10 +66,14 @@ describe('others still meet at the relay while strangers', () => {
 
   it('join rooms again and again, with new ids, from one network', async () => {
     const relay = await startRelayInAnotherProcess({ joinsPerSecondMax: 0.01, joinBurstMax: 6 })
-    for (let number = 0; number < 8; number++)
-      await joinAsRealPeer({ relay, room: `${number}`, address: hostileNetwork })
+    const refused = new Set<number>()
+    for (let number = 0; number < 8; number++) {
+      const eve = await joinAsRealPeer({ relay, room: `${number}`, address: hostileNetwork })
+      eve.on('relay', ({ isJoined }) => isJoined || refused.add(number))
+    }
     const health = async () => await (await fetch(new URL('/health', relay.replace('ws', 'http')))).json()
-    await eventually(health).toMatchObject({ connections: 8, members: 6 })
+    await eventually(() => refused.size).toBe(2)
+    expect(await health()).toMatchObject({ members: 6 })
     const room = crypto.randomUUID()
     const [ann, bob] = [await joinAsRealPeer({ relay, room }), await joinAsRealPeer({ relay, room })]
     await eventually(() => [ann.peers.size, bob.peers.size]).toEqual([1, 1])
