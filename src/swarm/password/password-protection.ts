@@ -21,7 +21,7 @@ export function passwordProtection({
   ...options
 }: PasswordProtectionOptions): (adapter: NetworkAdapter) => NetworkAdapter {
   const guessLimit = new GuessLimit()
-  // An id without a key can never open a connection.
+  // An id without a valid key belongs to nobody, and needs only the password.
   const passwordFor = (peer: PeerId) => withLengths(passwordKey, sharedSecretWith(peer, privateKey) ?? new Uint8Array())
   return adapter => passwordAdapter({ ...options, adapter, passwordFor, guessLimit })
 }
