@@ -5,6 +5,7 @@ import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
 import { toHex } from '../core/bytes.ts'
 import { type PeerId, peerId } from '../core/ids.ts'
 import { EventEmitter } from '../swarm/async/event-emitter.ts'
+import { startTimeout } from '../swarm/async/unthrottled-timers.ts'
 import { documentBytesMax } from './limits.ts'
 import {
   type DocumentChannel,
@@ -15,7 +16,7 @@ import {
 import type { DocumentEvents, DocumentStatus, DocumentTrouble, SharedDocument, VersionHistory } from './public-types.ts'
 import type { DocumentStore } from './storage/document-store.ts'
 import { openIndexedDbStore } from './storage/indexeddb-store.ts'
-import { DocumentPersistence } from './storage/persistence.ts'
+import { DocumentPersistence, storeOpenTimeoutMs } from './storage/persistence.ts'
 import { StoredVersionHistory } from './storage/version-history.ts'
 import { AwarenessSync } from './sync/awareness.ts'
 import { withoutFormatCleanup } from './sync/format-cleanup.ts'
@@ -110,7 +111,9 @@ class OpenDocument implements SharedDocument {
     const openStore = storeOpenerFor(storage, `tabswarm document ${room?.id ?? ''} ${toHex(documentId)}`)
     this.#persistence = new DocumentPersistence({ updates, openStore, onStatusChange, onTrouble })
     this.#status = this.#currentStatus()
-    this.loaded = this.#persistence.loaded.then(() => this.#synchronizer.start())
+    const startSync = () => this.#synchronizer.start()
+    const stopWaiting = startTimeout(storeOpenTimeoutMs, startSync) // the transaction of a frozen tab can block an open store
+    this.loaded = this.#persistence.loaded.then(startSync).finally(stopWaiting)
     this.versions = new StoredVersionHistory({
       doc,
       loaded: this.loaded,

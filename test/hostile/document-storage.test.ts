@@ -2,9 +2,11 @@
 
 import { expect, it, vi } from 'vitest'
 import { Doc } from 'yjs'
+import { openDocument } from '../../src/documents/open-document.ts'
 import { MemoryDatabase } from '../../src/documents/storage/in-memory-store.ts'
 import {
   incomingUpdatesSaveDelayMs,
+  storeOpenTimeoutMs,
   storeRetryDelayMs,
   uncompactedBytesMax,
 } from '../../src/documents/storage/persistence.ts'
@@ -61,4 +63,12 @@ it.each([50, 2000])('what is stored counts for the size of a document that takes
   await vi.advanceTimersByTimeAsync(loadMs)
 
   expect(textOf(reloaded).length).toBe(9 * valueBytes)
+})
+
+it('a page whose stored updates never load still gets the document from others', async () => {
+  const { rooms } = await attackStoredDocument()
+  const store = Object.assign(new MemoryDatabase().open(), { load: () => new Promise<never>(() => {}) })
+  const { doc } = openDocument(rooms.room('bob'), 'notes', { storage: async () => store })
+  await vi.advanceTimersByTimeAsync(storeOpenTimeoutMs + 1000)
+  expect(doc.getText('text').toString()).toBe('precious')
 })

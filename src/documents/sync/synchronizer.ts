@@ -126,7 +126,7 @@ export class DocumentSynchronizer {
 
   /** To be called when the stored document is loaded, or when loading takes too long. */
   start(): void {
-    if (this.#isClosed) return
+    if (!this.#isWaitingForStorage || this.#isClosed) return
     this.#isWaitingForStorage = false
     const isEmpty = this.#doc.store.clients.size === 0
     this.#catchUp.start(isEmpty)
