@@ -8,7 +8,8 @@ import { LengthPrefixDecoder, withLengthPrefix } from '../swarm/encoding/length-
 import { decodeOrNull, encodeWithSchema } from '../swarm/encoding/schema-codec.ts'
 import { resumeStream } from '../swarm/libp2p/unpause-stream.ts'
 import { whenWritable } from '../swarm/libp2p/when-writable.ts'
-import type { RateLimiter } from '../swarm/limits/rate-limiter.ts'
+import { frameRate } from '../swarm/libp2p/yamux-frame-limits.ts'
+import { type RateLimiter, TokenBucket } from '../swarm/limits/rate-limiter.ts'
 import {
   type RelayClientMessage,
   type RelayServerMessage,
@@ -46,6 +47,9 @@ export interface ClientSessionOptions {
  */
 export const readBytesMax = 4096
 
+/** Of the messages to one member, from all senders. A page ends a connection that brings it too many frames. */
+const sendRate = { perSecond: frameRate.perSecond / 2, capacity: frameRate.capacity / 2 }
+
 export class ClientSession implements RoomMember, BufferingClient {
   readonly peer: PeerId
   readonly network: string
@@ -53,6 +57,7 @@ export class ClientSession implements RoomMember, BufferingClient {
   readonly #options: ClientSessionOptions
   readonly #unread = new Uint8ArrayList()
   readonly #deframer = new LengthPrefixDecoder(relayMessageBytesMax)
+  readonly #sendRate = new TokenBucket({ ...sendRate, nowMs: performance.now() })
   #roomId: string | null = null
   #leave: (() => void) | null = null
   #pauseTimeout: ReturnType<typeof setTimeout> | undefined
@@ -109,6 +114,8 @@ export class ClientSession implements RoomMember, BufferingClient {
       const bytes = this.unsent.take()
       if (bytes === null) break
       stream.send(bytes)
+      const waitMs = this.#sendRate.overdraw(1, performance.now())
+      if (waitMs > 0) await new Promise(resolve => setTimeout(resolve, Math.ceil(waitMs)))
       while (stream.writableNeedsDrain && stream.status === 'open') await this.#waitForReader()
     }
     this.#isSending = false

@@ -18,6 +18,7 @@ import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { multiaddrFromUrl, webSocketTransport } from '../../src/swarm/libp2p/web-socket-transport.ts'
+import { frameRate } from '../../src/swarm/libp2p/yamux-frame-limits.ts'
 import { RateLimiter } from '../../src/swarm/limits/rate-limiter.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
 import {
@@ -124,4 +125,20 @@ it('a relay goes on with other work while it tells many members that others have
   await new Promise(setImmediate)
   expect(send.mock.calls.length).toBeLessThan(10)
   await eventually(() => send.mock.calls.length).toBe(100)
+})
+
+it('many senders together get no more frames to a member than its page accepts', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const { stream, session } = connectSlowReader()
+  let frameCount = 0
+  Object.assign(stream, { writableNeedsDrain: false, send: () => frameCount++ })
+  const eve = { peer: peerId('eve'), network: 'hers' }
+  for (let count = 0; count <= frameRate.capacity; count++)
+    session.send({ type: 'message', from: eve.peer, bytes: Uint8Array.of(0) }, eve)
+  const burstCount = frameCount
+  await vi.advanceTimersByTimeAsync(100)
+  expect(burstCount).toBeLessThan(frameRate.capacity)
+  expect(frameCount).toBeGreaterThan(burstCount)
+  expect(frameCount - burstCount).toBeLessThan(frameRate.perSecond / 10)
 })
