@@ -10,6 +10,7 @@ import { peerStreamProtocol } from '../../src/swarm/connections/peer-connector.t
 import { largeRoomNeighboursMax, neighboursOf } from '../../src/swarm/connections/topology.ts'
 import { unusedConnectionsMax, unusedLifetimeMs } from '../../src/swarm/connections/unused-connections.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
+import { multiaddrOf } from '../../src/swarm/libp2p/dialer-transport.ts'
 import { frameHeaderBytes, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { BufferedPortListener, type Port, type PortListener } from '../../src/swarm/message-ports/message-port.ts'
@@ -87,6 +88,14 @@ it('connections without a stream are closed after a while, and those of members 
   await vi.advanceTimersByTimeAsync(maintenanceIntervalMs + 1)
   expect([idle.isOpen, used.isOpen]).toEqual([false, true])
   expect(adapter.peers()).toEqual([bob])
+})
+
+it('a tunnel whose stream never arrives is closed, or a few would keep its peer from connecting', async () => {
+  const { dial, node } = await joinRoom()
+  const port = await dial(bob)
+  Object.assign(node.libp2p.getConnections()[0]!, { remoteAddr: multiaddrOf(bob, 'relay') })
+  await vi.advanceTimersByTimeAsync(unusedLifetimeMs + maintenanceIntervalMs)
+  expect(port.isOpen).toBe(false)
 })
 
 it('a peer that dials again and again loses its own connections, not the new one of another peer', async () => {

@@ -5,7 +5,7 @@
 import type { Connection } from '@libp2p/interface'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
-import { isPeerAddress, routeOf } from '../libp2p/dialer-transport.ts'
+import { isPeerAddress } from '../libp2p/dialer-transport.ts'
 import { concurrentDialsMax, type Libp2pNode, largeRoomConcurrentDialsMax } from '../libp2p/node.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
 import {
@@ -190,14 +190,14 @@ export class ConnectionManager {
     for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
   }
 
-  /** The dialer limits tunnels, of which a replaced one may need long to deliver its rest. */
   readonly #closeUnusedConnections = (): void => {
-    for (const connection of this.#node.libp2p.getConnections())
-      if (isPeerAddress(connection.remoteAddr) && this.#bannedPeers.has(peerOf(connection)))
-        connection.abort(new Error('banned'))
-    const isUnused = (connection: Connection) =>
-      routeOf(connection.remoteAddr) === directRoute && !this.connectors.get(peerOf(connection))?.uses(connection)
-    this.#unused.enforce(this.#node.libp2p.getConnections().filter(isUnused), performance.now())
+    const unused: Connection[] = []
+    for (const connection of this.#node.libp2p.getConnections()) {
+      if (!isPeerAddress(connection.remoteAddr)) continue
+      if (this.#bannedPeers.has(peerOf(connection))) connection.abort(new Error('banned'))
+      else if (!this.connectors.get(peerOf(connection))?.uses(connection)) unused.push(connection)
+    }
+    this.#unused.enforce(unused, performance.now())
   }
 
   #isNeeded(peer: PeerId): boolean {

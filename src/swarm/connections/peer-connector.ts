@@ -72,8 +72,10 @@ export class PeerConnector {
     return this.#stream?.route ?? null
   }
 
+  /** Also a replaced tunnel, which may need long to deliver its rest. */
   uses(connection: Connection): boolean {
-    return this.#stream?.connection === connection
+    const tunnels = [...this.#replacedStreams].filter(({ route }) => route !== directRoute)
+    return [this.#stream, ...tunnels].some(stream => stream?.connection === connection)
   }
 
   send(bytes: Uint8Array): Promise<void> | undefined {
