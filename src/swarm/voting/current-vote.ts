@@ -54,6 +54,7 @@ export class CurrentVote {
   #ownVoter: OwnVoter | null
   /** The chair may have got the request all the same, so the page keeps its key. */
   #hasRequestFailed = false
+  #hasSentBallot = false
   #isSending = false
   #isOpening = false
 
@@ -140,6 +141,11 @@ export class CurrentVote {
     return ballot === undefined ? null : (this.#commands?.choiceIn(ballot) ?? null)
   }
 
+  /** Also if the ballot was not recorded: a primary can hold it back until the voting is over. */
+  get hasVoted(): boolean {
+    return this.#hasSentBallot || this.ownChoice !== null
+  }
+
   /** The ballot of this page is on its way. */
   get isSending(): boolean {
     return this.#isSending && this.#ownBallot === undefined
@@ -156,6 +162,7 @@ export class CurrentVote {
   }
 
   async vote(choice: number): Promise<void> {
+    this.#hasSentBallot = true
     this.#isSending = true
     this.#options.changed()
     try {

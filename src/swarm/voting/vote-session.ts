@@ -65,7 +65,7 @@ export class VoteSession {
   readonly #stopListening: readonly (() => void)[]
   readonly #resumed: Promise<void>
   readonly #latecomers = new Latecomers(id => this.#room.peers.has(id))
-  /** The latest result to which this page has contributed: anybody can begin another vote before people have read it. */
+  /** The latest result for which this page has sent a ballot: anybody can begin another vote before people have read it. */
   previousVote: CurrentVote | null = null
   #vote: CurrentVote | null = null
   #replica: Replica | null = null
@@ -215,7 +215,7 @@ export class VoteSession {
   #keepOrHandOverResult(): void {
     const vote = this.#vote
     if (vote?.record == null) return
-    if (vote.ownChoice !== null) this.previousVote = vote
+    if (vote.hasVoted) this.previousVote = vote
     else this.#follower.handOver(vote, vote.record)
   }
 

@@ -1,0 +1,45 @@
+// Goal: a chair gains little by holding ballots back. Method: an honest page that does not get some of its messages.
+
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
+import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
+import { join } from '../swarm/room/in-memory-rooms.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
+import { openPage, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+
+beforeEach(() => void vi.useFakeTimers())
+
+async function startVote(tamperWith: (chairsChannel: VoteChannel) => void) {
+  const network = new InMemoryNetwork()
+  const room = join(network, peerId('a')) // the lowest id is the first primary
+  const channel: VoteChannel = room.channel(voteChannelName(''), voteChannelSchemas)
+  tamperWith(channel)
+  vi.spyOn(room, 'channel').mockReturnValue(channel as never)
+  const chair = new VoteSession(room, { question: '', changed() {} })
+  onTestFinished(() => chair.close())
+  const pages = ['ann', 'ben', 'cleo'].map(name => openPage(network, name))
+  await advanceTimeUntil(() => pages.every(page => page.room.peers.size === 3))
+  const start = async () => {
+    await advanceTimeUntilSettled(chair.start(zooOrSea, [...room.peers.keys()]))
+    await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'voting'))
+  }
+  await start()
+  return { network, chair, pages, start }
+}
+
+it('a voter whose ballot was held back keeps the result when the next vote begins', longSimulation, async () => {
+  const { chair, pages, start } = await startVote(channel => {
+    const onMessage = channel.onMessage.bind(channel)
+    channel.onMessage = handler =>
+      onMessage((from, sent) => {
+        if (sent.type !== 'agreement' || sent.message.type !== 'request') handler(from, sent)
+      })
+  })
+  pages[0]!.session.vote!.vote(1).catch(() => {}) // it is never executed
+  await advanceTimeUntilSettled(chair.vote!.end())
+  await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'closed'))
+  await start()
+  expect(pages.map(({ session }) => session.previousVote?.result.counts)).toEqual([[0, 0], undefined, undefined])
+})
