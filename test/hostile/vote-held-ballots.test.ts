@@ -43,3 +43,19 @@ it('a voter whose ballot was held back keeps the result when the next vote begin
   await start()
   expect(pages.map(({ session }) => session.previousVote?.result.counts)).toEqual([[0, 0], undefined, undefined])
 })
+
+it('a chair that does not answer a latecomer does not delay its ballot', longSimulation, async () => {
+  const { network, chair } = await startVote(channel => {
+    const answer = channel.answer.bind(channel)
+    channel.answer = handler =>
+      answer((question, context) => (question.type === 'execute' ? new Promise(() => {}) : handler(question, context)))
+  })
+  const dan = openPage(network, 'dan').session
+  await advanceTimeUntil(() => dan.vote !== null)
+  await advanceTimeUntilSettled(dan.join())
+  await advanceTimeUntilSettled(chair.vote!.admit(chair.latecomers[0]!))
+  await advanceTimeUntil(() => dan.vote!.isVoter)
+  void dan.vote!.vote(1)
+  await vi.advanceTimersByTimeAsync(500)
+  expect(chair.vote!.result.counts).toEqual([0, 1])
+})

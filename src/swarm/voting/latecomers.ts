@@ -35,17 +35,24 @@ export class Latecomers {
   }
 }
 
-/** Asks each replica, as one may only say that it has passed the command on. Those that know it as executed refuse it. */
+/**
+ * Asks each replica, as one may only say that it has passed the command on. Those that know it as executed refuse it.
+ * It asks f + 1 at a time, since f may be silent. Asking all at once would cost a round of PBFT for each.
+ */
 export async function executeAsLatecomer(
   command: VoteCommand,
   vote: () => CurrentVote | null,
   channel: VoteChannel,
 ): Promise<void> {
+  const unasked = [...(vote()?.committee ?? [])]
+  const isPending = () => vote()?.isAcceptable(command) === true
   let isConfirmed = false
-  for (const id of vote()?.committee ?? []) {
-    if (vote()?.isAcceptable(command) !== true) return
-    const asked = channel.ask(id, { type: 'execute', command }, { answerBytesMax })
-    if ((await asked.catch(() => null)) !== null) isConfirmed = true
+  const askInTurn = async () => {
+    while (unasked.length > 0 && isPending()) {
+      const asked = channel.ask(unasked.shift()!, { type: 'execute', command }, { answerBytesMax })
+      if ((await asked.catch(() => null)) !== null) isConfirmed = true
+    }
   }
-  if (!isConfirmed) throw new AskError('unknown', 'no replica has passed the command on')
+  await Promise.all(Array.from({ length: (vote()?.traitorsMax ?? 0) + 1 }, askInTurn))
+  if (!isConfirmed && isPending()) throw new AskError('unknown', 'no replica has passed the command on')
 }
