@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
+import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../core/ids.ts'
 import type { VoteTexts } from '../../locales/vote/texts.ts'
 import type { CurrentVote } from '../../swarm/voting/current-vote.ts'
@@ -89,7 +90,9 @@ function renderOpen(options: CurrentVoteViewOptions, names: (ids: readonly PeerI
         ${missing.length === 0 ? nothing : html`<span class="quiet">${texts.missing(names(missing.map(({ voter }) => voter.id)))}</span>`}</p>
       ${presentCount < quorum ? html`<p class="warning">${texts.stalled(presentCount, quorum)}</p>` : nothing}
     </div>
-    ${latecomers.map(
+    ${repeat(
+      latecomers,
+      ({ id, name }) => `${id} ${name}`, // a member can ask again with another name
       latecomer =>
         html`<button type="button" part="button" @click=${() => vote.admit(latecomer)}>${texts.admit(latecomer.name)}</button>`,
     )}

@@ -3,6 +3,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Locator, type Page, test } from '@playwright/test'
+import { en } from '../../../src/locales/vote/en.ts'
 import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
@@ -184,4 +185,19 @@ test('a question that is being typed is still there after the vote of another me
   for (const page of [ann, eve]) await voteOn(page).getByRole('button', { name: 'Leave this vote' }).click()
   expect(await voteOn(ann).getByLabel('Question').inputValue()).toBe('Tea or')
   expect(await voteOn(eve).getByLabel('Question').inputValue()).toBe('')
+})
+
+test('the focus does not pass from the button that admits one latecomer to that for another', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
+  const [ann] = (await joinAll(context, 'late', ['Ann', 'Ben'])) as [Page, Page]
+  await start(ann, 1)
+  const admit = (name: string) => voteOn(ann).getByRole('button', { name: `Let ${name} vote` })
+  for (const name of ['Dan', 'Eve']) {
+    const page = await joinRoomsPage(context, { origin: pages.origin, room: 'late', name })
+    await voteOn(page).getByRole('button', { name: en.askToVote }).press('Enter')
+    await expect(admit(name)).toBeVisible()
+  }
+  await admit('Dan').press('Enter')
+  await expect(admit('Dan')).toHaveCount(0)
+  await impatientExpect(admit('Eve')).not.toBeFocused()
 })
