@@ -16,6 +16,7 @@ import {
   type SignedElection,
   votersMax,
 } from '../../src/swarm/voting/election.ts'
+import { createJoinQuestion } from '../../src/swarm/voting/latecomers.ts'
 import { requestRate, VoteMessageLimiter } from '../../src/swarm/voting/message-limiter.ts'
 import {
   type VoteAnswerMessage,
@@ -81,11 +82,7 @@ it('who asks to be admitted and leaves, thirty times, keeps no place from a late
     const id = peerId(`eve${n}`)
     const { room, channel } = joinRoom(network, id)
     await eventually(() => room.peers.size).toBe(2)
-    await channel.ask(ann.room.self, {
-      type: 'join',
-      electionId: ann.session.vote!.id,
-      voter: createVoter(id, `Eve ${n}`).voter,
-    })
+    await channel.ask(ann.room.self, createJoinQuestion(ann.session.vote!.id, createVoter(id, `Eve ${n}`)))
     await room.leave()
   }
   const cleo = openPage(network, 'cleo')

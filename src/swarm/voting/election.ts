@@ -65,7 +65,7 @@ export const electionIdOf = (value: Election): string => sha256Hex(encode(electi
 /** What a signature says. It is valid for one election and purpose. */
 export interface Statement {
   readonly electionId: string
-  readonly purpose: 'roll' | 'ballot' | 'ending' | 'admission' | 'agreement'
+  readonly purpose: 'roll' | 'ballot' | 'ending' | 'join' | 'admission' | 'agreement'
   readonly content: Uint8Array
 }
 

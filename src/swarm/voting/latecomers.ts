@@ -1,11 +1,21 @@
 // The members that have asked the chair to admit them, and how such a member has its commands executed without a node.
 
+import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { VoteCommand } from './ballot-box.ts'
 import type { CurrentVote } from './current-vote.ts'
-import { type Voter, votersMax } from './election.ts'
-import { answerBytesMax, type VoteChannel } from './messages.ts'
+import {
+  isSignedBy,
+  isVoterOf,
+  type OwnVoter,
+  type Statement,
+  signStatement,
+  type Voter,
+  voter as voterSchema,
+  votersMax,
+} from './election.ts'
+import { answerBytesMax, type VoteChannel, type VoteQuestion } from './messages.ts'
 
 export class Latecomers {
   readonly #asking = new Map<PeerId, Voter>()
@@ -34,6 +44,22 @@ export class Latecomers {
     this.#asking.clear()
   }
 }
+
+type JoinQuestion = Extract<VoteQuestion, { readonly type: 'join' }>
+
+export function createJoinQuestion(electionId: string, { voter, secretKey }: OwnVoter): JoinQuestion {
+  return { type: 'join', electionId, voter, signature: signStatement(secretKey, joinStatement(electionId, voter)) }
+}
+
+/** The signature is a proof of possession: a key is admitted only once, so a copy would lock its owner out. */
+export const isJoinQuestionOf = ({ electionId, voter, signature }: JoinQuestion, member: PeerId): boolean =>
+  isVoterOf(voter, member) && isSignedBy(voter.publicKey, joinStatement(electionId, voter), signature)
+
+const joinStatement = (electionId: string, voter: Voter): Statement => ({
+  electionId,
+  purpose: 'join',
+  content: encode(voterSchema, voter),
+})
 
 /**
  * Asks each replica, as one may only say that it has passed the command on. Those that know it as executed refuse it.

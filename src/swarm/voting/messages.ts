@@ -1,9 +1,10 @@
 // What the pages of a vote ask and tell each other, on one channel of their room.
 
+import { signatureBytes } from '../../algorithms/crypto/ed25519.ts'
 import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../core/bytes.ts'
 import { schemasOf } from '../../core/codec.ts'
-import { type Infer, intBetween, nullable, variantOf } from '../../core/schema.ts'
+import { bytesOf, type Infer, intBetween, nullable, variantOf } from '../../core/schema.ts'
 import { vocabulary } from '../../protocols/pbft/schemas.ts'
 import { partBytesMax } from '../messaging/multipart-payload.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
@@ -18,7 +19,7 @@ const ask = variantOf({
   /** For what the asking page has missed. */
   follow: { electionId: nullable(hash), digest: nullable(hash) },
   /** By a latecomer: to the chair, and with its ballot to the replicas. */
-  join: { electionId: hash, voter },
+  join: { electionId: hash, voter, signature: bytesOf(signatureBytes) },
   execute: { command: voteCommand },
 })
 export type VoteQuestion = Infer<typeof ask>

@@ -19,13 +19,12 @@ import {
   type Election,
   electionIdOf,
   isSignedElection,
-  isVoterOf,
   type OwnVoter,
   questionBytesMax,
   type SignedElection,
   type Voter,
 } from './election.ts'
-import { executeAsLatecomer, Latecomers } from './latecomers.ts'
+import { createJoinQuestion, executeAsLatecomer, isJoinQuestionOf, Latecomers } from './latecomers.ts'
 import { VoteMessageLimiter } from './message-limiter.ts'
 import {
   answerBytesMax,
@@ -144,7 +143,7 @@ export class VoteSession {
       if (vote !== this.#vote || this.#isClosed) return
       await this.#saved.save({ signed: vote.signed, own, accepted: vote.accepted }, this.previousVote).catch(() => {}) // as in `abandon`
     }
-    const question = { type: 'join', electionId: vote.id, voter: latecomer.voter } as const
+    const question = createJoinQuestion(vote.id, latecomer)
     const ask = () => this.#channel.ask(vote.election.chair, question, { answerBytesMax })
     try {
       await vote.becomeLatecomer(latecomer, save(latecomer).then(ask)) // the chair may admit a page that is reloading
@@ -269,7 +268,7 @@ export class VoteSession {
       case 'join':
         // Anybody can show a latecomer another vote that names this page as its chair.
         if (vote?.id !== question.electionId) throw new AskError('refused', 'this page follows another vote')
-        if (!vote.isChair || !isVoterOf(question.voter, from) || !this.#latecomers.add(question.voter))
+        if (!vote.isChair || !isJoinQuestionOf(question, from) || !this.#latecomers.add(question.voter))
           throw new AskError('refused', 'this page cannot admit anybody')
         this.#options.changed()
         return { type: 'done' }

@@ -5,6 +5,7 @@ import { peerId } from '../../../src/core/ids.ts'
 import type { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { BallotBox, emptyBallotBox, VoterCommands } from '../../../src/swarm/voting/ballot-box.ts'
 import { acceptElection, createVoter, type Election } from '../../../src/swarm/voting/election.ts'
+import { createJoinQuestion } from '../../../src/swarm/voting/latecomers.ts'
 import {
   type VoteAnswerMessage,
   type VoteChannel,
@@ -51,6 +52,21 @@ it('a latecomer with the key of a voter, whose ballot it could copy, is not admi
   const chair = new VoterCommands(box, ann.voter.id, ann.secretKey)
   const latecomers = [hers.voter, { ...hers.voter, publicKey: ann.voter.publicKey }]
   expect(latecomers.map(voter => box.apply(emptyBallotBox, chair.admit(voter)).answer)).toEqual(['accepted', 'invalid'])
+})
+
+it('a member cannot ask for admission with the key of a latecomer, which would lock that one out', async () => {
+  const { network, pages } = await openPages('ann')
+  const { room, session } = pages[0]!
+  await session.start(zooOrSea, [])
+  const channel = joinAsMallory(network)
+  await eventually(() => room.peers.size).toBe(1)
+  const own = createJoinQuestion(session.vote!.id, hers)
+  const dans = createJoinQuestion(session.vote!.id, createVoter(peerId('dan'), 'Dan'))
+  await channel.ask(room.self, own)
+  const voter = { ...dans.voter, id: mallory }
+  for (const question of [own, dans])
+    await expect(channel.ask(room.self, { ...question, voter })).rejects.toThrow('cannot admit')
+  expect(session.latecomers).toEqual([hers.voter])
 })
 
 it('a page signs only a roll with the key that it has sent to this chair', async () => {
