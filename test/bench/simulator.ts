@@ -1,9 +1,8 @@
 // The simulator beside the least that any simulator must do: a bare event loop, on the same machine, in the same run.
 
-import { setFlagsFromString } from 'node:v8'
-import { runInNewContext } from 'node:vm'
 import { ping } from '../../src/protocols/ping/protocol.ts'
 import { Simulator } from '../../src/simulator/simulator.ts'
+import { collectGarbage } from '../collect-garbage.ts'
 import { runBareEventLoop } from './bare-event-loop.ts'
 import { echoSimulator } from './echo-cluster.ts'
 import { median, processorTime } from './processor-time.ts'
@@ -98,12 +97,6 @@ function heapMegabytes(): number {
   collectGarbage()
   return process.memoryUsage().heapUsed / 2 ** 20
 }
-
-/** Only an emptied heap can be compared with another; Node hides the way to it behind a flag. */
-const collectGarbage: () => void = (() => {
-  setFlagsFromString('--expose-gc')
-  return runInNewContext('gc')
-})()
 
 /** Given in thousands, said in full. */
 const thousands = (rate: number): string => Math.round(rate * 1000).toLocaleString('en')
