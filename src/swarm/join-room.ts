@@ -4,6 +4,7 @@
 import { assert } from '../core/assert.ts'
 import type { PeerId } from '../core/ids.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
+import type { RelaySignaling, RelaySignalingOptions } from './connections/relay-signaling.ts'
 import { peerIdOfKey } from './identity/ed25519-key-pair.ts'
 import {
   browserSeedStore,
@@ -12,12 +13,11 @@ import {
   type TabIdentity,
   temporaryIdentity,
 } from './identity/tab-identity.ts'
-import { createManualConnection } from './invitations/manual-signaling.ts'
 import { invitationAdapter } from './invitations/network-adapter.ts'
-import { roomNameInInvitation } from './invitations/text-format.ts'
 import { createLibp2pNode } from './libp2p/node.ts'
 import type { WebSocketFactory } from './libp2p/web-socket-transport.ts'
 import { broadcastChannelAdapter } from './network-adapters/broadcast-channel.ts'
+import type { MeetAnywhereOptions, MeetingAnywhere } from './nostr/meet-anywhere.ts'
 import { type SignalingProtection, signalingProtection } from './password/signaling-protection.ts'
 import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
 import type { RoomLimits } from './room/limits.ts'
@@ -89,7 +89,7 @@ const closingRooms = new Map<string, Promise<void>>()
 
 export async function joinRoom(options: JoinOptions): Promise<Room> {
   const { password, site = siteOfPage(), storage = 'browser' } = options
-  const room = roomNameIn(options)
+  const room = await roomNameIn(options)
   const relays = (options.relays ?? relaysInPageHead()).map(absoluteUrl)
   const seeds = storage === 'browser' ? browserSeedStore() : storage // opens in parallel with the steps below
   const { iceServers = options.meet === 'anywhere' ? publicStunServers : [], iceTransportPolicy = 'all' } = options
@@ -108,9 +108,12 @@ export async function joinRoom(options: JoinOptions): Promise<Room> {
   }
 }
 
-function roomNameIn(options: Partial<RoomByName & RoomByInvitation>): string {
+async function roomNameIn(options: Partial<RoomByName & RoomByInvitation>): Promise<string> {
   const { room, invitation } = options
-  if (invitation !== undefined && room === undefined) return roomNameInInvitation(invitation)
+  if (invitation !== undefined && room === undefined) {
+    const { roomNameInInvitation } = await import('./invitations/text-format.ts')
+    return roomNameInInvitation(invitation)
+  }
   assert(typeof room === 'string', `joinRoom: expected the name of a room or an invitation, got ${typeof room}`)
   assert(room.length > 0 && room.length <= roomNameLengthMax, `room: expected 1 to ${roomNameLengthMax} characters`)
   return room
@@ -139,12 +142,7 @@ async function openRoom({
   const { name, meet, nostrRelays, limits, openWebSocket, storage = 'browser' } = options
   const { privateKey } = identity
   const self = peerIdOfKey(privateKey)
-  const invitations = invitationAdapter({
-    self,
-    privateKey,
-    room: roomName,
-    createConnection: () => createManualConnection(ice),
-  })
+  const invitations = invitationAdapter({ self, privateKey, room: roomName, ice })
   let room: Room | undefined
   const protection = await signalingProtection({
     privateKey,
@@ -157,18 +155,8 @@ async function openRoom({
   const onStatus = (url: string, error: string | null) => room?.relayChanged(url, error)
   const common = { self, rendezvousId, openWebSocket, onStatus }
   const meeting =
-    meet === 'anywhere'
-      ? (await import('./nostr/meet-anywhere.ts')).meetAnywhere({
-          ...common,
-          privateKey,
-          relays: nostrRelays,
-          protection,
-        })
-      : null
-  const relaySignaling =
-    relays.length > 0
-      ? (await import('./connections/relay-signaling.ts')).relaySignaling({ ...common, relays, throughServer })
-      : null
+    meet === 'anywhere' ? await openMeeting({ ...common, privateKey, relays: nostrRelays, protection }) : null
+  const relaySignaling = relays.length > 0 ? await loadRelaySignaling({ ...common, relays, throughServer }) : null
   const node = await createLibp2pNode({
     privateKey,
     preparedConnection,
@@ -217,6 +205,18 @@ async function openRoom({
     await node.stop()
   })
   return opened
+}
+
+/** Loaded only by rooms that have relays. */
+async function loadRelaySignaling(options: RelaySignalingOptions): Promise<RelaySignaling> {
+  const { relaySignaling } = await import('./connections/relay-signaling.ts')
+  return relaySignaling(options)
+}
+
+/** Loaded only by rooms that use it. */
+async function openMeeting(options: MeetAnywhereOptions): Promise<MeetingAnywhere> {
+  const { meetAnywhere } = await import('./nostr/meet-anywhere.ts')
+  return meetAnywhere(options)
 }
 
 /** Signaling between the tabs of this browser, where BroadcastChannel exists. */

@@ -2,7 +2,7 @@
 
 import { html, type LitElement, nothing, type ReactiveController, type TemplateResult } from 'lit'
 import type { InvitationErrorKey, RoomTexts } from '../../locales/room/texts.ts'
-import type { InvitationError } from '../../swarm/invitations/text-format.ts'
+import { InvitationError } from '../../swarm/invitations/invitation-error.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { qrCode } from '../qr-code.ts'
 import { type LinkedRoom, roomLink } from './room-link.ts'
@@ -153,8 +153,7 @@ export class InvitationController implements ReactiveController {
     try {
       this.#setState(await run())
     } catch (error) {
-      const { name, code } = error as InvitationError // importing its class would load the network stack
-      this.#setState({ type: 'trouble', trouble: name === 'InvitationError' ? code : 'other' })
+      this.#setState({ type: 'trouble', trouble: error instanceof InvitationError ? error.code : 'other' })
     }
   }
 

@@ -8,7 +8,8 @@ import { compactSdp, expandSdp } from '../webrtc/compact-sdp.ts'
 import { iceGatheringCompleted } from '../webrtc/ice-gathering.ts'
 import { type IceOptions, isWebRtcAvailable, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
 import { formatCandidate, parseCandidates } from './ice-candidate-format.ts'
-import { type ConnectionEndpoint, InvitationError } from './text-format.ts'
+import { InvitationError } from './invitation-error.ts'
+import type { ConnectionEndpoint } from './text-format.ts'
 
 export interface ManualConnection {
   /** Resolves when the data channel opens, which may never happen: the caller sets the time limit. */

@@ -24,6 +24,7 @@ import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { isValidSessionDescription, sessionDescription } from '../webrtc/compact-sdp.ts'
+import { InvitationError } from './invitation-error.ts'
 
 /** Identifies an invitation within other text, and its version. */
 export const invitationPrefix = 'swarm1.'
@@ -86,29 +87,6 @@ export interface InvitationAnswer {
   readonly endpoint: ConnectionEndpoint
   /** Whether the answer was signed for this invitation of `self`. */
   isSignedFor(self: PeerId, terms: InvitationTerms): Promise<boolean>
-}
-
-export const invitationErrorCodes = [
-  'garbled',
-  'forged',
-  'expired',
-  'used',
-  'otherRoom',
-  'own',
-  'notAsked',
-  'tooMany',
-  'noWay',
-] as const
-export type InvitationErrorCode = (typeof invitationErrorCodes)[number]
-
-export class InvitationError extends Error {
-  override readonly name = 'InvitationError'
-  readonly code: InvitationErrorCode
-
-  constructor(code: InvitationErrorCode, reason: string) {
-    super(reason)
-    this.code = code
-  }
 }
 
 export async function encodeInvitation(

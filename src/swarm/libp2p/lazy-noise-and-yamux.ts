@@ -6,7 +6,6 @@ import { assert } from '../../core/assert.ts'
 
 type NoiseComponents = Parameters<ReturnType<typeof noise>>[0]
 
-/** Also prefetched by node.ts: when they are first needed, the server of the page may be gone. */
 export const importNoiseAndYamux = () => import('./noise-and-yamux.ts')
 
 export interface NoiseAndYamux {

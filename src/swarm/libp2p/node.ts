@@ -6,8 +6,8 @@ import type { Multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p, type Libp2p } from 'libp2p'
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
+import { prefetch } from '../async/prefetch.ts'
 import { Semaphore } from '../async/semaphore.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
 import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { Dialer, type SignalingAdapter } from '../webrtc/dialer.ts'
 import type { IceOptions, PreparedPeerConnection } from '../webrtc/prepared-peer-connection.ts'
@@ -77,7 +77,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
   })
   assert(transport !== undefined, 'libp2p made its transport')
   forgetDisconnectedPeers(libp2p)
-  const stopFetching = startTimeout(prefetchDelayMs, () => void importNoiseAndYamux().catch(() => {})) // retried on demand
+  const cancelPrefetch = prefetch(importNoiseAndYamux)
   return {
     self,
     libp2p,
@@ -86,16 +86,13 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     dialSemaphore: new Semaphore(concurrentDialsMax),
     closeConnections: () => closeConnections(libp2p),
     async stop() {
-      stopFetching()
+      cancelPrefetch()
       // libp2p's own `stop` misses connections that close at the same moment, and then waits half a second for them.
       await closeConnections(libp2p)
       await libp2p.stop()
     },
   }
 }
-
-/** Connections to the peers that were present are open by then. */
-const prefetchDelayMs = 5000
 
 async function closeConnections(libp2p: Libp2p): Promise<void> {
   const closed = libp2p.getConnections().map(

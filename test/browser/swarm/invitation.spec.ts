@@ -56,6 +56,16 @@ test('two browsers connect directly by an invitation, and detect when the other 
   await closeAll([left, right])
 })
 
+test('a page that has lost its server can still invite, though joining has not waited for that code', async () => {
+  const context = await browsers[0]!.newContext()
+  const prefetched = context.waitForEvent('requestfinished', request => request.url().includes('invited-connections'))
+  const host = await openRoomTab(context, `${pages.origin}/room.html`, { room: 'island' })
+  await host.page.evaluate(`import('${(await prefetched).url()}').then(() => {})`) // waits for its own imports
+  await context.route('**', route => route.abort())
+  expect(await invite(host)).toMatch(/^swarm1\./)
+  await context.close()
+})
+
 test('an answer accepted after twenty seconds, when all connectivity checks have failed, still connects', async () => {
   test.skip(!isSoak, soakOnly)
   test.setTimeout(90_000)

@@ -4,18 +4,18 @@ import type { PrivateKey } from '@libp2p/interface'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { keyPairFromSeed, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import { formatCandidate, parseCandidates } from '../../../src/swarm/invitations/ice-candidate-format.ts'
+import { InvitationError } from '../../../src/swarm/invitations/invitation-error.ts'
 import {
-  invitationAdapter,
   invitationLifetimeS,
   invitedConnectTimeoutMs,
   pendingInvitationsMax,
-} from '../../../src/swarm/invitations/network-adapter.ts'
+} from '../../../src/swarm/invitations/invited-connections.ts'
+import { invitationAdapter } from '../../../src/swarm/invitations/network-adapter.ts'
 import {
   clockSkewSMax,
   decodeInvitationOrAnswer,
   encodeInvitation,
   encodeInvitationAnswer,
-  InvitationError,
   invitationCandidatesMax,
   invitationTextLengthMax,
   roomNameInInvitation,

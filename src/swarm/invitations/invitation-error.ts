@@ -1,0 +1,22 @@
+// Why an invitation or its answer was not created or accepted.
+
+export type InvitationErrorCode =
+  | 'garbled'
+  | 'forged'
+  | 'expired'
+  | 'used'
+  | 'otherRoom'
+  | 'own'
+  | 'notAsked'
+  | 'tooMany'
+  | 'noWay'
+
+export class InvitationError extends Error {
+  override readonly name = 'InvitationError'
+  readonly code: InvitationErrorCode
+
+  constructor(code: InvitationErrorCode, reason: string) {
+    super(reason)
+    this.code = code
+  }
+}
