@@ -3,7 +3,6 @@
 
 import { MalformedError } from '../core/byte-reader-writer.ts'
 import { isRecord } from '../core/schema.ts'
-import { parseUntrustedJson } from '../core/untrusted-json.ts'
 
 export type JsonRpcId = string | number | null
 
@@ -53,8 +52,11 @@ export interface JsonRpcRequests {
   readonly requests: readonly (JsonRpcRequest | JsonRpcResponse)[]
 }
 
-export function readRequests(text: string): JsonRpcRequests {
-  const value = parseJson(text)
+/** Long texts of peers need one that withstands hash flooding. */
+type JsonParser = (text: string) => unknown
+
+export function readRequests(text: string, parse: JsonParser = JSON.parse): JsonRpcRequests {
+  const value = parseJson(text, parse)
   if (value === undefined) return { isBatch: false, requests: [errorResponse(parseError, null)] }
   if (!Array.isArray(value)) return { isBatch: false, requests: [readRequest(value)] }
   if (value.length === 0 || value.length > batchLengthMax)
@@ -116,8 +118,8 @@ export const writeRequest = ({ method, params, id }: JsonRpcRequest): string =>
   JSON.stringify({ jsonrpc: '2.0', method, params, id })
 
 /** Null if the text is no response to a single request. */
-export function readResponse(text: string): JsonRpcResponse | null {
-  const value = parseJson(text)
+export function readResponse(text: string, parse: JsonParser = JSON.parse): JsonRpcResponse | null {
+  const value = parseJson(text, parse)
   if (!isRecord(value) || value.jsonrpc !== '2.0' || !isId(value.id)) return null
   const { id, result, error } = value
   if (result !== undefined) return error === undefined ? { jsonrpc: '2.0', result, id } : null
@@ -140,9 +142,9 @@ const errorResponse = (error: ErrorObject, id: JsonRpcId): JsonRpcResponse => ({
 
 const isId = (id: unknown): id is JsonRpcId => id === null || typeof id === 'string' || typeof id === 'number'
 
-function parseJson(text: string): unknown {
+function parseJson(text: string, parse: JsonParser): unknown {
   try {
-    return parseUntrustedJson(text)
+    return parse(text)
   } catch {
     return undefined
   }

@@ -2,12 +2,14 @@
 // ones collide depends on the engine, so these tests check that `JSON.parse` gets no string of digits, and that keys are limited.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { readRequests } from '../../src/algorithms/json-rpc.ts'
+import { textOf } from '../../src/core/schema.ts'
 import { decodeLogEntry, numericKeysMax, sendableEntry } from '../../src/swarm/cluster/log-entry.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
 import { json } from '../../src/swarm/encoding/value-schemas.ts'
+import { openJsonRpc } from '../../src/swarm/messaging/json-rpc-endpoint.ts'
 import { checkResultFile } from '../../src/swarm/voting/vote-result.ts'
 import { toJson } from '../../src/trace/extended-json.ts'
+import { joinPair, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 import { entryOf } from './class-pages.ts'
 import { attackStoredDocument, bytesOf } from './malicious-document-peer.ts'
 
@@ -21,18 +23,29 @@ async function sendPresence(): Promise<void> {
   expect(member.document.awareness.getStates().get(7)).toMatchObject({ digits: '4711' })
 }
 
+async function sendJsonRpc(type: 'request' | 'response'): Promise<void> {
+  onTestFinished(leaveRooms)
+  const [room, attacker] = await joinPair()
+  const endpoint = openJsonRpc(room, 'calls')
+  const channel = attacker.channel('calls', { ask: textOf(1000), answer: textOf(1000) })
+  channel.answer(() => text)
+  if (type === 'request') await channel.ask(room.self, text)
+  else await expect(endpoint.call(attacker.self, 'add')).rejects.toThrow('no JSON-RPC response')
+}
+
 it.each([
   ['a log entry', () => decodeLogEntry(text)],
   ['a value without a schema', () => decodeOrNull(json, bytesOf(text), 'value')],
-  ['a JSON-RPC request', () => readRequests(text)],
+  ['a JSON-RPC request', () => sendJsonRpc('request')],
+  ['a JSON-RPC response', () => sendJsonRpc('response')],
   ['a result file', () => checkResultFile(text)],
   ['the presence in a document', sendPresence],
-])('the strings of digits in %s do not reach JSON.parse', async (_, receive) => {
+])('the strings of digits in %s reach JSON.parse only padded', async (_, receive) => {
   const parse = vi.spyOn(JSON, 'parse')
   onTestFinished(() => parse.mockRestore())
   await receive()
   const parsed = parse.mock.calls.map(([source]) => source).filter(source => source.includes('4711'))
-  expect(parsed).toEqual([text.replace('"4711"', '"~4711"')])
+  expect(parsed).toEqual([`"${' '.repeat(11)}4711"`])
 })
 
 it.each([

@@ -7,10 +7,10 @@ import { failCheck } from '../../core/failed-check.ts'
 import type { Digest, PeerId } from '../../core/ids.ts'
 import { isRecord, text, uint } from '../../core/schema.ts'
 import { digest } from '../../core/state-digest.ts'
-import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { fromJson, jsonDepthMax, toJson } from '../../trace/extended-json.ts'
 import { timestampMs } from '../../trace/timestamp-schema.ts'
+import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import { type ClusterLogCause, logEntryBytesMax, writerName } from './messages.ts'
 
 /**

@@ -2,8 +2,8 @@
 
 import { failCheck } from '../../core/failed-check.ts'
 import { isRecord, type Schema } from '../../core/schema.ts'
-import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { multipartBytesMax } from '../messaging/multipart-payload.ts'
+import { parseUntrustedJson } from './untrusted-json.ts'
 
 /** Any number, also a fraction, NaN or infinite. */
 export const float: Schema<number> = {

@@ -18,6 +18,7 @@ import {
 } from '../../algorithms/json-rpc.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { textOf } from '../../core/schema.ts'
+import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import type { Room } from '../room/room.ts'
 import { AskError, type AskOptions } from './request-response.ts'
 import type { AskContext } from './typed-channel.ts'
@@ -51,7 +52,8 @@ export function openJsonRpc(room: Pick<Room, 'channel'>, name: string, methods: 
   return {
     async call(to, method, params, options) {
       const id = ++latestId
-      const response = readResponse((await forward(to, writeRequest({ method, params, id }), options)) ?? '')
+      const text = await forward(to, writeRequest({ method, params, id }), options)
+      const response = readResponse(text ?? '', parseUntrustedJson)
       if (response?.id !== id) throw new AskError('unknown', `${to} sent no JSON-RPC response to ${method}`)
       if ('result' in response) return response.result
       const { code, message, data } = response.error
@@ -68,7 +70,7 @@ async function answerRequests(
   methods: JsonRpcMethods,
   { from, signal }: AskContext,
 ): Promise<string | null> {
-  const { isBatch, requests } = readRequests(text)
+  const { isBatch, requests } = readRequests(text, parseUntrustedJson)
   const responses: (JsonRpcResponse | null)[] = []
   let length = 0
   for (const request of requests) {

@@ -1,7 +1,7 @@
 // Connection to one Nostr relay: publishes events, and subscribes to those of one topic.
 
-import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
+import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../message-ports/web-socket.ts'
 import { contentLengthMax, isNostrEvent, type NostrEvent, signalingKind, topicTag } from './events.ts'

@@ -2,8 +2,8 @@
 // with it.
 
 import type { PeerId } from '../../core/ids.ts'
-import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
+import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import type { SequenceNumber } from '../gossip/dedup-window.ts'
 import { ByteStreams, type IncomingStream } from '../messaging/byte-streams.ts'
 import { type RoomMessage, roomMessage } from '../messaging/messages.ts'

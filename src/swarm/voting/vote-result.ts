@@ -6,8 +6,8 @@ import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { toHex, utf8Encode } from '../../core/bytes.ts'
 import { decode, encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { parseUntrustedJson } from '../../core/untrusted-json.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
+import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import { BallotBox } from './ballot-box.ts'
 import {
   cleanText,

@@ -1,0 +1,60 @@
+// `JSON.parse` for the text of a peer, protected against hash flooding (CVE-2025-27209). V8 interns keys and short values, and
+// some of them collide whatever its seed: a megabyte of those blocks a page of Chromium for minutes, in a call that cannot be
+// interrupted. So they are replaced by placeholders for that call, and put back within a time limit.
+
+/** Digits are hashed by their value, and the other collisions need characters outside of ASCII. A tilde begins a placeholder. */
+const needsPlaceholder = /[\x80-\uffff]|\\u|"\d{2,10}"|"~/
+/** Also one that is not terminated, or the search would begin again at each of its escaped quotes. */
+const stringLiteral = /".*?(?:(?<!\\)(?:\\\\)*"|$)/gs
+/** A value of more than ten characters is not interned. */
+const padding = ' '.repeat(11)
+
+/** Keys that do not collide take about as long as parsing their placeholders, on any computer. */
+const keysMsMax = (parseMs: number): number => 50 + 8 * parseMs
+/** What one key counts at most: garbage collection or a busy computer can pause any of them. */
+const keyMsMax = 5
+
+/** The same result as `JSON.parse`, but colliding keys throw a `RangeError`, as deep nesting may. */
+export function parseUntrustedJson(text: string): unknown {
+  if (!needsPlaceholder.test(text)) return JSON.parse(text)
+  const startMs = performance.now()
+  const strings: string[] = []
+  const withPlaceholders = text.replace(stringLiteral, literal =>
+    needsPlaceholder.test(literal) ? `"~${strings.push(parseWithoutInterning(literal)) - 1}"` : literal,
+  )
+  const parsed: unknown = JSON.parse(withPlaceholders)
+  return restoreStrings(parsed, strings, keysMsMax(performance.now() - startMs))
+}
+
+const parseWithoutInterning = (literal: string): string =>
+  JSON.parse(`"${padding}${literal.slice(1)}`).slice(padding.length)
+
+function restoreStrings(parsed: unknown, strings: readonly string[], limitMs: number): unknown {
+  let keysMs = 0
+  const originalOf = (text: string) => (isPlaceholder(text) ? strings[Number(text.slice(1))]! : text)
+
+  function restore(value: any): unknown {
+    if (typeof value === 'string') return originalOf(value)
+    if (typeof value !== 'object' || value === null) return value
+    if (Array.isArray(value)) return value.map(restore)
+    const keys = Object.keys(value)
+    for (const key of keys) value[key] = restore(value[key])
+    return keys.some(isPlaceholder) ? restoreKeys(value) : value
+  }
+
+  function restoreKeys(object: object): object {
+    const restored = {}
+    for (const [key, value] of Object.entries(object)) {
+      const startMs = performance.now()
+      // An assignment to `__proto__` would set the prototype.
+      Object.defineProperty(restored, originalOf(key), { value, configurable: true, enumerable: true, writable: true })
+      if (isPlaceholder(key)) keysMs += Math.min(performance.now() - startMs, keyMsMax)
+      if (keysMs > limitMs) throw new RangeError('JSON: its keys collide')
+    }
+    return restored
+  }
+
+  return restore(parsed)
+}
+
+const isPlaceholder = (text: string): boolean => text.startsWith('~')
