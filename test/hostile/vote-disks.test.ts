@@ -36,13 +36,13 @@ async function saveTwoVotes() {
   return { saved: new SavedVote(store, name), reloadWithDamaged }
 }
 
-it('a view that has overflowed is not saved, and the earlier disk stays', async () => {
+it('a view that has overflowed makes only the replica unreadable', async () => {
   const { saved } = await saveTwoVotes()
   const before = await saved.load()
   const { signed, replica } = before!.current!
   if (typeof replica !== 'object') expect.unreachable()
-  await expect(saved.saveReplica(signed, { ...replica, view: uintMax + 1 })).rejects.toThrow('view')
-  expect(await saved.load()).toEqual(before)
+  await saved.saveReplica(signed, { ...replica, view: uintMax + 1 })
+  expect(await saved.load()).toEqual({ ...before, current: { ...before!.current, replica: 'unreadable' } })
 })
 
 it('with an unreadable replica, a page keeps its key and both results, and starts no new replica', async () => {

@@ -1,20 +1,19 @@
 // The current and the previous vote of a page, saved so that a reloaded page is the same voter and replica, and knows what it has
 // accepted. They share one record, since all tabs of a browser together can keep only a few.
 
-import { MalformedError } from '../../core/byte-reader-writer.ts'
-import { decode, durableBytesMax, encode } from '../../core/codec.ts'
+import { encode } from '../../core/codec.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import type { Durable } from '../../core/protocol.ts'
 import { type Infer, nullable, record } from '../../core/schema.ts'
 import { type Pbft, vocabulary } from '../../protocols/pbft/schemas.ts'
 import type { ClusterStore, StoredCluster } from '../cluster/durable-store.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
+import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { electionIdOf, ownVoter, type SignedElection, signedElection } from './election.ts'
 import { type AcceptedState, acceptedState } from './result-certificate.ts'
 
 /** A vote of yesterday is not continued. By the clock of this page, since a chair can claim any time. */
 const lifetimeMs = 12 * 3_600_000
-const savedBytesMax = 1_048_576
 /** The same for all votes: each has disks of its own, which a late save of another one cannot change. */
 const epochId = 'votes'
 
@@ -63,10 +62,8 @@ export class SavedVote {
     await this.#latestWrite
   }
 
-  /** Rejects a state that could not be loaded, which stops the replica: a quorum of traitors can make its numbers overflow. */
   async saveReplica(signed: SignedElection, state: Durable<Pbft>): Promise<void> {
     const disk = encode(vocabulary.durable, state)
-    decodeReplica(disk)
     await this.#latestWrite
     await this.#store.saveDisk(this.#name, epochId, diskOf(signed, 'replica'), disk)
   }
@@ -79,8 +76,8 @@ export class SavedVote {
   async load(): Promise<{ readonly current: LoadedVote | null; readonly previous: LoadedVote | null } | null> {
     const stored = await this.#store.load(this.#name)
     if (stored?.epoch.id !== epochId || Date.now() - stored.epoch.startedMs > lifetimeMs) return null
-    const parts = unlessMalformed(() => decode(voteParts, fromBase64Url(stored.config), 'votes', savedBytesMax))
-    const loadVote = (vote: StoredVote | null) => vote && unlessMalformed(() => withDisks(vote, stored))
+    const parts = decodeOrNull(voteParts, fromBase64Url(stored.config), 'votes')
+    const loadVote = (vote: StoredVote | null) => vote && withDisks(vote, stored)
     return parts && { current: loadVote(parts.current), previous: loadVote(parts.previous) }
   }
 
@@ -92,25 +89,13 @@ export class SavedVote {
   }
 }
 
-function withDisks(vote: StoredVote, { disks }: StoredCluster): LoadedVote {
-  const replica = disks.get(diskOf(vote.signed, 'replica'))
-  const accepted = disks.get(diskOf(vote.signed, 'accepted'))
-  return {
-    ...vote,
-    replica: replica ? (unlessMalformed(() => decodeReplica(replica)) ?? 'unreadable') : undefined,
-    accepted: accepted ? decode(acceptedState, accepted, 'accepted', savedBytesMax) : undefined,
-  }
-}
-
-const decodeReplica = (disk: Uint8Array): Durable<Pbft> => decode(vocabulary.durable, disk, 'replica', durableBytesMax)
-
-function unlessMalformed<Part>(read: () => Part): Part | null {
-  try {
-    return read()
-  } catch (error) {
-    if (error instanceof MalformedError) return null // an incompatible version has written it
-    throw error
-  }
+/** Null if the accepted state is unreadable: the page could take it back. */
+function withDisks(vote: StoredVote, { disks }: StoredCluster): LoadedVote | null {
+  const replicaDisk = disks.get(diskOf(vote.signed, 'replica'))
+  const acceptedDisk = disks.get(diskOf(vote.signed, 'accepted'))
+  const replica = replicaDisk ? (decodeOrNull(vocabulary.durable, replicaDisk, 'replica') ?? 'unreadable') : undefined
+  const accepted = acceptedDisk ? decodeOrNull(acceptedState, acceptedDisk, 'accepted') : undefined
+  return accepted === null ? null : { ...vote, replica, accepted }
 }
 
 const diskOf = ({ election }: SignedElection, content: 'replica' | 'accepted'): PeerId =>
