@@ -123,11 +123,26 @@ export const acceptElection = (value: Election, { secretKey, draw }: OwnVoter): 
 })
 
 /** Control characters and text direction marks could change the text around a name. */
-const invisible = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu
+const controls = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu
+const invisible = /[\p{Default_Ignorable_Code_Point}\p{Cf}]/gu
+/** With the blank Braille pattern. */
+const spaces = /[\s\u2800]+/gu
 
-/** As an election accepts the texts of people. */
-export const cleanText = (text: string, bytesMax: number): string =>
-  truncateText(text.replace(invisible, ' ').trim(), bytesMax).trimEnd()
+/** As an election accepts the texts of people. Empty if nothing is visible. */
+export function cleanText(text: string, bytesMax: number): string {
+  const cleaned = truncateText(text.replace(controls, ' ').trim(), bytesMax).trimEnd()
+  return visibleText(cleaned) === '' ? '' : cleaned
+}
+
+/** Only for comparisons: emoji and some scripts need their invisible joiners. */
+export const visibleText = (text: string): string =>
+  text.replace(controls, ' ').replace(invisible, '').replace(spaces, ' ').trim().normalize('NFC')
+
+/** Without those that look like an earlier one, whose votes they would split. */
+export function distinctOptions(options: readonly string[]): readonly string[] {
+  const visible = options.map(visibleText)
+  return options.filter((_, index) => visible.indexOf(visible[index]!) === index)
+}
 
 /** Whether the question and the roll can be used. */
 export function isPossibleElection({ question, options, chair, voters, traitors }: Election): boolean {
@@ -138,7 +153,7 @@ export function isPossibleElection({ question, options, chair, voters, traitors 
     texts.every(text => text !== '' && cleanText(text, questionBytesMax) === text) &&
     voters.every(voter => isVoterOf(voter, voter.id)) &&
     options.length >= 2 &&
-    new Set(options).size === options.length &&
+    distinctOptions(options).length === options.length &&
     ids.size === voters.length &&
     keys.size === voters.length &&
     [chair, ...traitors].every(id => ids.has(id))

@@ -10,6 +10,7 @@ import {
   acceptElection,
   cleanText,
   createVoter,
+  distinctOptions,
   type Election,
   electionIdOf,
   isAcceptedBy,
@@ -80,11 +81,11 @@ export class RollCall {
 
   /** Null if another member starts a vote at the same time, if a member is busy, or if too many do not answer. */
   async start({ question, options, ...others }: VoteDraft, members: readonly PeerId[]): Promise<SignedElection | null> {
-    const choices = new Set(options.map(option => cleanText(option, optionBytesMax)).filter(option => option !== ''))
+    const choices = options.map(option => cleanText(option, optionBytesMax)).filter(option => option !== '')
     const draft = {
       ...others,
       question: cleanText(question, questionBytesMax),
-      options: [...choices].slice(0, optionsMax),
+      options: distinctOptions(choices).slice(0, optionsMax),
     }
     const { self } = this.#options
     this.#busyMembers = []

@@ -23,6 +23,7 @@ import {
   questionBytesMax,
   type SignedElection,
   type Voter,
+  visibleText,
 } from './election.ts'
 import { createJoinQuestion, executeAsLatecomer, isJoinQuestionOf, Latecomers } from './latecomers.ts'
 import { VoteMessageLimiter } from './message-limiter.ts'
@@ -172,7 +173,8 @@ export class VoteSession {
   /** Of two members with one name, each adds a part of its id. */
   #ownName(): string {
     const { self, name, peers } = this.#room
-    const isUnique = name !== '' && [...peers.values()].every(peer => peer.name !== name)
+    const visible = visibleText(name)
+    const isUnique = visible !== '' && [...peers.values()].every(peer => visibleText(peer.name) !== visible)
     return isUnique ? name : `${name} ${self.slice(-4)}`
   }
 
