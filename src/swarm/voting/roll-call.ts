@@ -3,6 +3,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { deepEqual } from '../../core/state-value.ts'
+import { setAsLatest } from '../limits/least-recently-used.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { AskError } from '../messaging/request-response.ts'
 import {
@@ -33,6 +34,8 @@ const callLifetimeMs = 3 * answerTimeoutMs
 
 /** Of one chair. Each invitation draws the committee again, and keeps a page from following others. */
 export const invitationRate = { perSecond: 1 / 60, capacity: 2 * attemptsMax }
+/** One chair needs four hours for so many invitations. */
+const signedRollsMax = 256
 
 /**
  * Why an honest page refuses. Another member can cause each of these, and must not choose the voters that way: so the chair
@@ -67,6 +70,8 @@ interface Call {
 export class RollCall {
   readonly #options: RollCallOptions
   readonly #invitations = new RateLimiter<PeerId>(invitationRate)
+  /** By election id, until the page enters that vote: a chair that invites again can still begin with an earlier roll. */
+  readonly #signedRolls = new Map<string, OwnVoter>()
   #call: Call | null = null
   #busyMembers: PeerId[] = []
 
@@ -91,7 +96,7 @@ export class RollCall {
     this.#busyMembers = []
     let candidates = members
     for (let attempt = 1; attempt <= attemptsMax; attempt++) {
-      if (!this.#mayFollow(self)) return null
+      if (!this.mayFollow(self)) return null
       const call = this.#follow(self)
       const election = await this.#invite(
         { ...draft, chair: self, startedMs: Date.now(), voters: [call.own.voter] },
@@ -99,8 +104,7 @@ export class RollCall {
       )
       if (this.#call !== call) return null // another chair came first
       if (this.#busyMembers.length > 0) return null
-      call.signedId = electionIdOf(election)
-      const acceptances = await this.#collectSignatures(election, call.own)
+      const acceptances = await this.#collectSignatures(election, call)
       if (acceptances.size === election.voters.length)
         return { election, acceptances: election.voters.map(({ id }) => acceptances.get(id)!) }
       if (this.#busyMembers.length > 0) return null
@@ -122,14 +126,14 @@ export class RollCall {
     return { ...election, traitors: traitors.filter(isVoter) }
   }
 
-  async #collectSignatures(election: Election, own: OwnVoter): Promise<ReadonlyMap<PeerId, Acceptance>> {
-    const others = election.voters.filter(({ id }) => id !== own.voter.id)
+  async #collectSignatures(election: Election, call: Call): Promise<ReadonlyMap<PeerId, Acceptance>> {
+    const acceptances = new Map([[call.chair, this.#accept(election, call)]])
+    const others = election.voters.filter(({ id }) => id !== call.chair)
     const question = { type: 'sign', election } as const
     const answers = await this.#askAll(
       others.map(({ id }) => id),
       question,
     )
-    const acceptances = new Map([[own.voter.id, acceptElection(election, own)]])
     for (const voter of others) {
       const answer = answers.get(voter.id)
       if (answer?.type === 'signed' && isAcceptedBy(election, voter, answer.acceptance))
@@ -139,7 +143,7 @@ export class RollCall {
   }
 
   handleInvitation(chair: PeerId): Voter {
-    if (!this.#mayFollow(chair)) throw new AskError('refused', busyReasons.otherVote)
+    if (!this.mayFollow(chair)) throw new AskError('refused', busyReasons.otherVote)
     if (!this.#invitations.take(chair, 1, this.#options.nowMs()))
       throw new AskError('refused', busyReasons.invitationLimit)
     return this.#follow(chair).own.voter
@@ -156,21 +160,28 @@ export class RollCall {
       isPossibleElection(election) &&
       this.#options.isAcceptable(election)
     if (!isExpected) throw new AskError('refused', busyReasons.otherCall)
-    call.signedId = id
+    return this.#accept(election, call)
+  }
+
+  #accept(election: Election, call: Call): Acceptance {
+    call.signedId = electionIdOf(election)
+    setAsLatest(this.#signedRolls, call.signedId, call.own, signedRollsMax)
     return acceptElection(election, call.own)
   }
 
-  /** The voter of this page, if it has signed this election last. */
+  /** The voter of this page, if it has signed this election and not yet entered it. */
   ownVoterIn(electionId: string): OwnVoter | null {
-    return this.#call?.signedId === electionId ? this.#call.own : null
+    return this.#signedRolls.get(electionId) ?? null
   }
 
-  /** The vote has begun: once it is over, anybody can start the next. */
-  finish(): void {
+  /** The vote has begun: once it is over, anybody can start the next. A second replica with its key could contradict the first. */
+  finish(electionId: string): void {
+    this.#signedRolls.delete(electionId)
     this.#call = null
   }
 
-  #mayFollow(chair: PeerId): boolean {
+  /** Whether neither a vote nor the call of another chair keeps this page busy. */
+  mayFollow(chair: PeerId): boolean {
     const { isFree, nowMs } = this.#options
     const call = this.#call
     if (!isFree(chair)) return false

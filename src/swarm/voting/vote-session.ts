@@ -196,17 +196,18 @@ export class VoteSession {
 
   #begin(signed: SignedElection): void {
     const vote = this.#vote
-    const { startedMs } = signed.election
+    const { chair, startedMs } = signed.election
     const id = electionIdOf(signed.election)
     const own = this.#rollCall.ownVoterIn(id)
     // A page on the roll follows only votes that it has signed, and so keeps its result, or its warning of an impersonation.
     const isOnRoll = vote?.voters.some(voter => voter.id === this.#room.self) === true
     const isLatest = vote === null || (!isOnRoll && !vote.isParticipating && startedMs > vote.election.startedMs)
     const mayWatch = this.#hasResumed && isLatest && startedMs < Date.now() + clockErrorMsMax
-    const mayEnter = own === null ? mayWatch : this.#isFree(signed.election.chair)
+    const isSuperseded = vote?.isParticipating === true && startedMs < vote.election.startedMs // anybody can replay it
+    const mayEnter = own === null ? mayWatch : !isSuperseded && this.#rollCall.mayFollow(chair)
     const isKnown = [vote?.id, this.previousVote?.id, this.#abandonedId].includes(id)
     if (isKnown || !mayEnter || !this.#isAcceptable(signed.election) || !isSignedElection(signed)) return
-    if (own !== null) this.#rollCall.finish()
+    if (own !== null) this.#rollCall.finish(id)
     this.#keepOrHandOverResult()
     this.#saved.save({ signed, own }, this.previousVote).catch(() => {}) // the saves of its replica fail with it
     this.#enter({ signed, own })
