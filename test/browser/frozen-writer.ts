@@ -2,7 +2,7 @@
 
 import { peerId } from '../../src/core/ids.ts'
 import { openIndexedDbStore } from '../../src/documents/storage/indexeddb-store.ts'
-import { browserClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { browserClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 
 /** Each opens a store, and returns a function that saves in it. */
 export const writers = {

@@ -3,7 +3,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { sleep } from '../../src/swarm/async/sleep.ts'
-import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
 

@@ -3,7 +3,7 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { memberIds, peerId } from '../../src/core/ids.ts'
-import { MergedLog } from '../../src/swarm/cluster/merged-log.ts'
+import { MergedLog } from '../../src/swarm/cluster/log/merged-log.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { blockingEntry, entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 

@@ -4,7 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { sleep } from '../../src/swarm/async/sleep.ts'
-import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { clusterOptionsOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 

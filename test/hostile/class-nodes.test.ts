@@ -4,7 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { encode, schemasOf } from '../../src/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
-import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { effectsVocabulary } from '../host/effects-on-request-protocol.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'

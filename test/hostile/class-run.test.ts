@@ -12,7 +12,7 @@ import { requireLab } from '../../src/elements/lab/session/load-changed-experime
 import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import { es as spanish } from '../../src/locales/classroom/es.ts'
-import { mergeTimeoutMs } from '../../src/swarm/cluster/merge-queue.ts'
+import { mergeTimeoutMs } from '../../src/swarm/cluster/log/merge-queue.ts'
 import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
 import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
 import { viaOtherPeers } from '../../src/swarm/network-adapters/network-adapter.ts'

@@ -2,7 +2,7 @@
 
 import { expect, it, vi } from 'vitest'
 import { MemberList } from '../../src/core/cluster-members.ts'
-import { MergedLog } from '../../src/swarm/cluster/merged-log.ts'
+import { MergedLog } from '../../src/swarm/cluster/log/merged-log.ts'
 import { writersMax } from '../../src/swarm/cluster/messages.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 

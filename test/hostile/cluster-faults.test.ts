@@ -4,7 +4,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import raftLab from '../../src/protocols/raft/lab.ts'
-import { changedLinksMax } from '../../src/swarm/cluster/log-limits.ts'
+import { changedLinksMax } from '../../src/swarm/cluster/log/log-limits.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,
@@ -13,7 +13,7 @@ import {
   clusterAsk,
   clusterMessage,
 } from '../../src/swarm/cluster/messages.ts'
-import { writerChangeRate } from '../../src/swarm/cluster/node-placement.ts'
+import { writerChangeRate } from '../../src/swarm/cluster/placement/node-placement.ts'
 import type { Channel } from '../../src/swarm/messaging/typed-channel.ts'
 import { type ClusterPage, InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { eventually } from '../swarm/eventually.ts'

@@ -4,7 +4,7 @@
 import { getEventListeners } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
-import { LogTransfer } from '../../src/swarm/cluster/log-transfer.ts'
+import { LogTransfer } from '../../src/swarm/cluster/routing/log-transfer.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntil } from '../swarm/simulated-time.ts'
 import { epoch, joinEve, lecturer, openInClass } from './class-pages.ts'

@@ -1,7 +1,7 @@
 // Goal: large log entries block no page. Method: a student without a node pads her entries, in simulated time.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { sendableEntry } from '../../src/swarm/cluster/log-entry.ts'
+import { sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import { type ClusterPage, InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { entryOf, epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
 

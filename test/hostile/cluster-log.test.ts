@@ -21,7 +21,7 @@ import { proofOfStake } from '../../src/protocols/proof-of-stake/protocol.ts'
 import { livenessRules } from '../../src/protocols/proof-of-stake/rules/liveness.ts'
 import { vocabulary } from '../../src/protocols/proof-of-stake/schemas.ts'
 import raftLab from '../../src/protocols/raft/lab.ts'
-import { encodeLogEntry } from '../../src/swarm/cluster/log-entry.ts'
+import { encodeLogEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,

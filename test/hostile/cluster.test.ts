@@ -8,8 +8,7 @@ import { encode, schemasOf } from '../../src/core/codec.ts'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import raftLab from '../../src/protocols/raft/lab.ts'
-import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
-import { logPageRate } from '../../src/swarm/cluster/log-transfer.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,
@@ -22,7 +21,8 @@ import {
   logIndexesMax,
   runTimeUsMax,
 } from '../../src/swarm/cluster/messages.ts'
-import { nodeMessageRate } from '../../src/swarm/cluster/rate-limited-sender.ts'
+import { logPageRate } from '../../src/swarm/cluster/routing/log-transfer.ts'
+import { nodeMessageRate } from '../../src/swarm/cluster/routing/rate-limited-sender.ts'
 import type { TraceEvent } from '../../src/trace/event.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { eventually } from '../swarm/eventually.ts'

@@ -3,7 +3,7 @@
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { textOf } from '../../src/core/schema.ts'
-import { decodeLogEntry, numericKeysMax, sendableEntry } from '../../src/swarm/cluster/log-entry.ts'
+import { decodeLogEntry, numericKeysMax, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
 import { json } from '../../src/swarm/encoding/value-schemas.ts'
 import { openJsonRpc } from '../../src/swarm/messaging/json-rpc-endpoint.ts'

@@ -3,7 +3,7 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { uintMax } from '../../src/core/schema.ts'
-import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { voteChannelName } from '../../src/swarm/voting/messages.ts'
 import { SavedVote } from '../../src/swarm/voting/saved-vote.ts'

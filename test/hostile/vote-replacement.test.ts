@@ -3,7 +3,7 @@
 import { beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { sleep } from '../../src/swarm/async/sleep.ts'
-import { type ClusterStore, memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { type ClusterStore, memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { acceptElection, createVoter } from '../../src/swarm/voting/election.ts'
 import { voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'

@@ -9,7 +9,7 @@ import { renderPreviousVote } from '../../src/elements/vote/current-vote-view.ts
 import { en } from '../../src/locales/vote/en.ts'
 import { replicatedState } from '../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import { createSigner } from '../../src/protocols/pbft/server/signatures.ts'
-import { type ClusterStore, memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { type ClusterStore, memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { BallotBox, type VoteCommand, VoterCommands } from '../../src/swarm/voting/ballot-box.ts'
 import { CurrentVote, type CurrentVoteOptions } from '../../src/swarm/voting/current-vote.ts'

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { signRequest } from '../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import { createSigner } from '../../src/protocols/pbft/server/signatures.ts'
-import { memoryClusterStore } from '../../src/swarm/cluster/durable-store.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import type { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { BallotBox, VoterCommands } from '../../src/swarm/voting/ballot-box.ts'
 import {

@@ -16,9 +16,8 @@ import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import { randomId } from '../identity/random-id.ts'
 import { reasonBytesMax, truncateText } from '../messaging/messages.ts'
 import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
-import { ClusterBootstrap } from './bootstrap.ts'
+import { ClusterBootstrap } from './epochs/bootstrap.ts'
 import type { LocalReplica } from './local-replica.ts'
-import { MessageRouter } from './message-routing.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,
@@ -30,8 +29,9 @@ import {
 } from './messages.ts'
 import type { RoomClusterOptions } from './options.ts'
 import { type ClusterPermissions, mayInject, maySend } from './permissions.ts'
-import { StatusReceiver } from './status-receiver.ts'
-import { statusIntervalMs } from './status-sender.ts'
+import { MessageRouter } from './routing/message-routing.ts'
+import { StatusReceiver } from './routing/status-receiver.ts'
+import { statusIntervalMs } from './routing/status-sender.ts'
 
 /** Interval at which new log entries are sent to the other participants. */
 export const logIntervalMs = 40

@@ -4,7 +4,7 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Protocol, Vocabulary } from '../../core/protocol.ts'
 import { raceWithSignal } from '../async/deadline.ts'
 import { RoomCluster } from './cluster.ts'
-import { browserClusterStore, memoryClusterStore } from './durable-store.ts'
+import { browserClusterStore, memoryClusterStore } from './hosting/durable-store.ts'
 import { ClusterError, type ClusterRoom, type RoomClusterOptions } from './options.ts'
 
 /** Options that a page can set. */

@@ -5,7 +5,7 @@ import type { Protocol, Vocabulary } from '../../core/protocol.ts'
 import type { PartialChannelSchemas } from '../messaging/channel-registry.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
-import type { ClusterStore } from './durable-store.ts'
+import type { ClusterStore } from './hosting/durable-store.ts'
 import type { ClusterPermissions } from './permissions.ts'
 
 export interface ClusterRoom {

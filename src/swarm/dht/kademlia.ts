@@ -15,7 +15,7 @@ import { type Contact, closestPeers, recordSeen } from '../../protocols/kademlia
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { type ForwardingResult, LiveHostEnvironment } from '../cluster/host-environment.ts'
+import { type ForwardingResult, LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'

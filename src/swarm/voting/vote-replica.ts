@@ -9,7 +9,7 @@ import { healthyNetwork, networkLatency } from '../../faults/network-conditions.
 import { pbft } from '../../protocols/pbft/protocol.ts'
 import { type Pbft, vocabulary } from '../../protocols/pbft/schemas.ts'
 import type { PbftNode } from '../../protocols/pbft/server/node-state.ts'
-import { LiveHostEnvironment } from '../cluster/host-environment.ts'
+import { LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { AskError } from '../messaging/request-response.ts'
 import { BallotBox, type VoteCommand } from './ballot-box.ts'

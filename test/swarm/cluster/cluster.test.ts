@@ -6,8 +6,8 @@ import type { RecordedRun } from '../../../src/lab/recorded-run.ts'
 import raftLab from '../../../src/protocols/raft/lab.ts'
 import { keyValueWorkload } from '../../../src/protocols/raft/workload.ts'
 import type { RoomCluster } from '../../../src/swarm/cluster/cluster.ts'
-import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
-import { MergedLog } from '../../../src/swarm/cluster/merged-log.ts'
+import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
+import { MergedLog } from '../../../src/swarm/cluster/log/merged-log.ts'
 import {
   type ClusterAnswer,
   type ClusterAsk,

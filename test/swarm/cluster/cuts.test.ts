@@ -3,7 +3,7 @@
 import 'fake-indexeddb/auto'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
-import { browserClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
+import { browserClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { effectsProtocol } from '../../host/effects-on-request-protocol.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled as settled } from '../simulated-time.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf, slowClusterStore } from './in-memory-pages.ts'

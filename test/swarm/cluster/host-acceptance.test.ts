@@ -1,7 +1,7 @@
 // Acceptance suite of hosts for the live host environment, with all nodes on one page.
 
 import { afterEach, describe, it, vi } from 'vitest'
-import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
+import { memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { effectsProtocol } from '../../host/effects-on-request-protocol.ts'
 import { type HostFixture, hostAcceptance } from '../../host/host.acceptance.ts'
 import { InMemoryPages, slowClusterStore } from './in-memory-pages.ts'

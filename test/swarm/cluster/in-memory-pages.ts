@@ -3,7 +3,7 @@
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import type { Vocabulary } from '../../../src/core/protocol.ts'
 import { RoomCluster } from '../../../src/swarm/cluster/cluster.ts'
-import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
+import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import type { ClusterMessage } from '../../../src/swarm/cluster/messages.ts'
 import type { ClusterRoom, RoomClusterOptions } from '../../../src/swarm/cluster/options.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'

@@ -1,7 +1,7 @@
 // Log merger: what it does with entries behind a gap, which may never be merged.
 
 import { beforeEach, expect, it } from 'vitest'
-import { LogMerger, unmergedLengthMax } from '../../../src/swarm/cluster/log-merger.ts'
+import { LogMerger, unmergedLengthMax } from '../../../src/swarm/cluster/log/log-merger.ts'
 import { writersMax } from '../../../src/swarm/cluster/messages.ts'
 import { collectGarbage } from '../../collect-garbage.ts'
 

@@ -3,13 +3,13 @@
 import { expect, it } from 'vitest'
 import { MemberList } from '../../../src/core/cluster-members.ts'
 import { peerId } from '../../../src/core/ids.ts'
-import { mergedLogPage } from '../../../src/swarm/cluster/log-pagination.ts'
 import {
   clusterAnswer,
   clusterNodesMax,
   configBytesMax,
   logEntryBytesMax,
 } from '../../../src/swarm/cluster/messages.ts'
+import { mergedLogPage } from '../../../src/swarm/cluster/routing/log-pagination.ts'
 import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
 import { multipartBytesMax } from '../../../src/swarm/messaging/multipart-payload.ts'
 

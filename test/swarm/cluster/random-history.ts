@@ -6,7 +6,7 @@ import type { AnyProtocol } from '../../../src/core/protocol.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import type { Fault } from '../../../src/faults/fault.ts'
 import type { RoomCluster } from '../../../src/swarm/cluster/cluster.ts'
-import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
+import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { advanceTimeUntilSettled as settled } from '../simulated-time.ts'
 import { type ClusterPage, InMemoryPages, lateLog } from './in-memory-pages.ts'
 

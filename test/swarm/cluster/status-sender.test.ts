@@ -7,7 +7,7 @@ import {
   StatusSender,
   type StatusSenderOptions,
   sharedStatusDelayMs,
-} from '../../../src/swarm/cluster/status-sender.ts'
+} from '../../../src/swarm/cluster/routing/status-sender.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())

@@ -1,8 +1,8 @@
 // Clock synchronization with a page that answers slowly, in simulated time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { stateTimeoutMs } from '../../../src/swarm/cluster/remote-state.ts'
-import { synchronizeClock } from '../../../src/swarm/cluster/synchronized-clock.ts'
+import { stateTimeoutMs } from '../../../src/swarm/cluster/epochs/remote-state.ts'
+import { synchronizeClock } from '../../../src/swarm/cluster/epochs/synchronized-clock.ts'
 
 it('an overloaded page is asked for its time less often, so that the newcomer does not give up on it', async () => {
   vi.useFakeTimers()

@@ -2,7 +2,7 @@
 
 import { afterEach } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
-import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
+import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import type { Room } from '../../../src/swarm/room/room.ts'
 import type { VoteDraft } from '../../../src/swarm/voting/roll-call.ts'

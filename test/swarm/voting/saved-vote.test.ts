@@ -3,7 +3,7 @@
 import { expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { sleep } from '../../../src/swarm/async/sleep.ts'
-import { memoryClusterStore, type StoredCluster } from '../../../src/swarm/cluster/durable-store.ts'
+import { memoryClusterStore, type StoredCluster } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { SavedVote } from '../../../src/swarm/voting/saved-vote.ts'
 import { advanceTimeUntilSettled } from '../simulated-time.ts'
 import { zooOrSea } from './in-memory-votes.ts'

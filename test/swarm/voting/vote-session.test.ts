@@ -3,7 +3,7 @@
 import { setTimeout } from 'node:timers/promises'
 import { describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
-import { memoryClusterStore } from '../../../src/swarm/cluster/durable-store.ts'
+import { memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { committeeMax, optionBytesMax } from '../../../src/swarm/voting/election.ts'
 import { checkResultFile, resultFileText } from '../../../src/swarm/voting/vote-result.ts'
 import { eventually } from '../eventually.ts'

@@ -1,0 +1,125 @@
+// Log entry format: an event of one participant as JSON. A step contains only its input and a digest of its effects;
+// readers replay the node to get the effects, and compare the digest.
+
+import { MalformedError } from '../../../core/byte-reader-writer.ts'
+import { utf8Length } from '../../../core/bytes.ts'
+import { failCheck } from '../../../core/failed-check.ts'
+import type { Digest, PeerId } from '../../../core/ids.ts'
+import { isRecord, text, uint } from '../../../core/schema.ts'
+import { digest } from '../../../core/state-digest.ts'
+import type { TraceEvent } from '../../../trace/event.ts'
+import { fromJson, jsonDepthMax, toJson } from '../../../trace/extended-json.ts'
+import { timestampMs } from '../../../trace/timestamp-schema.ts'
+import { parseUntrustedJson } from '../../encoding/untrusted-json.ts'
+import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.ts'
+
+/**
+ * In all maps and sets of an entry. Numbers and strings of digits can be chosen to collide in the hash tables of V8: so many
+ * take a second.
+ */
+export const numericKeysMax = 20_000
+
+/**
+ * Strings, commas and opening brackets of an entry, on which the time and memory for parsing depend: so many take up to half a
+ * second. The largest disk of the labs, a blockchain, grows by less than 120,000 in an hour; all others have less than 1,500.
+ */
+const entryTokensMax = 300_000
+
+export interface ClusterLogEntry {
+  readonly atMs: number
+  readonly cause: ClusterLogCause | null
+  /** Digest of the effects of a step. */
+  readonly effects: Digest | null
+  /** For the crash of a node that its page offers to another one: the writer of that page. */
+  readonly offeredTo: string | null
+  /** The event without node, cause and effects. Not validated yet. */
+  readonly event: Readonly<Record<string, unknown>>
+}
+
+/** Causes within a page are numbers; `causeOf` returns the log position of each. */
+export function encodeLogEntry(
+  event: TraceEvent,
+  causeOf: (number: number) => ClusterLogCause,
+  offeredTo: string | null = null,
+): string {
+  const { index: _, cause, ...rest } = event
+  const entry = rest.type === 'step' ? { ...rest, effects: digest(rest.effects) } : rest
+  const offer = offeredTo === null ? {} : { offeredTo }
+  return JSON.stringify(toJson({ ...entry, ...offer, cause: cause === null ? null : encodeCause(causeOf(cause)) }))
+}
+
+/** A placeholder for an entry that is too large for the others, so that later ones keep their index. */
+export function sendableEntry(text: string, atMs: number): string {
+  const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyTokens(text) || hasTooManyKeys(text)
+  return isOversized ? JSON.stringify({ atMs, cause: null, type: 'oversized' }) : text
+}
+
+/** Throws `MalformedError`. */
+export function decodeLogEntry(source: string): ClusterLogEntry {
+  if (hasTooManyTokens(source)) throw new MalformedError(`entry: expected at most ${entryTokensMax} tokens`)
+  const json = parseJson(source)
+  if (hasTooManyKeys(source, json))
+    throw new MalformedError(`entry: expected at most ${numericKeysMax} numbers as keys`)
+  const value = fromJson(json)
+  if (!isRecord(value)) return failCheck('entry', 'record', value)
+  const { atMs, cause, effects, offeredTo, ...event } = value
+  return {
+    atMs: timestampMs.check(atMs, 'atMs'),
+    cause: cause === null ? null : decodeCause(cause),
+    effects: event.type === 'step' ? (text.check(effects, 'effects') as Digest) : null,
+    offeredTo: offeredTo === undefined ? null : text.check(offeredTo, 'offeredTo'),
+    event,
+  }
+}
+
+/** The node of a step, or of a fault that is for its host to record. Not validated yet. */
+export function hostedNodeOf({ event }: ClusterLogEntry): PeerId | null {
+  const subject = event.type === 'step' ? event : event.fault
+  if (!isRecord(subject) || subject.type === 'join' || subject.type === 'leave') return null
+  return typeof subject.node === 'string' ? (subject.node as PeerId) : null
+}
+
+const encodeCause = ({ writer, index, writtenUpTo }: ClusterLogCause) =>
+  writtenUpTo > index ? [writer, index, writtenUpTo] : [writer, index]
+
+function decodeCause(value: unknown): ClusterLogCause {
+  if (!Array.isArray(value) || value.length < 2 || value.length > 3)
+    return failCheck('cause', 'a writer and an index', value)
+  const index = uint.check(value[1], 'cause.1')
+  const writtenUpTo = value.length === 3 ? uint.check(value[2], 'cause.2') : index
+  return { writer: writerName.check(value[0], 'cause.0'), index, writtenUpTo: Math.max(index, writtenUpTo) }
+}
+
+function parseJson(source: string): unknown {
+  try {
+    return parseUntrustedJson(source)
+  } catch {
+    throw new MalformedError('entry: expected JSON')
+  }
+}
+
+function hasTooManyTokens(source: string): boolean {
+  if (source.length <= entryTokensMax) return false
+  let count = 0
+  let isInString = false
+  for (let index = 0; index < source.length && count <= entryTokensMax; index++) {
+    const character = source[index]!
+    if (!isInString && '",[{'.includes(character)) count++
+    if (character === '"') isInString = !isInString
+    else if (character === '\\') index++
+  }
+  return count > entryTokensMax
+}
+
+const hasTooManyKeys = (source: string, json?: unknown): boolean =>
+  source.length > numericKeysMax && numericKeyCountOf(json ?? parseJson(source)) > numericKeysMax
+
+/** Of extended JSON. `fromJson` refuses what is nested deeper. */
+function numericKeyCountOf(json: unknown, depth = 3 * jsonDepthMax): number {
+  if (typeof json !== 'object' || json === null || depth === 0) return 0
+  const { $set, $map, $record } = json as Record<string, unknown>
+  const items = $set ?? $map ?? $record
+  const keys: unknown[] = Array.isArray(items) ? items.map(item => (Array.isArray(item) ? item[0] : item)) : []
+  const { length } = keys.filter(key => typeof key === 'number' || (typeof key === 'string' && /^\d+$/.test(key)))
+  return Object.values(json).reduce<number>((count, part) => count + numericKeyCountOf(part, depth - 1), length)
+}

@@ -1,0 +1,33 @@
+// Validates the events of log entries. A trace validator remembers what it has seen, and accepts any message of a node that was
+// Byzantine. But entries can be skipped, and a page delivers only messages that are well-formed.
+
+import { MalformedError } from '../../../core/byte-reader-writer.ts'
+import type { Vocabulary } from '../../../core/protocol.ts'
+import type { TraceEvent } from '../../../trace/event.ts'
+import { traceEventValidator } from '../../../trace/event-validator.ts'
+
+export class LogEventValidator<V extends Vocabulary> {
+  readonly #vocabulary: V
+  readonly #validateAfterMergedFaults: (value: unknown) => TraceEvent<V>
+
+  constructor(vocabulary: V) {
+    this.#vocabulary = vocabulary
+    this.#validateAfterMergedFaults = traceEventValidator(vocabulary)
+  }
+
+  /** Throws `MalformedError`. Null for a malformed message that has no type, or whose sender was never Byzantine. */
+  validate(value: Readonly<Record<string, unknown>>): TraceEvent<V> | null {
+    if (value.type !== 'lost' || value.reason !== 'malformed') return traceEventValidator(this.#vocabulary)(value)
+    try {
+      const event = this.#validateAfterMergedFaults(value)
+      return event.type === 'lost' && typeof event.message.type === 'string' ? event : null
+    } catch (error) {
+      if (error instanceof MalformedError) return null // its writer may be honest, and its fault skipped
+      throw error
+    }
+  }
+
+  addMerged(event: TraceEvent<V>): void {
+    if (event.type === 'fault') this.#validateAfterMergedFaults(event)
+  }
+}

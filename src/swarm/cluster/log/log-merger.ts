@@ -1,0 +1,274 @@
+// Log merger: orders the entries of all participants' logs by time. An entry is released once no participant can send
+// an earlier one, which the watermark of each log tells.
+
+import { MalformedError } from '../../../core/byte-reader-writer.ts'
+import { groupBy } from '../../../core/group-by.ts'
+import type { PeerId } from '../../../core/ids.ts'
+import type { Fault } from '../../../faults/fault.ts'
+import type { TraceEvent } from '../../../trace/event.ts'
+import { type ClusterLogPosition, logEntryBytesMax, participantOfWriter, writersMax } from '../messages.ts'
+import { type ClusterLogEntry, decodeLogEntry, hostedNodeOf } from './log-entry.ts'
+import { MergeQueue, mergeTimeoutMs } from './merge-queue.ts'
+import {
+  emptyWriterLog,
+  headOf,
+  type LogHead,
+  lengthOf,
+  type UnmergedEntry,
+  unmergedLengthOf,
+  type WriterLog,
+} from './writer-log.ts'
+
+/** Limit of one writer's entries that wait to be merged. Later ones are asked for again. */
+const unmergedEntriesMax = 20_000
+/** Faults behind a gap are all parsed again when it closes. Longer ones, which are rare, are asked for again instead. */
+const faultBehindGapLengthMax = 256
+/** Characters of all entries that wait: twice what a merged log holds. See `#makeRoom`. */
+export const unmergedLengthMax = 4 * logEntryBytesMax
+/** A flood of backdated entries can keep all others from being merged. */
+const catchUpTimeoutMs = 2 * mergeTimeoutMs
+
+/** Whether it is too early to tell if this writer may record what happens to the node. */
+type AwaitsHolder = (node: PeerId, writer: string) => boolean
+/** Those with an entry in the merged log. */
+type MergedWriters = Pick<ReadonlySet<string>, 'has'>
+
+export interface LogMergerOptions {
+  /** Time of the run, by this page's clock. */
+  readonly nowMs: () => number
+  /** Log writers of the other participants: their watermarks are waited for. */
+  readonly otherWriters: () => readonly string[]
+  /** A fault of another participant, not validated yet, once all entries before it are here. It is merged later. */
+  readonly faultReceived: (position: ClusterLogPosition, fault: unknown, offeredTo: string | null) => void
+  /** A writer sent an invalid entry: its log is ignored from then on. */
+  readonly writerRejected: (writer: string, reason: string) => void
+}
+
+/** An entry that can be merged now. */
+export interface ReadyLogEntry extends ClusterLogPosition, Pick<UnmergedEntry, 'text' | 'own'> {
+  readonly entry: ClusterLogEntry
+}
+
+export class LogMerger {
+  readonly #options: LogMergerOptions
+  readonly #awaitsHolder: AwaitsHolder
+  readonly #mergedWriters: MergedWriters
+  readonly #logs = new Map<string, WriterLog>()
+  /** Without their entries. Only of merged writers, so `mergedLogEntriesMax` limits them. */
+  readonly #evictedLogs = new Map<string, WriterLog>()
+  #unmergedLength = 0
+  /** Callers of `caughtUp`, each with the time up to which entries must be merged. */
+  readonly #catchUpWaiters = new Map<() => void, number>()
+
+  constructor(
+    options: LogMergerOptions,
+    awaitsHolder: AwaitsHolder = () => false,
+    mergedWriters: MergedWriters = new Set(),
+  ) {
+    this.#options = options
+    this.#awaitsHolder = awaitsHolder
+    this.#mergedWriters = mergedWriters
+  }
+
+  /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
+  add(writer: string, index: number, text: string, own: TraceEvent<any> | null, skipsGap = false): void {
+    const log = this.#logOf(writer, own !== null)
+    if (log === null || log.isRejected || index < log.nextIndex || log.unmergedEntries.has(index)) return
+    if (own === null && !skipsGap && index >= log.nextIndex + unmergedEntriesMax) return
+    if (skipsGap) {
+      this.#removeFrom(log, log.nextIndex)
+      log.nextIndex = log.missingIndex = index
+    }
+    try {
+      const entry = decodeLogEntry(text)
+      const { atMs, cause, event } = entry
+      const isFault = event.type === 'fault'
+      if (isFault && own === null && index > log.missingIndex && text.length > faultBehindGapLengthMax) return
+      const isRestart = isFault && (event.fault as Partial<Fault> | null)?.type === 'restart'
+      const node = hostedNodeOf(entry)
+      const unmerged = { text, atMs, cause, node, isFault, isRestart, receivedMs: this.#options.nowMs(), own }
+      log.unmergedEntries.set(index, unmerged)
+      this.#unmergedLength += lengthOf(unmerged)
+      if (this.#unmergedLength > unmergedLengthMax) this.#makeRoom()
+      this.#advanceMissingIndex(log, index, entry)
+    } catch (error) {
+      if (!(error instanceof MalformedError)) throw error
+      this.rejectWriter(writer, error.message)
+    }
+  }
+
+  /** The entry that was just added is at hand, and need not be parsed again. */
+  #advanceMissingIndex(log: WriterLog, addedIndex: number, added: ClusterLogEntry): void {
+    while (log.unmergedEntries.has(log.missingIndex)) {
+      const index = log.missingIndex++
+      const { isFault, own, text } = log.unmergedEntries.get(index)!
+      if (!isFault || own !== null) continue
+      const { event, offeredTo } = index === addedIndex ? added : decodeLogEntry(text)
+      this.#options.faultReceived({ writer: log.writer, index }, event.fault, offeredTo)
+    }
+  }
+
+  /**
+   * Absent writers count together: a participant can leave a thousand behind, each with less than an honest one has. The longest
+   * backlog can be honest, too, so its writer is not rejected: its entries are asked for again after its next status.
+   */
+  #makeRoom(): void {
+    const absent = this.#absentLogs()
+    if (unmergedLengthOf(absent) > unmergedLengthMax / 2) for (const log of absent) this.#removeFrom(log, log.nextIndex)
+    else {
+      const lengths = [...this.#logs.values()].map(log => ({ log, length: unmergedLengthOf([log]) }))
+      const { log } = lengths.reduce((most, other) => (other.length > most.length ? other : most))
+      this.#removeFrom(log, log.nextIndex)
+    }
+  }
+
+  #absentLogs(): readonly WriterLog[] {
+    const present = new Set(this.#options.otherWriters())
+    return [...this.#logs.values()].filter(log => !log.isOwn && !present.has(log.writer))
+  }
+
+  #remove(log: WriterLog, index: number): void {
+    this.#unmergedLength -= lengthOf(log.unmergedEntries.get(index)!)
+    log.unmergedEntries.delete(index)
+  }
+
+  #removeFrom(log: WriterLog, first: number): void {
+    for (const index of log.unmergedEntries.keys()) if (index >= first) this.#remove(log, index)
+    log.missingIndex = first
+  }
+
+  /**
+   * All entries of the writer before this time have an index below `beforeIndex`. The watermark counts once they have
+   * been received.
+   */
+  advanceWatermark(writer: string, beforeIndex: number, watermarkMs: number): void {
+    const log = this.#logOf(writer)
+    if (log === null || watermarkMs <= log.watermarkMs || this.missingIndexOf(writer) < beforeIndex) return
+    log.watermarkMs = watermarkMs
+    log.awaitedSinceMs = null
+  }
+
+  /** Whether some of the writer's entries before this index have not been received. */
+  isMissingEntries(writer: string, beforeIndex: number): boolean {
+    return this.#knownLogOf(writer)?.isRejected !== true && this.missingIndexOf(writer) < beforeIndex
+  }
+
+  missingIndexOf(writer: string): number {
+    return this.#knownLogOf(writer)?.missingIndex ?? 0
+  }
+
+  /** In the own log, or in that of one of these writers. */
+  hasUnmergedFaults(isIncluded: (writer: string) => boolean): boolean {
+    for (const { writer, isOwn, unmergedEntries } of this.#logs.values()) {
+      if (unmergedEntries.size === 0 || !(isOwn || isIncluded(writer))) continue
+      for (const { isFault } of unmergedEntries.values()) if (isFault) return true
+    }
+    return false
+  }
+
+  /** Or dropped for good, with the log of a rejected writer. */
+  isTaken({ writer, index }: ClusterLogPosition): boolean {
+    const log = this.#knownLogOf(writer)
+    return log !== undefined && (log.isRejected || index < log.nextIndex)
+  }
+
+  /** Ignores the writer's log from now on. */
+  rejectWriter(writer: string, reason: string): void {
+    const log = this.#logOf(writer)
+    if (log !== null) {
+      log.isRejected = true
+      this.#removeFrom(log, log.nextIndex)
+    }
+    this.#options.writerRejected(writer, reason)
+  }
+
+  /**
+   * Removes and returns the entries that can be merged, in order, until the time is up; if `isImmediate`, without waiting for
+   * earlier ones of others.
+   */
+  *takeReady(isImmediate: boolean, isTimeUp: () => boolean = () => false): Generator<ReadyLogEntry> {
+    const otherWriters = new Set(this.#options.otherWriters())
+    for (const log of this.#logs.values()) {
+      // Only its writer can fill a gap. If it returns, it is asked for the later entries again.
+      const hasGap = log.unmergedEntries.size > log.missingIndex - log.nextIndex
+      if (hasGap && !otherWriters.has(log.writer)) this.#removeFrom(log, log.missingIndex)
+    }
+    const openLogs = isImmediate ? [] : [...otherWriters].flatMap(writer => this.#logOf(writer) ?? [])
+    const queue = new MergeQueue({ logs: this.#logs, otherWriters, openLogs, nowMs: this.#options.nowMs() })
+    for (const head of queue.drain()) {
+      if (this.#isUndecided(head)) break // later entries of all writers wait, too, to keep their order
+      yield this.#take(head)
+      if (isTimeUp()) break
+    }
+    this.#resolveCatchUpWaiters(queue)
+  }
+
+  #isUndecided({ log, unmerged: { node } }: LogHead): boolean {
+    return !log.isOwn && node !== null && this.#awaitsHolder(node, log.writer)
+  }
+
+  /** Removes and returns this entry if it is the next of its writer. */
+  takeAt({ writer, index }: ClusterLogPosition): ReadyLogEntry | null {
+    const log = this.#logs.get(writer)
+    const unmerged = log?.unmergedEntries.get(index)
+    return log?.nextIndex === index && unmerged !== undefined ? this.#take({ log, unmerged }) : null
+  }
+
+  /** Resolves when everything received so far is merged, except restarts whose cause is overdue and may be invented, or on timeout. */
+  caughtUp(): Promise<void> {
+    return new Promise(resolve => {
+      if (this.#heads().length === 0) resolve()
+      else this.#catchUpWaiters.set(resolve, this.#options.nowMs())
+    })
+  }
+
+  /** Nothing more will be merged: ends the waits of `caughtUp`. */
+  close(): void {
+    for (const resolve of this.#catchUpWaiters.keys()) resolve()
+    this.#catchUpWaiters.clear()
+  }
+
+  #resolveCatchUpWaiters(queue: MergeQueue): void {
+    const awaited = this.#heads().filter(({ unmerged }) => !queue.isCauseOverdue(unmerged))
+    const oldestUnmergedMs = Math.min(...awaited.map(({ unmerged }) => unmerged.receivedMs))
+    for (const [resolve, sinceMs] of this.#catchUpWaiters) {
+      if (sinceMs >= oldestUnmergedMs && this.#options.nowMs() - sinceMs <= catchUpTimeoutMs) continue
+      this.#catchUpWaiters.delete(resolve)
+      resolve()
+    }
+  }
+
+  #knownLogOf(writer: string): WriterLog | undefined {
+    return this.#logs.get(writer) ?? this.#evictedLogs.get(writer)
+  }
+
+  /** A further writer evicts the shortest log of the participant with the most absent ones. */
+  #logOf(writer: string, isOwn = false): WriterLog | null {
+    const known = this.#logs.get(writer)
+    if (known !== undefined) return known
+    if (this.#logs.size >= writersMax) {
+      const absent = this.#absentLogs()
+      if (absent.length === 0) return null
+      const groups = [...groupBy(absent, log => participantOfWriter(log.writer)).values()]
+      const crowded = groups.reduce((most, group) => (group.length > most.length ? group : most))
+      const left = crowded.reduce((least, log) => (log.nextIndex < least.nextIndex ? log : least))
+      this.#removeFrom(left, left.nextIndex)
+      this.#logs.delete(left.writer)
+      if (this.#mergedWriters.has(left.writer)) this.#evictedLogs.set(left.writer, left)
+    }
+    const log = this.#evictedLogs.get(writer) ?? emptyWriterLog(writer, isOwn)
+    this.#evictedLogs.delete(writer)
+    this.#logs.set(writer, log)
+    return log
+  }
+
+  #take({ log, unmerged: { text, own } }: LogHead): ReadyLogEntry {
+    const index = log.nextIndex++
+    this.#remove(log, index)
+    return { writer: log.writer, index, text, entry: decodeLogEntry(text), own }
+  }
+
+  #heads(): LogHead[] {
+    return [...this.#logs.values()].flatMap(log => headOf(log) ?? [])
+  }
+}

@@ -1,0 +1,134 @@
+// Tells, from the merged log, which writer may record the steps and faults of each node, and whether another one may take it over.
+
+import type { PeerId } from '../../../core/ids.ts'
+import { participantOfWriter } from '../messages.ts'
+import { NodeReservations } from './node-reservations.ts'
+
+export interface NodeWritersOptions {
+  readonly ownWriter?: string
+  readonly otherWriters: () => readonly string[]
+  /** Whether a newcomer has yet to hear from the page of this writer. */
+  readonly isAwaited?: (writer: string) => boolean
+  /** The writers that may have the node, also by offers that are not merged yet, the most recent first. */
+  readonly holdersOf?: (node: PeerId) => readonly string[]
+}
+
+interface NodeWriter {
+  /** The writer that has started the node last. */
+  readonly writer: string
+  isRunning: boolean
+  /** The writer on whose page the node may start next. */
+  offeredTo: string | null
+  /** Another writer has recorded that the node is paused, as its page was away. */
+  isAway: boolean
+}
+
+export class NodeWriters {
+  readonly reservations = new NodeReservations(writer => this.#isPresent(writer) || this.#isAwaited(writer))
+  readonly #options: NodeWritersOptions
+  readonly #byNode = new Map<PeerId, NodeWriter>()
+  readonly #participantsThatHosted = new Set<string>()
+
+  constructor(options: NodeWritersOptions) {
+    this.#options = options
+  }
+
+  /** Also while the node is down. */
+  latestOf(node: PeerId): string | undefined {
+    return this.#byNode.get(node)?.writer
+  }
+
+  runningOf(node: PeerId): string | undefined {
+    const latest = this.#byNode.get(node)
+    return latest?.isRunning ? latest.writer : undefined
+  }
+
+  /** The writer that has started the node last, the one to which that has offered it, or the one for which it is reserved. */
+  holderOf(node: PeerId): string | undefined {
+    return this.#byNode.get(node)?.offeredTo ?? this.latestOf(node) ?? this.reservations.writerOf(node)
+  }
+
+  /** Whether the node is that of another page, from which this one must hear before it can judge what the writer says about it. */
+  awaitsHolder(node: PeerId, writer: string): boolean {
+    const holder = this.holderOf(node) ?? writer
+    return writer !== holder && writer !== this.latestOf(node) && this.#isAwaited(holder)
+  }
+
+  hasHosted(writer: string): boolean {
+    return this.#participantsThatHosted.has(participantOfWriter(writer))
+  }
+
+  isAway(node: PeerId): boolean {
+    return this.#byNode.get(node)?.isAway === true
+  }
+
+  /**
+   * A page may write about the node of another one only when that page has left, or has offered the node to it. The log tells of
+   * offers, because the status that does so too can arrive after the start. An offer protects its receiver before it is merged:
+   * a page that closes has left by then, and anybody can backdate a start.
+   */
+  isHostedElsewhere(node: PeerId, writer: string): boolean {
+    const latest = this.#byNode.get(node)
+    if (latest === undefined) return this.reservations.isForAnother(node, writer)
+    if (latest.writer === writer) return false
+    if (this.#isHeldByOthers(this.#options.holdersOf?.(node) ?? [], writer)) return true
+    if (latest.offeredTo === null) return this.#isPresent(latest.writer)
+    return this.#isHeldByOthers([latest.offeredTo, latest.writer], writer)
+  }
+
+  /** A page that has left may have taken the end of its node with it: then the node is not waited for. */
+  isRunningOnPresentPage(node: PeerId): boolean {
+    const running = this.runningOf(node)
+    return running !== undefined && this.#options.otherWriters().includes(running)
+  }
+
+  joined(node: PeerId, writer: string): void {
+    if (this.holderOf(node) === undefined) this.reservations.add(node, writer)
+  }
+
+  started(node: PeerId, writer: string): void {
+    this.#endReservation(node)
+    this.#byNode.set(node, { writer, isRunning: true, offeredTo: null, isAway: false })
+    this.#participantsThatHosted.add(participantOfWriter(writer))
+  }
+
+  stopped(node: PeerId, offeredTo: string | null): void {
+    const latest = this.#byNode.get(node)
+    if (latest === undefined) return
+    latest.isRunning = false
+    latest.offeredTo = offeredTo ?? latest.offeredTo
+  }
+
+  setAway(node: PeerId, isAway: boolean): void {
+    const latest = this.#byNode.get(node)
+    if (latest !== undefined) latest.isAway = isAway
+  }
+
+  stopAllOf(writer: string): void {
+    for (const node of this.#byNode.keys()) if (this.runningOf(node) === writer) this.stopped(node, null)
+  }
+
+  left(node: PeerId): void {
+    this.#endReservation(node)
+    this.#byNode.delete(node)
+  }
+
+  /** If the node has started before, the reservation is for the next node of this name. */
+  #endReservation(node: PeerId): void {
+    if (!this.#byNode.has(node)) this.reservations.delete(node)
+  }
+
+  /** Whether the most recent holder, which is the first, is present, and the participant of the writer is none of them. */
+  #isHeldByOthers(holders: readonly string[], writer: string): boolean {
+    const isHolder = holders.map(participantOfWriter).includes(participantOfWriter(writer))
+    return !isHolder && holders[0] !== undefined && this.#isPresent(holders[0])
+  }
+
+  #isAwaited(writer: string): boolean {
+    return this.#options.isAwaited?.(writer) === true
+  }
+
+  #isPresent(writer: string): boolean {
+    return writer === this.#options.ownWriter || this.#options.otherWriters().includes(writer)
+  }
+}
