@@ -54,10 +54,10 @@ it('the claims of all participants are not searched for each node that a status 
 it('a huge entry is not measured for each question about the log, and counts as many pages', async () => {
   vi.useFakeTimers()
   const entries = [{ text: 'short' }, { text: 'é'.repeat(25 * logPageBytesMax) }]
-  const replica = { options: { members: {} }, mergedLog: { entries, reservations: {} } } as unknown as LocalReplica<
-    any,
-    any
-  >
+  const replica = {
+    options: { members: {} },
+    mergedLog: { entries, writers: { reservations: {} } },
+  } as unknown as LocalReplica<any, any>
   const transfer = new LogTransfer(null as never)
   const startUs = process.cpuUsage().user
   const questions = Array.from({ length: 200 }, () => transfer.answer(replica, bob, { type: 'mergedLog', from: 1 }))

@@ -23,7 +23,6 @@ import { MergedLog, type MergedLogEntry } from './log/merged-log.ts'
 import { OwnLog } from './log/own-log.ts'
 import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
 import { newWriter } from './messages.ts'
-import { NodeOffers } from './ownership/node-offers.ts'
 import { type ClusterPermissions, mayLogFault } from './permissions.ts'
 
 /** Each change of the members is a step of all nodes. Those of this time are one. */
@@ -75,7 +74,6 @@ export class LocalReplica<V extends Vocabulary, Node> {
   readonly environment: LiveHostEnvironment<V, Node>
   readonly ownLog: OwnLog
   readonly mergedLog: MergedLog<V, Node>
-  readonly offers: NodeOffers
   readonly closed = new AbortController()
   readonly #members: LiveMembers
   readonly #membersChanges = new Throttle<'members', { cause: number | null }>(membersIntervalMs, ({ cause }) =>
@@ -98,7 +96,6 @@ export class LocalReplica<V extends Vocabulary, Node> {
       nowMs: () => clock.nowUs / 1000,
       otherWriters: () => callbacks.otherWriters(),
       isAwaited: writer => callbacks.isAwaited(writer),
-      holdersOf: node => this.offers.holdersOf(node),
       ownWriter: this.writer,
       hasPermissions: permissions !== undefined,
       mayLogFault: (writer, fault) => mayLogFault(permissions, writer, fault),
@@ -109,7 +106,6 @@ export class LocalReplica<V extends Vocabulary, Node> {
       },
       writerRejected: (writer, reason) => callbacks.reportProblem(writer, reason),
     })
-    this.offers = new NodeOffers(this.mergedLog)
     this.environment = new LiveHostEnvironment<V, Node>(protocol, liveNetworkConditions, {
       nowUs: () => clock.nowUs,
       seed: randomInteger(32),
@@ -193,7 +189,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const disk = this.encodeDisk(host.disk.durable)
     if (disk !== null && disk.length > durableBytesMax) return null
     const position = { writer: this.writer, index: this.environment.latestLogIndex + 1 }
-    this.offers.addOwn(node, position, to)
+    this.mergedLog.writers.offers.addOwn(node, position, to)
     this.inject({ type: 'crash', node, disk: 'synced' })
     this.storeDisk(node, disk, true)
     return { disk, position }
@@ -252,7 +248,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     if (this.mergedLog.isFull) return
     const position = { writer: this.writer, index: event.index }
     const isCrash = event.type === 'fault' && event.fault.type === 'crash'
-    const offeredTo = isCrash ? this.offers.receiverAt(event.fault.node, position) : null
+    const offeredTo = isCrash ? this.mergedLog.writers.offers.receiverAt(event.fault.node, position) : null
     const encoded = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber), offeredTo)
     const text = sendableEntry(encoded, event.atMs)
     this.ownLog.append(text)
@@ -270,7 +266,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
   /** Throws `MalformedError`. */
   #applyReceivedFault(position: ClusterLogPosition, value: unknown, offeredTo: string | null): void {
     const fault = faultSchema.check(value, 'fault')
-    if (fault.type === 'crash' && offeredTo !== null) this.offers.addReceived(fault.node, position, offeredTo)
+    if (fault.type === 'crash' && offeredTo !== null)
+      this.mergedLog.writers.offers.addReceived(fault.node, position, offeredTo)
     if ('node' in fault && fault.type !== 'join' && fault.type !== 'leave') return // it acts on the page of its node
     if (!this.mergedLog.mayLogFault(position.writer, fault)) return
     this.#applyFault(fault, this.#causeNumbers.numberOf(position))

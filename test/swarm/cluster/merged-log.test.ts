@@ -11,7 +11,6 @@ import { mergedLogEntriesMax, mergedLogLengthMax } from '../../../src/swarm/clus
 import { mergeTimeoutMs, restartTimeoutMs } from '../../../src/swarm/cluster/log/merge-queue.ts'
 import { MergedLog } from '../../../src/swarm/cluster/log/merged-log.ts'
 import { type ClusterLogCause, writersMax } from '../../../src/swarm/cluster/messages.ts'
-import { NodeOffers } from '../../../src/swarm/cluster/ownership/node-offers.ts'
 import type { TraceEvent } from '../../../src/trace/event.ts'
 import { type EffectsVocabulary, effectsProtocol } from '../../host/effects-on-request-protocol.ts'
 
@@ -265,7 +264,7 @@ describe('a node that has migrated is kept', () => {
     mergedLog.mergeReady(false)
     mergedLog.receiveBatch('blue', 1, [crash(900, 'red')])
     mergedLog.mergeReady(true)
-    expect([times(), mergedLog.writerOf(ann), mergedLog.isRunning(ann)]).toEqual([expectedTimes, 'red', true])
+    expect([times(), mergedLog.writers.latestOf(ann), mergedLog.isRunning(ann)]).toEqual([expectedTimes, 'red', true])
   })
 })
 
@@ -373,7 +372,7 @@ it('a step of a node that another page hosts is skipped, and the rest of that lo
   mergedLog.mergeReady(true)
   expect(refusals).toEqual([])
   expect(times()).toEqual([800, 820])
-  expect([mergedLog.writerOf(ann), mergedLog.writerOf(bob)]).toEqual(['red', 'blue'])
+  expect([mergedLog.writers.latestOf(ann), mergedLog.writers.latestOf(bob)]).toEqual(['red', 'blue'])
 })
 
 it('ever new writers with early entries delay those of others by the timeout only', () => {
@@ -405,7 +404,7 @@ it.each([
 })
 
 it('an offer no longer counts when its writer is rejected before it is merged', () => {
-  const offers = new NodeOffers(mergedLog)
+  const { offers } = mergedLog.writers
   mergedLog.receiveBatch('red', 0, [start(ann, 800)])
   mergedLog.mergeReady(true)
   mergedLog.receiveBatch('red', 1, [crash(810, 'green')])
@@ -419,7 +418,7 @@ it('an offer no longer counts when its writer is rejected before it is merged', 
 })
 
 it('nor when its entry is dropped to make room for others', () => {
-  const offers = new NodeOffers(mergedLog)
+  const { offers } = mergedLog.writers
   mergedLog.receiveBatch('red', 0, [start(ann, 800)])
   mergedLog.mergeReady(true)
   mergedLog.receiveBatch('red', 1, [crash(810, 'green')])

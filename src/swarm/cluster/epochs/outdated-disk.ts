@@ -14,10 +14,10 @@ export function isDiskOutdated(
   offeredNodes: ReadonlySet<PeerId> = new Set(),
 ): boolean {
   const isOwn = (writer: string | null | undefined) => isWriterOf(writer ?? '', options.self)
-  const holder = mergedLog.holderOf(node)
+  const holder = mergedLog.writers.holderOf(node)
   if (holder === undefined || isOwn(holder)) return false
   if (isClaimedBy(holder, node)) return true
-  if (isOwn(mergedLog.writerOf(node))) return false // the offer may not have been accepted
+  if (isOwn(mergedLog.writers.latestOf(node))) return false // the offer may not have been accepted
   const latestHere = mergedLog.events.findLast((event, index) => {
     const entry = mergedLog.entries[index]!
     if (event.type === 'step') return event.node === node && isOwn(entry.writer)

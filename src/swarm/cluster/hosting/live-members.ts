@@ -3,7 +3,6 @@
 import type { MemberList } from '../../../core/cluster-members.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { MergedLog } from '../log/merged-log.ts'
-import { isWaitingForMerge } from '../log/waiting-for-merge.ts'
 import { type ClusterLogPosition, clusterNodesMax } from '../messages.ts'
 
 export interface LiveMemberChange {
@@ -37,7 +36,7 @@ export class LiveMembers {
   correctionsFrom(log: MergedLog<any, any>, hostedNodes: readonly PeerId[]): readonly LiveMemberChange[] {
     if (log.isFull) return []
     for (const [node, position] of this.#unmergedChanges)
-      if (!isWaitingForMerge(log, position)) this.#unmergedChanges.delete(node)
+      if (!log.isWaiting(position)) this.#unmergedChanges.delete(node)
     const staying = new Set([...log.members, ...hostedNodes])
     return [
       ...this.#list.all.filter(node => !staying.has(node)).map(node => ({ type: 'leave', node }) as const),

@@ -20,8 +20,6 @@ import { LoggedNetwork } from './logged-network.ts'
 export interface MergedLogOptions<V extends Vocabulary, Node> extends LogMergerOptions, NodeWritersOptions {
   readonly protocol: Protocol<V, Node>
   readonly members: MemberList
-  /** Then clients run only on pages that host nodes. */
-  readonly hasPermissions?: boolean
   readonly mayLogFault?: (writer: string, fault: Fault) => boolean
   readonly eventMerged: (event: TraceEvent<V>, entry: MergedLogEntry) => void
 }
@@ -33,7 +31,7 @@ export interface MergedLogEntry extends ClusterLogPosition {
 
 export class MergedLog<V extends Vocabulary, Node> {
   readonly network = new LoggedNetwork()
-  readonly reservations: NodeWriters['reservations']
+  readonly writers: NodeWriters
   readonly #options: MergedLogOptions<V, Node>
   readonly #merger: LogMerger
   readonly #entries: MergedLogEntry[] = []
@@ -42,16 +40,14 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** By writer and index: the position in the merged log. Nothing is kept of an entry that was skipped. */
   readonly #mergedIndexes = new Map<string, Map<number, number>>()
   readonly #replayers = new Map<PeerId, NodeReplayer<V, Node>>()
-  readonly #writers: NodeWriters
   #isCopying = false
   #members: MemberList
   readonly #validator: LogEventValidator<V>
 
   constructor(options: MergedLogOptions<V, Node>) {
     this.#options = options
-    this.#writers = new NodeWriters(options)
-    this.#merger = new LogMerger(options, this.#writers.awaitsHolder.bind(this.#writers), this.#mergedIndexes)
-    this.reservations = this.#writers.reservations
+    this.writers = new NodeWriters(options, this)
+    this.#merger = new LogMerger(options, this.writers.awaitsHolder.bind(this.writers), this.#mergedIndexes)
     this.#members = options.members
     this.#validator = new LogEventValidator(options.protocol.vocabulary)
   }
@@ -75,7 +71,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** Of writers that have hosted a node or may change the network. Any other could keep one waiting all the time. */
   get hasUnmergedFaults(): boolean {
     return this.#merger.hasUnmergedFaults(
-      writer => this.#writers.hasHosted(writer) || this.mayLogFault(writer, { type: 'heal' }),
+      writer => this.writers.hasHosted(writer) || this.mayLogFault(writer, { type: 'heal' }),
     )
   }
 
@@ -95,11 +91,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   isRunning(peer: PeerId): boolean {
-    return this.#writers.runningOf(peer) !== undefined
-  }
-
-  isAway(peer: PeerId): boolean {
-    return this.#writers.isAway(peer)
+    return this.writers.runningOf(peer) !== undefined
   }
 
   /** Or skipped. */
@@ -107,13 +99,9 @@ export class MergedLog<V extends Vocabulary, Node> {
     return this.#mergedIndexOf(position) !== undefined || this.#merger.isTaken(position)
   }
 
-  /** The log of the page on which the node was last started, also while it is down. */
-  writerOf(peer: PeerId): string | undefined {
-    return this.#writers.latestOf(peer)
-  }
-
-  holderOf(peer: PeerId): string | undefined {
-    return this.#writers.holderOf(peer)
+  /** Received, and yet to be merged. Not an entry that was dropped to make room: its writer may never send that again. */
+  isWaiting(position: ClusterLogPosition): boolean {
+    return !this.isMerged(position) && position.index < this.missingIndexOf(position.writer)
   }
 
   /** Adds entries of a writer, in any order; duplicates are ignored. The batch completes its log up to `watermarkMs`. */
@@ -209,11 +197,11 @@ export class MergedLog<V extends Vocabulary, Node> {
       if (event === null) return null
       if (event.type === 'step') return this.#replayAndVerify(event, entry, writer, own)
       if (event.type === 'fault') return this.#applyFault(event.fault, writer, entry.offeredTo) ? event : null
-      if (event.type === 'synced') return this.#writers.runningOf(event.node) === writer ? event : null
-      return this.#options.hasPermissions && !this.#writers.hasHosted(writer) ? null : event
+      if (event.type === 'synced') return this.writers.runningOf(event.node) === writer ? event : null
+      return this.#options.hasPermissions && !this.writers.hasHosted(writer) ? null : event
     } catch (error) {
       this.#merger.rejectWriter(writer, (error as Error).message)
-      this.#writers.stopAllOf(writer)
+      this.writers.stopAllOf(writer)
       return null
     }
   }
@@ -225,14 +213,14 @@ export class MergedLog<V extends Vocabulary, Node> {
     own: TraceEvent<V> | null,
   ): StepTraceEvent<V> | null {
     const { node, input } = step
-    if (input.type === 'start' && !this.#writers.isRunningOnPresentPage(node)) {
-      if (this.#members.indexOf(node) < 0 || this.#isTakenFromHost(node, writer)) return null
+    if (input.type === 'start' && !this.writers.isRunningOnPresentPage(node)) {
+      if (this.#members.indexOf(node) < 0 || !this.#mayRecord(node, writer)) return null
       // Its new page does not know of Byzantine actions that another writer has set.
-      if (this.#writers.latestOf(node) !== writer) this.#replayers.delete(node)
-      this.#writers.started(node, writer)
+      if (this.writers.latestOf(node) !== writer) this.#replayers.delete(node)
+      this.writers.started(node, writer)
     }
     // This writer may be honest: the host can have given it the node without ending it.
-    if (this.#writers.runningOf(node) !== writer) return null
+    if (this.writers.runningOf(node) !== writer) return null
     if (own?.type === 'step') return { ...step, effects: own.effects }
     if ('peers' in input && (input.peers?.length ?? 0) > clusterNodesMax)
       throw new MalformedError(`input.peers: expected at most ${clusterNodesMax}`)
@@ -248,26 +236,26 @@ export class MergedLog<V extends Vocabulary, Node> {
     if (fault.type !== 'join' && fault.type !== 'leave' && !this.#isWitness(writer, fault)) return false
     switch (fault.type) {
       case 'crash':
-        if (offeredTo !== null && this.#writers.latestOf(fault.node) !== writer) return false // late: the node runs elsewhere
-        this.#writers.stopped(fault.node, offeredTo)
+        if (offeredTo !== null && this.writers.latestOf(fault.node) !== writer) return false // late: the node runs elsewhere
+        this.writers.stopped(fault.node, offeredTo)
         break
       case 'pause':
       case 'resume':
-        this.#writers.setAway(fault.node, fault.type === 'pause' && this.#writers.latestOf(fault.node) !== writer)
+        this.writers.setAway(fault.node, fault.type === 'pause' && this.writers.latestOf(fault.node) !== writer)
         break
       case 'byzantine':
-        if ((this.#writers.runningOf(fault.node) ?? writer) !== writer) return false
+        if ((this.writers.runningOf(fault.node) ?? writer) !== writer) return false
         // A node that was offered to another page can start again on the same one.
-        if (fault.actions.length > 0 && (this.#writers.latestOf(fault.node) ?? writer) !== writer) return false
+        if (fault.actions.length > 0 && (this.writers.latestOf(fault.node) ?? writer) !== writer) return false
         this.#replayerFor(fault.node).setByzantineActions(fault.actions)
         break
       case 'join':
         if (!this.hasPlaceFor(fault) || this.#members.indexOf(fault.node) >= 0) return false
         this.#members = this.#members.with(fault.node)
-        this.#writers.joined(fault.node, writer)
+        this.writers.joined(fault.node, writer)
         break
       case 'leave':
-        this.#writers.left(fault.node)
+        this.writers.left(fault.node)
         this.#replayers.delete(fault.node)
         this.#members = this.#members.without(fault.node)
     }
@@ -277,12 +265,12 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** Only its own page knows what happens to a node. Others see that page leave and return. */
   #isWitness(writer: string, { type, node }: NodeFault): boolean {
     if (this.#members.indexOf(node) < 0) return false
-    return !this.#isTakenFromHost(node, writer) || (type === 'resume' && this.#writers.isAway(node))
+    return this.#mayRecord(node, writer) || (type === 'resume' && this.writers.isAway(node))
   }
 
   /** A copied log is not judged by the hosts of today. */
-  #isTakenFromHost(node: PeerId, writer: string): boolean {
-    return !this.#isCopying && this.#writers.isHostedElsewhere(node, writer)
+  #mayRecord(node: PeerId, writer: string): boolean {
+    return this.#isCopying || this.writers.mayRecord(node, writer)
   }
 
   #replayerFor(peer: PeerId): NodeReplayer<V, Node> {

@@ -1,9 +1,14 @@
 // The offers of each node to other pages. An offer counts when it is written or received, and is merged only seconds later.
 
 import type { PeerId } from '../../../core/ids.ts'
-import type { MergedLog } from '../log/merged-log.ts'
-import { isWaitingForMerge } from '../log/waiting-for-merge.ts'
 import type { ClusterLogPosition } from '../messages.ts'
+
+/** Of the merged log. */
+export interface MergeProgress {
+  readonly isFull: boolean
+  isMerged(position: ClusterLogPosition): boolean
+  isWaiting(position: ClusterLogPosition): boolean
+}
 
 /** The position is that of the node's crash. */
 interface NodeOffer extends ClusterLogPosition {
@@ -15,13 +20,15 @@ interface NodeOffer extends ClusterLogPosition {
 const offersPerNodeMax = 32
 
 export class NodeOffers {
-  readonly #log: MergedLog<any, any>
+  readonly #log: MergeProgress
+  readonly #mergedHoldersOf: (node: PeerId) => readonly string[]
   readonly #own = new Map<PeerId, NodeOffer>()
   /** The latest of each writer, in the order of their arrival, since the own one. */
   readonly #received = new Map<PeerId, readonly NodeOffer[]>()
 
-  constructor(log: MergedLog<any, any>) {
+  constructor(log: MergeProgress, mergedHoldersOf: (node: PeerId) => readonly string[]) {
     this.#log = log
+    this.#mergedHoldersOf = mergedHoldersOf
   }
 
   addOwn(node: PeerId, position: ClusterLogPosition, to: string): void {
@@ -51,7 +58,7 @@ export class NodeOffers {
    * its writer is one of them without it. One who has lost the node could keep it from being merged, and renew it forever.
    */
   holdersOf(node: PeerId): readonly string[] {
-    const holders = [this.#log.holderOf(node), this.#log.writerOf(node)].filter(writer => writer !== undefined)
+    const holders = [...this.#mergedHoldersOf(node)]
     const own = this.#own.get(node)
     if (own !== undefined && !this.#log.isMerged(own)) holders.unshift(own.to, own.writer)
     for (const { to, writer } of this.#waitingOffersOf(node)) if (holders.includes(writer)) holders.unshift(to, writer)
@@ -59,6 +66,6 @@ export class NodeOffers {
   }
 
   #waitingOffersOf(node: PeerId): readonly NodeOffer[] {
-    return this.#received.get(node)?.filter(offer => isWaitingForMerge(this.#log, offer)) ?? []
+    return this.#received.get(node)?.filter(offer => this.#log.isWaiting(offer)) ?? []
   }
 }

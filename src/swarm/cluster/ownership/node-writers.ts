@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../../core/ids.ts'
 import { participantOfWriter } from '../messages.ts'
+import { type MergeProgress, NodeOffers } from './node-offers.ts'
 import { NodeReservations } from './node-reservations.ts'
 
 export interface NodeWritersOptions {
@@ -9,8 +10,8 @@ export interface NodeWritersOptions {
   readonly otherWriters: () => readonly string[]
   /** Whether a newcomer has yet to hear from the page of this writer. */
   readonly isAwaited?: (writer: string) => boolean
-  /** The writers that may have the node, also by offers that are not merged yet, the most recent first. */
-  readonly holdersOf?: (node: PeerId) => readonly string[]
+  /** Then only the log gives a page a node, and clients run only on pages that host nodes. */
+  readonly hasPermissions?: boolean
 }
 
 interface NodeWriter {
@@ -24,13 +25,17 @@ interface NodeWriter {
 }
 
 export class NodeWriters {
-  readonly reservations = new NodeReservations(writer => this.#isPresent(writer) || this.#isAwaited(writer))
+  readonly reservations = new NodeReservations(writer => this.#mayBePresent(writer))
+  readonly offers: NodeOffers
+  readonly #log: MergeProgress
   readonly #options: NodeWritersOptions
   readonly #byNode = new Map<PeerId, NodeWriter>()
   readonly #participantsThatHosted = new Set<string>()
 
-  constructor(options: NodeWritersOptions) {
+  constructor(options: NodeWritersOptions, log: MergeProgress) {
     this.#options = options
+    this.#log = log
+    this.offers = new NodeOffers(log, node => this.#mergedHoldersOf(node))
   }
 
   /** Also while the node is down. */
@@ -67,13 +72,23 @@ export class NodeWriters {
    * offers, because the status that does so too can arrive after the start. An offer protects its receiver before it is merged:
    * a page that closes has left by then, and anybody can backdate a start.
    */
-  isHostedElsewhere(node: PeerId, writer: string): boolean {
+  mayRecord(node: PeerId, writer: string): boolean {
     const latest = this.#byNode.get(node)
-    if (latest === undefined) return this.reservations.isForAnother(node, writer)
-    if (latest.writer === writer) return false
-    if (this.#isHeldByOthers(this.#options.holdersOf?.(node) ?? [], writer)) return true
-    if (latest.offeredTo === null) return this.#isPresent(latest.writer)
-    return this.#isHeldByOthers([latest.offeredTo, latest.writer], writer)
+    if (latest === undefined) return !this.reservations.isForAnother(node, writer)
+    if (latest.writer === writer) return true
+    if (this.#isHeldByOthers(this.offers.holdersOf(node), writer)) return false
+    if (latest.offeredTo === null) return !this.#isPresent(latest.writer)
+    return !this.#isHeldByOthers(this.#mergedHoldersOf(node), writer)
+  }
+
+  /**
+   * Whether to believe a page that says that it has the node. Unlike an entry, a claim is judged ahead of the merge: an offer that
+   * waits is enough for it, and a holder that is awaited counts as present.
+   */
+  mayClaim(node: PeerId, writer: string): boolean {
+    if (!this.#options.hasPermissions || this.#log.isFull) return true
+    const holders = this.offers.holdersOf(node)
+    return holders.includes(writer) || holders[0] === undefined || !this.#mayBePresent(holders[0])
   }
 
   /** A page that has left may have taken the end of its node with it: then the node is not waited for. */
@@ -118,10 +133,18 @@ export class NodeWriters {
     if (!this.#byNode.has(node)) this.reservations.delete(node)
   }
 
+  #mergedHoldersOf(node: PeerId): readonly string[] {
+    return [this.holderOf(node), this.latestOf(node)].filter(writer => writer !== undefined)
+  }
+
   /** Whether the most recent holder, which is the first, is present, and the participant of the writer is none of them. */
   #isHeldByOthers(holders: readonly string[], writer: string): boolean {
     const isHolder = holders.map(participantOfWriter).includes(participantOfWriter(writer))
     return !isHolder && holders[0] !== undefined && this.#isPresent(holders[0])
+  }
+
+  #mayBePresent(writer: string): boolean {
+    return this.#isPresent(writer) || this.#isAwaited(writer)
   }
 
   #isAwaited(writer: string): boolean {

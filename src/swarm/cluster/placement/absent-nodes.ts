@@ -21,7 +21,7 @@ export class AbsentNodes {
   }
 
   isAbsent({ mergedLog }: LocalReplica<any, any>, node: PeerId): boolean {
-    return this.#paused.has(node) || mergedLog.isAway(node)
+    return this.#paused.has(node) || mergedLog.writers.isAway(node)
   }
 
   async handlePageLeft(replica: LocalReplica<any, any>, hostedNodes: readonly PeerId[]): Promise<void> {
@@ -51,7 +51,8 @@ export class AbsentNodes {
 
   /** The coordinator does not end a pause that its log lacks, because the page that wrote it was cut off and has left. */
   handleNodeReportedAgain(replica: LocalReplica<any, any>, node: PeerId): void {
-    if (replica.mergedLog.isAway(node) && !replica.mergedLog.hasUnmergedFaults) replica.inject({ type: 'resume', node })
+    if (replica.mergedLog.writers.isAway(node) && !replica.mergedLog.hasUnmergedFaults)
+      replica.inject({ type: 'resume', node })
   }
 
   close(): void {

@@ -228,11 +228,12 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     if (this.#arrivals.has(node)) return this.#arrivals.get(node)!
     if (replica.environment.hosts.has(node)) return this.#acceptAgain(replica, from, node, position)
     const placement = this.#options.placement()
+    const { writers } = replica.mergedLog
     // The claim of a third page counts only if the log does not contradict it.
-    const isLogged = replica.mergedLog.writerOf(node) === position.writer && replica.isStartMerged(node)
+    const isLogged = writers.latestOf(node) === position.writer && replica.isStartMerged(node)
     const isOfSender = isLogged || (placement.participantHosting(node) ?? from) === from
     const isOurs =
-      placement.statusOf(from)?.writer === position.writer && isOfSender && placement.mayHold(position.writer, node)
+      placement.statusOf(from)?.writer === position.writer && isOfSender && writers.mayClaim(node, position.writer)
     const mayMove = !this.#options.hasNodePerParticipant && !this.#options.isObserver && !this.#isClosing
     if (!isOurs || !mayMove || replica.members.indexOf(node) < 0) return false
     try {

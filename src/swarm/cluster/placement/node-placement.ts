@@ -41,8 +41,8 @@ export class NodePlacement {
   }
 
   /** Whether it is too early to tell if the page of this writer is present, and which nodes it holds. */
-  isAwaited(writer: string | undefined): boolean {
-    if (writer === undefined || performance.now() >= this.#awaitsStatusesUntilMs) return false
+  isAwaited(writer: string): boolean {
+    if (performance.now() >= this.#awaitsStatusesUntilMs) return false
     const isOfWriter = (participant: PeerId) => isWriterOf(writer, participant)
     const status = [...this.#statuses].find(([participant]) => isOfWriter(participant))?.[1]
     if (status === undefined) return ![this.#self, ...this.#leftParticipants].some(isOfWriter)
@@ -81,27 +81,19 @@ export class NodePlacement {
     const claims = [...this.#statuses].filter(([, { hostedNodes }]) => hostedNodes.includes(node))
     const claimOf = (holder: string) => claims.find(([, { writer }]) => writer === holder)
     const [logged] = this.#holdersOf(node).flatMap(holder => claimOf(holder)?.[0] ?? [])
-    return logged ?? claims.find(([, { writer }]) => this.mayHold(writer, node))?.[0]
-  }
-
-  /** Where somebody leads the cluster, only the log gives a page a node, unless its holder is away or the log is full. */
-  mayHold(writer: string, node: PeerId): boolean {
-    const replica = this.#replica()
-    if (replica?.options.permissions === undefined || replica.mergedLog.isFull) return true
-    const holders = this.#holdersOf(node)
-    const isPresent =
-      holders[0] === replica.writer || [...this.#statuses.values()].some(({ writer }) => writer === holders[0])
-    return holders.includes(writer) || !(isPresent || this.isAwaited(holders[0]))
+    return (
+      logged ?? claims.find(([, { writer }]) => this.#replica()?.mergedLog.writers.mayClaim(node, writer) ?? true)?.[0]
+    )
   }
 
   #holdersOf(node: PeerId): readonly string[] {
-    return this.#replica()?.offers.holdersOf(node) ?? []
+    return this.#replica()?.mergedLog.writers.offers.holdersOf(node) ?? []
   }
 
   /** Where somebody leads the cluster: the writer to which this page has given the node, if any. */
   #receiversOf(node: PeerId): readonly string[] {
     const replica = this.#replica()
-    const receiver = replica?.options.permissions && replica.offers.latestReceiverOf(node)
+    const receiver = replica?.options.permissions && replica.mergedLog.writers.offers.latestReceiverOf(node)
     return receiver === undefined ? [] : [receiver]
   }
 

@@ -46,7 +46,7 @@ export class ParticipantNodes {
       this.#waitingSinceMs = performance.now()
       this.#isReservedNameTaken = false
     } else if (replica.members.all.length < clusterNodesMax && !replica.mergedLog.isFull) {
-      const node = replica.mergedLog.reservations.nodeOf(replica.writer) ?? this.#chooseOrRequestName(replica)
+      const node = replica.mergedLog.writers.reservations.nodeOf(replica.writer) ?? this.#chooseOrRequestName(replica)
       if (node === undefined) return
       replica.inject({ type: 'join', node })
       this.#options.broadcastStatus()
@@ -59,9 +59,9 @@ export class ParticipantNodes {
     const { channel, isObserver, placement, roomPeers, isConnected } = this.#options
     const { epoch, permissions } = replica.options
     if (!isObserver || permissions === undefined) return
-    const { reservations } = replica.mergedLog
+    const { reservations } = replica.mergedLog.writers
     const known = reservations.nodeOf(writer)
-    const node = known ?? freeNamesOf(replica).find(name => replica.mergedLog.holderOf(name) === undefined)
+    const node = known ?? freeNamesOf(replica).find(name => replica.mergedLog.writers.holderOf(name) === undefined)
     if (node === undefined) return
     reservations.add(node, writer)
     // A page that has fetched the log is connected, but not a participant yet.
@@ -79,7 +79,7 @@ export class ParticipantNodes {
 
   handleReservation(replica: LocalReplica<any, any> | null, { node, writer }: NodeReservation): void {
     if (replica === null) setAsLatest(this.#earlyReservations, node, { node, writer }, clusterNodesMax)
-    else if (!isNameInUse(replica, node)) replica.mergedLog.reservations.add(node, writer)
+    else if (!isNameInUse(replica, node)) replica.mergedLog.writers.reservations.add(node, writer)
     else if (writer === replica.writer) this.#isReservedNameTaken = true
   }
 
@@ -98,9 +98,9 @@ export class ParticipantNodes {
 
 /** A node is no member once its `leave` has arrived, but has a writer until that is merged. */
 const isNameInUse = ({ members, mergedLog }: LocalReplica<any, any>, node: PeerId): boolean =>
-  members.indexOf(node) >= 0 && mergedLog.writerOf(node) !== undefined
+  members.indexOf(node) >= 0 && mergedLog.writers.latestOf(node) !== undefined
 
 const freeNamesOf = ({ members, mergedLog }: LocalReplica<any, any>): readonly PeerId[] =>
   memberIds(clusterNodesMax).filter(
-    node => members.indexOf(node) < 0 && mergedLog.reservations.writerOf(node) === undefined,
+    node => members.indexOf(node) < 0 && mergedLog.writers.reservations.writerOf(node) === undefined,
   )

@@ -27,7 +27,7 @@ export function faultTargetOf(
   if (type === 'leave' && receiver !== undefined && placement.statusOf(receiver) === undefined) return here // it may never return
   // After a restart during its migration, or a second join, a node would run on two pages.
   if (receiver !== undefined) return nowhere(node, 'it is migrating')
-  if (type === 'join' && replica.mergedLog.reservations.isForAnother(node, replica.writer))
+  if (type === 'join' && replica.mergedLog.writers.reservations.isForAnother(node, replica.writer))
     return nowhere(node, 'it is reserved for another page')
   if (type === 'join') return replica.members.indexOf(node) < 0 ? here : nowhere(node, 'it is a member')
   if (replica.environment.hosts.has(node)) return here

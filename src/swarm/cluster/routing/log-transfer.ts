@@ -41,8 +41,11 @@ export class LogTransfer {
       await replica.mergedLog.caughtUp()
       replica.closed.signal.throwIfAborted()
     }
-    const { entries, reservations } = replica.mergedLog
-    const page = mergedLogPage({ ...replica.options, entries, reservations: reservations.current }, request.from)
+    const { entries, writers } = replica.mergedLog
+    const page = mergedLogPage(
+      { ...replica.options, entries, reservations: writers.reservations.current },
+      request.from,
+    )
     this.#countLongEntry(from, page.entries[0]?.text)
     return page
   }

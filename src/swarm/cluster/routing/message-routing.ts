@@ -186,7 +186,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     const endMs = performance.now() + mergeDurationMsMax
     replica.mergeReady(this.otherParticipants.length === 0, () => performance.now() > endMs)
     for (const node of replica.hostedNodes)
-      if (replica.isStartMerged(node) && this.#placement.isClaimedBy(replica.mergedLog.writerOf(node), node))
+      if (replica.isStartMerged(node) && this.#placement.isClaimedBy(replica.mergedLog.writers.latestOf(node), node))
         this.#migrator.removeNode(replica, node)
     this.#migrator.balance(replica)
   }
