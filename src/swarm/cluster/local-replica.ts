@@ -23,7 +23,7 @@ import { MergedLog, type MergedLogEntry } from './log/merged-log.ts'
 import { OwnLog } from './log/own-log.ts'
 import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
 import { newWriter } from './messages.ts'
-import { type ClusterPermissions, mayLogFault } from './permissions.ts'
+import { type ClusterPermissions, isLoggedByHost, mayLogFault } from './permissions.ts'
 
 /** Each change of the members is a step of all nodes. Those of this time are one. */
 const membersIntervalMs = 50
@@ -268,7 +268,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const fault = faultSchema.check(value, 'fault')
     if (fault.type === 'crash' && offeredTo !== null)
       this.mergedLog.writers.offers.addReceived(fault.node, position, offeredTo)
-    if ('node' in fault && fault.type !== 'join' && fault.type !== 'leave') return // it acts on the page of its node
+    if (isLoggedByHost(fault)) return // it acts on the page of its node
     if (!this.mergedLog.mayLogFault(position.writer, fault)) return
     this.#applyFault(fault, this.#causeNumbers.numberOf(position))
   }

@@ -21,6 +21,7 @@ import { type Fault, fault } from '../../faults/fault.ts'
 import { randomId } from '../identity/random-id.ts'
 import { channelPayloadBytesMax } from '../messaging/messages.ts'
 import { multipartBytesMax } from '../messaging/multipart-payload.ts'
+import type { Channel } from '../messaging/typed-channel.ts'
 import { longTextOf } from './long-text-schema.ts'
 
 /** More than the computers of a class. */
@@ -182,6 +183,8 @@ export const clusterAnswer = variantOf({
   nodeAccepted: { isTaken: bool },
 })
 export type ClusterAnswer = Infer<typeof clusterAnswer>
+
+export type ClusterChannel = Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
 
 export const nextGeneration = (generation: number): number => (generation + 1) % (generationMax + 1)
 

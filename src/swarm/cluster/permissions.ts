@@ -30,11 +30,12 @@ export function maySend(permissions: ClusterPermissions | undefined, from: PeerI
   return from === permissions?.trustedParticipant() && mayJoinEpoch(permissions, message.epoch)
 }
 
-/**
- * Whether the fault may stand in the log of this writer. What happens to a node is written by the page that hosts it, whoever
- * has asked for it.
- */
+/** What happens to a node is written by the page that hosts it, whoever has asked for it. */
+export const isLoggedByHost = (fault: Fault): boolean =>
+  'node' in fault && fault.type !== 'join' && fault.type !== 'leave'
+
+/** Whether the fault may stand in the log of this writer. */
 export function mayLogFault(permissions: ClusterPermissions | undefined, writer: string, fault: Fault): boolean {
-  if ('node' in fault && fault.type !== 'join' && fault.type !== 'leave') return true
+  if (isLoggedByHost(fault)) return true
   return permissions?.injectorsOf(fault)?.some(participant => isWriterOf(writer, participant)) ?? true
 }

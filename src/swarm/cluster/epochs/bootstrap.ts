@@ -9,14 +9,11 @@ import { firstSuccess } from '../../async/hedged-attempts.ts'
 import { startTimeout } from '../../async/unthrottled-timers.ts'
 import { randomId } from '../../identity/random-id.ts'
 import { AskError } from '../../messaging/request-response.ts'
-import type { Channel } from '../../messaging/typed-channel.ts'
 import type { StoredCluster } from '../hosting/durable-store.ts'
 import { LocalReplica, type LocalReplicaOptions } from '../local-replica.ts'
 import {
-  type ClusterAnswer,
-  type ClusterAsk,
+  type ClusterChannel,
   type ClusterEpoch,
-  type ClusterMessage,
   compareEpochs,
   nextGeneration,
   type ParticipantStatus,
@@ -37,7 +34,7 @@ export const slowStateMs = 3000
 
 export interface ClusterBootstrapOptions<V extends Vocabulary, Node> {
   readonly clusterOptions: RoomClusterOptions<V, Node>
-  readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
+  readonly channel: ClusterChannel
   readonly router: MessageRouter<V, Node>
   readonly replica: () => LocalReplica<V, Node> | null
   readonly replicaChanged: (replica: LocalReplica<V, Node>) => void

@@ -5,10 +5,9 @@ import { MemberList } from '../../../core/cluster-members.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import { deadline } from '../../async/deadline.ts'
 import { AskError } from '../../messaging/request-response.ts'
-import type { Channel } from '../../messaging/typed-channel.ts'
 import { mergedLogEntriesMax, mergedLogLengthMax } from '../log/log-limits.ts'
 import type { MergedLogEntry } from '../log/merged-log.ts'
-import { type ClusterAnswer, type ClusterAsk, type ClusterMessage, logEntryBytesMax } from '../messages.ts'
+import { type ClusterChannel, logEntryBytesMax } from '../messages.ts'
 import type { ReplicatedCluster } from '../routing/log-pagination.ts'
 import { type SynchronizedClock, synchronizeClock } from './synchronized-clock.ts'
 
@@ -21,7 +20,7 @@ export interface RemoteClusterState extends ReplicatedCluster {
 
 /** Rejects with an `AskError` when the participant does not send it. */
 export async function fetchClusterState(
-  channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>,
+  channel: ClusterChannel,
   peer: PeerId,
   cancelled: AbortSignal,
 ): Promise<RemoteClusterState> {

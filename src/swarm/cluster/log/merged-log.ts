@@ -11,6 +11,7 @@ import type { StepTraceEvent, TraceEvent } from '../../../trace/event.ts'
 import { NodeReplayer } from '../../../trace/node-replayer.ts'
 import { type ClusterLogPosition, clusterNodesMax } from '../messages.ts'
 import { NodeWriters, type NodeWritersOptions } from '../ownership/node-writers.ts'
+import { isLoggedByHost } from '../permissions.ts'
 import type { ClusterLogEntry } from './log-entry.ts'
 import { LogEventValidator } from './log-event-validator.ts'
 import { LogUsage } from './log-limits.ts'
@@ -233,7 +234,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   #applyFault(fault: Fault, writer: string, offeredTo: string | null): boolean {
     if (!this.mayLogFault(writer, fault)) return false
     if (!('node' in fault)) return this.network.applyFault(fault)
-    if (fault.type !== 'join' && fault.type !== 'leave' && !this.#isWitness(writer, fault)) return false
+    if (isLoggedByHost(fault) && !this.#isWitness(writer, fault)) return false
     switch (fault.type) {
       case 'crash':
         if (offeredTo !== null && this.writers.latestOf(fault.node) !== writer) return false // late: the node runs elsewhere

@@ -5,19 +5,11 @@ import type { PeerId } from '../../../core/ids.ts'
 import type { Vocabulary } from '../../../core/protocol.ts'
 import { partBytesMax } from '../../messaging/multipart-payload.ts'
 import { AskError } from '../../messaging/request-response.ts'
-import type { Channel } from '../../messaging/typed-channel.ts'
 import type { ClusterStore } from '../hosting/durable-store.ts'
 import type { LiveHost } from '../hosting/host-environment.ts'
 import type { LocalReplica, StoppedNode } from '../local-replica.ts'
-import {
-  type ClusterAnswer,
-  type ClusterAsk,
-  type ClusterLogPosition,
-  type ClusterMessage,
-  isWriterOf,
-} from '../messages.ts'
-import type { NodePlacement } from './node-placement.ts'
-import { ParticipantNodes } from './participant-nodes.ts'
+import { type ClusterAsk, type ClusterLogPosition, isWriterOf } from '../messages.ts'
+import { ParticipantNodes, type ParticipantNodesOptions } from './participant-nodes.ts'
 
 type AcceptNodeRequest = Extract<ClusterAsk, { type: 'acceptNode' }>
 
@@ -58,19 +50,12 @@ const joiningMs = 10_000
 /** After this time, a page that leaves gives up when an offer is declined: a member can decline with a new id each time. */
 const closingMsMax = 5000
 
-export interface NodeMigratorOptions<V extends Vocabulary, Node> {
+export interface NodeMigratorOptions<V extends Vocabulary, Node> extends ParticipantNodesOptions {
   readonly name: string
-  readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
-  readonly isObserver: boolean
   readonly hasNodePerParticipant: boolean
   readonly store: ClusterStore
   readonly replica: () => LocalReplica<V, Node> | null
-  readonly roomPeers: () => readonly PeerId[]
-  readonly isConnected: (peer: PeerId) => boolean
-  readonly placement: () => NodePlacement
-  readonly placementChanged: () => void
   readonly sendLog: (replica: LocalReplica<V, Node>) => void
-  readonly broadcastStatus: () => void
   readonly reportProblem: (subject: string, reason: string) => void
 }
 

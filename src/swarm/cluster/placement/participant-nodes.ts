@@ -3,27 +3,20 @@
 
 import { memberIds, type PeerId } from '../../../core/ids.ts'
 import { setAsLatest } from '../../limits/least-recently-used.ts'
-import type { Channel } from '../../messaging/typed-channel.ts'
 import type { LocalReplica } from '../local-replica.ts'
-import {
-  type ClusterAnswer,
-  type ClusterAsk,
-  type ClusterMessage,
-  clusterNodesMax,
-  isWriterOf,
-  type NodeReservation,
-} from '../messages.ts'
+import { type ClusterChannel, clusterNodesMax, isWriterOf, type NodeReservation } from '../messages.ts'
 import type { NodePlacement } from './node-placement.ts'
 
 /** By then, the others have said which nodes they host. The leader is asked again after the same time. */
 const ownNodeDelayMs = 500
 
 export interface ParticipantNodesOptions {
-  readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
+  readonly channel: ClusterChannel
   readonly isObserver: boolean
   readonly roomPeers: () => readonly PeerId[]
   readonly isConnected: (peer: PeerId) => boolean
   readonly placement: () => NodePlacement
+  /** Nodes moved, or participants joined or left. */
   readonly placementChanged: () => void
   readonly broadcastStatus: () => void
 }

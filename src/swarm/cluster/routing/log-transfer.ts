@@ -4,9 +4,8 @@ import type { PeerId } from '../../../core/ids.ts'
 import { sleep } from '../../async/sleep.ts'
 import { RateLimiter } from '../../limits/rate-limiter.ts'
 import { AskError } from '../../messaging/request-response.ts'
-import type { Channel } from '../../messaging/typed-channel.ts'
 import type { LocalReplica } from '../local-replica.ts'
-import { type ClusterAnswer, type ClusterAsk, type ClusterMessage, logPageBytesMax } from '../messages.ts'
+import { type ClusterAnswer, type ClusterAsk, type ClusterChannel, logPageBytesMax } from '../messages.ts'
 import { mergedLogPage, ownLogPage } from './log-pagination.ts'
 
 /** Pages of the log for one participant: a newcomer needs up to 400, if they are half empty. Each takes some milliseconds. */
@@ -15,12 +14,12 @@ export const logPageRate = { perSecond: 10, capacity: 400 } as const
 const fetchRate = { perSecond: 1_048_576, capacity: 8_388_608 } as const
 
 export class LogTransfer {
-  readonly #channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
+  readonly #channel: ClusterChannel
   readonly #fetchingFrom = new Set<PeerId>()
   readonly #pageRate = new RateLimiter<PeerId>(logPageRate)
   readonly #fetchRate = new RateLimiter<PeerId>(fetchRate)
 
-  constructor(channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>) {
+  constructor(channel: ClusterChannel) {
     this.#channel = channel
   }
 

@@ -9,8 +9,6 @@ import { startTimeout } from '../../async/unthrottled-timers.ts'
 import { RateLimiter } from '../../limits/rate-limiter.ts'
 import { reasonBytesMax, truncateText } from '../../messaging/messages.ts'
 import { AskError } from '../../messaging/request-response.ts'
-import type { Channel } from '../../messaging/typed-channel.ts'
-import type { ClusterStore } from '../hosting/durable-store.ts'
 import type { ForwardingResult } from '../hosting/host-environment.ts'
 import type { LocalReplica } from '../local-replica.ts'
 import {
@@ -23,7 +21,7 @@ import {
   runTimeUsMax,
 } from '../messages.ts'
 import { AbsentNodes } from '../placement/absent-nodes.ts'
-import { NodeMigrator } from '../placement/node-migration.ts'
+import { NodeMigrator, type NodeMigratorOptions } from '../placement/node-migration.ts'
 import { NodePlacement } from '../placement/node-placement.ts'
 import type { ParticipantNodes } from '../placement/participant-nodes.ts'
 import { faultTargetOf } from './fault-target.ts'
@@ -38,20 +36,10 @@ const faultCost = 50
 /** At each tick. One page can write thousands of steps at once, which all others repeat. */
 const mergeDurationMsMax = 200
 
-export interface MessageRouterOptions<V extends Vocabulary, Node> {
+export interface MessageRouterOptions<V extends Vocabulary, Node>
+  extends Omit<NodeMigratorOptions<V, Node>, 'placement' | 'sendLog' | 'broadcastStatus'> {
   readonly self: PeerId
-  readonly name: string
-  readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
-  readonly isObserver: boolean
-  readonly hasNodePerParticipant: boolean
-  readonly store: ClusterStore
-  readonly replica: () => LocalReplica<V, Node> | null
-  readonly roomPeers: () => readonly PeerId[]
-  readonly isConnected: (peer: PeerId) => boolean
   readonly statusReceived: (from: PeerId, status: ParticipantStatus) => void
-  /** Nodes moved, or participants joined or left. */
-  readonly placementChanged: () => void
-  readonly reportProblem: (subject: string, reason: string) => void
 }
 
 export class MessageRouter<V extends Vocabulary, Node> {

@@ -6,9 +6,8 @@ import type { PeerId } from '../../../core/ids.ts'
 import type { Request, Vocabulary } from '../../../core/protocol.ts'
 import { type Outcome, refused, unknownOutcome } from '../../../core/request-outcome.ts'
 import { AskError } from '../../messaging/request-response.ts'
-import type { Channel } from '../../messaging/typed-channel.ts'
 import type { LocalReplica } from '../local-replica.ts'
-import type { ClusterAnswer, ClusterAsk, ClusterEpoch, ClusterMessage } from '../messages.ts'
+import type { ClusterChannel, ClusterEpoch } from '../messages.ts'
 
 /** Then the outcome is unknown. */
 export const remoteRequestTimeoutMs = 30_000
@@ -16,7 +15,7 @@ export const remoteRequestTimeoutMs = 30_000
 const outcomeBytesMax = messageBytesMax + 1024
 
 export interface RemoteRequest<V extends Vocabulary> {
-  readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
+  readonly channel: ClusterChannel
   readonly epoch: ClusterEpoch
   readonly vocabulary: V
   readonly participant: PeerId

@@ -3,8 +3,7 @@
 
 import type { PeerId } from '../../../core/ids.ts'
 import { startTimeout } from '../../async/unthrottled-timers.ts'
-import type { Channel } from '../../messaging/typed-channel.ts'
-import type { ClusterAnswer, ClusterAsk, ClusterMessage, ParticipantStatus } from '../messages.ts'
+import type { ClusterChannel, ParticipantStatus } from '../messages.ts'
 
 /** A shared broadcast waits this long for further members who need it. */
 export const sharedStatusDelayMs = 500
@@ -12,7 +11,7 @@ export const sharedStatusDelayMs = 500
 export const statusIntervalMs = 5000
 
 export interface StatusSenderOptions {
-  readonly channel: Channel<ClusterAsk, ClusterAnswer, ClusterMessage>
+  readonly channel: ClusterChannel
   readonly status: () => ParticipantStatus
   readonly isConnected: (peer: PeerId) => boolean
 }
