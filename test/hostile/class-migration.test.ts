@@ -3,6 +3,7 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import { restartTimeoutMs } from '../../src/swarm/cluster/log/merge-queue.ts'
 import { newWriter } from '../../src/swarm/cluster/messages.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { blockingEntry, entryOf, epoch, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
@@ -38,7 +39,7 @@ it.each([1, 2])('a backdated start does not take a node that %i closing pages ha
 })
 
 /** Eve has hosted n1, and has written its offer to Ann. */
-async function prepareHandover() {
+async function prepareHandover({ isOfferHeldBack = false } = {}) {
   const page = await open(lecturer)
   const eve = await joinEve(pages)
   let offeredTo = ''
@@ -51,11 +52,12 @@ async function prepareHandover() {
   eve.write([startEntry(n1)])
   const ann = await open('ann')
   const offerAs = (writer: string) => {
-    const position = { writer, index: 1 }
+    const position = { writer, index: isOfferHeldBack ? 2 : 1 }
     void eve.channel.ask(ann.room.self, { type: 'acceptNode', epoch, node: n1, disk: null, position })
     return settle()
   }
   eve.claim([])
+  if (isOfferHeldBack) eve.write([blockingEntry(eve.writer)])
   eve.write([entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo })])
   return { page, eve, ann, offerAs }
 }
@@ -72,6 +74,23 @@ it.each([
   await offerAs(`${eve.writer}2`)
   expect(nodePlacementOf(page)).toBe('n1@ann')
   for (const { cluster } of [page, ann]) expect(cluster.events.at(-1)).toMatchObject({ fault })
+})
+
+// A limit that security.md states. An honest page also starts a node after its offer, if that is declined or not answered.
+it('a former host can take a node back until its start is recorded, and all pages agree on that', async () => {
+  const { page, eve, ann, offerAs } = await prepareHandover({ isOfferHeldBack: true })
+  await offerAs(eve.writer)
+  ann.cluster.ask(n1, { type: 'keep', amount: 7 })
+  await settle()
+  page.cluster.injectFault({ type: 'pause', node: n1 })
+  await settle()
+  expect([nodePlacementOf(page), ann.cluster.node(n1)?.total, ann.cluster.livenessCore]).toEqual(['n1@ann', 7, []])
+  eve.write([startEntry(n1)])
+  eve.claim([n1])
+  await vi.advanceTimersByTimeAsync(restartTimeoutMs)
+  for (const each of [page, ann]) expect([nodePlacementOf(each), each.cluster.node(n1)?.total]).toEqual(['n1@a-eve', 0])
+  expect(page.cluster.livenessCore).toEqual([n1])
+  expect(ann.cluster.livenessCore).toEqual([n1])
 })
 
 it('a former host does not restart a node by an offer in the name of another page', async () => {

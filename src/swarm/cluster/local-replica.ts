@@ -198,6 +198,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   /** With its disk. */
   removeNode(node: PeerId): void {
     this.environment.removeNode(node)
+    this.#pausedNodes.delete(node) // a copy on another page may run
     void this.options.store.deleteDisk(this.options.name, this.options.epoch.id, node)
   }
 
