@@ -47,3 +47,8 @@ it('members whose names look the same, or are invisible, add a part of their ids
   await advanceTimeUntilSettled(session.start(zooOrSea, [...room.peers.keys()]))
   expect(session.vote!.voters.map(({ name }) => name)).toEqual(['ann ann', 'a\u200bnn eve', '\u200b fay'])
 })
+
+it('a chair is told that no vote has begun if only one option remains', async () => {
+  const { session } = openPage(new InMemoryNetwork(), 'ann')
+  expect(await session.start({ ...zooOrSea, options: ['Zoo', 'Zoo\u200b'] }, [])).toBe(false)
+})

@@ -132,7 +132,7 @@ export class VoteSession {
     if (signed === null || this.#isClosed) return false
     void this.#channel.broadcast({ type: 'begin', signed })
     this.#begin(signed)
-    return true
+    return this.#vote?.signed === signed
   }
 
   /** Asks the chair to admit this page. */

@@ -17,5 +17,6 @@ it.each([
 })
 
 it('typed options replace those in the question', () => {
-  expect(voteOptions('Zoo,Sea, Museum', 'Zoo or sea?')).toEqual(['Zoo', 'Sea', ' Museum'])
+  expect(voteOptions('Zoo,Sea, Museum', 'Zoo or sea?')).toEqual(['Zoo', 'Sea', 'Museum'])
+  expect(voteOptions('Zoo, Zoo,', 'Zoo?')).toEqual(['Zoo'])
 })
