@@ -1,6 +1,7 @@
 // The element <swarm-editor> in real tabs under a strict policy: they converge, see each other, undo their own, and take nobody's markup.
 
 import { type BrowserContext, chromium, expect, type Page } from '@playwright/test'
+import { es } from '../../../src/locales/editor/es.ts'
 import { startRelay } from '../../../src/relay/server.ts'
 import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
@@ -294,6 +295,44 @@ test('a version is kept, looked at beside what is now, and brought back as one m
   await expect(editorIn(ann).locator('.older del')).toHaveText('third')
   await tool(ann, 'Restore').click()
   await expect.poll(() => written(bob)).toBe('first\nsecond')
+})
+
+test('a version is compared again when it, the text or the language changes, but not for presence', async ({
+  context,
+}) => {
+  const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
+  const comparisons = await (await documentOf(ann)).evaluateHandle(async ({ doc, versions }) => {
+    for (const line of ['first', 'second']) {
+      doc.getText('text').insert(0, line)
+      await versions.save(line)
+      doc.getText('text').delete(0, line.length)
+    }
+    const comparisons = { count: 0 } // each reads the text of the version once
+    const read = versions.read.bind(versions)
+    versions.read = async id => {
+      const version = await read(id)
+      const content = version.getText('text').toString()
+      version.getText('text').toString = () => {
+        comparisons.count++
+        return content
+      }
+      return version
+    }
+    return comparisons
+  })
+  const older = editorIn(ann).locator('.older ins')
+  await tool(ann, 'Versions').click()
+  for (const line of ['second', 'first']) {
+    await editorIn(ann).getByRole('slider', { name: 'Versions' }).press('ArrowLeft')
+    await expect(older).toHaveText(line)
+  }
+  await editorIn(bob).evaluate(editor => editor.setAttribute('name', 'Robert'))
+  await expect(editorIn(ann).locator('.company')).toContainText('Robert')
+  expect(await comparisons.jsonValue()).toEqual({ count: 2 })
+  await type(bob, 'third')
+  await expect(editorIn(ann).locator('.older del')).toHaveText('third')
+  await editorIn(ann).evaluate(editor => editor.setAttribute('lang', 'es'))
+  await expect(older).toHaveAttribute('title', es.deletedSince)
 })
 
 test('on a slow computer the names of the others do not get into the text', async ({ context }) => {
