@@ -1,12 +1,11 @@
 // Opens a document that is shared with a room and stored in this browser.
 
 import type { Awareness } from 'y-protocols/awareness'
-import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
+import { Doc, encodeStateAsUpdate } from 'yjs'
 import { toHex } from '../core/bytes.ts'
 import { type PeerId, peerId } from '../core/ids.ts'
 import { EventEmitter } from '../swarm/async/event-emitter.ts'
 import { startTimeout } from '../swarm/async/unthrottled-timers.ts'
-import { documentBytesMax } from './limits.ts'
 import {
   type DocumentChannel,
   type DocumentChannelListener,
@@ -20,10 +19,9 @@ import { DocumentPersistence, storeOpenTimeoutMs } from './storage/persistence.t
 import { StoredVersionHistory } from './storage/version-history.ts'
 import { AwarenessSync } from './sync/awareness.ts'
 import { withoutFormatCleanup } from './sync/format-cleanup.ts'
+import { importUpdate } from './sync/import-update.ts'
 import { DocumentSynchronizer } from './sync/synchronizer.ts'
 import { DocumentUpdates } from './sync/update-origins.ts'
-import { MalformedUpdate } from './sync/update-scanner.ts'
-import { validateUpdate } from './sync/update-validator.ts'
 import {
   createWriterProof,
   type DocumentIdentity,
@@ -154,11 +152,7 @@ class OpenDocument implements SharedDocument {
   }
 
   import(bytes: Uint8Array): void {
-    if (bytes.length > documentBytesMax)
-      throw new MalformedUpdate(`import: expected at most ${documentBytesMax} bytes, got ${bytes.length}`)
-    const update = bytes.slice()
-    validateUpdate(update)
-    applyUpdate(this.doc, update, this)
+    importUpdate(this.doc, bytes, this)
   }
 
   close(): Promise<void> {

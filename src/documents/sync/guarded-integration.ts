@@ -1,4 +1,4 @@
-// Applies an update of another peer, and checks each item as yjs integrates it: where an item ends up, and how long finding that
+// Applies an update of a peer or a file, and checks each item as yjs integrates it: where an item ends up, and how long finding that
 // place takes, depends on the document, so the validator cannot know it. yjs has no hook for this, so methods of its items
 // are replaced for the duration of the call.
 
@@ -32,21 +32,13 @@ export function applyGuarded(doc: Doc, update: Uint8Array): IntegrationResult {
     return missingClient
   }
 
-  Item.prototype.integrate = function (transaction, offset) {
-    if (isTooDeep(this) || hasForeignNeighbour(this) || continuesElsewhere(this, transaction, offset)) {
-      result.isAltered = true
-      this.parent = null // yjs keeps only its clocks, as for an item in a deleted type
-      return integrate.call(this, transaction, offset)
-    }
+  Item.prototype.integrate = withStructureChecks(result, function (transaction, offset) {
     copyLimit.countMerges(this)
     if (offset === 0 && isBesideItsNeighbours(this)) integrate.call(this, transaction, offset)
     // Checked between items: one can need any number of comparisons, and the next attempt must get further than this one.
     else if (result.comparisons > comparisonsPerUpdateMax) throw new Error('update: too many conflicts')
     else result.comparisons += comparisonsOf(this, () => integrate.call(this, transaction, offset))
-    if (!isSeveralMapValues(this)) return
-    result.isAltered = true
-    this.delete(transaction)
-  }
+  })
 
   try {
     applyUpdate(doc, update)
@@ -57,6 +49,35 @@ export function applyGuarded(doc: Doc, update: Uint8Array): IntegrationResult {
     stopWatchingSplits()
   }
   return result
+}
+
+/** For a file, whose rest cannot be requested later: an honest one can exceed the limits. Also to be called within a transaction. */
+export function applyWithoutTimeLimits(doc: Doc, update: Uint8Array): void {
+  const { integrate } = Item.prototype
+  Item.prototype.integrate = withStructureChecks({ isAltered: false }, integrate)
+  try {
+    applyUpdate(doc, update)
+  } finally {
+    Item.prototype.integrate = integrate
+  }
+}
+
+type Integrate = (this: Item, transaction: Transaction, offset: number) => void
+
+/** Deletes the items that would damage the document. */
+function withStructureChecks(result: { isAltered: boolean }, integrateChecked: Integrate): Integrate {
+  const { integrate } = Item.prototype
+  return function (transaction, offset) {
+    if (isTooDeep(this) || hasForeignNeighbour(this) || continuesElsewhere(this, transaction, offset)) {
+      result.isAltered = true
+      this.parent = null // yjs keeps only its clocks, as for an item in a deleted type
+      return integrate.call(this, transaction, offset)
+    }
+    integrateChecked.call(this, transaction, offset)
+    if (!isSeveralMapValues(this)) return
+    result.isAltered = true
+    this.delete(transaction)
+  }
 }
 
 /** yjs deletes shared types recursively. */
