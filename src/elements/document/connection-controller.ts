@@ -143,12 +143,17 @@ export class DocumentConnectionController implements ReactiveController {
       if (attempt === this.#attempt) this.#start(reference.current())
     } catch (error) {
       if (attempt !== this.#attempt) return
-      const { name, message } = error as Error
-      // An invalid owner or permit is explained to the developer. Its class is loaded only with the document.
-      const trouble = name === 'PermissionError' ? message : reportJoinError(error, this.notice.language.texts)
-      this.#setState({ type: 'failed', trouble })
-      dispatchRoomEvent(this.#host, 'swarm-error', { message })
+      this.#setState({ type: 'failed', trouble: this.#reportError(error as Error) })
+      dispatchRoomEvent(this.#host, 'swarm-error', { message: (error as Error).message })
     }
+  }
+
+  /** The class `PermissionError` is loaded only with the document. Its message begins with the invalid field. */
+  #reportError(error: Error): string {
+    if (error.name !== 'PermissionError') return reportJoinError(error, this.notice.language.texts)
+    console.warn(error)
+    const { badOwner, badPermit } = this.#host.language.texts
+    return error.message.startsWith('owner:') ? badOwner : badPermit
   }
 
   async #acquireReference(): Promise<DocumentReference> {

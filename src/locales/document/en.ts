@@ -6,6 +6,8 @@ export const en: DocumentTexts = {
   opening: 'Opening…',
   couldNotOpen: 'Could not open',
   badLength: (field, least, most, got) => `${field}: expected ${least} to ${most} characters, got ${got}`,
+  badOwner: 'owner: expected a public key of 64 hexadecimal digits',
+  badPermit: 'permit: the write permission is not valid for this document',
   syncStatus: {
     noRoom: () => 'Only in this browser',
     offline: () => 'Offline: changes will be sent later',

@@ -6,6 +6,8 @@ export const es: DocumentTexts = {
   opening: 'Abriendo…',
   couldNotOpen: 'No se pudo abrir',
   badLength: (field, least, most, got) => `${field}: se esperaban de ${least} a ${most} caracteres y hay ${got}`,
+  badOwner: 'owner: se esperaba una clave pública de 64 dígitos hexadecimales',
+  badPermit: 'permit: el permiso de escritura no es válido para este documento',
   syncStatus: {
     noRoom: () => 'Solo en este navegador',
     offline: () => 'Sin conexión: los cambios se enviarán después',

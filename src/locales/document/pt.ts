@@ -6,6 +6,8 @@ export const pt: DocumentTexts = {
   opening: 'Abrindo…',
   couldNotOpen: 'Não foi possível abrir',
   badLength: (field, least, most, got) => `${field}: esperavam-se de ${least} a ${most} caracteres, mas há ${got}`,
+  badOwner: 'owner: esperava-se uma chave pública de 64 dígitos hexadecimais',
+  badPermit: 'permit: a permissão de escrita não é válida para este documento',
   syncStatus: {
     noRoom: () => 'Só neste navegador',
     offline: () => 'Sem conexão: as alterações serão enviadas depois',

@@ -12,6 +12,8 @@ export interface DocumentTexts {
   readonly opening: string
   readonly couldNotOpen: string
   readonly badLength: (field: string, least: number, most: number, got: number) => string
+  readonly badOwner: string
+  readonly badPermit: string
   // Status
   readonly syncStatus: Readonly<Record<SyncStatusKey, (others: number) => string>>
   readonly receivedPercent: (percent: number) => string

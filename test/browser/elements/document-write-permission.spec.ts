@@ -77,9 +77,11 @@ test('an owner that is no key, and a permit that the owner never gave, are refus
 }) => {
   const page = await openAs(context, 'Eve', { secretKey: writer.secretKey })
   const alert = editorIn(page).getByRole('alert')
-  await expect(alert).toContainText('permit.grant: expected one that the owner signed')
+  await expect(alert).toContainText('permit: the write permission is not valid for this document')
+  await editorIn(page).evaluate(editor => editor.setAttribute('lang', 'es'))
   await editorIn(page).evaluate(editor => editor.setAttribute('owner', '<b>'))
-  await expect(alert).toContainText('owner: expected 64 hexadecimal digits, got 3 characters')
+  await expect(alert).toContainText('owner: se esperaba una clave pública de 64 dígitos hexadecimales')
+  await editorIn(page).evaluate(editor => editor.removeAttribute('lang'))
   await editorIn(page).evaluate(
     (editor, [key, permit]) => {
       editor.setAttribute('owner', key)
@@ -114,7 +116,7 @@ test('a permit counts while another element shows the document, and edits stay e
   await expect(people(eve).getByRole('listitem')).toHaveCount(2)
   await expect(people(eve).getByRole('img')).toHaveCount(0)
   await setPermit({ secretKey: writer.secretKey })
-  await expect(editor.getByRole('alert')).toContainText('permit.grant')
+  await expect(editor.getByRole('alert')).toContainText('permit: the write permission is not valid')
   await setPermit({ secretKey: writer.secretKey, grant })
   await expect(text).toHaveAttribute('contenteditable', 'true')
   await editor.evaluate(element => element.remove())
