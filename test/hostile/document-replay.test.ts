@@ -1,8 +1,9 @@
-// Goal: a broadcast that a member delivers after its author has reloaded reaches no other document. Method: rooms whose gossip the
+// Goal: a member that delays broadcasts while a writer reloads gets no edit into another document. Method: rooms whose gossip the
 // test delivers, and simulated time.
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
+import { newDocumentKeys } from '../../src/documents/write-permission.ts'
 import type { GossipListener, GossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
@@ -12,10 +13,12 @@ afterEach(leaveRooms)
 
 const [ann, bob, eve] = [peerId('ann'), peerId('bob'), peerId('eve')]
 
-/** Eve is the only path between Ann and Bob. */
+/** Eve is the only path between Ann and Bob, until they are linked. */
 function roomsBehindEve() {
   const listeners = new Map<PeerId, GossipListener>()
-  const gossip = { withheld: null as (() => void)[] | null }
+  const withheldOf = new Map<PeerId, (() => void)[]>()
+  const network = new InMemoryNetwork()
+  network.partition([ann])
   const join = (self: PeerId, other: PeerId) => {
     const deliver = (bytes: Uint8Array) => {
       const listener = listeners.get(other)
@@ -23,26 +26,42 @@ function roomsBehindEve() {
         listener.received(self, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
     }
     const publish = async (bytes: Uint8Array) => {
-      if (gossip.withheld === null) setTimeout(deliver, 5, bytes)
-      else gossip.withheld.push(() => deliver(bytes))
+      const withheld = withheldOf.get(self)
+      if (withheld === undefined) setTimeout(deliver, 5, bytes)
+      else withheld.push(() => deliver(bytes))
     }
-    const network = new InMemoryNetwork()
+    const adapter = network.adapter(self)
     return joinRoom(network, self, {
-      adapter: { ...network.adapter(self), unconnectedPeers: () => [other] },
+      adapter: { ...adapter, unconnectedPeers: () => (adapter.peers().includes(other) ? [] : [other]) },
       async openGossip(listener) {
         listeners.set(self, listener)
-        return { subscribers: () => new Set([eve]), publish, close: async () => {} } as unknown as GossipNetwork
+        const ignored = { connected() {}, disconnected() {}, async close() {} }
+        return { ...ignored, subscribers: () => new Set([eve]), publish } as unknown as GossipNetwork
       },
     })
   }
-  return { join, gossip }
+  /** Holds back the broadcasts of the author. The returned function ends that, and returns their deliveries. */
+  const withhold = (author: PeerId) => {
+    const withheld: (() => void)[] = []
+    withheldOf.set(author, withheld)
+    return () => {
+      withheldOf.delete(author)
+      return withheld
+    }
+  }
+  const link = async () => {
+    network.heal()
+    network.heal() // rooms update the route of a member at the next notification
+    await vi.advanceTimersByTimeAsync(1)
+  }
+  return { join, withhold, link, network }
 }
 
 const settle = () => vi.advanceTimersByTimeAsync(10_000)
 
 it('a deletion that is held back until its author has opened another document first is applied to its own', async () => {
   vi.useFakeTimers()
-  const { join, gossip } = roomsBehindEve()
+  const { join, withhold } = roomsBehindEve()
   const rooms = new InMemoryRooms()
   const [annsRoom, bobsRoom] = [join(ann, bob), join(bob, ann)]
   const [pad, notice] = [rooms.open(bobsRoom, {}, 'pad'), rooms.open(bobsRoom, {}, 'notice')]
@@ -54,11 +73,10 @@ it('a deletion that is held back until its author has opened another document fi
   await settle()
   expect([textOf(pad), textOf(notice)]).toEqual(['spam', 'not cancelled'])
 
-  const withheld: (() => void)[] = []
-  gossip.withheld = withheld
+  const stopWithholding = withhold(ann)
   annsPad.document.doc.getText('text').delete(0, 4)
   await vi.advanceTimersByTimeAsync(100)
-  gossip.withheld = null
+  const withheld = stopWithholding()
   await Promise.all([annsRoom.leave(), settle()])
   const reloaded = join(ann, bob)
   await settle()
@@ -67,4 +85,34 @@ it('a deletion that is held back until its author has opened another document fi
   await settle()
   for (const deliver of withheld) deliver()
   expect([textOf(pad), textOf(notice)]).toEqual(['', 'not cancelled'])
+})
+
+it('an edit of an open document that overtakes the heartbeats after a reload is not applied to one with an owner', async () => {
+  vi.useFakeTimers()
+  const { join, withhold, link, network } = roomsBehindEve()
+  const rooms = new InMemoryRooms()
+  const { publicKey: owner, secretKey } = newDocumentKeys()
+  const [annsRoom, bobsRoom] = [join(ann, bob), join(bob, ann)]
+  await settle()
+  await link()
+  const notice = rooms.open(bobsRoom, { owner }, 'notice')
+  insertText(rooms.open(annsRoom, { owner, permit: { secretKey } }, 'notice'), 'exam on Monday')
+  await settle()
+
+  network.partition([ann])
+  await vi.advanceTimersByTimeAsync(0)
+  const [stopWithholdingAnn, stopWithholdingBob] = [withhold(ann), withhold(bob)]
+  await Promise.all([annsRoom.leave(), vi.advanceTimersByTimeAsync(1000)])
+  stopWithholdingAnn() // Bob never learns that she has left
+  const annsPad = rooms.open(join(ann, bob), {}, 'pad') // her first document, as the notice was
+  await settle()
+  const pad = rooms.open(bobsRoom, {}, 'pad')
+  await vi.advanceTimersByTimeAsync(1000)
+  for (const deliver of stopWithholdingBob()) deliver()
+  await link() // while her answer waits to be broadcast
+  expect([notice, annsPad, pad].map(({ document }) => document.status.writerCount)).toEqual([1, 1, 0])
+
+  insertText(annsPad, 'spam')
+  await settle()
+  expect([textOf(notice), textOf(pad)]).toEqual(['exam on Monday', 'spam'])
 })
