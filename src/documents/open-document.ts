@@ -12,6 +12,7 @@ import {
   type DocumentRoom,
   openDocumentChannel,
 } from './network/document-mux.ts'
+import type { WriterProof } from './network/messages.ts'
 import type { DocumentEvents, DocumentStatus, DocumentTrouble, SharedDocument, VersionHistory } from './public-types.ts'
 import type { DocumentStore } from './storage/document-store.ts'
 import { openIndexedDbStore } from './storage/indexeddb-store.ts'
@@ -59,11 +60,13 @@ class OpenDocument implements SharedDocument {
   readonly versions: VersionHistory
   readonly #events = new EventEmitter<DocumentEvents>()
   readonly #updates = new DocumentUpdates(this.doc)
-  readonly #canWrite: boolean
+  readonly #identity: DocumentIdentity
+  readonly #self: PeerId
   readonly #channel: DocumentChannel
   readonly #synchronizer: DocumentSynchronizer
   readonly #awarenessSync: AwarenessSync
   readonly #persistence: DocumentPersistence
+  #writerProof: WriterProof | null
   #status: DocumentStatus
   #closing: Promise<void> | null = null
 
@@ -73,9 +76,9 @@ class OpenDocument implements SharedDocument {
     const { doc } = this
     const identity: DocumentIdentity = { name, owner }
     const documentId = documentIdOf(identity)
-    const self = room?.self ?? peerId('alone')
-    const writerProof = owner === undefined || permit === undefined ? null : createWriterProof(identity, self, permit)
-    this.#canWrite = owner === undefined || writerProof !== null
+    this.#identity = identity
+    this.#self = room?.self ?? peerId('alone')
+    this.#writerProof = this.#proofOf(permit ?? null)
     const onStatusChange = () => this.#emitStatusIfChanged()
     const onTrouble = (trouble: DocumentTrouble) => void this.#events.emit('trouble', trouble)
     const onHostilePeer = (peer: PeerId, message: string) => {
@@ -94,8 +97,8 @@ class OpenDocument implements SharedDocument {
     this.#synchronizer = new DocumentSynchronizer({
       updates,
       channel,
-      canWrite: this.#canWrite,
-      writerProof,
+      canWrite: () => this.#canWrite,
+      writerProof: () => this.#writerProof,
       mayWrite: (peer, proof) => mayWrite(identity, peer, proof),
       peerOfClient: client => this.#awarenessSync.peerOf(client),
       peers: () => room?.peers ?? noPeers,
@@ -131,6 +134,27 @@ class OpenDocument implements SharedDocument {
 
   on<Name extends keyof DocumentEvents>(name: Name, listener: (event: DocumentEvents[Name]) => void): () => void {
     return this.#events.on(name, listener)
+  }
+
+  setPermit(permit: WritePermit | null): void {
+    const couldWrite = this.#canWrite
+    this.#writerProof = this.#proofOf(permit)
+    if (this.#canWrite === couldWrite || this.#closing !== null) return
+    this.#synchronizer.sendBatchedEdits()
+    // Peers remember a proof until the document is closed, and then forget the presence too.
+    if (couldWrite) void this.#channel.broadcast({ type: 'closed' })
+    this.#synchronizer.broadcastHeartbeat(true)
+    this.awareness.setLocalState(this.awareness.getLocalState())
+    this.#emitStatusIfChanged()
+  }
+
+  #proofOf(permit: WritePermit | null): WriterProof | null {
+    if (this.#identity.owner === undefined || permit === null) return null
+    return createWriterProof(this.#identity, this.#self, permit)
+  }
+
+  get #canWrite(): boolean {
+    return this.#identity.owner === undefined || this.#writerProof !== null
   }
 
   mayWrite(client: number): boolean {

@@ -3,6 +3,7 @@
 import type { Awareness } from 'y-protocols/awareness'
 import type { Doc } from 'yjs'
 import type { PeerId } from '../core/ids.ts'
+import type { WritePermit } from './write-permission.ts'
 
 export interface SharedDocument {
   readonly name: string
@@ -16,6 +17,8 @@ export interface SharedDocument {
   readonly versions: VersionHistory
   /** Whether the edits of this client of `awareness` are accepted. If there is an owner, only writers may edit. */
   mayWrite(client: number): boolean
+  /** Replaces the permit of this tab. Throws `PermissionError`, and keeps the one before, if it is not valid for this document. */
+  setPermit(permit: WritePermit | null): void
   on<Name extends keyof DocumentEvents>(name: Name, listener: (event: DocumentEvents[Name]) => void): () => void
   /** Resolves to true when the present state of `doc` is on disk, and to false if it cannot be stored. */
   flush(): Promise<boolean>

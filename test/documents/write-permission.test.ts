@@ -1,6 +1,6 @@
 // Documents with an owner: edits are accepted only from peers that prove their write permission.
 
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { Doc, encodeStateAsUpdate } from 'yjs'
 import { peerId } from '../../src/core/ids.ts'
 import { documentsChannelName } from '../../src/documents/network/document-mux.ts'
@@ -197,5 +197,35 @@ describe('in a room', () => {
     await eventually(() => textOf(shared)).toBe('anyone')
     expect(owned.document.status.sync).toBe('alone')
     expect(textOf(owned)).toBe('')
+  })
+})
+
+describe('the permit of an open document', () => {
+  it('can be removed and set again, and neither edits nor presence are lost', async () => {
+    vi.useFakeTimers()
+    const rooms = new InMemoryRooms()
+    const [author, reader] = [rooms.join('ann', ownerOptions), rooms.join('bob', readerOptions)]
+    const seenByReader = async () => {
+      await vi.advanceTimersByTimeAsync(2000)
+      const { status, awareness } = reader.document
+      return [textOf(reader), status.writerCount, awareness.getStates().get(author.document.doc.clientID)?.name]
+    }
+    author.document.awareness.setLocalStateField('name', 'Ann')
+    expect(await seenByReader()).toEqual(['', 1, 'Ann'])
+    insertText(author, 'before')
+    author.document.setPermit(null)
+    insertText(author, 'after ')
+    expect(await seenByReader()).toEqual(['before', 0, 'Ann'])
+    author.document.setPermit(writerOptions.permit)
+    expect(await seenByReader()).toEqual(['after before', 1, 'Ann'])
+    expect([author.troubles, reader.troubles]).toEqual([[{ is: 'unshared' }], []])
+  })
+  it('is not replaced by an invalid one, and can be removed after leaving the room', async () => {
+    const { document, room } = new InMemoryRooms().join('ann', ownerOptions)
+    expect(() => document.setPermit({ secretKey: writer.secretKey })).toThrow(PermissionError)
+    expect(document.mayWrite(document.doc.clientID)).toBe(true)
+    await room.leave()
+    document.setPermit(null)
+    expect(document.status.canWrite).toBe(false)
   })
 })

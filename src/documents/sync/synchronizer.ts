@@ -30,9 +30,9 @@ import type { DocumentUpdates } from './update-origins.ts'
 export interface DocumentSynchronizerOptions {
   readonly updates: DocumentUpdates
   readonly channel: DocumentChannel
-  readonly canWrite: boolean
+  readonly canWrite: () => boolean
   /** Sent to peers as proof that this one may write. */
-  readonly writerProof: WriterProof | null
+  readonly writerProof: () => WriterProof | null
   readonly mayWrite: (peer: PeerId, writerProof: WriterProof | null) => boolean
   /** The present peer that makes the edits of this yjs client. */
   readonly peerOfClient: (client: number) => PeerId | null
@@ -171,6 +171,10 @@ export class DocumentSynchronizer {
     else if (message.type === 'closed') this.handlePeerLeft(from)
   }
 
+  sendBatchedEdits(): void {
+    this.#batcher.flush()
+  }
+
   close(): void {
     if (this.#isClosed) return
     this.#batcher.close()
@@ -259,7 +263,7 @@ export class DocumentSynchronizer {
   /** Too many requests are not hostile: each opening of the document causes one. */
   #answerSyncRequest(peerState: PeerSyncState, stateVector: Uint8Array): void {
     const { now, canWrite } = this.#options
-    if (!canWrite) return // the peer would not accept it
+    if (!canWrite()) return // the peer would not accept it
     if (this.#requestRate.take(peerState.id, 1, now())) this.#responder.respond(peerState, stateVector)
   }
 
@@ -276,7 +280,7 @@ export class DocumentSynchronizer {
 
   #onLocalUpdate(update: Uint8Array): void {
     this.#onUpdate(update)
-    if (!this.#options.canWrite) return this.#options.onTrouble({ is: 'unshared' })
+    if (!this.#options.canWrite()) return this.#options.onTrouble({ is: 'unshared' })
     if (isTooLargeToShare(update)) this.#options.onTrouble({ is: 'editTooLarge' })
     // Peers request imported edits of others after the next heartbeat: new edits must be of their sender.
     const isOwn = [...parseUpdateMeta(update).to.keys()].every(client => client === this.#doc.clientID)
@@ -289,7 +293,7 @@ export class DocumentSynchronizer {
   }
 
   #heartbeat(expectsReply: boolean): HeartbeatMessage {
-    const { writerProof } = this.#options
+    const writerProof = this.#options.writerProof()
     return { type: 'heartbeat', stateDigest: this.#encodedState.digest.bytes, expectsReply, writerProof }
   }
 }

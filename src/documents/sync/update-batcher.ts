@@ -36,7 +36,7 @@ export class UpdateBatcher {
 
   /** Sends the remaining updates. */
   close(): void {
-    this.#flush()
+    this.flush()
     this.#isClosed = true
   }
 
@@ -46,11 +46,11 @@ export class UpdateBatcher {
     if (this.#isFlushScheduled || isWaiting || this.#isClosed || this.#updates.length === 0) return
     this.#isFlushScheduled = true
     const waitMs = this.#lastSentMs + batchIntervalMs - now()
-    if (waitMs <= 0) queueMicrotask(() => this.#flush())
-    else startTimeout(waitMs, () => this.#flush())
+    if (waitMs <= 0) queueMicrotask(() => this.flush())
+    else startTimeout(waitMs, () => this.flush())
   }
 
-  #flush(): void {
+  flush(): void {
     this.#isFlushScheduled = false
     if (this.#updates.length === 0 || this.#isClosed) return
     const { now, send } = this.#options

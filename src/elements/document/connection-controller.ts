@@ -117,7 +117,7 @@ export class DocumentConnectionController implements ReactiveController {
     this.#host.requestUpdate()
   }
 
-  /** Keeps the reference, and with it the room and the edits that are not stored. */
+  /** Keeps the reference, and with it the room, the undo history and the edits that are not stored. */
   #changePermit(): void {
     if (this.#reference === null) return this.#disconnect()
     try {
@@ -127,20 +127,15 @@ export class DocumentConnectionController implements ReactiveController {
     }
   }
 
-  #rebind(): void {
-    this.#unbind()
-    if (this.#reference !== null) void this.#open() // unless a listener has removed the element
-  }
-
   async #open(): Promise<void> {
     const attempt = ++this.#attempt
     this.#setState({ type: 'opening' })
     try {
-      const reference = this.#reference ?? (await this.#acquireReference())
+      const reference = await this.#acquireReference()
       if (attempt !== this.#attempt) return reference.release() // disconnected or reconfigured while opening
       this.#reference = reference
-      await reference.current().document.loaded
-      if (attempt === this.#attempt) this.#start(reference.current())
+      await reference.opened.document.loaded
+      if (attempt === this.#attempt) this.#start(reference.opened)
     } catch (error) {
       if (attempt !== this.#attempt) return
       this.#setState({ type: 'failed', trouble: this.#reportError(error as Error) })
@@ -168,9 +163,7 @@ export class DocumentConnectionController implements ReactiveController {
       this.#host.loadModules(),
     ])
     const name = this.#host.name || savedDisplayName()
-    return acquireDocument({ room, password, relays, meet, document, owner, permit, name }, () => {
-      if (this.#reference !== null) this.#rebind()
-    })
+    return acquireDocument({ room, password, relays, meet, document, owner, permit, name })
   }
 
   #checkLength(field: string, text: string, least: number, most: number): void {

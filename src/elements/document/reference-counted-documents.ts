@@ -1,7 +1,6 @@
 // Reference-counted documents: elements on a page that open the same document share it and its room, until the last one
 // releases it. It can be written while one of them has a permit.
 
-import { applyUpdate } from 'yjs'
 import { peerId } from '../../core/ids.ts'
 import { openDocument } from '../../documents/open-document.ts'
 import type { DocumentTrouble, SharedDocument } from '../../documents/public-types.ts'
@@ -27,7 +26,7 @@ export interface OpenedDocument {
 }
 
 export interface DocumentReference {
-  current(): OpenedDocument
+  readonly opened: OpenedDocument
   /** Throws `PermissionError` if the permit is not valid for this document. */
   setPermit(permit: WritePermit | null): void
   release(): void
@@ -35,11 +34,10 @@ export interface DocumentReference {
 
 interface DocumentHolder {
   permit: WritePermit | null
-  readonly onReopened: () => void
 }
 
 interface OpenDocumentEntry {
-  opened: OpenedDocument
+  readonly opened: OpenedDocument
   readonly room: CountedReference<Room> | null
   readonly holders: Set<DocumentHolder>
 }
@@ -48,30 +46,29 @@ const documentsOfThisPage = new ReferenceCountedMap<OpenDocumentEntry>(
   ({ opened, room }) => void opened.document.close().finally(() => room?.release()),
 )
 
-/** Calls `onReopened` when `current()` has changed, because the page has gained or lost its write permission. */
-export async function acquireDocument(address: DocumentAddress, onReopened: () => void): Promise<DocumentReference> {
+export async function acquireDocument(address: DocumentAddress): Promise<DocumentReference> {
   checkPermit(address)
   const key = JSON.stringify([roomKeyOf(address), address.document, address.owner])
   const { value: entry, release } = await documentsOfThisPage.acquire(key, () => openEntry(address))
-  const holder = { permit: address.permit, onReopened }
+  const holder = { permit: address.permit }
   entry.holders.add(holder)
-  applyPermits(entry, address)
+  applyPermits(entry)
   return {
-    current: () => entry.opened,
+    opened: entry.opened,
     setPermit: permit => {
       checkPermit({ ...address, permit })
       holder.permit = permit
-      applyPermits(entry, address)
+      applyPermits(entry)
     },
     release: () => {
       entry.holders.delete(holder)
-      if (entry.holders.size > 0) applyPermits(entry, address)
+      if (entry.holders.size > 0) applyPermits(entry)
       release()
     },
   }
 }
 
-/** An invalid permit must fail in its own element, before the document of the others is closed for it. */
+/** An invalid permit must fail in its own element, also while that of another one is in use. */
 function checkPermit({ document: name, owner, permit }: DocumentAddress): void {
   if (owner !== '' && permit !== null) createWriterProof({ name, owner }, peerId('alone'), permit)
 }
@@ -86,23 +83,11 @@ async function openEntry(address: DocumentAddress): Promise<OpenDocumentEntry> {
   }
 }
 
-/** The write permission of an open document is fixed. Its content is copied, since the store may be behind, full or missing. */
-function applyPermits(entry: OpenDocumentEntry, address: DocumentAddress): void {
-  const { document, room } = entry.opened
-  const permit = [...entry.holders].find(holder => holder.permit !== null)?.permit ?? null
-  const canWrite = address.owner === '' || permit !== null
-  if (canWrite === document.status.canWrite) return
-  void document.close()
-  entry.opened = open(room, { ...address, permit }, document.export())
-  for (const { onReopened } of entry.holders) onReopened()
+function applyPermits({ opened, holders }: OpenDocumentEntry): void {
+  opened.document.setPermit([...holders].find(holder => holder.permit !== null)?.permit ?? null)
 }
 
-function open(
-  room: Room | null,
-  { document: name, owner, permit }: DocumentAddress,
-  content?: Uint8Array,
-): OpenedDocument {
+function open(room: Room | null, { document: name, owner, permit }: DocumentAddress): OpenedDocument {
   const document = openDocument(room, name, { ...(owner !== '' && { owner }), ...(permit !== null && { permit }) })
-  if (content !== undefined) applyUpdate(document.doc, content) // before troubles are tracked: it is no edit of a reader
   return { document, room, shownTrouble: trackShownTrouble(document) }
 }

@@ -8,7 +8,8 @@ export function trackShownTrouble(document: Pick<SharedDocument, 'on'>): () => D
   document.on('trouble', trouble => {
     if (shown === null || isHarmless(shown) || !isHarmless(trouble)) shown = trouble
   })
-  document.on('status', ({ storage }) => {
+  document.on('status', ({ storage, canWrite }) => {
+    if (canWrite && shown?.is === 'unshared') shown = null
     if (storage === 'saved' && isTransient(shown)) shown = null
   })
   return () => shown

@@ -1,7 +1,7 @@
 // CodeMirror editor in a shadow tree, synchronized with the yjs text of a document.
 
 import { defaultKeymap, indentWithTab } from '@codemirror/commands'
-import { Compartment, EditorState, type Extension, type Text as Page } from '@codemirror/state'
+import { Compartment, EditorState, type Extension, type Text as Page, Prec } from '@codemirror/state'
 import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder } from '@codemirror/view'
 import { yUndoManagerKeymap } from 'y-codemirror.next'
 import { type Text, UndoManager } from 'yjs'
@@ -49,13 +49,7 @@ export class CodeMirrorEditor {
           EditorView.clipboardInputFilter.of(pasted => pasted.replace(/\r\n?/g, '\n')),
           EditorView.lineWrapping,
           highlightSpecialChars({ render: renderCodePoint }),
-          keymap.of([
-            escapeKeyBinding,
-            ...formatKeyBindings,
-            ...(yUndoManagerKeymap as KeyBinding[]),
-            ...defaultKeymap,
-            indentWithTab,
-          ]),
+          keymap.of([escapeKeyBinding, ...formatKeyBindings, ...defaultKeymap, indentWithTab]),
           markdownSupport(),
           markdownHighlighting,
           yjsBinding(this.text, this.undoManager),
@@ -110,12 +104,15 @@ export class CodeMirrorEditor {
 const accessExtensions = (texts: EditorTexts, isReadOnly: boolean): Extension => [
   EditorState.readOnly.of(isReadOnly),
   EditorView.editable.of(!isReadOnly),
-  isReadOnly ? [] : placeholder(texts.placeholder),
+  isReadOnly ? ignoreNativeUndo : [placeholder(texts.placeholder), keymap.of(yUndoManagerKeymap as KeyBinding[])],
   EditorView.contentAttributes.of({
     'aria-label': texts.text,
     ...(isReadOnly ? { tabindex: '0' } : { 'aria-describedby': 'keys' }),
   }),
 ]
+
+/** y-codemirror.next follows the undo command of the browser also in a read-only editor. */
+const ignoreNativeUndo = Prec.high(EditorView.domEventHandlers({ beforeinput: () => true }))
 
 /** Shows invisible characters and text direction marks by their code point. */
 function renderCodePoint(code: number): HTMLElement {

@@ -124,6 +124,23 @@ test('a permit counts while another element shows the document, and edits stay e
   await expect(textIn(ann)).toHaveText('kept')
 })
 
+test('the undo history outlasts the loss of a permit, and cannot be used without one', async ({ context }) => {
+  const permit = { secretKey: owner.secretKey }
+  const [eve, ann] = [await openAs(context, 'Eve', null), await openAs(context, 'Ann', permit)]
+  const setPermit = async (permit: WritePermit | null) => {
+    await editorIn(ann).evaluate((element, permit) => void Object.assign(element, { permit }), permit)
+    await expect(textIn(ann)).toHaveAttribute('contenteditable', `${permit !== null}`)
+  }
+  await expect(badgeIn(ann)).toContainText('Synchronized with 1 other')
+  await textIn(ann).press('x')
+  await setPermit(null)
+  await textIn(ann).press('Control+z')
+  for (const page of [ann, eve]) await expect(textIn(page)).toHaveText('x')
+  await setPermit(permit)
+  await textIn(ann).press('Control+z')
+  await expect(textIn(eve)).toHaveText('')
+})
+
 test('the page of documents makes whoever asks the owner of a text, with a link for readers and one for a writer', async ({
   context,
 }) => {

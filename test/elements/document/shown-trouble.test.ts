@@ -20,3 +20,14 @@ it('a reader cannot hide the warning about a full disk, which stays until the do
   document.emit('status', { storage: 'saved' } as DocumentStatus)
   expect(shownTrouble()).toBeNull()
 })
+
+it('the warning that edits are not shared stays until the page may write', () => {
+  const document = new EventEmitter<DocumentEvents>()
+  const shownTrouble = trackShownTrouble(document)
+  document.emit('trouble', { is: 'unshared' })
+  const shown = [false, true].map(canWrite => {
+    document.emit('status', { canWrite } as DocumentStatus)
+    return shownTrouble()
+  })
+  expect(shown).toEqual([{ is: 'unshared' }, null])
+})
