@@ -51,7 +51,6 @@ function roomsBehindEve() {
   }
   const link = async () => {
     network.heal()
-    network.heal() // rooms update the route of a member at the next notification
     await vi.advanceTimersByTimeAsync(1)
   }
   return { join, withhold, link, network }

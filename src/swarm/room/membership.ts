@@ -160,10 +160,8 @@ export class RoomMembership {
       if (member.isConnected && !connected.includes(id)) this.#memberDisconnected(id, member)
     for (const id of connected) {
       const member = this.#members.get(id) ?? this.#addMember(id)
-      if (!member.isConnected) {
-        member.connected()
-        if (member.peer !== null) this.#options.changed(member.peer)
-      } else if (member.updateRoute()) this.#options.changed(member.peer!)
+      if (!member.isConnected) member.connected()
+      if (member.updateRoute()) this.#options.changed(member.peer!)
     }
   }
 
