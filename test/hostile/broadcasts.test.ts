@@ -211,3 +211,13 @@ it('broadcasts in the names of many ids that have left neither hide nor double t
   forward(1, 2)
   expect(received).toEqual([1, 2])
 })
+
+it('a member that is banned on arrival does not get its first broadcast through', async () => {
+  const { room, hear } = await joinLargeRoom([bob, eve])
+  const authors: PeerId[] = []
+  room.on('peer', ({ id }) => id === eve && room.ban(id, 'not on the list'))
+  room.on('broadcast', ({ from }) => authors.push(from))
+  for (const author of [eve, bob])
+    hear(author, 1, { type: 'broadcast', channel: '', bytes: encodeWithSchema(untypedMessage, 'hello') })
+  expect(authors).toEqual([bob])
+})

@@ -259,6 +259,7 @@ export class RoomMembership {
     const member = this.#members.get(author) ?? this.#addMember(author)
     if (message.type === 'heartbeat') this.#setProfile(member, message)
     else if (member.peer === null) this.#setProfile(member, { name: message.name, presence: '' })
+    if (this.#bannedPeers.has(author)) return // by a listener for new members
     this.#options.received(author, message, copies)
   }
 
