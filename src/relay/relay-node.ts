@@ -1,7 +1,6 @@
 // The libp2p node of a relay. It neither listens nor dials: the acceptor passes it WebSockets.
 
 import type { PrivateKey, Upgrader } from '@libp2p/interface'
-import { noise } from '@libp2p/noise'
 import { multiaddr } from '@multiformats/multiaddr'
 import { createLibp2p, type Libp2p } from 'libp2p'
 import type { WebSocket } from 'ws'
@@ -13,6 +12,7 @@ import { yamuxMuxer } from '../swarm/libp2p/yamux-muxer.ts'
 import { RateLimiter } from '../swarm/limits/rate-limiter.ts'
 import { type WebSocketLike, WebSocketPort } from '../swarm/message-ports/web-socket.ts'
 import { networkOf } from './client-address.ts'
+import { ed25519Noise } from './ed25519-noise.ts'
 import type { RelayLimits } from './limits.ts'
 
 interface RelayNode {
@@ -25,7 +25,7 @@ export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimit
   let upgrader: Upgrader | undefined
   const libp2p = await createLibp2p({
     privateKey,
-    connectionEncrypters: [noise()],
+    connectionEncrypters: [ed25519Noise],
     streamMuxers: [() => yamuxMuxer()], // named in the handshake; each connection gets one of its own below
     connectionManager: {
       // The acceptor limits the number of connections, and their rate.
