@@ -88,8 +88,17 @@ export class RateLimiter<Sender> {
   }
 
   #bucketOf(sender: Sender, nowMs: number): TokenBucket {
-    const bucket = this.#buckets.get(sender) ?? new TokenBucket({ ...this.#rate, nowMs })
+    const bucket = this.#buckets.get(sender) ?? this.#createBucket(nowMs)
     setAsLatest(this.#buckets, sender, bucket, limitedSendersMax)
     return bucket
+  }
+
+  /** Deletes the oldest ones that are full, as a new one is: a relay has thousands of limiters. */
+  #createBucket(nowMs: number): TokenBucket {
+    for (const [sender, bucket] of this.#buckets) {
+      if (bucket.waitMsFor(this.#rate.capacity, nowMs) > 0) break
+      this.#buckets.delete(sender)
+    }
+    return new TokenBucket({ ...this.#rate, nowMs })
   }
 }

@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest'
 import { limitedSendersMax, RateLimiter } from '../../../src/swarm/limits/rate-limiter.ts'
+import { collectGarbage } from '../../collect-garbage.ts'
 
 it('each sender has a limit of its own, which fills up with time', () => {
   const limiter = new RateLimiter<string>({ perSecond: 10, capacity: 2 })
@@ -22,4 +23,17 @@ it('forgets the sender that has sent nothing for the longest time when there are
   for (let sender = 0; sender <= limitedSendersMax; sender++) expect(limiter.take(sender, 1, 0)).toBe(true)
   expect(limiter.take(limitedSendersMax, 1, 0)).toBe(false)
   expect(limiter.take(0, 1, 0)).toBe(true)
+})
+
+it('forgets senders whose buckets are full again when a new one arrives', async () => {
+  const limiter = new RateLimiter<object>({ perSecond: 1, capacity: 1 })
+  const senders = [0, 500, 1000].map(nowMs => {
+    const sender = {}
+    limiter.take(sender, 1, nowMs)
+    return new WeakRef(sender)
+  })
+  await new Promise(setImmediate) // a weak reference keeps its target until the task ends
+  collectGarbage()
+  expect(senders.map(sender => sender.deref() !== undefined)).toEqual([false, true, true])
+  expect(limiter.take(senders[1]!.deref()!, 1, 1000)).toBe(false)
 })
