@@ -64,7 +64,7 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
     await vi.advanceTimersByTimeAsync(heartbeatIntervalMs)
     return decodeOrNull(roomMessage, published.at(-1)!, 'heartbeat') as BroadcastMessage
   }
-  return { room, hear, forward, nextHeartbeat, listener }
+  return { room, network, hear, forward, nextHeartbeat, listener }
 }
 
 it('broadcasts that somebody repeats do not count against the rate of their author', async () => {
@@ -220,4 +220,13 @@ it('a member that is banned on arrival does not get its first broadcast through'
   for (const author of [eve, bob])
     hear(author, 1, { type: 'broadcast', channel: '', bytes: encodeWithSchema(untypedMessage, 'hello') })
   expect(authors).toEqual([bob])
+})
+
+it('a member that was only heard has its route as soon as it is connected', async () => {
+  const { room, network, hear } = await joinLargeRoom([bob])
+  hear(bob, 1, heartbeat)
+  expect(room.peers.get(bob)?.route).toBe('others')
+  network.adapter(bob).open({ receive() {}, peersChanged() {} })
+  await vi.advanceTimersByTimeAsync(0)
+  expect(room.peers.get(bob)?.route).toBe('link')
 })
