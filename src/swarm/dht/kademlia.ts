@@ -6,6 +6,7 @@ import { encode, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Message, Protocol, Request } from '../../core/protocol.ts'
 import type { Outcome } from '../../core/request-outcome.ts'
+import { text } from '../../core/schema.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
 import { idOf } from '../../protocol-families/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocol-families/distributed-hash-tables/versioned-values.ts'
@@ -256,6 +257,6 @@ const isAcceptable = ({ value, sequence }: ValueVersion): boolean =>
 
 function checkedKey(key: string): string {
   const { length } = new TextEncoder().encode(key)
-  if (length > 0 && length <= dhtKeyBytesMax) return key
+  if (length > 0 && length <= dhtKeyBytesMax) return text.check(key, 'key')
   throw new Error(`key: expected 1 to ${dhtKeyBytesMax} bytes, got ${length}`)
 }

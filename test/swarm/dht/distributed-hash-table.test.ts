@@ -115,6 +115,7 @@ describe('a distributed hash table', () => {
     expect(await room.dht.get(key)).toEqual(value)
     await expect(room.dht.put(`${key}k`, value)).rejects.toThrow('key: expected 1 to 128 bytes, got 129')
     await expect(room.dht.get('')).rejects.toThrow('key: expected 1 to 128 bytes, got 0')
+    await expect(room.dht.get('\ud800')).rejects.toThrow('key: expected text') // half an emoji would crash the node
     await expect(room.dht.put(key, new Uint8Array(dhtValueBytesMax + 1))).rejects.toThrow(
       'value: expected at most 32768 bytes, got 32769',
     )
