@@ -124,7 +124,8 @@ export const acceptElection = (value: Election, { secretKey, draw }: OwnVoter): 
 
 /** Control characters and text direction marks could change the text around a name. */
 const controls = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu
-const invisible = /[\p{Default_Ignorable_Code_Point}\p{Cf}]/gu
+/** Not the category of format characters, which grows with each version of Unicode: all replicas must accept the same names. */
+const invisible = /[\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]/gu
 /** With the blank Braille pattern. */
 const spaces = /[\s\u2800]+/gu
 
