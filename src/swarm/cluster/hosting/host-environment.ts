@@ -2,6 +2,7 @@
 // hosted; messages to them are passed on.
 
 import type { MemberList } from '../../../core/cluster-members.ts'
+import { encodedLength, schemasOf } from '../../../core/codec.ts'
 import { FifoQueue } from '../../../core/fifo-queue.ts'
 import type { PeerId, Ticket } from '../../../core/ids.ts'
 import type { Durable, Job, JobDefinition, Message, Protocol, Request, Vocabulary } from '../../../core/protocol.ts'
@@ -19,13 +20,11 @@ import { type OnOutcome, PendingRequests } from '../../../host/pending-requests.
 import type { ActiveTimer } from '../../../host/timers.ts'
 import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../../../trace/event.ts'
 import { startTimeout } from '../../async/unthrottled-timers.ts'
+import { InboxLimit, inboxLengthMax } from './inbox-limit.ts'
 import { abandonJobs, runInWorkers } from './job-workers.ts'
 
 export type CancelTimeout = () => void
 export type LiveHost<V extends Vocabulary, Node> = Host<V, Node, CancelTimeout>
-
-/** Messages queued for a paused node; more are dropped. */
-export const hostInboxMax = 1000
 
 /** `gone` if no page is known to host the receiver, `loss` at a limit of the link to that page. */
 export type ForwardingResult = 'sent' | 'gone' | 'loss'
@@ -60,6 +59,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   readonly #faultInjector = new FaultInjector()
   /** By link, where messages keep their order. */
   readonly #messagesInOrder = new Map<string, FifoQueue<() => void>>()
+  readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
   #nextLogIndex = 0
 
   constructor(
@@ -105,6 +105,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     const networkRandom = new SeededRandom(deriveSeed(this.seed, 'network', node))
     const host: LiveHost<V, Node> = new Host({ peer: node, networkRandom, durable }, this)
     this.hosts.set(node, host)
+    this.#inboxLimits.set(host, new InboxLimit())
     this.#crashNodeOnError(host, () => host.start(cause))
   }
 
@@ -194,9 +195,15 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   deliverMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): void {
     const host = this.hosts.get(to)
     const reason =
-      host === undefined ? 'gone' : !host.isUp ? 'down' : host.inboxLength >= hostInboxMax ? 'dropped' : null
+      host === undefined ? 'gone' : !host.isUp ? 'down' : this.#hasRoomFor(host, message) ? null : 'dropped'
     if (reason !== null) return this.#recordLostMessage({ from, to, message, reason, cause })
     this.#crashNodeOnError(host!, () => host!.receive({ type: 'message', from, message }, cause))
+  }
+
+  #hasRoomFor(host: LiveHost<V, Node>, message: Message<V>): boolean {
+    if (host.inboxLength === 0) return true // as for most messages, which then need not be measured
+    const bytes = encodedLength(schemasOf(this.protocol.vocabulary).message, message)
+    return this.#inboxLimits.get(host)!.take(bytes, host.inboxLength)
   }
 
   ask(node: PeerId, request: Request<V>, settled: OnOutcome, cause: number | null): Ticket {
@@ -204,7 +211,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     startTimeout(0, () => {
       const host = this.hosts.get(node)
       if (!host?.isUp) this.settle(ticket, { type: 'refused', reason: 'the node is down' })
-      else if (host.inboxLength >= hostInboxMax) this.settle(ticket, { type: 'refused', reason: 'the node is busy' })
+      else if (host.inboxLength >= inboxLengthMax) this.settle(ticket, { type: 'refused', reason: 'the node is busy' })
       else this.#crashNodeOnError(host, () => host.receive({ type: 'request', ticket, request }, cause))
     })
     return ticket

@@ -1,0 +1,22 @@
+// Limit of the messages that wait for a node while it is paused, or saves its state.
+
+export const inboxLengthMax = 1000
+/** Encoded. Decoded messages can take sixty times as much memory. */
+export const inboxBytesMax = 2_097_152
+/** These are limited only by their number, so that large ones do not crowd out votes and heartbeats. */
+const smallMessageBytesMax = 1024
+
+export class InboxLimit {
+  /** Of the latest messages, among which are all that still wait behind another one. */
+  readonly #sizes: number[] = []
+
+  /** Counts a message for an inbox of this length; false if it has to be dropped. */
+  take(bytes: number, inboxLength: number): boolean {
+    if (inboxLength >= inboxLengthMax) return false
+    const sizes = this.#sizes
+    sizes.splice(0, sizes.length - inboxLength)
+    if (bytes > smallMessageBytesMax && sizes.reduce((sum, size) => sum + size, bytes) > inboxBytesMax) return false
+    sizes.push(bytes)
+    return true
+  }
+}

@@ -1,0 +1,56 @@
+// Goal: a peer cannot fill the memory of a page with large messages for a node that waits for its disk, as the replica of a vote does.
+// Method: a paused PBFT node, which has the same inbox.
+
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { MemberList } from '../../src/core/cluster-members.ts'
+import { memberIds } from '../../src/core/ids.ts'
+import { pbft } from '../../src/protocols/pbft/protocol.ts'
+import { stateChunkBytesMax } from '../../src/protocols/pbft/schemas.ts'
+import { LiveHostEnvironment } from '../../src/swarm/cluster/hosting/host-environment.ts'
+import { inboxBytesMax } from '../../src/swarm/cluster/hosting/inbox-limit.ts'
+import { BallotBox } from '../../src/swarm/voting/ballot-box.ts'
+import { acceptElection, createVoter } from '../../src/swarm/voting/election.ts'
+import { agreementSignatures } from '../../src/swarm/voting/result-certificate.ts'
+import { zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+
+it('large messages wait up to a limit of bytes, leave room for small ones, and count only until they are handled', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const members = memberIds(4)
+  const [ann, eve] = [members[1]!, members[2]!]
+  const own = createVoter(ann, 'Ann')
+  const election = { ...zooOrSea, chair: ann, startedMs: 0, voters: [own.voter] }
+  const machine = new BallotBox({ election, acceptances: [acceptElection(election, own)] })
+  const protocol = pbft({ machine, signatures: agreementSignatures(election, own.secretKey) })
+  const environment = new LiveHostEnvironment(
+    protocol,
+    {},
+    {
+      nowUs: () => 0,
+      seed: 1,
+      firstTicket: 1,
+      members: () => new MemberList(members),
+      appendToLog() {},
+      forwardMessage: () => 'sent',
+      saveDisk: () => null,
+      failed: () => expect.unreachable(),
+      callbackFailed: () => expect.unreachable(),
+    },
+  )
+  environment.startNode(ann, undefined, null)
+  const host = environment.hosts.get(ann)!
+  const stable = { checkpoint: { sequenceNumber: 0, digest: '' }, endorsements: [] }
+  const large = { type: 'state', stable, offset: 0, bytes: new Uint8Array(stateChunkBytesMax), isLast: false } as const
+  const fittingCount = inboxBytesMax / stateChunkBytesMax
+  for (const round of [1, 2]) {
+    environment.applyFault({ type: 'pause', node: ann }, 0)
+    for (let count = 0; count < 500; count++) environment.deliverMessage(eve, ann, large, 0)
+    expect(host.inboxLength, `round ${round}`).toBe(fittingCount)
+    for (let count = 0; count < 100; count++)
+      environment.deliverMessage(eve, ann, { ...large, bytes: new Uint8Array(900) }, 0)
+    expect(host.inboxLength).toBe(fittingCount + 100)
+    environment.applyFault({ type: 'resume', node: ann }, 0)
+    await vi.advanceTimersByTimeAsync(1)
+    expect(host.inboxLength).toBe(0)
+  }
+})
