@@ -1,6 +1,8 @@
 // Plain data: what node state, messages and saved state are made of. It can be cloned, compared, frozen and displayed
 // without any code of the protocol.
 
+import { keepSparse } from './sparse-record.ts'
+
 type Scalar = null | undefined | boolean | number | string
 
 /** Keys of maps and items of sets are scalars: two objects of equal content would be two keys. */
@@ -81,6 +83,7 @@ function cloneValue(value: unknown): unknown {
   // Also copies a field called `__proto__`, which a record from a stranger may have: to assign it would set the prototype.
   const fields: Record<string, unknown> = { ...value }
   for (const field in fields) {
+    keepSparse(fields, field)
     const part = fields[field]
     if (typeof part === 'object' && part !== null) fields[field] = cloneValue(part)
   }

@@ -5,6 +5,7 @@ import { compareBytes, utf8Encode } from './bytes.ts'
 import { failCheck } from './failed-check.ts'
 import { bool, bytes, int, isRecord, listLengthMax, type Schema, text } from './schema.ts'
 import type { Random } from './seeded-random.ts'
+import { recordFrom } from './sparse-record.ts'
 
 export type WireValue =
   | null
@@ -46,7 +47,7 @@ function check(value: unknown, path: string, depth: number): WireValue {
   if (!isBare) return failCheck(path, 'plain data', value)
   const entries = Object.entries(value)
   if (entries.length > listLengthMax) return failCheck(path, `at most ${listLengthMax} fields`, value)
-  return Object.fromEntries(
+  return recordFrom(
     entries.map(([field, part]) => [text.check(field, `${path} field`), check(part, `${path}.${field}`, depth - 1)]),
   )
 }
@@ -124,7 +125,7 @@ function readRecord(from: ByteReader, readPart: () => WireValue): WireValue {
       from.fail('fields must rise')
     entries.push([field, readPart()])
   }
-  return Object.fromEntries(entries)
+  return recordFrom(entries)
 }
 
 function readLength(from: ByteReader): number {

@@ -9,6 +9,7 @@
 import { MalformedError } from '../core/byte-reader-writer.ts'
 import { fromHex, toHex } from '../core/bytes.ts'
 import { failCheck } from '../core/failed-check.ts'
+import { recordFrom } from '../core/sparse-record.ts'
 
 /** Real states are far less deep; the limit protects the stack from hostile input. */
 export const jsonDepthMax = 64
@@ -22,7 +23,7 @@ export function toJson(value: unknown): unknown {
   if (value instanceof Map) return { $map: [...value].map(([key, part]) => [toJson(key), toJson(part)]) }
   if (value instanceof Set) return { $set: [...value].map(toJson) }
   const entries = Object.entries(value).map(([field, part]) => [field, toJson(part)] as const)
-  return entries.some(([field]) => field.startsWith('$')) ? { $record: entries } : Object.fromEntries(entries)
+  return entries.some(([field]) => field.startsWith('$')) ? { $record: entries } : recordFrom(entries)
 }
 
 /** Takes the result of `JSON.parse`. Throws `MalformedError`, which names the field. */
@@ -37,7 +38,7 @@ export function fromJson(json: unknown, path = '', depth = jsonDepthMax): unknow
     if (entries.length > 1) throw new MalformedError(`${fieldPath(path, tag)}: expected no field beside it`)
     return decodeTagged(tag, content, path, depth)
   }
-  return Object.fromEntries(entries.map(([field, part]) => [field, fromJson(part, fieldPath(path, field), depth - 1)]))
+  return recordFrom(entries.map(([field, part]) => [field, fromJson(part, fieldPath(path, field), depth - 1)]))
 }
 
 /** `effects.0` */
@@ -63,7 +64,7 @@ function decodeTagged(tag: string, content: unknown, path: string, depth: number
       const field = entries.find(([field]) => typeof field !== 'string')
       if (field !== undefined) return failCheck(at, 'fields that are text', field[0])
       if (new Set(entries.map(([name]) => name)).size < entries.length) return failCheck(at, 'each field once', content)
-      return Object.fromEntries(entries)
+      return recordFrom(entries as readonly (readonly [string, unknown])[])
     }
     default:
       throw new MalformedError(`${at}: unknown tag`)

@@ -2,6 +2,8 @@
 // some of them collide whatever its seed: a megabyte of those blocks a page of Chromium for minutes, in a call that cannot be
 // interrupted. So they are replaced by placeholders for that call, and put back within a time limit.
 
+import { setField } from '../../core/sparse-record.ts'
+
 /** Digits are hashed by their value, and the other collisions need characters outside of ASCII. A tilde begins a placeholder. */
 const needsPlaceholder = /[\x80-\uffff]|\\u|"\d{2,10}"|"~/
 /** Also one that is not terminated, or the search would begin again at each of its escaped quotes. */
@@ -46,8 +48,7 @@ function restoreStrings(parsed: unknown, strings: readonly string[], limitMs: nu
     const restored = {}
     for (const [key, value] of Object.entries(object)) {
       const startMs = performance.now()
-      // An assignment to `__proto__` would set the prototype.
-      Object.defineProperty(restored, originalOf(key), { value, configurable: true, enumerable: true, writable: true })
+      setField(restored, originalOf(key), value)
       if (isPlaceholder(key)) keysMs += Math.min(performance.now() - startMs, keyMsMax)
       if (keysMs > limitMs) throw new RangeError('JSON: its keys collide')
     }
