@@ -15,6 +15,9 @@ import { networkOf } from './client-address.ts'
 import { ed25519Noise } from './ed25519-noise.ts'
 import type { RelayLimits } from './limits.ts'
 
+/** In the lifetime of a connection: one for each time that it joins a room. */
+const openedStreamsMax = 256
+
 interface RelayNode {
   readonly libp2p: Libp2p
   readonly accept: (socket: WebSocket, address: string) => void
@@ -60,7 +63,7 @@ export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimit
       const connection = new PortMultiaddrConnection({ port, remoteAddr, direction: 'inbound', log })
       const signal = AbortSignal.timeout(limits.joinTimeoutMs)
       const network = networkOf(address)
-      const muxerFactory = yamuxMuxer((frameCount, openedCount) => {
+      const muxerFactory = yamuxMuxer(openedStreamsMax, (frameCount, openedCount) => {
         const nowMs = performance.now()
         return frameRate.take(network, frameCount, nowMs) && streamRate.take(network, openedCount, nowMs)
       })

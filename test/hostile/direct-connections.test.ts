@@ -25,7 +25,9 @@ function connect() {
   const log = noopLogger.forComponent('test')
   const remoteAddr = multiaddr('/webrtc')
   const connection = new DataChannelMultiaddrConnection({ port, direction: 'inbound', log, remoteAddr })
-  const muxer = dataChannelMuxer(connection, 4).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
+  const muxer = dataChannelMuxer(connection, () => ['/test/1']).createStreamMuxer(
+    connection,
+  ) as StreamMuxer<DataChannelStream>
   port.receive(frame('open', 0, utf8Encode('/test/1')))
   const stream = muxer.streams[0]!
   const received = new Uint8ArrayList()
@@ -42,6 +44,14 @@ function connectAsMember() {
   new PeerStream(connected.stream, connected.connection as unknown as Connection, listener)
   return connected
 }
+
+it('a stream of an invented protocol is reset before libp2p stores its name', async () => {
+  const { port, muxer } = connect()
+  const send = vi.spyOn(port, 'send')
+  port.receive(frame('open', 2, utf8Encode('/invented/1')))
+  expect(muxer.streams.map(({ protocol }) => protocol)).toEqual(['/test/1'])
+  await vi.waitFor(() => expect(send).toHaveBeenCalledWith(frame('reset', 2)))
+})
 
 it('a paused stream does not retain the large messages in which its few bytes arrived', () => {
   const { port, stream, received } = connect()

@@ -20,16 +20,14 @@ import {
   writeFrameHeader,
 } from './muxer-frames.ts'
 
-/** A page opens one to a peer, and one for each room to a relay. */
-export const streamsPerConnectionMax = 32
 const protocol = '/tabswarm/direct/1.0.0'
 /**
  * The send buffer is flushed at this size, and otherwise at the end of the turn, so that transmission starts while a
  * long turn continues.
  */
 const flushThresholdBytes = 16_384
-/** A connection needs two. Each costs time, also if it is closed at once. */
-export const acceptedStreamsMax = 256
+/** By a page, in the lifetime of a connection. An honest peer opens one. Each costs time, also if it is closed at once. */
+export const acceptedStreamsMax = 4
 /** Of frames that complete no message, which no room counts. A gigabyte of data takes 16,000, and 4,000 window updates. */
 export const uncountedFrameRate = { perSecond: 10_000, capacity: 50_000 } as const
 /**
@@ -40,18 +38,18 @@ const immediateFlushRate = { perSecond: 2500, capacity: 5000 } as const
 /** More can wait in the port only for a peer that returns the window for data that it has not read. Chromium throws at 16 MB. */
 export const portBufferedBytesMax = 8 * flowControlWindowBytes
 
-/** Creates the muxer factory; `maxInboundStreams` limits the streams that the remote peer may have open. */
+/** The remote peer may open streams only of the protocols that this side handles. */
 export const dataChannelMuxer = (
   connection: DataChannelMultiaddrConnection,
-  inboundStreamsMax: number,
+  handledProtocols: () => readonly string[],
 ): StreamMuxerFactory => ({
   protocol,
-  createStreamMuxer: () => new DataChannelMuxer(connection, inboundStreamsMax),
+  createStreamMuxer: () => new DataChannelMuxer(connection, handledProtocols),
 })
 
 class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   readonly #port: Port
-  readonly #inboundStreamsMax: number
+  readonly #handledProtocols: () => readonly string[]
   readonly #streamsByNumber = new Map<number, DataChannelStream>()
   readonly #uncountedFrameRate = new TokenBucket({ ...uncountedFrameRate, nowMs: performance.now() })
   #acceptedCount = 0
@@ -72,10 +70,10 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
    */
   #isPortWritable = true
 
-  constructor(connection: DataChannelMultiaddrConnection, inboundStreamsMax: number) {
+  constructor(connection: DataChannelMultiaddrConnection, handledProtocols: () => readonly string[]) {
     super(connection, { protocol, name: 'direct' })
     this.#port = connection.port
-    this.#inboundStreamsMax = inboundStreamsMax
+    this.#handledProtocols = handledProtocols
     this.#nextStreamNumber = connection.direction === 'outbound' ? 0 : 1
     this.#port.listen({
       message: bytes => {
@@ -133,14 +131,14 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
     if (this.status !== 'open') return // the port stays open until its data has left
     if (number % 2 === this.#nextStreamNumber % 2)
       throw new MalformedError(`frame.stream: ${number} must be opened by this side`)
-    if (this.#streamsByNumber.size >= this.#inboundStreamsMax)
-      throw new MalformedError(`frame.stream: ${this.#inboundStreamsMax} are open`)
     if (++this.#acceptedCount > acceptedStreamsMax)
       throw new MalformedError(`frame.stream: ${acceptedStreamsMax} were opened`)
     const protocol = utf8Decode(body)
-    // Libp2p would negotiate one, and answer proposals without end.
     if (protocol === '') throw new MalformedError('frame.body: expected a protocol, got nothing')
-    this.onRemoteStream(this.#createDataChannelStream(number, 'inbound', protocol))
+    const stream = this.#createDataChannelStream(number, 'inbound', protocol)
+    // Libp2p would keep any name in its peer store, in quadratic time.
+    if (this.#handledProtocols().includes(protocol)) this.onRemoteStream(stream)
+    else stream.abort(new Error('its protocol is unknown'))
   }
 
   #createDataChannelStream(number: number, direction: 'inbound' | 'outbound', protocol: string): DataChannelStream {

@@ -20,13 +20,14 @@ import type { Port } from '../message-ports/message-port.ts'
 import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
 import type { Dialer } from '../webrtc/dialer.ts'
 import { DataChannelMultiaddrConnection } from './data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer, streamsPerConnectionMax } from './data-channel-muxer.ts'
+import { dataChannelMuxer } from './data-channel-muxer.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
 import { upgradeWithTimeout } from './upgrade-timeout.ts'
 
 /** The libp2p components that a transport gets. */
 export interface DialerTransportComponents {
   readonly upgrader: Upgrader
+  readonly registrar: { getProtocols(): string[] }
   readonly logger: ComponentLogger
 }
 
@@ -96,7 +97,7 @@ export class DialerTransport implements Transport {
     const init = { port, remoteAddr: multiaddrOf(peer, route), direction, log }
     if (route !== directRoute) return [new PortMultiaddrConnection(init), {}] as const
     const connection = new DataChannelMultiaddrConnection(init)
-    const muxerFactory = dataChannelMuxer(connection, streamsPerConnectionMax)
+    const muxerFactory = dataChannelMuxer(connection, () => this.#components.registrar.getProtocols())
     const remotePeer = peerIdFromString(peer)
     return [connection, { remotePeer, skipEncryption: true, skipProtection: true, muxerFactory }] as const
   }

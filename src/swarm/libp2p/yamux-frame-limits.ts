@@ -4,7 +4,6 @@
 import { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
-import { acceptedStreamsMax } from './data-channel-muxer.ts'
 
 /** Of each stream. Larger frames are invalid. */
 export const streamWindowBytes = 262_144
@@ -24,6 +23,7 @@ const synFlag = 1
 export type AdmitFrames = (frameCount: number, openedCount: number) => boolean
 
 export class YamuxFrameLimits {
+  readonly #openedStreamsMax: number
   readonly #admitFrames: AdmitFrames
   readonly #unread = new Uint8ArrayList()
   /** Of the current frame. */
@@ -33,7 +33,8 @@ export class YamuxFrameLimits {
   #openedCount = 0
   readonly #frameRate = new TokenBucket({ ...frameRate, nowMs: performance.now() })
 
-  constructor(admitFrames: AdmitFrames) {
+  constructor(openedStreamsMax: number, admitFrames: AdmitFrames) {
+    this.#openedStreamsMax = openedStreamsMax
     this.#admitFrames = admitFrames
   }
 
@@ -49,8 +50,8 @@ export class YamuxFrameLimits {
       const length = this.#unread.getUint32(8)
       this.#unread.consume(frameHeaderBytes)
       frameCount++
-      if ((flags & synFlag) !== 0 && ++this.#openedCount > acceptedStreamsMax)
-        throw new MalformedError(`frame.streamID: ${acceptedStreamsMax} were opened`)
+      if ((flags & synFlag) !== 0 && ++this.#openedCount > this.#openedStreamsMax)
+        throw new MalformedError(`frame.streamID: ${this.#openedStreamsMax} were opened`)
       if (type !== dataType) continue
       if (length > streamWindowBytes)
         throw new MalformedError(`frame.length: expected at most ${streamWindowBytes} bytes, got ${length}`)

@@ -7,12 +7,14 @@ import { assert } from '../../core/assert.ts'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { compactBuffer } from './buffer-compaction.ts'
-import { streamsPerConnectionMax } from './data-channel-muxer.ts'
+import { acceptedStreamsMax } from './data-channel-muxer.ts'
 import { limitDecryption } from './noise-message-limits.ts'
 import { limitNegotiation } from './stream-negotiation.ts'
 import { type AdmitFrames, frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
 import { WindowUpdateCombiner, windowUpdateBytesMin } from './yamux-window-updates.ts'
 
+/** A page opens one to a peer, and one for each room to a relay. */
+const streamsPerConnectionMax = 32
 /** A stream with more unread or unsent bytes is reset. */
 export const streamBufferBytesMax = 4_194_304
 /**
@@ -34,7 +36,11 @@ const createYamux = yamux({
   },
 })
 
-export function yamuxMuxer(admitFrames: AdmitFrames = () => true): StreamMuxerFactory {
+/** The default limits are those of a page. */
+export function yamuxMuxer(
+  openedStreamsMax = acceptedStreamsMax,
+  admitFrames: AdmitFrames = () => true,
+): StreamMuxerFactory {
   const factory = createYamux()
   return {
     protocol: factory.protocol,
@@ -43,7 +49,7 @@ export function yamuxMuxer(admitFrames: AdmitFrames = () => true): StreamMuxerFa
       assert(muxer instanceof AbstractStreamMuxer, 'yamux extends the muxer of libp2p')
       assert(connection instanceof AbstractMessageStream, 'noise extends the message stream of libp2p')
       limitDecryption(connection)
-      limitReceiving(muxer, new YamuxFrameLimits(admitFrames))
+      limitReceiving(muxer, new YamuxFrameLimits(openedStreamsMax, admitFrames))
       limitSending(muxer, connection)
       limitNegotiations(muxer)
       return muxer

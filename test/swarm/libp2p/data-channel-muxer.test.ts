@@ -27,7 +27,6 @@ import { eventually } from '../eventually.ts'
 
 polyfillPromiseWithResolvers()
 
-const streamsMax = 4
 const protocol = '/test/1'
 
 const asItIs = (bytes: Uint8Array): Uint8Array[] => [bytes]
@@ -52,7 +51,9 @@ function ports(cut = asItIs, wait = noWait): [TunnelPort, TunnelPort] {
 function muxerOn(port: Port, direction: 'inbound' | 'outbound') {
   const log = noopLogger.forComponent('test')
   const connection = new DataChannelMultiaddrConnection({ port, direction, log, remoteAddr: multiaddr('/webrtc') })
-  const muxer = dataChannelMuxer(connection, streamsMax).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
+  const muxer = dataChannelMuxer(connection, () => [protocol, '/']).createStreamMuxer(
+    connection,
+  ) as StreamMuxer<DataChannelStream>
   const opened: DataChannelStream[] = []
   muxer.addEventListener('stream', ({ detail }) => opened.push(detail))
   return { connection, muxer, opened }
@@ -227,7 +228,7 @@ describe('a protocol violation closes the connection', () => {
     { said: [header('open', 0, protocolNameBytesMax + 1)], reason: 'frame.byteCount: expected at most' },
     { said: [open(1)], reason: 'frame.stream: 1 must be opened by this side' },
     { said: [open(0), open(0)], reason: 'frame.stream: 0 is open already' },
-    { said: [0, 2, 4, 6, 8].map(open), reason: `frame.stream: ${streamsMax} are open` },
+    { said: [0, 2, 4, 6, 8].map(open), reason: `frame.stream: ${acceptedStreamsMax} were opened` },
     {
       said: Array(acceptedStreamsMax + 1)
         .fill([open(0), header('reset', 0, 0)])
