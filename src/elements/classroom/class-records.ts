@@ -31,10 +31,9 @@ export function storeRecords(classCode: string, { attendance, predictions }: Cla
   remember('records', JSON.stringify(stored))
 }
 
-/** Removes them from the storage. Empty unless the page before this one has led the same class. */
-export function takeRecords(classCode: string): ClassRecords {
+/** Empty unless an earlier page of this tab has led the same class. */
+export function loadRecords(classCode: string): ClassRecords {
   const stored = parseRecords(remembered('records'))
-  remember('records', null)
   const { seats = [], questions = [] } = stored?.classCode === classCode ? stored : {}
   return {
     attendance: new Attendance(seats),

@@ -8,7 +8,6 @@ import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { en as roomTexts } from '../../locales/room/en.ts'
 import { loadRoomTexts } from '../../locales/room/load-texts.ts'
 import type { RoomTexts } from '../../locales/room/texts.ts'
-import { randomInteger } from '../../swarm/identity/random-id.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { saveDisplayName, savedDisplayName, setDisplayNameOfPage } from '../document/saved-display-name.ts'
@@ -23,9 +22,10 @@ import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
 import { classCodeOf, keysFromRecoveryCode, newRecoveryCode, parseKeyHash } from './class-keys.ts'
 import { type FirstLab, renderClassLab, renderSharedRun } from './class-lab-view.ts'
-import { type ClassRecords, storeRecords, takeRecords } from './class-records.ts'
+import { type ClassRecords, loadRecords, storeRecords } from './class-records.ts'
 import { ClassSession } from './class-session.ts'
 import { ClassJoinedEvent } from './events.ts'
+import { generatedName } from './generated-name.ts'
 import { classCodeInUrl } from './join-link.ts'
 import { LabChoice } from './lab-choice.ts'
 import { LabSynchronizer } from './lab-synchronizer.ts'
@@ -114,7 +114,8 @@ export class SwarmClassroom extends LitElement {
     super.connectedCallback()
     addEventListener('pagehide', this.#storeRecords)
     const recoveryCode = remembered('recovery code')
-    const keyHash = parseKeyHash(this.code || classCodeInUrl() || (remembered('class code') ?? ''))
+    const attended = recoveryCode === null ? remembered('class code') : null // a lecturer returns to their own class
+    const keyHash = parseKeyHash(this.code || classCodeInUrl() || (attended ?? ''))
     const isLecturer = recoveryCode !== null && keysFromRecoveryCode(recoveryCode).keyHash.startsWith(keyHash ?? '')
     if (isLecturer) void this.#lead(recoveryCode)
     else if (keyHash !== null) void this.#join(keyHash, null)
@@ -142,7 +143,7 @@ export class SwarmClassroom extends LitElement {
     remember('class code', keyHash)
     try {
       await Promise.all([this.#language.loaded, this.#roomLanguage.loaded])
-      const name = recoveryCode === null ? this.name || savedDisplayName() || this.#generatedName() : ''
+      const name = recoveryCode === null ? this.name || savedDisplayName() || generatedName(this.#language.texts) : ''
       if (name !== '') setDisplayNameOfPage(name)
       const relays = parseRelaysAttribute(this.relays)
       const attributes = { room: `class ${classCode}`, name, password: '', relays, meet: this.meet }
@@ -158,7 +159,7 @@ export class SwarmClassroom extends LitElement {
 
   #openClass(room: Room, keyHash: string, recoveryCode: string | null): JoinedClass {
     const classCode = classCodeOf(keyHash)
-    const records = takeRecords(classCode)
+    const records = loadRecords(classCode)
     const { predictions } = records
     const secretKey = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).secretKey
     const changed = () => this.requestUpdate()
@@ -173,14 +174,6 @@ export class SwarmClassroom extends LitElement {
     return { classCode, keyHash, recoveryCode, room, session, lab, records }
   }
 
-  #generatedName(): string {
-    const { animals } = this.#language.texts
-    const name =
-      remembered('generated name') ?? `${animals[randomInteger(16) % animals.length]} ${10 + (randomInteger(16) % 90)}`
-    remember('generated name', name)
-    return name
-  }
-
   async #leave(): Promise<void> {
     const { joined } = this
     this.joined = null
@@ -193,7 +186,10 @@ export class SwarmClassroom extends LitElement {
 
   /** By a click on the button: unlike a reload, it is final. */
   #leaveAndForget(): void {
-    remember('recovery code', null)
+    if (this.joined?.session.isLecturer) {
+      remember('recovery code', null)
+      remember('records', null)
+    }
     remember('class code', null)
     void this.#leave()
   }

@@ -24,6 +24,13 @@ async function open(context: BrowserContext, query = ''): Promise<Page> {
   return page
 }
 
+async function startClass(context: BrowserContext, query = ''): Promise<{ lecturer: Page; student: Page }> {
+  const lecturer = await open(context, query)
+  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const { search } = new URL((await lecturer.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
+  return { lecturer, student: await open(context, search) }
+}
+
 const shownBy = (page: Page) =>
   page.locator('swarm-lab').evaluate((lab: SwarmLab) => ({
     scenario: lab.session?.run.header.scenario,
@@ -139,4 +146,31 @@ test('a share link from a class shows its run to somebody who is in none', async
   await reader.goto(link)
   await expect(reader.locator('swarm-lab .player')).toBeVisible()
   expect(await shownBy(reader)).toEqual(await shownBy(lecturer))
+})
+
+test('the tab of a lecturer keeps its class and records over a visit to another class', async ({ context }) => {
+  const { lecturer, student } = await startClass(context)
+  const url = lecturer.url()
+  const code = (await lecturer.locator('.class-code').textContent())!
+  const stored = () => lecturer.evaluate(() => sessionStorage.getItem('tabswarm records'))
+  await lecturer.getByLabel('Question').fill('Yes, or no?')
+  await lecturer.getByLabel('Question').press('Enter')
+  await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
+  await expect(lecturer.getByText('1 of 1 ')).toBeVisible()
+  await student.close() // or it could repeat its prediction
+
+  for (const other of ['AAAAAAAA', `${code}${'A'.repeat(24)}`]) {
+    await lecturer.goto(`${url}?class=${other}`)
+    await expect(lecturer.getByRole('status').first()).toContainText('Looking for the class')
+    expect(await stored()).toContain('"option":1')
+    if (other !== 'AAAAAAAA') await lecturer.getByRole('button', { name: 'Leave' }).press('Enter')
+    await lecturer.goto(url)
+    await expect(lecturer.getByRole('button', { name: 'Show the class code' })).toBeVisible()
+  }
+
+  await lecturer.locator('.leave summary').press('Enter')
+  await lecturer.locator('.leave button').press('Enter')
+  await lecturer.reload()
+  await expect(lecturer.getByRole('button', { name: 'Start a class' })).toBeVisible()
+  expect(await stored()).toBeNull()
 })

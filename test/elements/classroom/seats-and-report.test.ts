@@ -3,7 +3,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { Attendance, seatsMax } from '../../../src/elements/classroom/attendance.ts'
-import { storeRecords, takeRecords } from '../../../src/elements/classroom/class-records.ts'
+import { loadRecords, storeRecords } from '../../../src/elements/classroom/class-records.ts'
 import {
   type ClassReport,
   serializePredictions,
@@ -58,19 +58,18 @@ test('order of seats, times and predictions outlast a reload, and no name is sto
   })
   onTestFinished(() => void vi.unstubAllGlobals())
   const [ann, bob] = [peerOf('p1', 'Ann'), peerOf('p2', 'Bob')]
-  const before = takeRecords('ABCDEFGH')
+  const before = loadRecords('ABCDEFGH')
   before.attendance.update(new Map([ann, bob].map(peer => [peer.id, peer])), [], 1)
   before.predictions.set('q', new Map([[bob.id, 1]]))
   storeRecords('ABCDEFGH', before)
   expect([...stored.values()].join()).not.toMatch(/Ann|Bob/)
 
-  const { attendance, predictions } = takeRecords('ABCDEFGH')
+  const { attendance, predictions } = loadRecords('ABCDEFGH')
   attendance.update(new Map([bob, ann].map(peer => [peer.id, peer])), [], 2)
   expect(attendance.all).toEqual(before.attendance.all)
   expect(predictions).toEqual(before.predictions)
-  expect(stored.size).toBe(0)
-  storeRecords('ABCDEFGH', before)
-  expect(takeRecords('ANOTHER1').attendance.all).toEqual([])
+  expect(loadRecords('ANOTHER1').attendance.all).toEqual([])
+  expect(loadRecords('ABCDEFGH').predictions).toEqual(before.predictions)
 })
 
 test('students who come and go do not fill the class', () => {
