@@ -10,7 +10,8 @@ export type FirstLab = { readonly protocol: string } & Partial<
 >
 
 export interface ClassLabOptions {
-  readonly firstLab: FirstLab
+  /** What the lab of the lecturer shows is published, so it does not open links by itself. */
+  readonly isLecturer: boolean
   /** A lab that only follows has no panels, and does not react to a touch. It can be read with a screen reader. */
   readonly isFree: boolean
   readonly isHidden: boolean
@@ -18,11 +19,15 @@ export interface ClassLabOptions {
   readonly changed: () => void
 }
 
-export function renderClassLab({ firstLab, isFree, isHidden, changed }: ClassLabOptions): TemplateResult {
+export function renderClassLab(
+  firstLab: FirstLab,
+  { isLecturer, isFree, isHidden, changed }: ClassLabOptions,
+): TemplateResult {
   const { protocol, scenario, seed, nodes, mutant, options, beside } = firstLab
   return html`<swarm-lab class=${isHidden ? 'joining' : nothing} loading="eager" protocol=${protocol} scenario=${scenario || nothing}
     seed=${seed || nothing} nodes=${nodes || nothing} mutant=${mutant || nothing} options=${options || nothing} beside=${beside || nothing}
-    ?compact=${!isFree} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'} @swarm-run=${changed}></swarm-lab>`
+    ?compact=${!isFree} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'} links=${isLecturer ? 'off' : nothing}
+    @swarm-run=${changed}></swarm-lab>`
 }
 
 /** A share link that was made in a class leads to its page, also for somebody who is in no class. */

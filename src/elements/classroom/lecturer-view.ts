@@ -40,7 +40,7 @@ export interface LecturerViewOptions {
   readonly lab: TemplateResult | typeof nothing
   readonly labElement: () => SwarmLab | null
   readonly chooseLab: (name: string) => void
-  /** The lab that the page names, while a class that began on an earlier page shows another. */
+  /** The lab of a share link in the URL, or the one that the page names, while a class that began on an earlier page shows another. */
   readonly namedLab: { readonly title: string; readonly open: () => void } | null
   readonly toggleLobby: () => void
   readonly leave: () => void

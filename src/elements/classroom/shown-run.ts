@@ -40,6 +40,9 @@ export function isNews(shown: ShownRun, previous: ShownRun | null, session: LabS
   return !isSameRun || momentsOf(session.run).some(({ position }) => position === session.position)
 }
 
+export const protocolOf = (shown: ShownRun): string =>
+  shown.type === 'live' ? shown.attributes.protocol : (new URLSearchParams(shown.link).get('protocol') ?? '')
+
 /** A lab opens at its most telling moment, which is what a class should predict. */
 export function goToFirstKeyMoment(session: LabSession): void {
   const [first] = keyMomentsOf(session.run).declared

@@ -30,8 +30,10 @@ import { classCodeInUrl } from './join-link.ts'
 import { LabChoice } from './lab-choice.ts'
 import { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLecturerView } from './lecturer-view.ts'
+import { LinkedRun } from './linked-run.ts'
 import { SeatMap } from './seat-map.ts'
-import { mayMine, mayUseLab, type ShownRun } from './signed-lesson.ts'
+import { protocolOf } from './shown-run.ts'
+import { mayMine, mayUseLab } from './signed-lesson.ts'
 import { renderEntrance } from './start-or-join-view.ts'
 import { renderStudentView } from './student-view.ts'
 import { classroomStyles } from './styles.ts'
@@ -97,6 +99,7 @@ export class SwarmClassroom extends LitElement {
   readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
   readonly #seatMap = new SeatMap(this)
   readonly #labChoice = new LabChoice(this)
+  readonly #linkedRun = new LinkedRun(this)
   /** Of the lab element, which changes its lab by itself from then on. */
   #firstLab: FirstLab | null = null
   /** A lecturer who follows the link of another lesson plan returns to the class that is going on. */
@@ -176,8 +179,7 @@ export class SwarmClassroom extends LitElement {
 
   async #leave(): Promise<void> {
     const { joined } = this
-    this.joined = null
-    this.#firstLab = null
+    this.joined = this.#firstLab = null
     if (joined === null) return
     joined.session.close()
     await joined.lab.close() // leaves its nodes to the others
@@ -186,10 +188,7 @@ export class SwarmClassroom extends LitElement {
 
   /** By a click on the button: unlike a reload, it is final. */
   #leaveAndForget(): void {
-    if (this.joined?.session.isLecturer) {
-      remember('recovery code', null)
-      remember('records', null)
-    }
+    if (this.joined?.session.isLecturer) for (const key of ['recovery code', 'records'] as const) remember(key, null)
     remember('class code', null)
     void this.#leave()
   }
@@ -206,6 +205,12 @@ export class SwarmClassroom extends LitElement {
     if (this.#lab !== null)
       Object.assign(this.#lab, defaultRun, { scenario: null, beside: null }, Object.fromEntries(given))
     this.requestUpdate()
+  }
+
+  #chooseLinkedRun(protocol: string): void {
+    this.isLobbyOpen = this.#isNamedLabOffered = false
+    this.#firstLab ??= { protocol }
+    void this.#linkedRun.open()
   }
 
   get #namedLab(): FirstLab {
@@ -227,8 +232,7 @@ export class SwarmClassroom extends LitElement {
   }
 
   protected override render(): TemplateResult {
-    const { texts } = this.#language
-    return html`<section part="classroom" aria-label=${texts.title}>
+    return html`<section part="classroom" aria-label=${this.#language.texts.title}>
       ${this.#connectionNotice.render()}
       ${this.joined === null && !this.isJoining ? renderSharedRun() : nothing}
       ${this.joined === null ? this.#renderEntrance() : this.joined.recoveryCode === null ? this.#renderStudent(this.joined) : this.#renderLecturer(this.joined, this.joined.recoveryCode)}
@@ -236,10 +240,9 @@ export class SwarmClassroom extends LitElement {
   }
 
   #renderEntrance(): TemplateResult {
-    const { texts } = this.#language
     const { isJoining, trouble, protocol } = this
     return renderEntrance({
-      ...{ texts, isJoining, trouble },
+      ...{ texts: this.#language.texts, isJoining, trouble },
       labTitle: protocol === '' ? null : this.#labChoice.titleOf(protocol, this.#language.code),
       start: () => {
         if (protocol !== '') this.#firstLab = this.#namedLab
@@ -269,8 +272,10 @@ export class SwarmClassroom extends LitElement {
 
   #renderLecturer(joined: JoinedClass, recoveryCode: string): TemplateResult {
     const { classCode, keyHash, room, session, lab, records } = joined
-    const isOffered = this.#isNamedLabOffered && this.protocol !== this.#lab?.protocol
-    const title = isOffered ? this.#labChoice.titleOf(this.protocol, this.#language.code) : null
+    const linked = this.#linkedRun.protocol
+    const isOffered = linked !== null || (this.#isNamedLabOffered && this.protocol !== this.#lab?.protocol)
+    const open = () => (linked === null ? this.#chooseLab(this.#namedLab) : this.#chooseLinkedRun(linked))
+    const title = isOffered ? this.#labChoice.titleOf(linked ?? this.protocol, this.#language.code) : null
     return renderLecturerView({
       ...{ classCode, keyHash, recoveryCode, room, session, labSynchronizer: lab, attendance: records.attendance },
       ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen, trouble: this.trouble },
@@ -278,7 +283,7 @@ export class SwarmClassroom extends LitElement {
       lab: this.#renderLab(true),
       labElement: () => this.#lab,
       chooseLab: protocol => this.#chooseLab({ protocol }),
-      namedLab: title === null ? null : { title, open: () => this.#chooseLab(this.#namedLab) },
+      namedLab: title === null ? null : { title, open },
       toggleLobby: () => void (this.isLobbyOpen = !this.isLobbyOpen),
       leave: () => this.#leaveAndForget(),
     })
@@ -287,9 +292,7 @@ export class SwarmClassroom extends LitElement {
   #renderLab(isFree: boolean): TemplateResult | typeof nothing {
     if (this.#firstLab === null) return nothing
     const isHidden = this.joined?.lab.isJoiningRun === true
-    return renderClassLab({ firstLab: this.#firstLab, isFree, isHidden, changed: () => this.requestUpdate() })
+    const isLecturer = this.joined?.session.isLecturer === true
+    return renderClassLab(this.#firstLab, { isLecturer, isFree, isHidden, changed: () => this.requestUpdate() })
   }
 }
-
-const protocolOf = (shown: ShownRun): string =>
-  shown.type === 'live' ? shown.attributes.protocol : (new URLSearchParams(shown.link).get('protocol') ?? '')

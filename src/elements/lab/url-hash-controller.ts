@@ -1,5 +1,5 @@
 // Links to a lab in the URL hash, which is never sent to a server: share links, and links in the text around the lab. The
-// hash names the lab, so that several labs on a page have separate links.
+// hash names the lab, so that several labs on a page have separate links. A lab with `links="off"` ignores them.
 
 import type { LitElement, ReactiveController } from 'lit'
 
@@ -53,6 +53,7 @@ export class UrlHashController implements ReactiveController {
   }
 
   get #link(): LabLink | null {
+    if (this.#host.getAttribute('links') === 'off') return null
     const { hash } = location
     const [shareStart, textStart] = [`${shareLinkPrefix}${this.#labKey}&`, `#${encodeURIComponent(this.#host.id)}?`]
     if (hash.startsWith(shareStart)) return { type: 'share', fields: hash.slice(shareStart.length) }

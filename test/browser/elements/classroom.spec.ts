@@ -174,3 +174,31 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
   await expect(lecturer.getByRole('button', { name: 'Start a class' })).toBeVisible()
   expect(await stored()).toBeNull()
 })
+
+test('a link in the URL changes the lesson only after a click of the lecturer', async ({ context }) => {
+  const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
+  const { lecturer, student } = await startClass(context, hash)
+  const offer = lecturer.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
+  const acceptOffer = async () => {
+    await offer.press('Enter')
+    await expect(student.locator('swarm-lab')).toHaveAttribute('scenario', 'four-generals')
+    await expect(student.locator('swarm-lab')).toHaveAttribute('seed', '5')
+    await expect(offer).toHaveCount(0)
+  }
+  await acceptOffer() // before the class has a lab
+  await lecturer.locator('.lab-choice select').selectOption('ping')
+  await expect(student.locator('swarm-lab')).toHaveAttribute('protocol', 'ping')
+  await lecturer.getByRole('button', { name: 'Run on the devices of the class' }).press('Enter')
+  await expect(student.getByText('This device runs')).toBeVisible()
+
+  // The site that has opened a tab can do both.
+  for (const navigate of [() => lecturer.goto(`${lecturer.url()}${hash}`), () => lecturer.reload()]) {
+    await navigate()
+    await expect(offer).toBeVisible()
+    await expect.poll(async () => (await shownBy(lecturer)).backend).toBe('tabs')
+    const { position = 0 } = await shownBy(student)
+    await expect.poll(async () => (await shownBy(student)).position).toBeGreaterThan(position)
+    for (const page of [lecturer, student]) expect((await shownBy(page)).backend).toBe('tabs')
+  }
+  await acceptOffer()
+})
