@@ -3,11 +3,14 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
+import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import type { NetworkAdapterListener } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { shareBytes } from '../../src/swarm/password/cpace.ts'
+import { ExchangeTimeouts } from '../../src/swarm/password/exchange-timeouts.ts'
 import { GuessLimit } from '../../src/swarm/password/guess-limit.ts'
 import { passwordAdapter } from '../../src/swarm/password/password-adapter.ts'
+import { passwordMessage } from '../../src/swarm/password/password-messages.ts'
 
 const [ann, bob] = [peerId('ann'), peerId('bob')] as const
 
@@ -77,4 +80,18 @@ it('a page with another password does not use up guesses by staying', async () =
   responder.wire.seen.length = 0
   await vi.advanceTimersByTimeAsync(60_000)
   expect(responder.wire.seen).toEqual([])
+})
+
+it('an answer of a peer without an exchange leaves no timeout behind, which nothing would delete', async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const { wire } = join(network, ann)
+  const lateAnswers = vi.spyOn(ExchangeTimeouts.prototype, 'handleLateAnswer')
+  const answer = () => wire.forge(bob, encodeWithSchema(passwordMessage, { type: 'accepted' }))
+  network.adapter(bob).open({ receive() {}, peersChanged() {} })
+  answer() // Bob is listed, but not reported yet, like a peer that writes over Nostr
+  expect(lateAnswers).not.toHaveBeenCalled()
+  await vi.advanceTimersByTimeAsync(1)
+  answer()
+  expect(lateAnswers).toHaveBeenCalledOnce()
 })

@@ -156,6 +156,7 @@ class PasswordSession {
     if (!this.#adapter.peers().includes(from)) return
     if (message.type === 'request') this.#handleRequest(from)
     else if (message.type === 'start') this.#handleStart(from, message)
+    else if (!this.#states.has(from)) return
     else if (message.type === 'reply') this.#handleReply(from, message)
     else if (message.type === 'confirm') this.#handleConfirm(from, message)
     else if (message.type === 'delayed') this.#handleDelayed(from)
