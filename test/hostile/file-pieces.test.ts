@@ -15,6 +15,7 @@ import {
   filesMessage,
   pieceAnswer,
   pieceRequest,
+  piecesIn,
 } from '../../src/swarm/file-transfer/messages.ts'
 import { offersMax, offersPerMemberMax, placeForOffer } from '../../src/swarm/file-transfer/offer-limits.ts'
 import { pieceBytesOf, pieceDigestsOf } from '../../src/swarm/file-transfer/pieces.ts'
@@ -242,4 +243,9 @@ it('a page that could not load its stored files does not overwrite who may read 
   const store = { ...noFileStore, load: () => Promise.reject(new Error('busy')), saveFile: vi.fn(async () => {}) }
   await join(new InMemoryNetwork(), bob, { openFileStore: async () => store }).files.share(file)
   expect(store.saveFile).not.toHaveBeenCalled()
+})
+
+it('announced pieces that a file does not have are not kept', () => {
+  const bitfield = new Uint8Array(512).fill(0xff)
+  expect(piecesIn({ bitfield, size: pieceBytesOf(1) + 1 })).toEqual(new Set([1, 2]))
 })

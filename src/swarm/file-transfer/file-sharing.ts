@@ -70,7 +70,7 @@ export class FileSharing {
   readonly #messageLimit = new MessageLimit(to => void this.#channel.send(to, { type: 'hello' }))
   readonly #semaphores = new MemberSemaphores()
   readonly #announcements = new Throttle<string, PiecesAnnouncement>(announcementIntervalMs, ({ from, message }) =>
-    this.#files.get(idOf(message))?.receiveAnnouncement(from, piecesIn(message.bitfield)),
+    this.#files.get(idOf(message))?.receiveAnnouncement(from, piecesIn(message)),
   )
   /** Members that have offered more files than are listed. */
   readonly #partlyListed = new Set<PeerId>()

@@ -3,7 +3,7 @@
 import { bool, bytesOf, type Infer, intBetween, list, record, textOf, variantOf } from '../../core/schema.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { fileNameBytesMax, fileTypeBytesMax } from './file-name.ts'
-import { fileBytesMax, pieceBytesMax, piecesMax } from './pieces.ts'
+import { fileBytesMax, pieceBytesMax, pieceCountOf, piecesMax } from './pieces.ts'
 
 /** The root of its hash tree and the size identify a file: the size is not part of the tree. */
 const fileKey = { root: textOf(64), size: intBetween(0, fileBytesMax) }
@@ -52,10 +52,17 @@ export function bitfieldOf(pieces: ReadonlySet<number>): Uint8Array {
   return bitfield.subarray(0, bitfield.findLastIndex(byte => byte > 0) + 1)
 }
 
-export function piecesIn(bitfield: Uint8Array): ReadonlySet<number> {
+/** Only those that the file has: a set takes 160 times the memory of a bitfield. */
+export function piecesIn({
+  bitfield,
+  size,
+}: {
+  readonly bitfield: Uint8Array
+  readonly size: number
+}): ReadonlySet<number> {
   const pieces = new Set<number>()
-  for (let index = 0; index < 8 * bitfield.length; index++)
-    if (bitfield[index >> 3]! & (1 << (index & 7))) pieces.add(index + 1)
+  const count = Math.min(8 * bitfield.length, pieceCountOf(size))
+  for (let index = 0; index < count; index++) if (bitfield[index >> 3]! & (1 << (index & 7))) pieces.add(index + 1)
   return pieces
 }
 
