@@ -13,6 +13,7 @@ import { dataChannelMuxer, uncountedFrameRate } from '../../src/swarm/libp2p/dat
 import type { DataChannelStream } from '../../src/swarm/libp2p/data-channel-stream.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
 import { DataChannelPort } from '../../src/swarm/message-ports/data-channel.ts'
+import { portMessageBytesMax } from '../../src/swarm/message-ports/message-port.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
 import { frame } from './muxer-frame.ts'
 
@@ -94,10 +95,13 @@ it('whole messages are left to the limits of the room, which a page can raise', 
   expect(connection.status).toBe('open')
 })
 
-it('a peer that sends text, which no limit counts, is disconnected', () => {
+it.each([
+  ['text, which no limit counts,', 'text'],
+  ['an oversized message, which a view of its bytes would retain,', new ArrayBuffer(portMessageBytesMax + 1)],
+])('a peer that sends %s is disconnected', (_, data) => {
   const [connection, channel] = [0, 1].map(() => Object.assign(new EventTarget(), { close: vi.fn() }))
   new DataChannelPort(connection as unknown as RTCPeerConnection, channel as unknown as RTCDataChannel)
-  channel!.dispatchEvent(new MessageEvent('message', { data: 'text' }))
+  channel!.dispatchEvent(new MessageEvent('message', { data }))
   expect(connection!.close).toHaveBeenCalled()
 })
 

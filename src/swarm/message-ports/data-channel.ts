@@ -2,7 +2,13 @@
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
-import { BufferedPortListener, bufferedBytesLowWaterMark, type Port, type PortListener } from './message-port.ts'
+import {
+  BufferedPortListener,
+  bufferedBytesLowWaterMark,
+  type Port,
+  type PortListener,
+  portMessageBytesMax,
+} from './message-port.ts'
 
 /** ICE recovers from a short interruption within seconds; after this time the port closes and the peers dial again. */
 const iceDisconnectedTimeoutMs = 2500
@@ -56,8 +62,9 @@ export class DataChannelPort implements Port {
   }
 
   #receive(message: unknown): void {
-    if (message instanceof ArrayBuffer) this.#listener.message(new Uint8Array(message))
-    else this.#closeNow() // text: a protocol violation
+    if (message instanceof ArrayBuffer && message.byteLength <= portMessageBytesMax)
+      this.#listener.message(new Uint8Array(message))
+    else this.#closeNow() // a protocol violation
   }
 
   #connectionStateChanged(): void {
