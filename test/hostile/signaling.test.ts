@@ -98,13 +98,29 @@ describe('a dialer', () => {
     }))
     const dialer = new Dialer({ self: ann, signalingAdapters, ice: { iceServers: [] }, sign: bytes => bytes })
     const routes: string[] = []
-    dialer.open({ peersChanged() {}, dialRequested() {}, notReached() {}, accepted: (_, route) => routes.push(route) })
+    dialer.open({
+      isBanned: peer => peer === eve,
+      peersChanged() {},
+      dialRequested() {},
+      notReached() {},
+      accepted: (_, route) => routes.push(route),
+    })
     const ofBob = { others: networks.others.adapter(bob), relay: networks.relay.adapter(bob) }
     for (const adapter of Object.values(ofBob)) adapter.open(ignoring)
     const sendAsBob = (route: keyof typeof ofBob, message: SignalingMessage) =>
       ofBob[route].send(ann, encodeWithSchema(signalingMessage, message))
     return { dialer, networks, routes, sendAsBob }
   }
+
+  it('begins no session with a banned peer, who would learn the ICE credentials from the answer to an offer', async () => {
+    const { networks, routes, sendAsBob } = openDialer()
+    const ofEve = networks.others.adapter(eve)
+    ofEve.open(ignoring)
+    ofEve.send(ann, encodeWithSchema(signalingMessage, { type: 'openTunnel', session: 1 }))
+    sendAsBob('relay', { type: 'openTunnel', session: 1 })
+    await vi.advanceTimersByTimeAsync(1)
+    expect(routes).toEqual(['relay'])
+  })
 
   it('accepts a peer over the relay, although tunnels were opened in its name through members', async () => {
     const { routes, sendAsBob } = openDialer()

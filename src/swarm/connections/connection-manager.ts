@@ -77,6 +77,7 @@ export class ConnectionManager {
     node.libp2p.addEventListener('connection:open', this.#closeUnusedConnections)
     this.#closeDialer = node.dialer.open({
       peersChanged: peers => this.#peersChanged(peers),
+      isBanned: peer => this.#bannedPeers.has(peer),
       dialRequested: peer => this.#dialRequested(peer),
       accepted: (peer, route, port) =>
         this.#bannedPeers.has(peer) ? port.close() : void node.transport.accept(peer, route, port),

@@ -60,6 +60,8 @@ export interface SignalingAdapter {
 export interface DialerListener {
   /** Called with all peers that any signaling adapter reaches, whenever they change. */
   peersChanged(peers: readonly PeerId[]): void
+  /** Its offers and tunnels are refused. */
+  isBanned(peer: PeerId): boolean
   /** A peer asks this one to dial it. */
   dialRequested(peer: PeerId): void
   /** A peer dialled this one. */
@@ -183,7 +185,10 @@ export class Dialer {
     const nowMs = performance.now()
     const isOpening = message.type === 'offer' || message.type === 'openTunnel' // anybody on the way can forge tunnel data
     const isAllowed =
-      isOpening && this.#mayAddSession(adapter, from) && this.#sessionRate.take(`${route} ${from}`, 1, nowMs)
+      isOpening &&
+      !this.#listener?.isBanned(from) &&
+      this.#mayAddSession(adapter, from) &&
+      this.#sessionRate.take(`${route} ${from}`, 1, nowMs)
     const isDirect = isAllowed && message.type === 'offer' && isWebRtcAvailable() && this.#offerRate.take(1, nowMs)
     const isTunnel =
       isAllowed && message.type === 'openTunnel' && carriesTunnels(signaling) && this.#admitTunnel(route, from)

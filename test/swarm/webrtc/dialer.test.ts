@@ -46,6 +46,7 @@ function crossing(adapter: NetworkAdapter, options: Partial<SignalingAdapter> = 
   })
   const close = made.open({
     peersChanged: () => {},
+    isBanned: () => false,
     dialRequested: () => {},
     notReached: () => {},
     accepted: (peer, route, port) => arrivals.push({ peer, route, port }),
@@ -143,7 +144,7 @@ describe('the dialer', () => {
     ]
     const target = new Dialer({ self: ann, signalingAdapters, ice: { iceServers: [] }, sign: bytes => key.sign(bytes) })
     const accepted = vi.fn()
-    target.open({ peersChanged() {}, dialRequested() {}, notReached() {}, accepted })
+    target.open({ peersChanged() {}, isBanned: () => false, dialRequested() {}, notReached() {}, accepted })
     vi.useFakeTimers({ toFake: ['performance'] })
     const send = (network: InMemoryNetwork, messages: readonly SignalingMessage[]) => {
       const adapter = network.adapter(bob)
