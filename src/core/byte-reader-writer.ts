@@ -80,14 +80,21 @@ export class ByteReader {
   readonly #bytes: Uint8Array
   readonly #path: string[]
   #offset = 0
+  #remainingValues: number
 
-  constructor(bytes: Uint8Array, name: string) {
+  constructor(bytes: Uint8Array, name: string, valuesMax = Infinity) {
     this.#bytes = bytes
     this.#path = [name]
+    this.#remainingValues = valuesMax
   }
 
-  /** Errors name this field until `leaveField`. */
+  countValue(): void {
+    if (--this.#remainingValues < 0) this.fail('too many values')
+  }
+
+  /** Counts a field or item, which errors name until `leaveField`. */
   enterField(field: string): void {
+    this.countValue()
     this.#path.push(field)
   }
 

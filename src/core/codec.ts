@@ -7,6 +7,8 @@ import { type Fields, type Schema, type Variants, variantOf } from './schema.ts'
 /** The largest WebRTC message that all browsers can exchange. */
 export const messageBytesMax = 65_536
 export const durableBytesMax = 16 * 1024 * 1024
+/** Fields and items in one input. Each can take two bytes there, and 200 in memory. A blockchain grows by less than 120,000 in an hour. */
+export const decodedValuesMax = 300_000
 
 /** The schemas of a vocabulary. */
 export interface ProtocolSchemas<V extends Vocabulary> {
@@ -75,11 +77,21 @@ export function encodedLength<T>(schema: Schema<T>, value: T): number {
 }
 
 /** Reads one value, which must use all of the bytes. Throws `MalformedError`. */
-export function decode<T>(schema: Schema<T>, bytes: Uint8Array, name: string, bytesMax = messageBytesMax): T {
+export function decode<T>(
+  schema: Schema<T>,
+  bytes: Uint8Array,
+  name: string,
+  bytesMax = messageBytesMax,
+  valuesMax = decodedValuesMax,
+): T {
   if (bytes.length > bytesMax)
     throw new MalformedError(`${name}: expected at most ${bytesMax} bytes, got ${bytes.length}`)
-  const from = new ByteReader(bytes, name)
+  const from = new ByteReader(bytes, name, valuesMax)
   const value = schema.read(from)
   from.expectEnd()
   return value
 }
+
+/** Reads a disk that this host has saved itself, however many values it has. */
+export const decodeOwnDisk = <T>(schema: Schema<T>, bytes: Uint8Array, name: string): T =>
+  decode(schema, bytes, name, durableBytesMax, Infinity)

@@ -2,7 +2,7 @@
 // step twice and compares: a protocol must be deterministic, leave its input alone, and keep its state plain data.
 
 import { assert, unreachable } from './assert.ts'
-import { decode, durableBytesMax, encode, schemasOf } from './codec.ts'
+import { decode, decodeOwnDisk, encode, schemasOf } from './codec.ts'
 import type { Ticket } from './ids.ts'
 import type { Effect, Input, Protocol, Vocabulary } from './protocol.ts'
 import { deepClone, deepEqual, deepFreeze, findDifference, validateStateValue } from './state-value.ts'
@@ -95,7 +95,7 @@ function fromDisk<V extends Vocabulary>(
 ): Input<V> {
   if (start.durable === undefined) return deepClone(start)
   const schema = schemasOf(protocol.vocabulary).durable
-  const durable = decode(schema, encode(schema, start.durable), `${protocol.name}.durable`, durableBytesMax)
+  const durable = decodeOwnDisk(schema, encode(schema, start.durable), `${protocol.name}.durable`)
   assert(deepEqual(durable, start.durable), `${protocol.name}: saved state must survive encoding`)
   return { ...deepClone(start), durable }
 }

@@ -90,6 +90,7 @@ function write(value: WireValue, to: ByteWriter): void {
 /** The size is checked after each part: megabytes of small parts would take seconds to read. */
 function read(from: ByteReader, depth: number, remainingMin: number): WireValue {
   if (depth === 0) return from.fail(`expected at most ${wireValueDepthMax} levels`)
+  from.countValue()
   const value = readTagged(from, () => read(from, depth - 1, remainingMin))
   return from.remaining >= remainingMin ? value : from.fail(`expected at most ${wireValueBytesMax} bytes, got more`)
 }

@@ -2,7 +2,7 @@
 
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import type { MemberList } from '../../core/cluster-members.ts'
-import { decode, durableBytesMax, encode, schemasOf } from '../../core/codec.ts'
+import { decode, decodeOwnDisk, durableBytesMax, encode, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Durable, Message, Protocol, Vocabulary } from '../../core/protocol.ts'
 import { type Fault, fault as faultSchema } from '../../faults/fault.ts'
@@ -145,15 +145,14 @@ export class LocalReplica<V extends Vocabulary, Node> {
     return durable === undefined ? null : encode(schemasOf(this.options.protocol.vocabulary).durable, durable)
   }
 
-  /** Throws `MalformedError`. */
+  /** Only for what this page has saved. Throws `MalformedError`. */
   decodeDisk(disk: Uint8Array | null): Durable<V> | undefined {
     const { durable: schema } = schemasOf(this.options.protocol.vocabulary)
-    return disk === null ? undefined : decode(schema, disk, 'disk', durableBytesMax)
+    return disk === null ? undefined : decodeOwnDisk(schema, disk, 'disk')
   }
 
   /** Starts a node with the content of its disk. */
-  startNode(node: PeerId, disk: Uint8Array | null, after: ClusterLogPosition | null): void {
-    const durable = this.decodeDisk(disk)
+  startNode(node: PeerId, durable: Durable<V> | undefined, after: ClusterLogPosition | null): void {
     const cause = after === null ? null : this.#causeNumbers.numberOf(after)
     // A new process does not know which faulty behaviour was set for its node on another page.
     if (!this.isHonest(node)) this.inject({ type: 'byzantine', node, actions: [] })
@@ -169,11 +168,11 @@ export class LocalReplica<V extends Vocabulary, Node> {
   }
 
   /** The node ran before, here or on another page: records a crash and a restart. */
-  restartNode(node: PeerId, disk: Uint8Array | null, after: ClusterLogPosition | null): void {
+  restartNode(node: PeerId, durable: Durable<V> | undefined, after: ClusterLogPosition | null): void {
     if (after === null && this.mergedLog.isRunning(node)) this.inject({ type: 'crash', node, disk: 'synced' })
     const cause = after === null ? null : this.#causeNumbers.numberOf(after)
     const index = this.environment.recordTraceEvent({ type: 'fault', fault: { type: 'restart', node }, cause })
-    this.startNode(node, disk, { writer: this.writer, index })
+    this.startNode(node, durable, { writer: this.writer, index })
   }
 
   /** No step waits for this save. */
@@ -208,7 +207,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       this.#applyFault(fault, index)
       if (fault.type === 'join' && this.members.indexOf(fault.node) >= 0 && !this.environment.hosts.has(fault.node)) {
         this.storeDisk(fault.node, disk) // or a reload loses a node that has saved nothing
-        this.startNode(fault.node, disk, null)
+        this.startNode(fault.node, this.decodeDisk(disk), null)
       }
       this.options.callbacks.sendLogEarly()
     })

@@ -196,7 +196,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
       if (replica.members.indexOf(node) < 0) replica.inject({ type: 'join', node }, disk)
       else if (isDiskOutdated(replica, node, router.isClaimedBy, offeredNodes))
         void store.deleteDisk(name, epoch.id, node)
-      else if (router.participantHosting(node) === undefined) replica.restartNode(node, disk, null)
+      else if (router.participantHosting(node) === undefined) replica.restartNode(node, replica.decodeDisk(disk), null)
     router.status.broadcast(true)
   }
 
@@ -226,7 +226,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     this.#switchReplica(replica)
     for (const [node, disk] of stored.disks)
       if (hasNodePerParticipant) replica.inject({ type: 'join', node }, disk)
-      else replica.startNode(node, disk, null)
+      else replica.startNode(node, replica.decodeDisk(disk), null)
     this.#options.router.status.broadcast(true)
   }
 
@@ -241,7 +241,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     // Empty disks, or a node that has saved nothing would be hosted by nobody after a reload.
     await this.#stored.reset({ epoch, config, members, disks: new Map(members.map(node => [node, null])) })
     this.#switchReplica(replica)
-    for (const node of members) replica.startNode(node, null, null)
+    for (const node of members) replica.startNode(node, undefined, null)
     replica.mergedLog.mergeReady(true) // or another page could start the nodes with an earlier time
     this.#options.router.status.broadcast(true)
   }

@@ -1,6 +1,6 @@
 // The epochs whose disks a page has stored: its latest one, and earlier ones whose participants it did not find.
 
-import { decode, durableBytesMax, schemasOf } from '../../../core/codec.ts'
+import { decodeOwnDisk, schemasOf } from '../../../core/codec.ts'
 import type { StoredCluster } from '../hosting/durable-store.ts'
 import { compareEpochs } from '../messages.ts'
 import type { RoomClusterOptions } from '../options.ts'
@@ -76,7 +76,7 @@ export class StoredEpochs {
     if (stored === null || !mayJoinEpoch(this.#options.permissions, stored.epoch)) return null
     try {
       const { durable } = schemasOf(this.#options.protocol(stored.config).vocabulary)
-      for (const disk of stored.disks.values()) if (disk !== null) decode(durable, disk, 'disk', durableBytesMax)
+      for (const disk of stored.disks.values()) if (disk !== null) decodeOwnDisk(durable, disk, 'disk')
       return stored
     } catch (error) {
       this.#reportProblem('stored nodes', (error as Error).message)

@@ -1,8 +1,9 @@
 // Node migration: moves nodes between the pages of a cluster, with their disks, to balance them or when a page leaves.
 
 import { MalformedError } from '../../../core/byte-reader-writer.ts'
+import { decode, durableBytesMax, schemasOf } from '../../../core/codec.ts'
 import type { PeerId } from '../../../core/ids.ts'
-import type { Vocabulary } from '../../../core/protocol.ts'
+import type { Durable, Vocabulary } from '../../../core/protocol.ts'
 import { partBytesMax } from '../../messaging/multipart-payload.ts'
 import { AskError } from '../../messaging/request-response.ts'
 import type { ClusterStore } from '../hosting/durable-store.ts'
@@ -221,18 +222,24 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       placement.statusOf(from)?.writer === position.writer && isOfSender && writers.mayClaim(node, position.writer)
     const mayMove = !this.#options.hasNodePerParticipant && !this.#options.isObserver && !this.#isClosing
     if (!isOurs || !mayMove || replica.members.indexOf(node) < 0) return false
+    const schema = schemasOf(replica.options.protocol.vocabulary).durable
+    let durable: Durable<V> | undefined
     try {
-      replica.decodeDisk(disk) // before anything is saved or logged
+      if (disk !== null) durable = decode(schema, disk, 'disk', durableBytesMax) // before anything is saved or logged
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       return false
     }
-    const arrival = this.#startMovedNode(replica, request).finally(() => this.#arrivals.delete(node))
+    const arrival = this.#startMovedNode(replica, request, durable).finally(() => this.#arrivals.delete(node))
     this.#arrivals.set(node, arrival)
     return arrival
   }
 
-  async #startMovedNode(replica: LocalReplica<V, Node>, request: AcceptNodeRequest): Promise<boolean> {
+  async #startMovedNode(
+    replica: LocalReplica<V, Node>,
+    request: AcceptNodeRequest,
+    durable: Durable<V> | undefined,
+  ): Promise<boolean> {
     const { epoch, node, position, disk } = request
     await this.#options.store.saveDisk(this.#options.name, epoch.id, node, disk)
     if (this.#isClosing || this.#options.replica() !== replica || replica.members.indexOf(node) < 0) {
@@ -240,7 +247,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       return false
     }
     this.#senders.set(node, position.writer)
-    replica.restartNode(node, disk, position)
+    replica.restartNode(node, durable, position)
     this.#options.broadcastStatus()
     this.#options.placementChanged()
     return true
@@ -257,7 +264,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     if (!isWriterOf(sender, from) || sender === position.writer || hasFaultInEffect(host)) return true
     this.#senders.delete(node)
     replica.inject({ type: 'crash', node, disk: 'synced' })
-    replica.restartNode(node, replica.encodeDisk(host.disk.durable), position)
+    replica.restartNode(node, replica.decodeDisk(replica.encodeDisk(host.disk.durable)), position)
     return true
   }
 
