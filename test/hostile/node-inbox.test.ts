@@ -1,4 +1,4 @@
-// Goal: a peer cannot fill the memory of a page with large messages for a node that waits for its disk, as the replica of a vote does.
+// Goal: a peer cannot fill the memory of a page with large messages or requests for a node that waits for its disk, as the replica of a vote does.
 // Method: a paused PBFT node, which has the same inbox.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -13,7 +13,7 @@ import { acceptElection, createVoter } from '../../src/swarm/voting/election.ts'
 import { agreementSignatures } from '../../src/swarm/voting/result-certificate.ts'
 import { zooOrSea } from '../swarm/voting/in-memory-votes.ts'
 
-it('large messages wait up to a limit of bytes, leave room for small ones, and count only until they are handled', async () => {
+function startReplica() {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const members = memberIds(4)
@@ -38,7 +38,11 @@ it('large messages wait up to a limit of bytes, leave room for small ones, and c
     },
   )
   environment.startNode(ann, undefined, null)
-  const host = environment.hosts.get(ann)!
+  return { environment, host: environment.hosts.get(ann)!, ann, eve }
+}
+
+it('large messages wait up to a limit of bytes, leave room for small ones, and count only until they are handled', async () => {
+  const { environment, host, ann, eve } = startReplica()
   const stable = { checkpoint: { sequenceNumber: 0, digest: '' }, endorsements: [] }
   const large = { type: 'state', stable, offset: 0, bytes: new Uint8Array(stateChunkBytesMax), isLast: false } as const
   const fittingCount = inboxBytesMax / stateChunkBytesMax
@@ -53,4 +57,15 @@ it('large messages wait up to a limit of bytes, leave room for small ones, and c
     await vi.advanceTimersByTimeAsync(1)
     expect(host.inboxLength).toBe(0)
   }
+})
+
+it('large requests wait up to the same limit, and further ones are refused', async () => {
+  const { environment, host, ann } = startReplica()
+  environment.applyFault({ type: 'pause', node: ann }, 0)
+  const command = new Uint8Array(inboxBytesMax / 64)
+  const settled = vi.fn()
+  for (let count = 0; count < 100; count++) environment.ask(ann, { type: 'execute', command }, settled, null)
+  await vi.advanceTimersByTimeAsync(1)
+  expect(host.inboxLength).toBe(64)
+  expect(settled.mock.calls.map(([outcome]) => outcome.reason)).toEqual(Array(36).fill('the node is busy'))
 })

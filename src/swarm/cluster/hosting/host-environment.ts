@@ -20,7 +20,7 @@ import { type OnOutcome, PendingRequests } from '../../../host/pending-requests.
 import type { ActiveTimer } from '../../../host/timers.ts'
 import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../../../trace/event.ts'
 import { startTimeout } from '../../async/unthrottled-timers.ts'
-import { InboxLimit, inboxLengthMax } from './inbox-limit.ts'
+import { InboxLimit } from './inbox-limit.ts'
 import { abandonJobs, runInWorkers } from './job-workers.ts'
 
 export type CancelTimeout = () => void
@@ -195,14 +195,14 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   deliverMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): void {
     const host = this.hosts.get(to)
     const reason =
-      host === undefined ? 'gone' : !host.isUp ? 'down' : this.#hasRoomFor(host, message) ? null : 'dropped'
+      host === undefined ? 'gone' : !host.isUp ? 'down' : this.#hasRoomFor(host, 'message', message) ? null : 'dropped'
     if (reason !== null) return this.#recordLostMessage({ from, to, message, reason, cause })
     this.#crashNodeOnError(host!, () => host!.receive({ type: 'message', from, message }, cause))
   }
 
-  #hasRoomFor(host: LiveHost<V, Node>, message: Message<V>): boolean {
-    if (host.inboxLength === 0) return true // as for most messages, which then need not be measured
-    const bytes = encodedLength(schemasOf(this.protocol.vocabulary).message, message)
+  #hasRoomFor(host: LiveHost<V, Node>, kind: 'message' | 'request', input: Message<V> | Request<V>): boolean {
+    if (host.inboxLength === 0) return true // as for most inputs, which then need not be measured
+    const bytes = encodedLength<unknown>(schemasOf(this.protocol.vocabulary)[kind], input)
     return this.#inboxLimits.get(host)!.take(bytes, host.inboxLength)
   }
 
@@ -211,7 +211,8 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     startTimeout(0, () => {
       const host = this.hosts.get(node)
       if (!host?.isUp) this.settle(ticket, { type: 'refused', reason: 'the node is down' })
-      else if (host.inboxLength >= inboxLengthMax) this.settle(ticket, { type: 'refused', reason: 'the node is busy' })
+      else if (!this.#hasRoomFor(host, 'request', request))
+        this.settle(ticket, { type: 'refused', reason: 'the node is busy' })
       else this.#crashNodeOnError(host, () => host.receive({ type: 'request', ticket, request }, cause))
     })
     return ticket

@@ -1,4 +1,4 @@
-// Limit of the messages that wait for a node while it is paused, or saves its state.
+// Limit of the messages and requests that wait for a node while it is paused, or saves its state.
 
 export const inboxLengthMax = 1000
 /** Encoded. Decoded messages can take sixty times as much memory. */
