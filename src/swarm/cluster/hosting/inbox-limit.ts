@@ -1,7 +1,7 @@
 // Limit of the messages and requests that wait for a node while it is paused, or saves its state.
 
 export const inboxLengthMax = 1000
-/** Encoded. Decoded messages can take sixty times as much memory. */
+/** Encoded. Decoded messages can take a hundred times as much memory. */
 export const inboxBytesMax = 2_097_152
 /** These are limited only by their number, so that large ones do not crowd out votes and heartbeats. */
 const smallMessageBytesMax = 1024

@@ -19,7 +19,7 @@ export interface WriterLog {
   isRejected: boolean
 }
 
-/** Without the parsed event, which can take twenty times the memory of its text. */
+/** Without the parsed event, which can take 33 times the memory of its text. */
 export interface UnmergedEntry extends Pick<ClusterLogEntry, 'atMs' | 'cause'> {
   readonly text: string
   /** See `hostedNodeOf`. */
