@@ -1,5 +1,6 @@
 // A key-value store of strings: get, put, append, and compare-and-set. A key without a value has the empty string.
 
+import { unreachable } from '../../core/assert.ts'
 import { utf8Length } from '../../core/bytes.ts'
 import { type Infer, list, record, textOf, uint, variantOf } from '../../core/schema.ts'
 import type { ReplicatedStateMachine } from '../replicated-state-machine.ts'
@@ -58,6 +59,8 @@ export const keyValue: ReplicatedStateMachine<KeyValueState, KeyValueCommand, Ke
       case 'cas':
         if (valueAt(state, command.key) !== command.expected) return { state, answer: differs }
         return put(state, command.key, command.next)
+      default:
+        return unreachable(command)
     }
   },
 

@@ -12,6 +12,7 @@ import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { digest } from '../../../src/core/state-digest.ts'
 import { deepFreeze } from '../../../src/core/state-value.ts'
 import { wireValue, wireValueBytesMax } from '../../../src/core/wire-value.ts'
+import { applyToMachine } from '../../../src/protocol-families/replicated-logs/exactly-once.ts'
 
 describe('the key-value store', () => {
   test('leaves the state that it is given unchanged, and returns answers and states that match their schemas', () => {
@@ -101,3 +102,8 @@ function filled(pairs: readonly (readonly [key: string, value: string])[]): KeyV
     keyValue.initialState,
   )
 }
+
+test('an unknown command, which a lying leader can commit, changes nothing', () => {
+  const state = keyValue.initialState
+  expect(applyToMachine(state, { type: 'erase' }, keyValue)).toEqual({ state, answer: null })
+})
