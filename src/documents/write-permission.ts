@@ -10,7 +10,8 @@ import {
   verifySignature,
 } from '../algorithms/crypto/ed25519.ts'
 import { sha256 } from '../algorithms/crypto/hash.ts'
-import { concatBytes, fromHex, toHex, utf8Encode } from '../core/bytes.ts'
+import { concatBytes, toHex, utf8Encode } from '../core/bytes.ts'
+import { fromHex } from '../core/from-hex.ts'
 import type { PeerId } from '../core/ids.ts'
 import { documentIdBytes, type WriterProof } from './network/messages.ts'
 

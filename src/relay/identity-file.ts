@@ -3,7 +3,8 @@
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import type { PrivateKey } from '@libp2p/interface'
-import { fromHex, toHex } from '../core/bytes.ts'
+import { toHex } from '../core/bytes.ts'
+import { fromHex } from '../core/from-hex.ts'
 import { keyPairFromSeed, newSeed } from '../swarm/identity/ed25519-key-pair.ts'
 
 export class IdentityFileError extends Error {

@@ -2,7 +2,8 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { compareBytes, concatBytes, fromHex, toHex, utf8Decode, utf8Encode, utf8Length } from '../../src/core/bytes.ts'
+import { compareBytes, concatBytes, toHex, utf8Decode, utf8Encode, utf8Length } from '../../src/core/bytes.ts'
+import { fromHex } from '../../src/core/from-hex.ts'
 
 const text = fc.string({ unit: 'binary' })
 

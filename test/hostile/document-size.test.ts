@@ -3,7 +3,7 @@
 
 import { expect, it, vi } from 'vitest'
 import { Doc, encodeStateAsUpdate } from 'yjs'
-import { fromHex } from '../../src/core/bytes.ts'
+import { fromHex } from '../../src/core/from-hex.ts'
 import { peerId } from '../../src/core/ids.ts'
 import { ChunkReassembler } from '../../src/documents/network/chunking.ts'
 import { MemoryDatabase } from '../../src/documents/storage/in-memory-store.ts'

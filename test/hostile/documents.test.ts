@@ -4,7 +4,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { Doc, encodeStateAsUpdate } from 'yjs'
 import { ByteWriter } from '../../src/core/byte-reader-writer.ts'
-import { fromHex } from '../../src/core/bytes.ts'
+import { fromHex } from '../../src/core/from-hex.ts'
 import { peerId } from '../../src/core/ids.ts'
 import { syncRequestRate, syncResponseTimeoutMs, syncTransferTimeoutMs } from '../../src/documents/limits.ts'
 import { syncMessages } from '../../src/documents/network/chunking.ts'

@@ -2,7 +2,7 @@
 
 import { vi } from 'vitest'
 import { ByteWriter } from '../../src/core/byte-reader-writer.ts'
-import { fromHex } from '../../src/core/bytes.ts'
+import { fromHex } from '../../src/core/from-hex.ts'
 import { peerId } from '../../src/core/ids.ts'
 import { syncMessages } from '../../src/documents/network/chunking.ts'
 import { documentsChannelName } from '../../src/documents/network/document-mux.ts'

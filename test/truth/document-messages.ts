@@ -2,8 +2,9 @@
 
 import { Awareness, applyAwarenessUpdate, encodeAwarenessUpdate } from 'y-protocols/awareness'
 import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateAsUpdateV2, encodeStateVector } from 'yjs'
-import { fromHex, toHex } from '../../src/core/bytes.ts'
+import { toHex } from '../../src/core/bytes.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
+import { fromHex } from '../../src/core/from-hex.ts'
 import { type DocumentMessage, documentMessage } from '../../src/documents/network/messages.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { type Format, hex, integer, listOf, mapOf, objectOf, optional, parseJson, text } from './format.ts'

@@ -2,8 +2,8 @@
 // does not list, such as sources and notes, are allowed.
 
 import { MalformedError } from '../../src/core/byte-reader-writer.ts'
-import { fromHex } from '../../src/core/bytes.ts'
 import { failCheck } from '../../src/core/failed-check.ts'
+import { fromHex } from '../../src/core/from-hex.ts'
 import { isRecord } from '../../src/core/schema.ts'
 import { fieldPath } from '../../src/trace/extended-json.ts'
 

@@ -1,7 +1,8 @@
 // Block hashes: double SHA-256, written as Bitcoin does it, with the last byte first. So a small hash begins with zeros.
 
-import { fromHex, toHex } from '../../core/bytes.ts'
+import { toHex } from '../../core/bytes.ts'
 import { failCheck } from '../../core/failed-check.ts'
+import { fromHex } from '../../core/from-hex.ts'
 import type { Schema } from '../../core/schema.ts'
 import { hashBytes, sha256 } from '../crypto/hash.ts'
 

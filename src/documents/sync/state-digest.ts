@@ -2,7 +2,8 @@
 // a peer that sends a false one harms only itself.
 
 import { Doc, encodeSnapshot, snapshot } from 'yjs'
-import { fromHex, toHex } from '../../core/bytes.ts'
+import { toHex } from '../../core/bytes.ts'
+import { fromHex } from '../../core/from-hex.ts'
 import { digest } from '../../core/state-digest.ts'
 
 export function stateDigestOf(doc: Doc): Uint8Array {

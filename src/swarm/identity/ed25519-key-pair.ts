@@ -4,7 +4,8 @@
 import { generateKeyPairFromSeed, privateKeyFromRaw } from '@libp2p/crypto/keys'
 import type { PrivateKey } from '@libp2p/interface'
 import { peerIdFromPrivateKey, peerIdFromPublicKey, peerIdFromString } from '@libp2p/peer-id'
-import { concatBytes, fromHex } from '../../core/bytes.ts'
+import { concatBytes } from '../../core/bytes.ts'
+import { fromHex } from '../../core/from-hex.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { fromBase64Url } from '../encoding/base64url.ts'
 

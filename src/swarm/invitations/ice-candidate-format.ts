@@ -1,6 +1,7 @@
 // ICE candidates in invitations: parses the useful ones of an SDP into compact fields, and formats them again.
 
-import { fromHex, toHex } from '../../core/bytes.ts'
+import { toHex } from '../../core/bytes.ts'
+import { fromHex } from '../../core/from-hex.ts'
 import { type CompactIceCandidate, invitationCandidatesMax } from './text-format.ts'
 
 /** Candidates of the local network first, then those behind a router. */

@@ -3,7 +3,8 @@
 
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { hkdfSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
-import { concatBytes, fromHex, utf8Encode } from '../../core/bytes.ts'
+import { concatBytes, utf8Encode } from '../../core/bytes.ts'
+import { fromHex } from '../../core/from-hex.ts'
 import { bool, bytesOf, type Infer, list, peer, textOf, uint, variantOf } from '../../core/schema.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'

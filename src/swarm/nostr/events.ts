@@ -3,7 +3,8 @@
 
 import { schnorr } from '@noble/curves/secp256k1.js'
 import { sha256Hex } from '../../algorithms/crypto/hash.ts'
-import { fromHex, toHex, utf8Encode } from '../../core/bytes.ts'
+import { toHex, utf8Encode } from '../../core/bytes.ts'
+import { fromHex } from '../../core/from-hex.ts'
 
 /** From the range of ephemeral events. */
 export const signalingKind = 25_050

@@ -2,7 +2,8 @@
 // bytes. A remote description is validated and rebuilt from these fields, so that untrusted SDP never reaches the
 // browser's parser.
 
-import { fromHex, toHex } from '../../core/bytes.ts'
+import { toHex } from '../../core/bytes.ts'
+import { fromHex } from '../../core/from-hex.ts'
 import { bytesOf, enumOf, type Infer, record, textOf } from '../../core/schema.ts'
 
 export const sessionDescription = record({

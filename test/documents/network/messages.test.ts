@@ -2,7 +2,8 @@
 // produced.
 
 import { describe, expect, it } from 'vitest'
-import { fromHex, toHex } from '../../../src/core/bytes.ts'
+import { toHex } from '../../../src/core/bytes.ts'
+import { fromHex } from '../../../src/core/from-hex.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { type DocumentMessage, documentMessage, muxedMessage } from '../../../src/documents/network/messages.ts'
 import { decodeOrNull, encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'

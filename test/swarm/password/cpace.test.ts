@@ -2,7 +2,8 @@
 // for CPace using group ristretto255 and hash SHA-512".
 
 import { describe, expect, it } from 'vitest'
-import { fromHex, toHex, utf8Encode } from '../../../src/core/bytes.ts'
+import { toHex, utf8Encode } from '../../../src/core/bytes.ts'
+import { fromHex } from '../../../src/core/from-hex.ts'
 import {
   confirmationTag,
   generatorOf,
