@@ -97,6 +97,10 @@ export class CodeEditor {
     })
   }
 
+  blur(): void {
+    this.#view.contentDOM.blur()
+  }
+
   /** Marks a line until the text changes. */
   showProblem(problem: LineProblem | null): void {
     if (problem === this.#problem) return

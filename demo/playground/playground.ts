@@ -68,6 +68,7 @@ export class Playground extends LitElement {
   #show(text: string): void {
     if (this.#editor !== null) {
       this.#editor.text = text
+      this.#editor.blur() // a link can arrive while the reader types, whose next key would adopt its code
       clearTimeout(this.#saveTimer) // this was no edit
       this.#sandbox.restart() // earlier code could read this one
       return

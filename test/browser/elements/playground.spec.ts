@@ -127,3 +127,19 @@ test('the types of a link are checked only once the reader has edited its code',
   await page.keyboard.insertText(' ')
   await expect(page.locator('.cm-lintRange-error')).toHaveText('wrong')
 })
+
+test('keys that the reader types while a link arrives do not make its code their own', async ({ page }) => {
+  await page.goto(`${pages.origin}demo/playground.html`)
+  await expect(statusOf(page)).toContainText('It runs')
+  await page.locator('.cm-line').first().click()
+  // Whoever has opened the page can change its hash.
+  await page.evaluate(code => void (location.hash = `code=${code}`), await packCode('// of a stranger'))
+  await expect(statusOf(page)).toContainText('This protocol came with the link')
+  for (const key of ['a', 'Enter', 'Tab', 'b']) await page.keyboard.press(key)
+  expect(await page.getByRole('textbox').textContent()).toBe('// of a stranger')
+  await expect(statusOf(page)).toContainText('This protocol came with the link')
+
+  await page.getByRole('textbox').click()
+  await page.keyboard.press('a')
+  await expect(statusOf(page)).toContainText('The code has changed')
+})
