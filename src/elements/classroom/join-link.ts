@@ -1,25 +1,29 @@
 // How others find a class.
 
+import { matchLanguage } from '../../locales/match-language.ts'
 import { sharedPageUrl } from '../room/shared-page-url.ts'
 
 const classParameter = 'class'
 
-export const classCodeInUrl = (): string => new URL(location.href).searchParams.get(classParameter) ?? ''
+export const classCodeInUrl = (): string => parameterInUrl(classParameter) ?? ''
 
 export function classLink(keyHash: string): string {
-  const url = pageUrlWith(['lang', 'meet'])
+  const url = entranceUrl()
+  const language = parameterInUrl('lang')
+  if (language !== null) url.searchParams.set('lang', matchLanguage(language))
   url.searchParams.set(classParameter, keyHash)
   return url.href
 }
 
 /** Where students enter the class code; as short as possible, as they type it. */
-export const typedAddress = (): string => pageUrlWith(['meet']).href.replace(/^https?:\/\//, '')
+export const typedAddress = (): string => entranceUrl().href.replace(/^https?:\/\//, '')
 
-/** Without any other parameters of this page. */
-function pageUrlWith(parameters: readonly string[]): URL {
+/** Copies no text from the query: anybody may have written the link that the lecturer has opened. */
+function entranceUrl(): URL {
   const url = sharedPageUrl()
-  url.search = url.hash = ''
-  for (const [name, value] of new URL(location.href).searchParams)
-    if (parameters.includes(name)) url.searchParams.set(name, value)
+  url.search = parameterInUrl('meet') === 'anywhere' ? 'meet=anywhere' : ''
+  url.hash = ''
   return url
 }
+
+const parameterInUrl = (name: string): string | null => new URL(location.href).searchParams.get(name)
