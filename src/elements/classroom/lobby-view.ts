@@ -1,6 +1,6 @@
 // The lobby: code, link and QR code of a class, large enough for the last row.
 
-import { html, nothing, type TemplateResult } from 'lit'
+import { html, nothing, render, type TemplateResult } from 'lit'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { qrCode } from '../qr-code.ts'
 import { isLocalUrl } from '../room/shared-page-url.ts'
@@ -22,8 +22,13 @@ export function renderLobby(keyHash: string, texts: ClassroomTexts): TemplateRes
   </section>`
 }
 
-export const renderRecoveryCode = (recoveryCode: string, texts: ClassroomTexts): TemplateResult =>
-  html`<details class="recovery"><summary>${texts.showRecoveryCode}</summary>
-    <p><code>${formatCode(recoveryCode)}</code></p>
-    <p class="quiet small">${texts.recoveryCodeHint}</p>
-  </details>`
+/** Only a click or key puts the code into the page: a link with a text fragment (`#:~:text=`) can open a closed `<details>`. */
+export function renderRecoveryCode(recoveryCode: string, texts: ClassroomTexts): TemplateResult {
+  const content = html`<p><code>${formatCode(recoveryCode)}</code></p>
+    <p class="quiet small">${texts.recoveryCodeHint}</p>`
+  const toggleContent = ({ target }: Event) => {
+    const details = (target as HTMLElement).closest('details')!
+    render(details.open ? nothing : content, details) // `open` changes after the click
+  }
+  return html`<details class="recovery"><summary @click=${toggleContent}>${texts.showRecoveryCode}</summary></details>`
+}

@@ -202,3 +202,18 @@ test('a link in the URL changes the lesson only after a click of the lecturer', 
   }
   await acceptOffer()
 })
+
+test('the recovery code is in the page only while the lecturer has opened it', async ({ context }) => {
+  const lecturer = await open(context)
+  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const [summary, code] = [lecturer.locator('.recovery summary'), lecturer.locator('.recovery code')]
+  for (const toggle of [() => summary.click(), () => summary.press('Enter'), () => summary.press('Space')]) {
+    // As the browser does for a link with a text fragment.
+    await lecturer.locator('.recovery').evaluate(details => details.setAttribute('open', ''))
+    expect(await code.count()).toBe(0)
+    await toggle()
+    await toggle()
+    await expect(code).toBeVisible()
+    await toggle()
+  }
+})
