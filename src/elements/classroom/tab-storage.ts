@@ -4,7 +4,7 @@ type Key = 'recovery code' | 'class code' | 'generated name' | 'records' | 'publ
 
 export function remembered(key: Key): string | null {
   try {
-    return sessionStorage.getItem(`tabswarm ${key}`)
+    return sessionStorage.getItem(storageKeyOf(key))
   } catch {
     return null // storage may be disabled, for example in a frame
   }
@@ -13,9 +13,18 @@ export function remembered(key: Key): string | null {
 /** Null forgets it. */
 export function remember(key: Key, value: string | null): void {
   try {
-    if (value === null) sessionStorage.removeItem(`tabswarm ${key}`)
-    else sessionStorage.setItem(`tabswarm ${key}`, value)
+    if (value === null) sessionStorage.removeItem(storageKeyOf(key))
+    else sessionStorage.setItem(storageKeyOf(key), value)
   } catch {
     // storage may be disabled
   }
+}
+
+/**
+ * A frame has its own entries for each embedding origin. Browsers partition storage only by site, so a page on another subdomain
+ * or port could frame the controls of the lecturer (clickjacking). Some browsers lack `ancestorOrigins`.
+ */
+function storageKeyOf(key: Key): string {
+  const isFramed = globalThis.parent !== globalThis.window
+  return isFramed ? `tabswarm ${key} in ${Array.from(location.ancestorOrigins ?? [])}` : `tabswarm ${key}`
 }

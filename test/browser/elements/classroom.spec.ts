@@ -1,6 +1,9 @@
 // A live class in real tabs: students follow the lecturer's lab, predict, and run it together; it goes on without the lecturer.
 
+import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { type BrowserContext, expect as impatientExpect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { isSoak, soakOnly } from '../../soak.ts'
@@ -215,5 +218,25 @@ test('the recovery code is in the page only while the lecturer has opened it', a
     await toggle()
     await expect(code).toBeVisible()
     await toggle()
+  }
+})
+
+test('a frame resumes only a class that was started under the same embedding origin', async ({ context }) => {
+  const lecturer = await open(context)
+  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const frame = lecturer.frameLocator('iframe')
+  const html = `<!doctype html><iframe src="${lecturer.url()}"></iframe>`
+  for (let count = 0; count < 2; count++) {
+    // Another port is another origin of the same site.
+    const platform = createServer((_, response) => response.end(html)).unref()
+    await once(platform.listen(0, '127.0.0.1'), 'listening')
+    await lecturer.goto(`http://127.0.0.1:${(platform.address() as AddressInfo).port}`)
+    await frame.locator('.start, .recovery').waitFor()
+    expect(await frame.locator('.recovery').count()).toBe(0)
+    await frame.getByRole('button', { name: 'Start a class' }).press('Enter')
+    const code = (await frame.locator('.class-code').textContent())!
+    await lecturer.reload()
+    await expect(frame.locator('.bar .number')).toHaveText(code)
+    platform.close()
   }
 })
