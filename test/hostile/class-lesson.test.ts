@@ -59,3 +59,18 @@ it('a student with as many ids as a room holds does not keep the lecturer from c
   await vi.advanceTimersByTimeAsync(500)
   expect(ann.lesson.sides).toEqual(sides)
 })
+
+it('a student does not bring back an earlier lesson after a reload, but the latest one with its lab', async () => {
+  const shown = { type: 'simulated', link: 'protocol=raft', beside: null, isPlaying: false, isAtEnd: false } as const
+  const storedLesson = { ...emptyLesson, revision: 100, shown }
+  const room = join(network, peerId('lecturer'))
+  const lecturer = new ClassSession({ room, keyHashPrefix: classCode, secretKey, storedLesson, changed: () => {} })
+  const channel = join(network, peerId('eve')).channel('class', { message: signedLesson })
+  await vi.advanceTimersByTimeAsync(500)
+  void channel.send(room.self, signLesson(secretKey, { ...storedLesson, revision: 99, mayExplore: true }))
+  await vi.advanceTimersByTimeAsync(500)
+  expect(lecturer.lesson).toMatchObject({ mayExplore: false, shown: null })
+  void channel.send(room.self, signLesson(secretKey, storedLesson))
+  await vi.advanceTimersByTimeAsync(500)
+  expect(lecturer.lesson).toMatchObject({ shown, lecturers: [room.self] })
+})

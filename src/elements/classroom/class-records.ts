@@ -1,27 +1,32 @@
-// What the lecturer's tab keeps over a reload, for the seat map and the report: seats and predictions by peer id. It has no names, as
-// a browser may write the storage of a tab to its disk.
+// What the lecturer's tab keeps over a reload, for the seat map and the report: the lesson, and seats and predictions by peer id.
+// It has no names, as a browser may write the storage of a tab to its disk.
 
 import type { PeerId } from '../../core/ids.ts'
 import { type Infer, list, nullable, peer, record, text, uint } from '../../core/schema.ts'
 import { Attendance, seatsMax } from './attendance.ts'
+import { emptyLesson, type Lesson, lesson } from './signed-lesson.ts'
 import { remember, remembered } from './tab-storage.ts'
 
 export interface ClassRecords {
   readonly attendance: Attendance
   /** By question: the option of each student. */
   readonly predictions: Map<string, Map<PeerId, number>>
+  /** As the previous page of this tab left it. */
+  readonly storedLesson: Lesson
 }
 
 const storedRecords = record({
   classCode: text,
+  lesson,
   seats: list(record({ student: peer, joinedMs: uint, leftMs: nullable(uint) }), seatsMax),
   questions: list(record({ id: text, predictions: list(record({ student: peer, option: uint })) })),
 })
 type StoredRecords = Infer<typeof storedRecords>
 
-export function storeRecords(classCode: string, { attendance, predictions }: ClassRecords): void {
+export function storeRecords(classCode: string, { attendance, predictions }: ClassRecords, latest: Lesson): void {
   const stored: StoredRecords = {
     classCode,
+    lesson: latest,
     seats: attendance.all.slice(0, seatsMax).map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),
     questions: [...predictions].map(([id, options]) => ({
       id,
@@ -34,8 +39,13 @@ export function storeRecords(classCode: string, { attendance, predictions }: Cla
 /** Empty unless an earlier page of this tab has led the same class. */
 export function loadRecords(classCode: string): ClassRecords {
   const stored = parseRecords(remembered('records'))
-  const { seats = [], questions = [] } = stored?.classCode === classCode ? stored : {}
+  const {
+    seats = [],
+    questions = [],
+    lesson: storedLesson = emptyLesson,
+  } = stored?.classCode === classCode ? stored : {}
   return {
+    storedLesson,
     attendance: new Attendance(seats),
     predictions: new Map(
       questions.map(({ id, predictions }) => [

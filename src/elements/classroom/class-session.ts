@@ -53,6 +53,8 @@ export interface ClassSessionOptions {
   readonly secretKey: Uint8Array | null
   /** Where the lecturer collects predictions; it may have those from before a reload. */
   readonly predictions?: Map<string, Map<PeerId, number>>
+  /** That of the lecturer before a reload. */
+  readonly storedLesson?: Lesson
   /** The lesson, the predictions or the members have changed. */
   readonly changed: () => void
 }
@@ -92,7 +94,7 @@ export class ClassSession {
       startInterval(repeatIntervalMs, () => this.#repeat()),
       startInterval(keepAliveIntervalMs, () => this.#keepLecturerConnected()),
     ]
-    if (this.isLecturer) this.#publish(emptyLesson)
+    if (this.isLecturer) this.#restore(options.storedLesson ?? emptyLesson)
   }
 
   get lesson(): Lesson {
@@ -136,6 +138,14 @@ export class ClassSession {
 
   close(): void {
     for (const stop of this.#stopFunctions.splice(0)) stop()
+  }
+
+  /**
+   * Publishes the lesson without its run, which may have ended, and one revision below the stored one. So the copy of a student
+   * who is still there replaces it and brings the run back, as does a lesson from another laptop, but no earlier one.
+   */
+  #restore(stored: Lesson): void {
+    this.#publish({ ...stored, shown: null, sides: [], revision: Math.max(0, stored.revision - 2) }) // publishing adds one
   }
 
   #publish(lesson: Lesson): void {

@@ -76,7 +76,7 @@ const question = record({
 })
 export type Question = Infer<typeof question>
 
-const lesson = record({
+export const lesson = record({
   revision: uint,
   /** Pages of the lecturer. */
   lecturers: list(peer, lecturerPagesMax),

@@ -131,7 +131,8 @@ export class SwarmClassroom extends LitElement {
   }
 
   readonly #storeRecords = (): void => {
-    if (this.joined?.session.isLecturer) storeRecords(this.joined.classCode, this.joined.records)
+    const { joined } = this
+    if (joined?.session.isLecturer) storeRecords(joined.classCode, joined.records, joined.session.lesson)
   }
 
   #lead(recoveryCode: string): Promise<void> {
@@ -163,10 +164,10 @@ export class SwarmClassroom extends LitElement {
   #openClass(room: Room, keyHash: string, recoveryCode: string | null): JoinedClass {
     const classCode = classCodeOf(keyHash)
     const records = loadRecords(classCode)
-    const { predictions } = records
+    const { predictions, storedLesson } = records
     const secretKey = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).secretKey
     const changed = () => this.requestUpdate()
-    const session = new ClassSession({ room, keyHashPrefix: keyHash, secretKey, predictions, changed })
+    const session = new ClassSession({ room, keyHashPrefix: keyHash, secretKey, predictions, storedLesson, changed })
     const lab = new LabSynchronizer({
       host: this,
       room,

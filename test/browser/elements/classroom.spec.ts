@@ -240,3 +240,20 @@ test('a frame resumes only a class that was started under the same embedding ori
     platform.close()
   }
 })
+
+test('a lecturer who reloads after all have left saves the predictions, and waits for no run', async ({ context }) => {
+  const { lecturer, student } = await startClass(context, '?protocol=ping')
+  await lecturer.getByLabel('Question').fill('Yes, or no?')
+  await lecturer.getByLabel('Question').press('Enter')
+  await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
+  await expect(lecturer.getByText('1 of 1 ')).toBeVisible()
+  await lecturer.getByRole('button', { name: 'Run on the devices of the class' }).press('Enter')
+  await expect(student.getByText('This device runs')).toBeVisible()
+  await student.close()
+  await lecturer.reload()
+  await lecturer.getByText('Save', { exact: true }).click()
+  const download = lecturer.waitForEvent('download')
+  await lecturer.getByRole('button', { name: 'Predictions (CSV)' }).press('Enter')
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('"Yes, or no?",No,1')
+  expect(await lecturer.locator('.shown > *').count()).toBe(0)
+})

@@ -49,7 +49,7 @@ test('a seat stays when its student leaves, and is the same when the student ret
   ])
 })
 
-test('order of seats, times and predictions outlast a reload, and no name is stored', () => {
+test('order of seats, times, predictions and lesson outlast a reload, and no name is stored', () => {
   const stored = new Map<string, string>()
   vi.stubGlobal('sessionStorage', {
     getItem: (key: string) => stored.get(key) ?? null,
@@ -61,10 +61,12 @@ test('order of seats, times and predictions outlast a reload, and no name is sto
   const before = loadRecords('ABCDEFGH')
   before.attendance.update(new Map([ann, bob].map(peer => [peer.id, peer])), [], 1)
   before.predictions.set('q', new Map([[bob.id, 1]]))
-  storeRecords('ABCDEFGH', before)
+  const lesson = { ...emptyLesson, revision: Date.now(), mayExplore: true }
+  storeRecords('ABCDEFGH', before, lesson)
   expect([...stored.values()].join()).not.toMatch(/Ann|Bob/)
 
-  const { attendance, predictions } = loadRecords('ABCDEFGH')
+  const { attendance, predictions, storedLesson } = loadRecords('ABCDEFGH')
+  expect(storedLesson).toEqual(lesson)
   attendance.update(new Map([bob, ann].map(peer => [peer.id, peer])), [], 2)
   expect(attendance.all).toEqual(before.attendance.all)
   expect(predictions).toEqual(before.predictions)
