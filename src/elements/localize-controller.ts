@@ -7,7 +7,7 @@ import { matchLanguage, type SupportedLanguage } from '../locales/match-language
 export class LocalizeController<Texts> implements ReactiveController {
   readonly #host: LitElement
   readonly #load: (language: string) => Promise<Texts>
-  readonly #langObserver = new MutationObserver(() => void this.#loadTexts())
+  readonly #langObserver = new MutationObserver(() => this.#updateLanguage())
   #code: SupportedLanguage | null = null
   #texts: Texts
   /** Resolves once the texts are in the language of the host. */
@@ -32,17 +32,20 @@ export class LocalizeController<Texts> implements ReactiveController {
   hostConnected(): void {
     for (const ancestor of ancestorsOf(this.#host))
       this.#langObserver.observe(ancestor, { attributes: true, attributeFilter: ['lang'] })
-    this.loaded = this.#loadTexts()
+    this.#updateLanguage()
   }
 
   hostDisconnected(): void {
     this.#langObserver.disconnect()
   }
 
-  async #loadTexts(): Promise<void> {
+  #updateLanguage(): void {
     const tag = ancestorsOf(this.#host).find(ancestor => ancestor.lang !== '')?.lang ?? 'en'
     const code = matchLanguage(tag)
-    if (code === this.#code) return
+    if (code !== this.#code) this.loaded = this.#loadTexts(code)
+  }
+
+  async #loadTexts(code: SupportedLanguage): Promise<void> {
     this.#code = code
     const texts = await this.#load(code)
     if (this.#code !== code) return // changed again while loading

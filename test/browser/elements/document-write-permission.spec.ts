@@ -78,8 +78,10 @@ test('an owner that is no key, and a permit that the owner never gave, are refus
   const page = await openAs(context, 'Eve', { secretKey: writer.secretKey })
   const alert = editorIn(page).getByRole('alert')
   await expect(alert).toContainText('permit: the write permission is not valid for this document')
-  await editorIn(page).evaluate(editor => editor.setAttribute('lang', 'es'))
-  await editorIn(page).evaluate(editor => editor.setAttribute('owner', '<b>'))
+  await editorIn(page).evaluate(editor => {
+    editor.setAttribute('lang', 'es')
+    editor.setAttribute('owner', '<b>') // while the Spanish texts are still loading
+  })
   await expect(alert).toContainText('owner: se esperaba una clave pública de 64 dígitos hexadecimales')
   await editorIn(page).evaluate(editor => editor.removeAttribute('lang'))
   await editorIn(page).evaluate(
