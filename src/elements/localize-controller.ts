@@ -10,7 +10,7 @@ export class LocalizeController<Texts> implements ReactiveController {
   readonly #langObserver = new MutationObserver(() => this.#updateLanguage())
   #code: SupportedLanguage | null = null
   #texts: Texts
-  /** Resolves once the texts are in the language of the host. */
+  /** Resolves once the texts are in the language of the host, or have failed to load and stay as they were. */
   loaded: Promise<void> | null = null
 
   /** Returns `initial` until the right language is loaded. */
@@ -42,7 +42,7 @@ export class LocalizeController<Texts> implements ReactiveController {
   #updateLanguage(): void {
     const tag = ancestorsOf(this.#host).find(ancestor => ancestor.lang !== '')?.lang ?? 'en'
     const code = matchLanguage(tag)
-    if (code !== this.#code) this.loaded = this.#loadTexts(code)
+    if (code !== this.#code) this.loaded = this.#loadTexts(code).catch(reportError)
   }
 
   async #loadTexts(code: SupportedLanguage): Promise<void> {

@@ -95,6 +95,20 @@ test('an owner that is no key, and a permit that the owner never gave, are refus
   await expect(people(page).getByRole('img', { name: 'can write' })).toHaveCount(1)
 })
 
+test('a document opens in the previous language when the texts of a new one cannot be loaded', async ({ context }) => {
+  const page = await openAs(context, 'Eve', null)
+  await expect(textIn(page)).toHaveAttribute('contenteditable', 'false')
+  await context.route('**/es-*.js', route => route.abort())
+  await editorIn(page).evaluate(editor => {
+    editor.setAttribute('lang', 'es')
+    editor.setAttribute('owner', '')
+  })
+  await expect(textIn(page)).toHaveAttribute('contenteditable', 'true')
+  await expect(editorIn(page).getByRole('button', { name: 'Undo' })).toBeVisible()
+  const errors = documents.complaints.splice(0).map(message => message.split(':')[0])
+  expect(new Set(errors)).toEqual(new Set(['Failed to load resource', 'Failed to fetch dynamically imported module']))
+})
+
 test('a permit counts while another element shows the document, and edits stay even without a store', async ({
   context,
 }) => {
