@@ -16,7 +16,7 @@ import { defaultRun } from '../lab/scenario-choice.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
-import { reportJoinError } from '../room/join-error.ts'
+import { joinErrorText } from '../room/join-error.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
@@ -156,7 +156,8 @@ export class SwarmClassroom extends LitElement {
       this.joined = this.#openClass(room, keyHash, recoveryCode)
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     } catch (error) {
-      this.trouble = this.#language.texts.failed(reportJoinError(error, this.#roomLanguage.texts))
+      console.warn(error)
+      this.trouble = this.#language.texts.failed(joinErrorText(error, this.#roomLanguage.texts))
     }
     this.isJoining = false
   }

@@ -120,14 +120,15 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
   protected override render(): TemplateResult {
     const { state, announcement } = this.connection
     return html`<section class="sheet" part="sheet" aria-label=${this.document}>
-      ${state.type === 'open' ? this.#renderOpenDocument(state.handle) : this.#renderOpeningOrError(state.type === 'failed' ? state.trouble : null)}
+      ${state.type === 'open' ? this.#renderOpenDocument(state.handle) : this.#renderOpeningOrError()}
       <p class="unseen" aria-live="polite">${announcement}</p>
     </section>`
   }
 
-  #renderOpeningOrError(trouble: string | null): TemplateResult {
+  #renderOpeningOrError(): TemplateResult {
     const { texts } = this.language
-    return trouble === null
+    const { trouble } = this.connection
+    return trouble === ''
       ? html`<p class="waiting quiet">${texts.opening}</p>`
       : html`<p class="trouble" role="alert">${texts.couldNotOpen}: ${trouble}</p>`
   }

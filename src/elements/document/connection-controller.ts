@@ -10,7 +10,7 @@ import { IntersectionController } from '../intersection-controller.ts'
 import type { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
 import { dispatchRoomEvent } from '../room/events.ts'
-import { RoomSettingError, reportJoinError } from '../room/join-error.ts'
+import { joinErrorText, RoomSettingError } from '../room/join-error.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { type Collaborator, Collaborators, displayNameOf } from './collaborators.ts'
 import { dispatchDocumentEvent } from './events.ts'
@@ -28,7 +28,7 @@ export interface DocumentHandle extends OpenedDocument {
 
 export type DocumentConnectionState =
   | { readonly type: 'waiting' | 'opening' }
-  | { readonly type: 'failed'; readonly trouble: string }
+  | { readonly type: 'failed'; readonly error: Error }
   | { readonly type: 'open'; readonly handle: DocumentHandle }
 
 /** The element that shows the document. */
@@ -86,6 +86,7 @@ export class DocumentConnectionController implements ReactiveController {
 
   /** The current error in the user's language; empty if there is none. */
   get trouble(): string {
+    if (this.state.type === 'failed') return this.#openingErrorText(this.state.error)
     const trouble = this.handle?.shownTrouble()
     return trouble ? troubleText(trouble, this.#host.language.texts) : ''
   }
@@ -138,22 +139,22 @@ export class DocumentConnectionController implements ReactiveController {
       if (attempt === this.#attempt) this.#start(reference.opened)
     } catch (error) {
       if (attempt !== this.#attempt) return
-      this.#setState({ type: 'failed', trouble: this.#reportError(error as Error) })
+      console.warn(error)
+      this.#setState({ type: 'failed', error: error as Error })
       dispatchRoomEvent(this.#host, 'swarm-error', { message: (error as Error).message })
     }
   }
 
   /** The class `PermissionError` is loaded only with the document. Its message begins with the invalid field. */
-  #reportError(error: Error): string {
-    if (error.name !== 'PermissionError') return reportJoinError(error, this.notice.language.texts)
-    console.warn(error)
+  #openingErrorText(error: Error): string {
+    if (error.name !== 'PermissionError') return joinErrorText(error, this.notice.language.texts)
     const { badOwner, badPermit } = this.#host.language.texts
     return error.message.startsWith('owner:') ? badOwner : badPermit
   }
 
   async #acquireReference(): Promise<DocumentReference> {
     const { room, password, meet, document, owner, permit = null, language } = this.#host
-    await Promise.all([language.loaded, this.notice.language.loaded])
+    await language.loaded
     this.#checkLength('document', document, 1, documentAttributeLengthMax)
     this.#checkLength('room', room, 0, roomAttributeLengthMax)
     this.#checkLength('password', password, 0, passwordAttributeLengthMax)

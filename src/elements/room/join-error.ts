@@ -14,8 +14,6 @@ export class RoomSettingError extends Error {
   }
 }
 
-/** Logs the English details for developers, and returns the reason for the reader. */
-export function reportJoinError(error: unknown, texts: RoomTexts): string {
-  console.warn(error)
-  return error instanceof RoomSettingError ? error.translate(texts) : texts.joinAdvice
-}
+/** The reason for the reader. The details are for developers: elements write them to the console. */
+export const joinErrorText = (error: unknown, texts: RoomTexts): string =>
+  error instanceof RoomSettingError ? error.translate(texts) : texts.joinAdvice

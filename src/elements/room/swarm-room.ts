@@ -20,14 +20,14 @@ import { connectionStatusOf } from './connection-status.ts'
 import { connectivitySteps, type RelayState, stepOfPeerConnection } from './connectivity-steps.ts'
 import { announceLeaving, dispatchRoomEvent } from './events.ts'
 import { InvitationController } from './invitation-controller.ts'
-import { reportJoinError } from './join-error.ts'
+import { joinErrorText } from './join-error.ts'
 import { parseRelaysAttribute } from './relay-attribute-parser.ts'
 import { joinRoomOfElement, usesServers } from './room-from-attributes.ts'
 import { parseRoomLink } from './room-link.ts'
 import { roomStyles } from './styles.ts'
 
 type JoinState =
-  | { readonly type: 'outside'; readonly trouble: string | null }
+  | { readonly type: 'outside'; readonly error: Error | null }
   | { readonly type: 'joining' }
   | { readonly type: 'inside'; readonly room: Room; readonly hasPassword: boolean }
 
@@ -70,7 +70,7 @@ export class SwarmRoom extends LitElement {
   constructor() {
     super()
     this.room = this.name = this.password = this.relays = this.meet = ''
-    this.joinState = { type: 'outside', trouble: null }
+    this.joinState = { type: 'outside', error: null }
     this.peers = []
     this.chatMessages = []
     this.relayState = 'none'
@@ -111,9 +111,9 @@ export class SwarmRoom extends LitElement {
       dispatchRoomEvent(this, 'swarm-joined', { room: joined })
       await this.#offerInvitationFromUrl()
     } catch (error) {
-      const { message } = error as Error
-      this.joinState = { type: 'outside', trouble: reportJoinError(error, this.texts) }
-      dispatchRoomEvent(this, 'swarm-error', { message })
+      console.warn(error)
+      this.joinState = { type: 'outside', error: error as Error }
+      dispatchRoomEvent(this, 'swarm-error', { message: (error as Error).message })
     }
   }
 
@@ -160,7 +160,7 @@ export class SwarmRoom extends LitElement {
       void this.joinState.room.leave()
       dispatchRoomEvent(this, 'swarm-left', { name: this.room })
     }
-    this.joinState = { type: 'outside', trouble: null }
+    this.joinState = { type: 'outside', error: null }
     this.peers = []
     this.chatMessages = []
     this.#chat = new ChatHistory()
@@ -211,8 +211,8 @@ export class SwarmRoom extends LitElement {
       </div>
       <button class="join" part="button" ?disabled=${isJoining}>${isJoining ? texts.joining : texts.join}</button>
       ${
-        state.type === 'outside' && state.trouble !== null
-          ? html`<p class="trouble" role="alert">${texts.couldNotJoin}: ${state.trouble}</p>`
+        state.type === 'outside' && state.error !== null
+          ? html`<p class="trouble" role="alert">${texts.couldNotJoin}: ${joinErrorText(state.error, texts)}</p>`
           : nothing
       }
     </form>`

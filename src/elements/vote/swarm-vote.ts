@@ -16,7 +16,7 @@ import { saveDisplayName, savedDisplayName } from '../document/saved-display-nam
 import { downloadFile } from '../download-file.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
-import { reportJoinError } from '../room/join-error.ts'
+import { joinErrorText } from '../room/join-error.ts'
 import { JoinedRoomController } from '../room/joined-room-controller.ts'
 import { acquireRoom, type CountedReference } from '../room/reference-counted-rooms.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
@@ -41,7 +41,7 @@ export class SwarmVote extends LitElement {
     joinedRoom: { attribute: false },
     ownRoom: { state: true },
     progress: { state: true },
-    trouble: { state: true },
+    errorText: { state: true },
     isDraftOpen: { state: true },
   }
 
@@ -64,7 +64,8 @@ export class SwarmVote extends LitElement {
   /** That of the attribute `room`. */
   declare private ownRoom: CountedReference<Room> | null
   declare private progress: 'idle' | 'joining' | 'starting'
-  declare private trouble: string
+  /** Called when rendering, so that it follows a change of the language. */
+  declare private errorText: ((texts: VoteTexts) => string) | null
   /** After a vote, for another one. */
   declare private isDraftOpen: boolean
   readonly #language = new LocalizeController<VoteTexts>(this, en, loadVoteTexts)
@@ -81,7 +82,7 @@ export class SwarmVote extends LitElement {
     this.room = this.name = this.password = this.relays = this.meet = this.question = this.options = ''
     this.joinedRoom = this.ownRoom = null
     this.progress = 'idle'
-    this.trouble = ''
+    this.errorText = null
     this.isDraftOpen = false
     new JoinedRoomController(this)
   }
@@ -170,7 +171,7 @@ export class SwarmVote extends LitElement {
     return html`<h2 id="title">${this.question || texts.title}</h2>
       <p>${texts.hint}</p>
       ${this.#session === null ? this.#renderJoinForm() : this.#renderDraft(this.#session)}
-      ${this.trouble === '' ? nothing : html`<p class="warning" role="alert">${this.trouble}</p>`}`
+      ${this.errorText === null ? nothing : html`<p class="warning" role="alert">${this.errorText(texts)}</p>`}`
   }
 
   #renderJoinForm(): TemplateResult {
@@ -246,7 +247,7 @@ export class SwarmVote extends LitElement {
     const { room, password, meet } = this
     saveDisplayName(name)
     this.progress = 'joining'
-    this.trouble = ''
+    this.errorText = null
     try {
       const relays = parseRelaysAttribute(this.relays)
       const joined = await acquireRoom({ room, name, password, relays, meet })
@@ -254,21 +255,22 @@ export class SwarmVote extends LitElement {
       if (this.isConnected) this.ownRoom = joined
       else joined.release()
     } catch (error) {
-      this.trouble = this.#language.texts.failed(reportJoinError(error, this.#connectionNotice.language.texts))
+      console.warn(error)
+      this.errorText = texts => texts.failed(joinErrorText(error, this.#connectionNotice.language.texts))
     }
     this.progress = 'idle'
   }
 
   readonly #start = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault()
-    const { texts, code } = this.#language
+    const { texts } = this.#language
     const session = this.#session!
     const form = event.target as HTMLFormElement
     const fields = new FormData(form)
     const question = this.question || String(fields.get('question'))
     const options = voteOptions(this.options || String(fields.get('options') ?? ''), question)
     this.progress = 'starting'
-    this.trouble = ''
+    this.errorText = null
     const chosen = (field: string) => fields.getAll(field).map(id => peerId(String(id)))
     const draft = {
       question,
@@ -282,7 +284,8 @@ export class SwarmVote extends LitElement {
     if (hasBegun || session.busyMembers.length === 0) this.isDraftOpen = false
     if (hasBegun || session !== this.#session) return
     const busy = this.#members().flatMap(({ id, name }) => (session.busyMembers.includes(id) ? [name] : []))
-    this.trouble = busy.length === 0 ? texts.notStarted : texts.busy(new Intl.ListFormat(code).format(busy))
+    this.errorText = texts =>
+      busy.length === 0 ? texts.notStarted : texts.busy(new Intl.ListFormat(this.#language.code).format(busy))
   }
 
   async #save({ record, election }: CurrentVote): Promise<void> {

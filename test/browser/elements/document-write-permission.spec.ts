@@ -84,6 +84,7 @@ test('an owner that is no key, and a permit that the owner never gave, are refus
   })
   await expect(alert).toContainText('owner: se esperaba una clave pública de 64 dígitos hexadecimales')
   await editorIn(page).evaluate(editor => editor.removeAttribute('lang'))
+  await expect(alert).toContainText('owner: expected a public key')
   await editorIn(page).evaluate(
     (editor, [key, permit]) => {
       editor.setAttribute('owner', key)
