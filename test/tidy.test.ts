@@ -39,9 +39,9 @@ describe('this checkout', () => {
 })
 
 describe.each(tidyRuleExamples)('rule: $rule.sentence', ({ rule, breaks, keeps }) => {
-  for (const [path, text, complaint] of breaks) {
-    test(`is broken by ${path}: ${firstLine(text)} (${complaint})`, () => {
-      expect(rule.violations([{ path, text }]).join('\n')).toContain(complaint)
+  for (const [path, text, expectedError] of breaks) {
+    test(`is broken by ${path}: ${firstLine(text)} (${expectedError})`, () => {
+      expect(rule.violations([{ path, text }]).join('\n')).toContain(expectedError)
     })
   }
 

@@ -100,9 +100,9 @@ test.each([
   ['new set', "NAME: 'set' is a word of the language"],
   ['new exchange', "NAME: 'exchange' is a word of the code that it would begin from"],
   ['new peer-id', "NAME: 'peer-id' is a word of the code that it would begin from"],
-])('tabswarm %s is refused: %s', async (typed, complaint) => {
+])('tabswarm %s is refused: %s', async (typed, expectedError) => {
   const { code, out, err } = await runCommand(...typed.split(' '))
-  expect(err).toContain(complaint)
+  expect(err).toContain(expectedError)
   expect({ code, out }).toEqual({ code: 2, out: '' })
 })
 

@@ -53,7 +53,7 @@ async function inProject(
 test.each([
   ['publint', 'publint@0.3.25', ['run', '--strict']],
   ['arethetypeswrong', '@arethetypeswrong/cli@0.18.5', ['--profile', 'esm-only']],
-])('%s has no complaint', async (_, tool, words) => {
+])('%s reports no problem', async (_, tool, words) => {
   const project = new Project()
   await project.run('npx', ['--yes', tool, ...words, tarball])
   project.remove()

@@ -13,28 +13,28 @@ const establishedNames = new Set(['connection-manager'])
 export const headerComment: TidyRule = {
   sentence: 'every source file begins with a comment of whole sentences',
   violations: files =>
-    files.filter(isTypeScript).filter(lacksSentence).map(complaintAbout('has no header comment of whole sentences')),
+    files.filter(isTypeScript).filter(lacksSentence).map(violation('has no header comment of whole sentences')),
 }
 
 export const kebabCase: TidyRule = {
   sentence: 'every file and folder has a kebab-case name',
-  violations: files => files.filter(isProjectFile).filter(hasOtherCase).map(complaintAbout('is not kebab-case')),
+  violations: files => files.filter(isProjectFile).filter(hasOtherCase).map(violation('is not kebab-case')),
 }
 
 export const noVagueNames: TidyRule = {
   sentence: 'no file or folder has a vague name',
-  violations: files => files.filter(isProjectFile).filter(hasVagueName).map(complaintAbout('has a vague name')),
+  violations: files => files.filter(isProjectFile).filter(hasVagueName).map(violation('has a vague name')),
 }
 
 export const fileLengthLimit: TidyRule = {
   sentence: `no source file is longer than ${linesMax} lines, except for translations`,
-  violations: files => files.filter(isLong).map(complaintAbout('is too long')),
+  violations: files => files.filter(isLong).map(violation('is too long')),
 }
 
-const complaintAbout =
-  (complaint: string) =>
+const violation =
+  (reason: string) =>
   ({ path }: SourceFile): string =>
-    `${path} ${complaint}`
+    `${path} ${reason}`
 
 const isProjectFile = ({ path }: SourceFile): boolean => /^(src|test|demo)\//.test(path)
 

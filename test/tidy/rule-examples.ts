@@ -16,7 +16,7 @@ import type { TidyRule } from './source-tree.ts'
 export interface TidyRuleExamples {
   readonly rule: TidyRule
   /** Path and text of one file, and a part of the expected message. */
-  readonly breaks: readonly (readonly [path: string, text: string, complaint: string])[]
+  readonly breaks: readonly (readonly [path: string, text: string, expectedError: string])[]
   /** Similar files that are allowed. */
   readonly keeps: readonly (readonly [path: string, text: string])[]
 }

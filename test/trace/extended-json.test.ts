@@ -80,7 +80,7 @@ describe('invalid input is refused with its field:', () => {
       deep,
       `${Array(jsonDepthMax).fill('0').join('.')}: expected at most ${jsonDepthMax} levels, got list of 0`,
     ],
-  ])('%s', (_name, json, complaint) => {
-    expect(() => fromJson(json)).toThrow(complaint)
+  ])('%s', (_name, json, expectedError) => {
+    expect(() => fromJson(json)).toThrow(expectedError)
   })
 })

@@ -46,8 +46,8 @@ describe('clocks are refused when', () => {
       log(['a', '{"a":1}'], ['b', '{"b":1,"a":1}'], ['c', '{"c":1,"b":1}']),
       'line 5: c includes b:1, but not a:1 in its past',
     ],
-  ])('%s', (_name, text, complaint) => {
-    expect(findCausalityViolation(parseShiVizLog(text))).toBe(complaint)
+  ])('%s', (_name, text, expectedError) => {
+    expect(findCausalityViolation(parseShiVizLog(text))).toBe(expectedError)
   })
 
   test.each([
@@ -59,8 +59,8 @@ describe('clocks are refused when', () => {
       "line 3: clock.a: expected the host's own count, got nothing",
     ],
     ['there are none', 'hello\n', 'line 1: event: expected at least one event'],
-  ])('%s', (_name, text, complaint) => {
-    expect(() => parseShiVizLog(text)).toThrow(complaint)
+  ])('%s', (_name, text, expectedError) => {
+    expect(() => parseShiVizLog(text)).toThrow(expectedError)
   })
 })
 

@@ -106,7 +106,7 @@ test('a document opens in the previous language when the texts of a new one cann
   })
   await expect(textIn(page)).toHaveAttribute('contenteditable', 'true')
   await expect(editorIn(page).getByRole('button', { name: 'Undo' })).toBeVisible()
-  const errors = documents.complaints.splice(0).map(message => message.split(':')[0])
+  const errors = documents.errors.splice(0).map(message => message.split(':')[0])
   expect(new Set(errors)).toEqual(new Set(['Failed to load resource', 'Failed to fetch dynamically imported module']))
 })
 

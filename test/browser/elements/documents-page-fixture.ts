@@ -1,31 +1,31 @@
-// The page of documents as somebody opens it, with an ear for what the browser complains of: a strict policy forbids much.
+// Fixture that opens the documents page, and collects its errors and violations of the content security policy.
 
 import { type BrowserContext, test as base, expect, type Locator, type Page } from '@playwright/test'
 import type { SharedDocument } from '../../../src/documents/public-types.ts'
 import { openWindow } from '../open-window.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
-/** Where lines are joined, Chromium's own editing tries to keep their looks by inline styles; ours name the script. */
-const chromiumsOwn = 'Applying inline style'
+/** Chromium itself adds inline styles when lines are joined. Violations by scripts are reported separately below. */
+const inlineStyleError = 'Applying inline style'
 
 export class DocumentsPageFixture {
   readonly #origin: string
-  /** Errors that no test asked for, of all pages. */
-  readonly complaints: string[] = []
+  /** Of all pages. */
+  readonly errors: string[] = []
 
   constructor(origin: string) {
     this.#origin = origin
   }
 
-  /** At a whole address, or at a query of the page. */
+  /** `address` is a URL, or a query string for the documents page. */
   async open(context: BrowserContext, name: string, address: string): Promise<Page> {
     const page = await openWindow(context)
-    page.on('pageerror', ({ message }) => this.complaints.push(message))
+    page.on('pageerror', ({ message }) => this.errors.push(message))
     page.on('console', message => {
-      if (message.type() === 'error' && !message.text().startsWith(chromiumsOwn)) this.complaints.push(message.text())
+      if (message.type() === 'error' && !message.text().startsWith(inlineStyleError)) this.errors.push(message.text())
     })
-    await page.addInitScript(given => {
-      localStorage.setItem('tabswarm name', given)
+    await page.addInitScript(displayName => {
+      localStorage.setItem('tabswarm name', displayName)
       document.addEventListener('securitypolicyviolation', ({ sourceFile, effectiveDirective }) => {
         if (sourceFile !== '') console.error(`${sourceFile} breaks ${effectiveDirective}`)
       })
@@ -43,7 +43,7 @@ export async function scrollUntilOpen(element: Locator, content: string): Promis
   }).toPass({ timeout: 20_000 })
 }
 
-/** Tests of documents: none may have made a page complain. */
+/** Fails a test during which a page has reported an error. */
 export const test = base.extend<{ documents: DocumentsPageFixture }, { pages: ServedSite }>({
   pages: [
     async ({ browserName: _ }, use) => {
@@ -56,17 +56,17 @@ export const test = base.extend<{ documents: DocumentsPageFixture }, { pages: Se
   documents: async ({ pages }, use) => {
     const documents = new DocumentsPageFixture(pages.origin)
     await use(documents)
-    expect(documents.complaints).toEqual([])
+    expect(documents.errors).toEqual([])
   },
 })
 
-/** Attaches the editor again, which then tells the page its document. */
+/** Attaches the editor again, which then dispatches an event with its document. */
 export const documentOf = (page: Page) =>
   page.evaluateHandle(
     () =>
       new Promise<SharedDocument>(resolve => {
         const editor = document.querySelector('swarm-editor')!
-        editor.addEventListener('swarm-document-opened', told => resolve((told as CustomEvent).detail.document))
+        editor.addEventListener('swarm-document-opened', event => resolve((event as CustomEvent).detail.document))
         editor.remove()
         document.querySelector('main')!.prepend(editor)
       }),

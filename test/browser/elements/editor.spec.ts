@@ -138,7 +138,7 @@ test('two browsers that a relay helps to meet write one text, and what one wrote
   await type(bob!, ', then together')
   await expect.poll(() => written(ann!)).toBe('alone at first, then together')
   await expect(editorIn(ann!).locator('.peer-name')).toContainText('Bob')
-  expect(atRelay.complaints).toEqual([])
+  expect(atRelay.errors).toEqual([])
   await other.close()
   await contexts[0]!.close()
   await relay.stop()

@@ -41,11 +41,11 @@ const hostsOf = (page: Page): Promise<string[]> =>
 test('tabs become the nodes; a fault of one strikes on all; what was recorded goes on in the simulator', async ({
   context,
 }) => {
-  const complaints: string[] = []
+  const errors: string[] = []
   const [ann, bob] = [await openLab(context, 'live'), await openLab(context, 'live')]
   for (const page of [ann, bob]) {
-    page.on('console', message => message.type() === 'error' && complaints.push(message.text()))
-    page.on('pageerror', error => complaints.push(error.message))
+    page.on('console', message => message.type() === 'error' && errors.push(message.text()))
+    page.on('pageerror', error => errors.push(error.message))
   }
   await expect(ann.locator('.badge[part=backend]')).toHaveCount(0)
   await join(ann, 'Ann')
@@ -92,7 +92,7 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
   await ann.locator('swarm-room button', { hasText: 'Leave' }).click()
   await expect(ann.locator('.badge[part=backend]')).toHaveText('recording')
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n1 n2 n3 n4 n5'])
-  expect(complaints).toEqual([])
+  expect(errors).toEqual([])
 })
 
 test('a restart is for everyone, with another set-up, and each page keeps the recording of the previous run', async ({

@@ -83,8 +83,8 @@ test('the front page shows a lab at rest, and on every card the whole picture, a
   page,
 }) => {
   test.skip(!isSoak, soakOnly)
-  const complaints: string[] = []
-  page.on('console', message => message.type() === 'error' && complaints.push(message.text()))
+  const errors: string[] = []
+  page.on('console', message => message.type() === 'error' && errors.push(message.text()))
   await page.goto(pages.origin)
   await expect(page.locator('swarm-lab h2')).toHaveText('Raft: many servers, one log')
   const clock = page.locator('swarm-lab .clock')
@@ -109,5 +109,5 @@ test('the front page shows a lab at rest, and on every card the whole picture, a
     }).toPass({ timeout: 20_000 })
   }
   await expect(clock).toHaveText(time)
-  expect(complaints).toEqual([])
+  expect(errors).toEqual([])
 })

@@ -54,10 +54,10 @@ test.each([
     `${text.split('\n').slice(0, 20).join('\n')}\n`,
     /the seed gives another run from #19 on\n {2}recorded: nothing more/,
   ],
-])('replay finds %s', async (name, changed, complaint) => {
+])('replay finds %s', async (name, changed, expectedError) => {
   const { code, out } = await runCommand('replay', files.write(`${name}.jsonl`, changed))
   expect(code).toBe(1)
-  expect(out).toMatch(complaint)
+  expect(out).toMatch(expectedError)
 })
 
 test.each([
@@ -70,10 +70,10 @@ test.each([
     '"options":{"intervalMs":0}',
     'TRACE: line 1: options.intervalMs: expected 1 to 60000, got 0',
   ],
-])('a trace of %s is refused', async (name, piece, by, complaint) => {
+])('a trace of %s is refused', async (name, piece, by, expectedError) => {
   const { code, err } = await runCommand('print', files.write(`${name}.jsonl`, text.replace(piece, by)))
   expect(code).toBe(2)
-  expect(err).toContain(complaint)
+  expect(err).toContain(expectedError)
 })
 
 test('print writes each event in one line', async () => {

@@ -58,8 +58,8 @@ describe('attributes', () => {
     [{ options: '{"intervalMs":"soon"}' }, 'options: intervalMs: expected 1 to 60000'],
     [{ options: '{"__proto__":1}' }, 'options.__proto__: expected one of intervalMs, timeoutMs'],
     [{ options: `{"x":"${'y'.repeat(10_000)}"}` }, 'options: expected at most'],
-  ])('%o is rejected with the name of the attribute', (attributes, complaint) => {
+  ])('%o is rejected with the name of the attribute', (attributes, expectedError) => {
     expect(() => experimentFromAttributes(ping, attributes)).toThrow(InvalidAttributeError)
-    expect(() => experimentFromAttributes(ping, attributes)).toThrow(complaint)
+    expect(() => experimentFromAttributes(ping, attributes)).toThrow(expectedError)
   })
 })
