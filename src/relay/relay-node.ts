@@ -2,12 +2,11 @@
 
 import type { PrivateKey, Upgrader } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
-import { createLibp2p, type Libp2p } from 'libp2p'
+import type { Libp2p } from 'libp2p'
 import type { WebSocket } from 'ws'
-import { forgetDisconnectedPeers } from '../swarm/libp2p/peer-store-cleanup.ts'
 import { PortMultiaddrConnection } from '../swarm/libp2p/port-multiaddr-connection.ts'
-import { polyfillPromiseWithResolvers } from '../swarm/libp2p/promise-with-resolvers-polyfill.ts'
 import { upgradeWithTimeout } from '../swarm/libp2p/upgrade-timeout.ts'
+import { createLibp2pWithoutPeerStore } from '../swarm/libp2p/without-peer-store.ts'
 import { yamuxMuxer } from '../swarm/libp2p/yamux-muxer.ts'
 import { RateLimiter } from '../swarm/limits/rate-limiter.ts'
 import { type WebSocketLike, WebSocketPort } from '../swarm/message-ports/web-socket.ts'
@@ -24,9 +23,8 @@ interface RelayNode {
 }
 
 export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimits): Promise<RelayNode> {
-  polyfillPromiseWithResolvers()
   let upgrader: Upgrader | undefined
-  const libp2p = await createLibp2p({
+  const libp2p = await createLibp2pWithoutPeerStore({
     privateKey,
     connectionEncrypters: [ed25519Noise],
     streamMuxers: [() => yamuxMuxer()], // named in the handshake; each connection gets one of its own below
@@ -44,7 +42,6 @@ export async function createRelayNode(privateKey: PrivateKey, limits: RelayLimit
       },
     },
   })
-  forgetDisconnectedPeers(libp2p)
   libp2p.addEventListener('connection:open', ({ detail: connection }) => {
     if (connection.status !== 'open') return // it ended with its handshake, and will not report that again
     const timer = setInterval(() => {

@@ -4,13 +4,15 @@
 import type { Connection, StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import { PeerStream } from '../../src/swarm/connections/peer-stream.ts'
 import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing.ts'
+import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { DataChannelMultiaddrConnection } from '../../src/swarm/libp2p/data-channel-multiaddr-connection.ts'
 import { dataChannelMuxer, uncountedFrameRate } from '../../src/swarm/libp2p/data-channel-muxer.ts'
 import type { DataChannelStream } from '../../src/swarm/libp2p/data-channel-stream.ts'
+import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
 import { DataChannelPort } from '../../src/swarm/message-ports/data-channel.ts'
 import { portMessageBytesMax } from '../../src/swarm/message-ports/message-port.ts'
@@ -26,9 +28,7 @@ function connect() {
   const log = noopLogger.forComponent('test')
   const remoteAddr = multiaddr('/webrtc')
   const connection = new DataChannelMultiaddrConnection({ port, direction: 'inbound', log, remoteAddr })
-  const muxer = dataChannelMuxer(connection, () => ['/test/1']).createStreamMuxer(
-    connection,
-  ) as StreamMuxer<DataChannelStream>
+  const muxer = dataChannelMuxer(connection).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
   port.receive(frame('open', 0, utf8Encode('/test/1')))
   const stream = muxer.streams[0]!
   const received = new Uint8ArrayList()
@@ -46,12 +46,16 @@ function connectAsMember() {
   return connected
 }
 
-it('a stream of an invented protocol is reset before libp2p stores its name', async () => {
-  const { port, muxer } = connect()
-  const send = vi.spyOn(port, 'send')
+it('a stream of an invented protocol is reset, and libp2p does not store its name', async () => {
+  const node = await createLibp2pNode({ privateKey: await generateKeyPair(), signalingAdapters: () => [] })
+  onTestFinished(node.stop)
+  const port = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
+  const [send, stored] = [vi.spyOn(port, 'send'), vi.fn()]
+  node.libp2p.addEventListener('peer:update', stored)
+  await node.transport.accept(peerIdOfKey(await generateKeyPair()), 'direct', port)
   port.receive(frame('open', 2, utf8Encode('/invented/1')))
-  expect(muxer.streams.map(({ protocol }) => protocol)).toEqual(['/test/1'])
   await vi.waitFor(() => expect(send).toHaveBeenCalledWith(frame('reset', 2)))
+  expect(stored).not.toHaveBeenCalled()
 })
 
 it('a paused stream does not retain the large messages in which its few bytes arrived', () => {

@@ -78,9 +78,7 @@ describe('the streams of a peer', () => {
       const port = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
       const [remoteAddr, log] = [multiaddr('/webrtc'), noopLogger.forComponent('test')]
       const connection = new DataChannelMultiaddrConnection({ port, direction: 'inbound', log, remoteAddr })
-      const muxer = dataChannelMuxer(connection, () => ['/test/1']).createStreamMuxer(
-        connection,
-      ) as StreamMuxer<DataChannelStream>
+      const muxer = dataChannelMuxer(connection).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
       port.receive(frame('open', 0, utf8Encode('/test/1')))
       connector.acceptStream(muxer.streams[0]!, connection as unknown as Connection)
       for (const number of numbers) port.receive(frame('data', 0, withLengthPrefix(utf8Encode(`${number}`))))

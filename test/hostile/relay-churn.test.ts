@@ -29,9 +29,10 @@ import {
 } from '../../src/swarm/network-adapters/relay-protocol.ts'
 import { eventually } from '../swarm/eventually.ts'
 
-it('a relay and a page forget a peer that has disconnected', async () => {
+it('a relay and a page store nothing about a peer that opens a stream', async () => {
   const relay = await createRelayNode(await generateKeyPair(), relayLimits)
-  await relay.libp2p.handle(relayProtocol, () => {})
+  const [accepted, stored] = [vi.fn(), vi.fn()]
+  await relay.libp2p.handle(relayProtocol, accepted)
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1' })
   server.on('connection', socket => relay.accept(socket, '127.0.0.1'))
   await once(server, 'listening')
@@ -44,14 +45,13 @@ it('a relay and a page forget a peer that has disconnected', async () => {
     await Promise.all([page.stop(), relay.libp2p.stop()])
     server.close()
   })
-  const storedCounts = () => Promise.all([relay, page].map(async ({ libp2p }) => (await libp2p.peerStore.all()).length))
+  for (const { libp2p } of [relay, page]) libp2p.addEventListener('peer:update', stored)
   const connection = await page.libp2p.dial(
     multiaddrFromUrl(`ws://127.0.0.1:${(server.address() as AddressInfo).port}`),
   )
   await connection.newStream(relayProtocol)
-  await eventually(storedCounts).toEqual([1, 1])
-  connection.abort(new Error('it leaves'))
-  await eventually(storedCounts).toEqual([0, 0])
+  await eventually(() => accepted).toHaveBeenCalled()
+  expect(stored).not.toHaveBeenCalled()
 })
 
 function connectSlowReader(trafficLimit = new TrafficLimit(relayLimits)) {

@@ -26,9 +26,7 @@ async function connect({ isPortStalled = false } = {}) {
   const port = new TunnelPort({ send, closedLocally() {}, closedRemotely() {} })
   const [remoteAddr, log] = [multiaddr('/webrtc'), noopLogger.forComponent('test')]
   const connection = new DataChannelMultiaddrConnection({ port, direction: 'outbound', log, remoteAddr })
-  const muxer = dataChannelMuxer(connection, () => ['/test/1']).createStreamMuxer(
-    connection,
-  ) as StreamMuxer<DataChannelStream>
+  const muxer = dataChannelMuxer(connection).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
   const stream = await muxer.createStream({ protocol: '/test/1' })
   const listener = { received() {}, closed: vi.fn() }
   const peerStream = new PeerStream(stream, connection as unknown as Connection, listener)

@@ -7,13 +7,16 @@ import type { Plugin } from 'rolldown'
 const otherKeyTypes = /@libp2p\/crypto\/dist\/src\/keys\/(rsa|ecdsa|secp256k1)\/utils\.js$/
 /** It resolves `/dnsaddr` addresses with a client for DNS over HTTPS, in 5 kB. Relays have URLs, which the browser resolves. */
 const dnsaddrResolver = /libp2p\/dist\/src\/connection-manager\/resolvers\/dnsaddr\.js$/
+/** With its locks and peer records. `without-peer-store.ts` supplies the methods. */
+const peerStore = /@libp2p\/peer-store\/dist\/src\/index\.js$/
 
 export const trimLibp2pPlugin = {
   name: 'trim-libp2p',
   load: {
-    filter: { id: [otherKeyTypes, dnsaddrResolver] },
+    filter: { id: [otherKeyTypes, dnsaddrResolver, peerStore] },
     handler(id) {
       if (dnsaddrResolver.test(id)) return 'export const dnsaddrResolver = { canResolve: () => false }'
+      if (peerStore.test(id)) return 'export const persistentPeerStore = () => ({})'
       const functions = [...readFileSync(id, 'utf8').matchAll(/^export (?:async )?function (\w+)/gm)]
       return `function refuse() { throw new Error('key.type: expected Ed25519') }
         export { ${functions.map(([, name]) => `refuse as ${name}`).join(', ')} }`

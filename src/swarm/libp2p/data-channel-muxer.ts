@@ -38,18 +38,13 @@ const immediateFlushRate = { perSecond: 2500, capacity: 5000 } as const
 /** More can wait in the port only for a peer that returns the window for data that it has not read. Chromium throws at 16 MB. */
 export const portBufferedBytesMax = 8 * flowControlWindowBytes
 
-/** The remote peer may open streams only of the protocols that this side handles. */
-export const dataChannelMuxer = (
-  connection: DataChannelMultiaddrConnection,
-  handledProtocols: () => readonly string[],
-): StreamMuxerFactory => ({
+export const dataChannelMuxer = (connection: DataChannelMultiaddrConnection): StreamMuxerFactory => ({
   protocol,
-  createStreamMuxer: () => new DataChannelMuxer(connection, handledProtocols),
+  createStreamMuxer: () => new DataChannelMuxer(connection),
 })
 
 class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   readonly #port: Port
-  readonly #handledProtocols: () => readonly string[]
   readonly #streamsByNumber = new Map<number, DataChannelStream>()
   readonly #uncountedFrameRate = new TokenBucket({ ...uncountedFrameRate, nowMs: performance.now() })
   #acceptedCount = 0
@@ -70,10 +65,9 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
    */
   #isPortWritable = true
 
-  constructor(connection: DataChannelMultiaddrConnection, handledProtocols: () => readonly string[]) {
+  constructor(connection: DataChannelMultiaddrConnection) {
     super(connection, { protocol, name: 'direct' })
     this.#port = connection.port
-    this.#handledProtocols = handledProtocols
     this.#nextStreamNumber = connection.direction === 'outbound' ? 0 : 1
     this.#port.listen({
       message: bytes => {
@@ -134,11 +128,9 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
     if (++this.#acceptedCount > acceptedStreamsMax)
       throw new MalformedError(`frame.stream: ${acceptedStreamsMax} were opened`)
     const protocol = utf8Decode(body)
+    // Libp2p would negotiate one, and answer proposals without end.
     if (protocol === '') throw new MalformedError('frame.body: expected a protocol, got nothing')
-    const stream = this.#createDataChannelStream(number, 'inbound', protocol)
-    // Libp2p would keep any name in its peer store, in quadratic time.
-    if (this.#handledProtocols().includes(protocol)) this.onRemoteStream(stream)
-    else stream.abort(new Error('its protocol is unknown'))
+    this.onRemoteStream(this.#createDataChannelStream(number, 'inbound', protocol))
   }
 
   #createDataChannelStream(number: number, direction: 'inbound' | 'outbound', protocol: string): DataChannelStream {

@@ -27,7 +27,6 @@ import { upgradeWithTimeout } from './upgrade-timeout.ts'
 /** The libp2p components that a transport gets. */
 export interface DialerTransportComponents {
   readonly upgrader: Upgrader
-  readonly registrar: { getProtocols(): string[] }
   readonly logger: ComponentLogger
 }
 
@@ -97,7 +96,7 @@ export class DialerTransport implements Transport {
     const init = { port, remoteAddr: multiaddrOf(peer, route), direction, log }
     if (route !== directRoute) return [new PortMultiaddrConnection(init), {}] as const
     const connection = new DataChannelMultiaddrConnection(init)
-    const muxerFactory = dataChannelMuxer(connection, () => this.#components.registrar.getProtocols())
+    const muxerFactory = dataChannelMuxer(connection)
     const remotePeer = peerIdFromString(peer)
     return [connection, { remotePeer, skipEncryption: true, skipProtection: true, muxerFactory }] as const
   }

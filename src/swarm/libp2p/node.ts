@@ -3,7 +3,7 @@
 
 import type { ComponentLogger, Connection, PrivateKey, Transport } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
-import { createLibp2p, type Libp2p } from 'libp2p'
+import type { Libp2p } from 'libp2p'
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { prefetch } from '../async/prefetch.ts'
@@ -14,8 +14,7 @@ import type { IceOptions, PreparedPeerConnection } from '../webrtc/prepared-peer
 import { DialerTransport } from './dialer-transport.ts'
 import { importNoiseAndYamux, lazyNoiseAndYamux } from './lazy-noise-and-yamux.ts'
 import { noopLogger } from './noop-logger.ts'
-import { forgetDisconnectedPeers } from './peer-store-cleanup.ts'
-import { polyfillPromiseWithResolvers } from './promise-with-resolvers-polyfill.ts'
+import { createLibp2pWithoutPeerStore } from './without-peer-store.ts'
 
 export type DialRelay = (address: Multiaddr, signal: AbortSignal) => Promise<Connection>
 
@@ -50,14 +49,13 @@ export const concurrentDialsMax = 5
  */
 export const largeRoomConcurrentDialsMax = 2
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
-  polyfillPromiseWithResolvers()
   const { privateKey, ice = { iceServers: [] }, preparedConnection = null, relayTransport } = options
   const self = peerIdOfKey(privateKey)
   const sign = (bytes: Uint8Array) => privateKey.sign(bytes)
   const signalingAdapters = options.signalingAdapters((address, signal) => libp2p.dial(address, { signal }))
   const dialer = new Dialer({ self, signalingAdapters, ice, preparedConnection, sign })
   let transport: DialerTransport | undefined
-  const libp2p: Libp2p = await createLibp2p({
+  const libp2p: Libp2p = await createLibp2pWithoutPeerStore({
     privateKey,
     logger: noopLogger, // libp2p's own takes eight milliseconds of a fresh page
     transports: [
@@ -76,7 +74,6 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     connectionMonitor: { enabled: false },
   })
   assert(transport !== undefined, 'libp2p made its transport')
-  forgetDisconnectedPeers(libp2p)
   const cancelPrefetch = prefetch(importNoiseAndYamux)
   return {
     self,

@@ -51,9 +51,7 @@ function ports(cut = asItIs, wait = noWait): [TunnelPort, TunnelPort] {
 function muxerOn(port: Port, direction: 'inbound' | 'outbound') {
   const log = noopLogger.forComponent('test')
   const connection = new DataChannelMultiaddrConnection({ port, direction, log, remoteAddr: multiaddr('/webrtc') })
-  const muxer = dataChannelMuxer(connection, () => [protocol, '/']).createStreamMuxer(
-    connection,
-  ) as StreamMuxer<DataChannelStream>
+  const muxer = dataChannelMuxer(connection).createStreamMuxer(connection) as StreamMuxer<DataChannelStream>
   const opened: DataChannelStream[] = []
   muxer.addEventListener('stream', ({ detail }) => opened.push(detail))
   return { connection, muxer, opened }

@@ -1,0 +1,25 @@
+// Libp2p without its peer store, which rooms and relays never read. It would keep two kilobytes for each id that has ever opened
+// a stream, and each new stream would wait for its lock.
+
+import type { Peer, PeerId, PeerStore } from '@libp2p/interface'
+import { createLibp2p, type Libp2p, type Libp2pOptions } from 'libp2p'
+import { polyfillPromiseWithResolvers } from './promise-with-resolvers-polyfill.ts'
+
+export async function createLibp2pWithoutPeerStore(options: Libp2pOptions): Promise<Libp2p> {
+  polyfillPromiseWithResolvers()
+  const libp2p = await createLibp2p({ ...options, start: false })
+  Object.assign(libp2p.peerStore, emptyPeerStore) // no option replaces it
+  await libp2p.start()
+  return libp2p
+}
+
+const emptyPeer = async (id: PeerId): Promise<Peer> => ({
+  id,
+  addresses: [],
+  protocols: [],
+  metadata: new Map(),
+  tags: new Map(),
+})
+
+/** The methods that libp2p calls. */
+const emptyPeerStore: Partial<PeerStore> = { all: async () => [], get: emptyPeer, merge: emptyPeer, patch: emptyPeer }
