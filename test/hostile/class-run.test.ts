@@ -11,7 +11,6 @@ import { emptyLesson, type Lesson } from '../../src/elements/classroom/signed-le
 import { requireLab } from '../../src/elements/lab/session/load-changed-experiment.ts'
 import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
 import type { Fault } from '../../src/faults/fault.ts'
-import { es as spanish } from '../../src/locales/classroom/es.ts'
 import { mergeTimeoutMs } from '../../src/swarm/cluster/log/merge-queue.ts'
 import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
 import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
@@ -167,14 +166,13 @@ async function followEndedRun() {
   vi.useFakeTimers()
   const shown = { type: 'live', epoch, attributes, atMs: null } as const
   const session = { isLecturer: true, lesson: { ...emptyLesson, lecturers: [lecturer], shown } as Lesson }
-  const trouble = vi.fn()
+  const showError = vi.fn()
   const lab = { addEventListener() {}, addController() {} } as unknown as SwarmLab
   const synchronizer = new LabSynchronizer({
     host: { requestUpdate() {} } as LitElement,
     room: pages.join(lecturer),
     session: session as ClassSession,
-    texts: () => spanish,
-    trouble,
+    showError,
   })
   synchronizer.update(lab)
   const claimFor = async (durationMs: number) => {
@@ -189,25 +187,25 @@ async function followEndedRun() {
       await vi.advanceTimersByTimeAsync(19_900)
     }
   }
-  return { synchronizer, session, lab, trouble, claimFor }
+  return { synchronizer, session, lab, showError, claimFor }
 }
 
 it('a student who claims an ended run does not keep the lecturer waiting for it once the lesson is corrected', async () => {
-  const { synchronizer, session, lab, trouble, claimFor } = await followEndedRun()
+  const { synchronizer, session, lab, showError, claimFor } = await followEndedRun()
   await claimFor(20_000)
   expect(synchronizer.isBusy).toBe(true)
   session.lesson = { ...session.lesson, shown: null }
   synchronizer.update(lab)
   await vi.advanceTimersByTimeAsync(100)
   expect(synchronizer.isBusy).toBe(false)
-  expect(trouble.mock.calls).toEqual([[null]])
+  expect(showError.mock.calls).toEqual([[null]])
 })
 
 it('nor for more than a minute if it is not corrected', async () => {
-  const { synchronizer, trouble, claimFor } = await followEndedRun()
+  const { synchronizer, showError, claimFor } = await followEndedRun()
   await claimFor(openTimeoutMs + 20_000)
   expect(synchronizer.isBusy).toBe(false)
-  expect(trouble).toHaveBeenLastCalledWith(spanish.runNotFound)
+  expect(showError).toHaveBeenLastCalledWith('runNotFound')
 })
 
 it('a newcomer applies the faults of a participant whose permission was taken back since', async () => {

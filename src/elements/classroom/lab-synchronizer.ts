@@ -3,7 +3,6 @@
 
 import type { LitElement } from 'lit'
 import type { LabSession } from '../../lab/interactive/session.ts'
-import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { randomId } from '../../swarm/identity/random-id.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
@@ -27,8 +26,7 @@ export interface LabSynchronizerOptions {
   readonly host: LitElement
   readonly room: Room
   readonly session: ClassSession
-  readonly texts: () => ClassroomTexts
-  readonly trouble: (why: string | null) => void
+  readonly showError: (key: 'runNotFound' | 'runNotOpened' | 'onlyLecturer' | 'runProblem' | null) => void
 }
 
 export class LabSynchronizer {
@@ -197,7 +195,7 @@ export class LabSynchronizer {
 
   async #attempt(work: () => Promise<void>): Promise<boolean> {
     this.#isBusy = true
-    this.#options.trouble(null)
+    this.#options.showError(null)
     this.#options.host.requestUpdate()
     try {
       await work()
@@ -205,8 +203,7 @@ export class LabSynchronizer {
     } catch (error) {
       const { name, message } = error as Error
       const isRunNotFound = name === 'ClusterError' || name === 'TimeoutError'
-      const { runNotFound, runNotOpened } = this.#options.texts()
-      this.#options.trouble(isRunNotFound ? runNotFound : runNotOpened)
+      this.#options.showError(isRunNotFound ? 'runNotFound' : 'runNotOpened')
       console.warn(message.slice(0, troubleLengthMax))
       return false
     } finally {
@@ -216,8 +213,7 @@ export class LabSynchronizer {
   }
 
   #showRunProblem(why: string): void {
-    const { texts, trouble } = this.#options
-    trouble(why.startsWith('fault: ') ? texts().onlyLecturer : texts().runProblem)
+    this.#options.showError(why.startsWith('fault: ') ? 'onlyLecturer' : 'runProblem')
     console.warn(why.slice(0, troubleLengthMax))
   }
 }

@@ -4,6 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { classCodeLength, parseCode, recoveryCodeLength } from './class-keys.ts'
 
+type CodeErrorKey = 'badClassCode' | 'badRecoveryCode'
+
 export interface EntranceOptions {
   readonly texts: ClassroomTexts
   readonly isJoining: boolean
@@ -13,23 +15,23 @@ export interface EntranceOptions {
   readonly start: () => void
   readonly join: (classCode: string) => void
   readonly recover: (recoveryCode: string) => void
-  readonly showTrouble: (why: string) => void
+  readonly showError: (key: CodeErrorKey) => void
 }
 
 export function renderEntrance(options: EntranceOptions): TemplateResult {
   const { texts, isJoining, trouble, labTitle, start, join, recover } = options
   if (isJoining) return html`<p role="status">${texts.joining}</p>`
-  const submit = (length: number, act: (code: string) => void, problem: string) => (event: SubmitEvent) => {
+  const submit = (length: number, act: (code: string) => void, problem: CodeErrorKey) => (event: SubmitEvent) => {
     event.preventDefault()
     const code = parseCode(String(new FormData(event.target as HTMLFormElement).get('code') ?? ''), length)
-    if (code === null) options.showTrouble(problem)
+    if (code === null) options.showError(problem)
     else act(code)
   }
   return html`<h2>${texts.title}</h2>
     <p class="lead">${texts.introduction}</p>
     ${trouble === null ? nothing : html`<p class="trouble" role="alert">${trouble}</p>`}
     <div class="ways">
-      <form @submit=${submit(classCodeLength, join, texts.badClassCode)}>
+      <form @submit=${submit(classCodeLength, join, 'badClassCode')}>
         <label>${texts.classCode}<input name="code" class="code" required autocomplete="off" autocapitalize="characters" spellcheck="false" /></label>
         <button class=${labTitle === null ? 'primary' : nothing} part="button">${texts.join}</button>
       </form>
@@ -40,7 +42,7 @@ export function renderEntrance(options: EntranceOptions): TemplateResult {
     </div>
     <details>
       <summary>${texts.recover}</summary>
-      <form @submit=${submit(recoveryCodeLength, recover, texts.badRecoveryCode)}>
+      <form @submit=${submit(recoveryCodeLength, recover, 'badRecoveryCode')}>
         <p class="quiet">${texts.recoverHint}</p>
         <label>${texts.recoveryCode}<input name="code" class="code" required autocomplete="off" autocapitalize="characters" spellcheck="false" /></label>
         <button part="button">${texts.recover}</button>

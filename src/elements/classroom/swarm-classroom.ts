@@ -68,7 +68,7 @@ export class SwarmClassroom extends LitElement {
     joined: { state: true },
     isJoining: { state: true },
     isLobbyOpen: { state: true },
-    trouble: { state: true },
+    errorText: { state: true },
   }
 
   /** Code of the class to join; by default from `?class=` in the URL. */
@@ -93,7 +93,7 @@ export class SwarmClassroom extends LitElement {
   declare private joined: JoinedClass | null
   declare private isJoining: boolean
   declare private isLobbyOpen: boolean
-  declare private trouble: string | null
+  declare private errorText: (() => string) | null
   readonly #language = new LocalizeController<ClassroomTexts>(this, en, loadClassroomTexts)
   readonly #roomLanguage = new LocalizeController<RoomTexts>(this, roomTexts, loadRoomTexts)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
@@ -109,7 +109,7 @@ export class SwarmClassroom extends LitElement {
     super()
     this.protocol = this.scenario = this.seed = this.nodes = this.mutant = this.options = this.beside = ''
     this.code = this.name = this.relays = this.meet = ''
-    this.joined = this.trouble = null
+    this.joined = this.errorText = null
     this.isJoining = this.isLobbyOpen = false
   }
 
@@ -142,11 +142,11 @@ export class SwarmClassroom extends LitElement {
 
   async #join(keyHash: string, recoveryCode: string | null): Promise<void> {
     const classCode = classCodeOf(keyHash)
-    this.trouble = null
+    this.errorText = null
     this.isJoining = true
     remember('class code', keyHash)
     try {
-      await Promise.all([this.#language.loaded, this.#roomLanguage.loaded])
+      await this.#language.loaded
       const name = recoveryCode === null ? this.name || savedDisplayName() || generatedName(this.#language.texts) : ''
       if (name !== '') setDisplayNameOfPage(name)
       const relays = parseRelaysAttribute(this.relays)
@@ -157,7 +157,7 @@ export class SwarmClassroom extends LitElement {
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     } catch (error) {
       console.warn(error)
-      this.trouble = this.#language.texts.failed(joinErrorText(error, this.#roomLanguage.texts))
+      this.errorText = () => this.#language.texts.failed(joinErrorText(error, this.#roomLanguage.texts))
     }
     this.isJoining = false
   }
@@ -173,8 +173,7 @@ export class SwarmClassroom extends LitElement {
       host: this,
       room,
       session,
-      texts: () => this.#language.texts,
-      trouble: why => (this.trouble = why),
+      showError: key => (this.errorText = key === null ? null : () => this.#language.texts[key]),
     })
     return { classCode, keyHash, recoveryCode, room, session, lab, records }
   }
@@ -242,9 +241,9 @@ export class SwarmClassroom extends LitElement {
   }
 
   #renderEntrance(): TemplateResult {
-    const { isJoining, trouble, protocol } = this
+    const { isJoining, protocol } = this
     return renderEntrance({
-      ...{ texts: this.#language.texts, isJoining, trouble },
+      ...{ texts: this.#language.texts, isJoining, trouble: this.errorText?.() ?? null },
       labTitle: protocol === '' ? null : this.#labChoice.titleOf(protocol, this.#language.code),
       start: () => {
         if (protocol !== '') this.#firstLab = this.#namedLab
@@ -254,13 +253,13 @@ export class SwarmClassroom extends LitElement {
       },
       join: classCode => void this.#join(classCode, null),
       recover: recoveryCode => void this.#lead(recoveryCode),
-      showTrouble: why => (this.trouble = why),
+      showError: key => (this.errorText = () => this.#language.texts[key]),
     })
   }
 
   #renderStudent({ classCode, room, session, lab }: JoinedClass): TemplateResult {
     return renderStudentView({
-      ...{ classCode, room, session, run: lab.run, trouble: this.trouble },
+      ...{ classCode, room, session, run: lab.run, trouble: this.errorText?.() ?? null },
       ...{ shown: this.#lab?.session ?? null, returnToClass: () => lab.returnToLesson() },
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts },
       lab: this.#renderLab(mayUseLab(session.lesson, room.self)),
@@ -280,7 +279,8 @@ export class SwarmClassroom extends LitElement {
     const title = isOffered ? this.#labChoice.titleOf(linked ?? this.protocol, this.#language.code) : null
     return renderLecturerView({
       ...{ classCode, keyHash, recoveryCode, room, session, labSynchronizer: lab, attendance: records.attendance },
-      ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen, trouble: this.trouble },
+      ...{ seatMap: this.#seatMap, labChoice: this.#labChoice, isLobbyOpen: this.isLobbyOpen },
+      trouble: this.errorText?.() ?? null,
       ...{ texts: this.#language.texts, roomTexts: this.#roomLanguage.texts, language: this.#language.code },
       lab: this.#renderLab(true),
       labElement: () => this.#lab,

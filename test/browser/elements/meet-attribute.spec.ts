@@ -88,7 +88,7 @@ test('with an invalid option or attribute an element names it, and contacts no s
   expect([...socketHosts]).toEqual([])
 })
 
-test('each element explains a failed join in its own language, and logs the details', async ({ browser }) => {
+test('each element explains a failed join in its current language, and logs the details', async ({ browser }) => {
   const page = await visit(
     browser,
     `<script>navigator.locks.request = () => Promise.reject(new Error('no locks'))</script>
@@ -103,6 +103,12 @@ test('each element explains a failed join in its own language, and logs the deta
   await page.getByRole('button', { name: 'Take part' }).click()
   await expect(shown(page, en.joinAdvice)).toHaveCount(1)
   await logged
+
+  await page.locator('body > div').evaluate(parent => parent.setAttribute('lang', 'en'))
+  await page.locator('swarm-vote').evaluate(vote => vote.setAttribute('lang', 'es'))
+  await expect(shown(page, en.badRoomName(256))).toHaveCount(1)
+  await expect(page.locator('swarm-vote').getByRole('alert')).toContainText(es.joinAdvice)
+  await expect(shown(page, en.joinAdvice)).toHaveCount(2)
 })
 
 test('the browser of the tests resolves no other host names, not even those that need no DNS', async ({ page }) => {
