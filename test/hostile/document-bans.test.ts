@@ -77,9 +77,7 @@ it('a member is not disconnected for an edit whose beginning a peer has forged, 
   expect([member.troubles, textOf(member)]).toEqual([[], 'still precious'])
 })
 
-it('a member is not disconnected when a listener of the page fails on a change of presence', async () => {
-  const { member, join } = await attackStoredDocument()
-  const bob = await join('bob')
+function collectUncaughtErrors(): unknown[] {
   const uncaught: unknown[] = []
   vi.stubGlobal('queueMicrotask', (callback: () => void) =>
     Promise.resolve()
@@ -87,6 +85,31 @@ it('a member is not disconnected when a listener of the page fails on a change o
       .catch(error => uncaught.push(error)),
   )
   onTestFinished(() => void vi.unstubAllGlobals())
+  return uncaught
+}
+
+it('a presence on which a listener of the page fails keeps neither others from leaving nor the document from closing', async () => {
+  const { member, join } = await attackStoredDocument()
+  const [bob, mallory] = [await join('bob'), await join('mallory')]
+  const uncaught = collectUncaughtErrors()
+  const { awareness } = member.document
+  awareness.on('change', () => [...awareness.getStates().values()].map(({ user }) => user?.name.trim()))
+  bob.document.awareness.setLocalState({ user: { name: 'Bob' } })
+  mallory.document.awareness.setLocalState({ user: {} })
+  await vi.advanceTimersByTimeAsync(100)
+  expect(uncaught).toEqual([expect.any(TypeError)])
+  const { clientID } = bob.document.awareness
+  expect(awareness.meta.has(clientID)).toBe(true)
+  member.room.ban(bob.room.self, 'it leaves without a message')
+  await vi.advanceTimersByTimeAsync(100)
+  expect.soft(awareness.meta.has(clientID)).toBe(false)
+  await expect(member.document.close()).resolves.toBeUndefined()
+})
+
+it('a member is not disconnected when a listener of the page fails on a change of presence', async () => {
+  const { member, join } = await attackStoredDocument()
+  const bob = await join('bob')
+  const uncaught = collectUncaughtErrors()
   member.document.awareness.once('change', () => {
     throw new Error('of this page')
   })

@@ -5,7 +5,7 @@ import { Awareness, encodeAwarenessUpdate, outdatedTimeout, removeAwarenessState
 import type { Doc } from 'yjs'
 import { ByteReader } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { throwLater } from '../../swarm/async/throw-later.ts'
+import { callIsolated } from '../../swarm/async/throw-later.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { parseUntrustedJson } from '../../swarm/encoding/untrusted-json.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
@@ -69,7 +69,7 @@ export class AwarenessSync {
     this.#queries.forget(peer)
     const client = this.#clientIds.get(peer)
     if (client === undefined) return
-    removeAwarenessStates(this.awareness, [client], peer)
+    callIsolated(origin => removeAwarenessStates(this.awareness, [client], origin), peer)
     this.#clientIds.delete(peer)
     this.awareness.meta.delete(client) // after a reconnection it may send the same clock again
   }
@@ -78,6 +78,7 @@ export class AwarenessSync {
     this.#changes.clear()
     this.#queries.clear()
     this.#stopRenewing()
+    this.awareness.states.clear() // a listener of the page that fails on that of a peer would interrupt the closing
     this.awareness.destroy()
   }
 
@@ -98,12 +99,8 @@ export class AwarenessSync {
     }
     const previous = this.#clientIds.get(from)
     const isReloaded = previous !== undefined && previous !== client
-    try {
-      if (isReloaded) this.handlePeerLeft(from) // before its disconnection was noticed
-      applyAwarenessUpdate(this.awareness, update, from)
-    } catch (error) {
-      throwLater(error) // thrown by a listener in the page, which may have read the state of another peer
-    }
+    if (isReloaded) this.handlePeerLeft(from) // before its disconnection was noticed
+    callIsolated(origin => applyAwarenessUpdate(this.awareness, update, origin), from)
     this.#clientIds.set(from, client)
     if (isReloaded) this.sendOwnStateTo(from) // after the reload it lacks the state of this peer
   }
