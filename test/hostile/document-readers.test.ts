@@ -2,7 +2,7 @@
 // time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { parseUpdateMeta } from 'yjs'
+import { Doc, parseUpdateMeta } from 'yjs'
 import { peerId } from '../../src/core/ids.ts'
 import {
   announcementRate,
@@ -28,6 +28,7 @@ import {
 } from '../../src/documents/network/messages.ts'
 import { EncodedStateCache } from '../../src/documents/sync/encoded-state-cache.ts'
 import { limitUnfinishedTransfers, PeerSyncState } from '../../src/documents/sync/peer-state.ts'
+import { SyncResponder } from '../../src/documents/sync/sync-responder.ts'
 import { documentIdOf, newDocumentKeys } from '../../src/documents/write-permission.ts'
 import { InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { ann, attackStoredDocument, bytesOf, heartbeat, times } from './malicious-document-peer.ts'
@@ -66,6 +67,43 @@ it('a newcomer gets the document after readers that read nothing have left', asy
   startReading()
   await vi.advanceTimersByTimeAsync(2 * syncResponseTimeoutMs)
   expect(textOf(bob).length).toBe(textLength)
+})
+
+it('readers who use up the limit of unread responses keep none from writers, and no small one from other readers', () => {
+  const [doc, now] = [new Doc(), () => 0]
+  const encodedState = new EncodedStateCache(doc, now)
+  const send = vi.fn(() => new Promise<void>(() => {}))
+  const responder = new SyncResponder({ doc, now, encodedState, send, onTrouble() {}, onHostilePeer() {} })
+  const isAnswered = (name: string, mayWrite: boolean, bytes: number) => {
+    send.mockClear()
+    encodedState.diffFor = () => new Uint8Array(bytes)
+    responder.respond(Object.assign(new PeerSyncState(peerId(name), 0), { mayWrite }), Uint8Array.of(0))
+    return send.mock.calls.length === 1
+  }
+  expect(isAnswered('eve', false, unfinishedBytesMax)).toBe(true)
+  expect(isAnswered('new reader', false, chunkBytesMax + 1)).toBe(false)
+  expect(isAnswered('present reader', false, chunkBytesMax)).toBe(true)
+  expect(isAnswered('writer', true, unfinishedBytesMax)).toBe(true)
+  expect(isAnswered('second writer', true, chunkBytesMax + 1)).toBe(false)
+})
+
+it('a member whose request for missed edits is not answered does not show the document as synchronized', async () => {
+  vi.useFakeTimers()
+  let isLosingEdits = false
+  const rooms = new InMemoryRooms(adapter => ({
+    ...adapter,
+    send: (to, bytes) => (isLosingEdits && bytes.length > 5000 ? undefined : adapter.send(to, bytes)),
+  }))
+  const [writer, bob] = [rooms.join('ann'), rooms.join('bob')]
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(bob.document.status.sync).toBe('synced')
+  isLosingEdits = true
+  insertText(writer, 'x'.repeat(5000))
+  await vi.advanceTimersByTimeAsync(2 * syncResponseTimeoutMs)
+  expect([textOf(bob).length, bob.document.status.sync]).toEqual([0, 'syncing'])
+  isLosingEdits = false
+  await vi.advanceTimersByTimeAsync(2 * syncResponseTimeoutMs)
+  expect([textOf(bob).length, bob.document.status.sync]).toEqual([5000, 'synced'])
 })
 
 it('a reader cannot take the place of the writer among those whom a newcomer sees', async () => {

@@ -177,6 +177,7 @@ export class CatchUpScheduler {
     const remainingMs = deadlineMs - this.#options.now()
     this.#cancelResponseTimeout = startTimeout(Math.min(syncResponseTimeoutMs, remainingMs), () => {
       peerState.isUnresponsive = true
+      peerState.isResponseIncomplete = true
       this.#finishRequest()
     })
   }

@@ -15,7 +15,7 @@ export class PeerSyncState {
   fetchedStateDigest: string | null = null
   /** Whether everything that the peer had has arrived here at least once. */
   hasSynced = false
-  /** Its latest response could not be applied completely. */
+  /** Its latest response did not arrive, or could not be applied completely. */
   isResponseIncomplete = false
   wasDeniedWrite = false
   /** It did not answer the latest request in time: others are asked first. */

@@ -5,6 +5,7 @@ import { ByteReader } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { bytesPerItem, itemsPerMs, readerItemRate, unfinishedBytesMax } from '../limits.ts'
+import { chunkBytesMax } from '../network/messages.ts'
 import type { DocumentTrouble } from '../public-types.ts'
 import { structCountOf } from './document-size.ts'
 import type { EncodedStateCache } from './encoded-state-cache.ts'
@@ -20,10 +21,15 @@ export interface SyncResponderOptions {
   readonly onHostilePeer: (peer: PeerId, reason: string) => void
 }
 
+interface UnreadResponse {
+  readonly bytes: number
+  readonly isForWriter: boolean
+}
+
 export class SyncResponder {
   readonly #options: SyncResponderOptions
-  /** Size of the response that each peer is reading. */
-  readonly #unreadBytes = new Map<PeerId, number>()
+  /** The response that each peer is reading. */
+  readonly #unread = new Map<PeerId, UnreadResponse>()
   readonly #readerRate = new RateLimiter<PeerId>(readerItemRate)
   #isDamageReported = false
 
@@ -35,7 +41,7 @@ export class SyncResponder {
   respond(peerState: PeerSyncState, stateVector: Uint8Array): void {
     const { id, mayWrite } = peerState
     const { doc, now, encodedState, send, onTrouble, onHostilePeer } = this.#options
-    if (this.#unreadBytes.has(id)) return
+    if (this.#unread.has(id)) return
     if (!mayWrite) {
       const items = Math.min(structCountOf(doc) + stateVector.length, readerItemRate.capacity)
       if (!this.#readerRate.take(id, items, now())) return
@@ -58,10 +64,16 @@ export class SyncResponder {
     }
     const items = Math.max(missing.length / bytesPerItem, (now() - startMs) * itemsPerMs)
     if (!mayWrite) this.#readerRate.overdraw(id, items, now())
-    const unreadBytes = [...this.#unreadBytes.values()].reduce((sum, bytes) => sum + bytes, missing.length)
-    if (unreadBytes > unfinishedBytesMax) return
-    this.#unreadBytes.set(id, missing.length)
-    void send(peerState, missing).finally(() => this.#unreadBytes.delete(id))
+    const response = { bytes: missing.length, isForWriter: mayWrite }
+    if (!this.#hasPlaceFor(response)) return
+    this.#unread.set(id, response)
+    void send(peerState, missing).finally(() => this.#unread.delete(id))
+  }
+
+  /** Readers and writers have separate limits. A small response is always sent: later edits wait for it. */
+  #hasPlaceFor({ bytes, isForWriter }: UnreadResponse): boolean {
+    const others = [...this.#unread.values()].filter(other => other.isForWriter === isForWriter)
+    return bytes <= chunkBytesMax || others.reduce((sum, other) => sum + other.bytes, bytes) <= unfinishedBytesMax
   }
 }
 
