@@ -94,6 +94,9 @@ export class ClientSession implements RoomMember, BufferingClient {
       this.#unauthenticatedLimit?.take(from, message.bytes, performance.now()) === false
     )
       return metrics.increment('messages_dropped_total')
+    // Large messages of ids that have left could otherwise wait behind a flood of small ones, until the limit is reached.
+    if (message.type === 'left' && this.unsent.senderCount > limits.queuedSendersPerMemberMax / 2)
+      this.unsent.dropMessagesOf(from.peer)
     if (this.unsent.senderCount >= limits.queuedSendersPerMemberMax) return this.#disconnectSlowReader()
     const bytes = withLengthPrefix(encodeWithSchema(relayServerMessage, message))
     if (message.type !== 'message') this.unsent.addNotice(from, bytes)

@@ -84,14 +84,17 @@ export class FairQueue {
     return byNetwork
   }
 
-  /** Notices stay: without them, the member would have a wrong list of the others. */
   dropFrom(network: string): void {
-    for (const sender of this.#senders.values()) {
-      if (sender.network !== network) continue
-      sender.messages = sender.messages.filter(({ isNotice }) => isNotice)
-      sender.bufferedBytes = sender.noticeBytes
-      if (sender.messages.length === 0) this.#senders.delete(sender.peer)
-    }
+    for (const sender of this.#senders.values()) if (sender.network === network) this.dropMessagesOf(sender.peer)
+  }
+
+  /** Notices stay: without them, the member would have a wrong list of the others. */
+  dropMessagesOf(peer: PeerId): void {
+    const sender = this.#senders.get(peer)
+    if (sender === undefined) return
+    sender.messages = sender.messages.filter(({ isNotice }) => isNotice)
+    sender.bufferedBytes = sender.noticeBytes
+    if (sender.messages.length === 0) this.#senders.delete(peer)
   }
 
   #append({ peer, network }: Sender, { bytes, isNotice }: Omit<QueuedMessage, 'finishTag'>, cost: number): void {

@@ -7,6 +7,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
 import { peerId } from '../../src/core/ids.ts'
 import { ClientSession } from '../../src/relay/client-session.ts'
+import type { Sender } from '../../src/relay/fair-queue.ts'
 import { relayLimits } from '../../src/relay/limits.ts'
 import { MemoryLimit } from '../../src/relay/memory-limit.ts'
 import { Metrics } from '../../src/relay/metrics.ts'
@@ -84,6 +85,23 @@ it('a member that reads slowly cannot collect the notices of ever more ids, each
   expect(stream.status).toBe('open')
   announce(-1)
   expect(stream.status).toBe('aborted')
+})
+
+it('ids that leave a large message behind a flood of small ones do not get its receiver disconnected', () => {
+  const { stream, session } = connectSlowReader()
+  onTestFinished(stream.abort)
+  const sendAs = (sender: Sender, length: number) =>
+    session.send({ type: 'message', from: sender.peer, bytes: new Uint8Array(length) }, sender)
+  for (let number = 0; number < 2 * relayLimits.queuedSendersPerMemberMax; number++) {
+    const eve = { peer: peerId(`eve ${number}`), network: `network ${number % 3}` }
+    sendAs(eve, 2000)
+    session.send({ type: 'left', peer: eve.peer }, eve)
+    for (let count = 0; count < 2; count++) {
+      sendAs({ peer: peerId('mallory'), network: 'another' }, 0)
+      session.unsent.take() // the receiver reads
+    }
+  }
+  expect(stream.status).toBe('open')
 })
 
 it('a client whose connection overflows with the answer to its join does not stay in the room', () => {
