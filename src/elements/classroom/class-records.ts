@@ -23,10 +23,12 @@ const storedRecords = record({
 })
 type StoredRecords = Infer<typeof storedRecords>
 
-export function storeRecords(classCode: string, { attendance, predictions }: ClassRecords, latest: Lesson): void {
+export function storeRecords(classCode: string, records: ClassRecords, latest: Lesson): void {
+  const { attendance, predictions, storedLesson } = records
   const stored: StoredRecords = {
     classCode,
-    lesson: latest,
+    // A restored lesson is one revision lower: each reload would let a student replay an older one.
+    lesson: { ...latest, revision: Math.max(latest.revision, storedLesson.revision) },
     seats: attendance.all.slice(0, seatsMax).map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),
     questions: [...predictions].map(([id, options]) => ({
       id,

@@ -72,6 +72,9 @@ test('order of seats, times, predictions and lesson outlast a reload, and no nam
   expect(predictions).toEqual(before.predictions)
   expect(loadRecords('ANOTHER1').attendance.all).toEqual([])
   expect(loadRecords('ABCDEFGH').predictions).toEqual(before.predictions)
+
+  storeRecords('ABCDEFGH', loadRecords('ABCDEFGH'), { ...lesson, revision: lesson.revision - 1 }) // as it is restored
+  expect(loadRecords('ABCDEFGH').storedLesson.revision).toBe(lesson.revision)
 })
 
 test('students who come and go do not fill the class', () => {
