@@ -2,6 +2,7 @@
 // are in.
 
 import { html, nothing, type TemplateResult } from 'lit'
+import { ellipsize } from '../../core/ellipsize.ts'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { randomId } from '../../swarm/identity/random-id.ts'
 import { barOf } from '../vote/result-view.ts'
@@ -47,9 +48,7 @@ function renderQuestionForm(session: ClassSession, texts: ClassroomTexts): Templ
     event.preventDefault()
     const form = event.target as HTMLFormElement
     const field = (name: string) => String(new FormData(form).get(name) ?? '').trim()
-    const named = voteOptions(field('options'), field('question'))
-      .map(option => option.trim().slice(0, optionLengthMax))
-      .filter(option => option !== '')
+    const named = voteOptions(field('options'), field('question')).map(option => ellipsize(option, optionLengthMax))
     const options = named.length < 2 ? [texts.yes, texts.no] : named.slice(0, optionsMax)
     changeQuestion(session, {
       ...{ id: randomId(), text: field('question'), options },

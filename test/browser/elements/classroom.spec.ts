@@ -156,8 +156,9 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
   const url = lecturer.url()
   const code = (await lecturer.locator('.class-code').textContent())!
   const stored = () => lecturer.evaluate(() => sessionStorage.getItem('tabswarm records'))
-  await lecturer.getByLabel('Question').fill('Yes, or no?')
+  await lecturer.getByLabel('Question').fill(`${'👍'.repeat(13)}, or no?`) // the limit of an option is within an emoji
   await lecturer.getByLabel('Question').press('Enter')
+  await expect(student.locator('.choices')).toContainText(`${'👍'.repeat(12)}…`)
   await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
   await expect(lecturer.getByText('1 of 1 ')).toBeVisible()
   await student.close() // or it could repeat its prediction
