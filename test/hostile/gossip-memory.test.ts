@@ -110,15 +110,41 @@ it('what a neighbour sends faster than a page verifies it does not pile up, also
   expect(keptCount * 500_000).toBeLessThan(35_000_000)
 })
 
-it('a newcomer is heard while other neighbours have filled all the space for what is not verified', async () => {
+it('a burst of a newcomer is heard while other neighbours have filled all the space for what is not verified', async () => {
   const [ann, bob] = [await join(), await join()]
   const eves = await Promise.all(Array.from({ length: 10 }, () => join()))
   for (const neighbour of [bob, ...eves]) await connect(ann, neighbour)
-  const [large, small] = [{ topic: 'another', data: new Uint8Array(500_000) }, await bob.sign(1)]
+  const large = { topic: 'another', data: new Uint8Array(500_000) }
+  const sizes = Array.from({ length: 40 }, (_, index) => 20_000 + index)
+  const burst = await Promise.all(sizes.map(size => bob.sign(size)))
   for (const [index, eve] of eves.entries())
     for (let count = 0; count < 1 + 70 / 2 ** index; count++) write(eve, ann, large)
-  write(bob, ann, small)
-  await eventually(() => ann.receivedSizes).toEqual([1])
+  for (const message of burst) write(bob, ann, message)
+  await eventually(() => ann.receivedSizes).toEqual(sizes)
+})
+
+it('the backlog of a neighbour that has left is dropped after some seconds, unless it has returned', async () => {
+  const now = vi.spyOn(performance, 'now')
+  onTestFinished(() => now.mockRestore())
+  const shouldForward = (_author: PeerId, { length }: Uint8Array) => {
+    if (length === 1) now.mockReturnValue(performance.now() + 6000)
+    return true
+  }
+  const [ann, bob, eve] = [await join({ shouldForward }), await join(), await join()]
+  for (const neighbour of [bob, eve]) await connect(ann, neighbour)
+  const sizes = Array.from({ length: 20 }, (_, index) => 10 + index)
+  const messages = await Promise.all(sizes.map(size => bob.sign(size)))
+  const [first, second, third] = [await eve.sign(1), await eve.sign(2), await eve.sign(3)]
+  write(eve, ann, first, second)
+  write(eve, ann, third)
+  for (const message of messages) write(bob, ann, message)
+  for (const { self } of [bob, eve]) ann.gossip.disconnected(self)
+  ann.gossip.connected(bob.self)
+  await eventually(() => ann.receivedSizes.filter(size => size >= 10)).toEqual(sizes)
+  expect(ann.receivedSizes.filter(size => size < 10)).toEqual([1])
+  await connect(ann, eve)
+  await eve.gossip.publish(new Uint8Array(4))
+  await eventually(() => ann.receivedSizes).toContain(4)
 })
 
 it('a neighbour that has left is not kept as a subscriber for the RPCs that it had sent before', async () => {

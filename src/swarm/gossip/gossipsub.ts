@@ -89,6 +89,8 @@ const rpcBytesMax = 2 * adapterMessageBytesMax
 export const gossipEntryRate = { perSecond: 20_000, capacity: 40_000 } as const
 /** Of all neighbours: what has arrived and waits to be verified. Further RPCs of a neighbour that has its share are left out. */
 const unreadBytesMax = 67_108_864
+/** Of each neighbour, also when others have used up all of that. */
+const unreadBytesMin = 1_048_576
 /** Of Ed25519. Parsers skip padding in these fields, and no signature covers the key. */
 const fieldBytes = { from: 38, seqno: 8, signature: 64, key: 36 } as const
 /** Gossipsub encodes ids of any length as text, keeps them, and sends them back. Measured: six megabytes block a page for a second. */
@@ -164,7 +166,7 @@ class GossipsubNetwork implements GossipNetwork {
   }
 
   async start(): Promise<void> {
-    const { topicValidators, handleReceivedRpc, sendRpc } = this.#gossipsub
+    const { topicValidators, handleReceivedRpc, validateReceivedMessage, sendRpc } = this.#gossipsub
     this.#gossipsub.handleReceivedRpc = async (from, rpc) => {
       const controls = controlsIn(rpc)
       const messageIds = controls.flatMap(({ messageIDs = [] }) => messageIDs)
@@ -178,7 +180,10 @@ class GossipsubNetwork implements GossipNetwork {
       await handle({ subscriptions: isConnected() ? rpc.subscriptions : [], messages: rpc.messages })
       if (rpc.control !== undefined && isConnected()) await handle({ control: rpc.control })
     }
-    const validate = this.#gossipsub.validateReceivedMessage.bind(this.#gossipsub)
+    const validate: ValidateMessage = async (from, message) => {
+      if (this.#busyQueues.get(peerId(from.toString()))?.isExpired) throw new Error('the neighbour has left')
+      return await validateReceivedMessage.call(this.#gossipsub, from, message)
+    }
     this.#gossipsub.validateReceivedMessage = yieldingToEventLoop(penalizingOnlyForgeries(validate))
     this.#gossipsub.sendRpc = (to, rpc) =>
       splitRpc(rpc, this.#admitted(to, rpc.messages)).every(part => sendRpc.call(this.#gossipsub, to, part))
@@ -208,6 +213,7 @@ class GossipsubNetwork implements GossipNetwork {
     this.disconnected(peer)
     const gossipConnection = new GossipConnection(peer, chunk => this.#listener.send(peer, chunk))
     this.#connections.set(peer, gossipConnection)
+    this.#busyQueues.get(peer)?.setConnected(true)
     this.#registrar.topology?.onConnect?.(gossipConnection.remotePeer, gossipConnection.connection)
   }
 
@@ -215,6 +221,7 @@ class GossipsubNetwork implements GossipNetwork {
     const gossipConnection = this.#connections.get(peer)
     if (gossipConnection === undefined) return
     this.#connections.delete(peer)
+    this.#busyQueues.get(peer)?.setConnected(false)
     gossipConnection.writes.clear() // they would corrupt the next stream
     this.#registrar.topology?.onDisconnect?.(gossipConnection.remotePeer)
   }
@@ -223,10 +230,9 @@ class GossipsubNetwork implements GossipNetwork {
     const gossipConnection = this.#connections.get(from)
     if (gossipConnection === undefined) return // its connection was lost meanwhile
     if (!isFirst) return gossipConnection.receive(bytes)
-    // The others can have exceeded their shares by an RPC each.
-    const hasRoom = () => !this.#busyQueues.has(from) || this.#unreadBytes.remainingOf(from) > 0
-    const isAccepted = () => hasRoom() && this.#entryRate.take(from, 1, performance.now())
     const queue = this.#busyQueues.get(from) ?? this.#openQueue(from, gossipConnection)
+    const hasRoom = () => queue.bufferedBytes < unreadBytesMin || this.#unreadBytes.remainingOf(from) > 0
+    const isAccepted = () => hasRoom() && this.#entryRate.take(from, 1, performance.now())
     gossipConnection.openInboundStream(queue, new RpcFilter(rpcBytesMax, isAccepted))
   }
 
@@ -246,7 +252,7 @@ class GossipsubNetwork implements GossipNetwork {
   #openQueue(from: PeerId, { connection }: GossipConnection): InboundQueue {
     const queue = new InboundQueue(bytes => {
       this.#unreadBytes.add(from, bytes)
-      if (queue.isEmpty) this.#busyQueues.delete(from)
+      if (queue.bufferedBytes === 0) this.#busyQueues.delete(from)
       else this.#busyQueues.set(from, queue)
     })
     void this.#registrar.handler?.(queue as unknown as Stream, connection) // gossipsub only iterates and closes it

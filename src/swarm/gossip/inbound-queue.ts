@@ -7,26 +7,38 @@ import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 
 /** A page does other work after so much of a backlog. Measured: decoding a megabyte of small entries takes 70 ms. */
 const bytesPerTaskMax = 524_288
+/** The last broadcasts of a neighbour that leaves are read for so long. A flood would keep a page busy for minutes after its ban. */
+const drainTimeoutMs = 5000
 
 export class InboundQueue {
   readonly #count: (bytes: number) => void
   readonly #chunks = new FifoQueue<Uint8Array>()
+  #bufferedBytes = 0
+  #expiresMs = Number.POSITIVE_INFINITY
   #wake = () => {}
-  #hasReaderFailed = false
+  #hasEnded = false
 
   /** `count` is called with the memory that a chunk takes, and with its negative when the chunk has been handled. */
   constructor(count: (bytes: number) => void) {
     this.#count = count
   }
 
-  get isEmpty(): boolean {
-    return this.#chunks.length === 0
+  get bufferedBytes(): number {
+    return this.#bufferedBytes
+  }
+
+  get isExpired(): boolean {
+    return performance.now() > this.#expiresMs
+  }
+
+  setConnected(isConnected: boolean): void {
+    this.#expiresMs = isConnected ? Number.POSITIVE_INFINITY : performance.now() + drainTimeoutMs
   }
 
   push(chunk: Uint8Array): void {
-    if (this.#hasReaderFailed || chunk.length === 0) return
+    if (this.#hasEnded || chunk.length === 0) return
     this.#chunks.push(chunk)
-    this.#count(chunk.length + arrayOverheadBytes)
+    this.#addBytes(chunk.length + arrayOverheadBytes)
     this.#wake()
   }
 
@@ -37,6 +49,7 @@ export class InboundQueue {
     try {
       for (;;) {
         for (let readBytes = 0; this.#chunks.length > 0 && readBytes < bytesPerTaskMax; ) {
+          if (this.isExpired) return
           readBytes += this.#chunks.first!.length
           yield this.#chunks.first!
           this.#removeFirst() // gossipsub asks for the next chunk when it has handled this one
@@ -44,12 +57,17 @@ export class InboundQueue {
         await (this.#chunks.length > 0 ? nextTask() : new Promise<void>(resolve => (this.#wake = resolve)))
       }
     } finally {
-      this.#hasReaderFailed = true
+      this.#hasEnded = true
       while (this.#chunks.length > 0) this.#removeFirst()
     }
   }
 
   #removeFirst(): void {
-    this.#count(-this.#chunks.shift()!.length - arrayOverheadBytes)
+    this.#addBytes(-this.#chunks.shift()!.length - arrayOverheadBytes)
+  }
+
+  #addBytes(bytes: number): void {
+    this.#bufferedBytes += bytes
+    this.#count(bytes)
   }
 }
