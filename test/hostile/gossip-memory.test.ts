@@ -206,6 +206,40 @@ it('a flood does not cost a forwarder its connection with a slow neighbour, who 
   await eventually(() => bob.receivedSizes).toContain(260_000)
 })
 
+it('a flood of small broadcasts is not announced over a link that is full', async () => {
+  const [bob, cleo, eve] = [await join(), await join(), await join()]
+  const sentToBob = vi.fn<() => Promise<void> | undefined>()
+  const ann = await join({ send: to => (to === bob.self ? sentToBob() : undefined) })
+  for (const neighbour of [bob, eve]) await connect(ann, neighbour)
+  sentToBob.mockReturnValue(new Promise(() => {}))
+  for (let count = 0; count < 22; count++) void ann.gossip.publish(new Uint8Array(250_000))
+  await eventually(() => bob.receivedSizes.length).toBe(22)
+  networks.delete(bob.self)
+  await bob.gossip.close()
+  await connect(ann, cleo)
+  const control = { ihave: [], iwant: [], graft: [], prune: [{ topicID: 'room', peers: [] }], idontwant: [] }
+  for (const neighbour of [bob, cleo]) writeRpc(neighbour, ann, { control })
+  await eventually(() => [...ann.gossip.meshNeighbours()]).toEqual([eve.self])
+  sentToBob.mockClear()
+  write(eve, ann, await eve.sign(1))
+  await eventually(() => cleo.receivedSizes).toContain(1) // she has requested it after an IHAVE
+  expect(sentToBob).not.toHaveBeenCalled()
+})
+
+it('small broadcasts that a page refuses cause no IDONTWANT to its other neighbours', async () => {
+  const [bob, eve] = [await join(), await join()]
+  let sentBytes = 0
+  const ann = await join({
+    shouldForward: (_, { length }) => length === 1,
+    send: (to, { bytes }) => void (sentBytes += to === bob.self ? bytes.length : 0),
+  })
+  for (const neighbour of [bob, eve]) await connect(ann, neighbour)
+  const refused = await Promise.all(Array.from({ length: 100 }, (_, index) => eve.sign(1000 + index)))
+  write(eve, ann, ...refused, await eve.sign(1))
+  await eventually(() => bob.receivedSizes).toEqual([1])
+  expect(sentBytes).toBeLessThan(1000)
+})
+
 it('a neighbour that reconnects in the middle of an RPC is still heard', async () => {
   const [ann, bob] = [await join(), await join()]
   await connect(ann, bob)

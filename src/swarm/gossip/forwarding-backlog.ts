@@ -17,6 +17,10 @@ export class ForwardingBacklog {
   #bytes = 0
   #reserve: FairShares<PeerId> | null = null
 
+  get isFull(): boolean {
+    return this.#bytes > backlogBytesMax
+  }
+
   /** To be called with each chunk, and with what sending it has returned. */
   sent(bytes: number, drained: Promise<void> | undefined): void {
     this.drained = drained

@@ -105,6 +105,7 @@ type Gossipsub = GossipSub &
     handleReceivedRpc(from: { toString(): string }, rpc: RPC): Promise<void>
     validateReceivedMessage: ValidateMessage
     sendRpc(to: PeerId, rpc: RPC): boolean
+    pushGossip(to: PeerId, ihave: RPC.ControlIHave): void
     readonly score: {
       readonly deliveryRecords: { ensureRecord(messageId: string): { readonly peers: ReadonlySet<PeerId> } }
     }
@@ -139,6 +140,7 @@ class GossipsubNetwork implements GossipNetwork {
       allowedTopics: [topic],
       tagMeshPeers: false,
       ...mesh,
+      idontwantMinDataSize: 16_384, // IDONTWANT is sent past all limits, also for broadcasts that are refused
       maxInboundDataLength: rpcBytesMax,
       // A whole class may share one IP address; the room's own limits disconnect peers that flood.
       scoreParams: { IPColocationFactorWeight: 0, behaviourPenaltyWeight: 0, topics: { [topic]: topicScore } },
@@ -166,7 +168,7 @@ class GossipsubNetwork implements GossipNetwork {
   }
 
   async start(): Promise<void> {
-    const { topicValidators, handleReceivedRpc, validateReceivedMessage, sendRpc } = this.#gossipsub
+    const { topicValidators, handleReceivedRpc, validateReceivedMessage, sendRpc, pushGossip } = this.#gossipsub
     this.#gossipsub.handleReceivedRpc = async (from, rpc) => {
       const controls = controlsIn(rpc)
       const messageIds = controls.flatMap(({ messageIDs = [] }) => messageIDs)
@@ -187,6 +189,9 @@ class GossipsubNetwork implements GossipNetwork {
     this.#gossipsub.validateReceivedMessage = yieldingToEventLoop(penalizingOnlyForgeries(validate))
     this.#gossipsub.sendRpc = (to, rpc) =>
       splitRpc(rpc, this.#admitted(to, rpc.messages)).every(part => sendRpc.call(this.#gossipsub, to, part))
+    this.#gossipsub.pushGossip = (to, ihave) => {
+      if (!this.#connections.get(to)?.backlog.isFull) pushGossip.call(this.#gossipsub, to, ihave)
+    }
     topicValidators.set(this.#topic, (from, message) => {
       const shouldForward = this.#listener.shouldForward(authorOf(message), message.data, peerId(from.toString()))
       return shouldForward ? TopicValidatorResult.Accept : TopicValidatorResult.Ignore
