@@ -9,6 +9,8 @@ import type { Topic } from './truth/topic.ts'
 
 const folder = join(import.meta.dirname, '../../shared/ground-truth')
 
+const longChecks = /\/(automerge-paper|friendsforever|elections|queues|message-counts|demers)\.json/
+
 /** One test for each file of the topic. `sample` selects some of its cases, where all would take too long. */
 export function testGroundTruth<Case>(
   name: string,
@@ -19,7 +21,7 @@ export function testGroundTruth<Case>(
     const files = existsSync(folder) ? filesOf(folder).filter(path => topic.files.test(path)) : []
     if (files.length === 0) test('external facts', context => context.skip('absent: ../shared/ground-truth'))
     for (const path of files) {
-      test(path, async () => {
+      test(path, { tags: longChecks.test(path) ? ['soak'] : [] }, async () => {
         const report = await checkFile({ ...topic, check: cases => topic.check(sample(cases)) }, folder, path)
         const results = report.type === 'checked' ? report.results : []
         expect(report).toMatchObject({ type: 'checked' })

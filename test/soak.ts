@@ -9,16 +9,7 @@ export const soakOnly = 'a long test: TABSWARM_SOAK=1 runs it'
 export const repetitions = (all: number): number => (isSoak ? all : Math.ceil(all / 4))
 
 /** Between them, they have disks, jobs, calls, roles, churn, clocks and Byzantine nodes. */
-const sampleLabs = [
-  'byzantine-generals',
-  'crdt',
-  'kademlia',
-  'lease-lock',
-  'ping',
-  'proof-of-work',
-  'raft',
-  'two-phase-commit',
-]
+const sampleLabs = ['byzantine-generals', 'crdt', 'kademlia', 'lease-lock', 'proof-of-work', 'raft']
 
 /** Whether slow tests of what all labs share take this lab. */
 export const isInSample = (lab: string): boolean => isSoak || sampleLabs.includes(lab)

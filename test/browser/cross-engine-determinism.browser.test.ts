@@ -8,7 +8,7 @@ describe('Chromium and Node give the same answer:', () => {
   for (const [name, work] of Object.entries(deterministicComputations)) {
     test(name, () => {
       expect(navigator.userAgent).toContain('Chrome')
-      expect(work()).toBe(inject('answersFromNode')[name])
+      expect(work(inject('labNames'))).toBe(inject('answersFromNode')[name])
     })
   }
 })

@@ -19,7 +19,7 @@ import { Simulator } from '../../src/simulator/simulator.ts'
 import { countingProtocol } from '../core/counting-protocol.ts'
 
 /** Name and work; whatever a piece returns is compared as text. Each new piece of pure code deserves a line here. */
-export const deterministicComputations: Readonly<Record<string, () => string>> = {
+export const deterministicComputations: Readonly<Record<string, (labNames: readonly string[]) => string>> = {
   'a thousand chained SHA-256 hashes': () => sha256Hex(chain(1000)),
   'HMAC and HKDF of SHA-256': () => sha256Hex(concatBytes(hmacSha256({ key: chain(1), message: chain(2) }), derived())),
   'ten Ed25519 signatures': () => sha256Hex(concatBytes(...numbers(10).map(signature))),
@@ -27,16 +27,23 @@ export const deterministicComputations: Readonly<Record<string, () => string>> =
   'quorum arithmetic over every vote of up to six voters': () => sha256Hex(utf8Encode(everyVote())),
   'a thousand draws of every kind from a hundred seeds': () => numbers(100).map(draws).join(' '),
   'the bytes and digests of two thousand samples of plain data': () => numbers(2_000).map(sampled).join(' '),
-  'storms over a small protocol with timers, jobs, saves and clocks': () => numbers(4).map(countingStorm).join(' '),
-  'every scenario of every lab, and a storm over each': () => Object.values(labs).flatMap(everyRun).join(' '),
+  'random faults in a small protocol with timers, jobs, saves and clocks': () =>
+    numbers(4).map(countingWithFaults).join(' '),
+  'every scenario of the labs, and random faults in each': labNames =>
+    labs
+      .filter(({ name }) => labNames.includes(name))
+      .flatMap(everyRun)
+      .join(' '),
 }
 
-const labs = import.meta.glob<Lab>('../../src/protocols/*/lab.ts', { eager: true, import: 'default' })
+export const labs = Object.values(
+  import.meta.glob<Lab>('../../src/protocols/*/lab.ts', { eager: true, import: 'default' }),
+)
 
 export type ComputationDigests = Readonly<Record<string, string>>
 
-export function computeDigests(): ComputationDigests {
-  return Object.fromEntries(Object.entries(deterministicComputations).map(([name, work]) => [name, work()]))
+export function computeDigests(labNames: readonly string[]): ComputationDigests {
+  return Object.fromEntries(Object.entries(deterministicComputations).map(([name, work]) => [name, work(labNames)]))
 }
 
 function chain(length: number): Uint8Array {
@@ -93,7 +100,7 @@ function sampled(seed: number): string {
   return `${digest(value)}${digest(encode(wireValue, value))}`
 }
 
-function countingStorm(seed: number): string {
+function countingWithFaults(seed: number): string {
   const simulator = new Simulator({
     protocol: countingProtocol,
     members: 5,
@@ -101,7 +108,7 @@ function countingStorm(seed: number): string {
     ...randomFaults(defaultFaultSchedule),
   })
   const sum = new RunningDigest()
-  simulator.watch(happening => sum.add(happening))
+  simulator.watch(event => sum.add(event))
   simulator.runTo(defaultFaultSchedule.untilMs + 1_000)
   return sum.value
 }

@@ -11,7 +11,9 @@ import { mapState, stateSpaceOf } from './explored-states.ts'
 const walkCount = 10
 const walkLengthMax = 30
 
-test.each(labFolders.filter(({ lab }) => lab.explorationBounds?.ignoresInsertionOrder))('$folder', ({ lab }) => {
+const unorderedLabs = labFolders.filter(({ lab }) => lab.explorationBounds?.ignoresInsertionOrder)
+
+test.each(unorderedLabs)('$folder', { tags: ['soak'] }, ({ lab }) => {
   const { startedState, successors, successorFingerprints } = stateSpaceOf(lab, memberIds(4), { skipsViolations: true })
   const random = new SeededRandom(1)
   let stateCount = 0

@@ -21,7 +21,9 @@ const permutations = [
   [2, 1, 0],
 ]
 
-describe.each(labFolders.filter(({ lab }) => lab.explorationBounds?.isSymmetric))('$folder', ({ lab }) => {
+const symmetricLabs = labFolders.filter(({ lab }) => lab.explorationBounds?.isSymmetric)
+
+describe.each(symmetricLabs)('$folder', { tags: ['soak'] }, ({ lab }) => {
   const { bounds, firstStates, successorFingerprints } = stateSpaceOf(lab, members)
   const renamings = permutations.map(
     (positions, index): Renaming => ({

@@ -229,7 +229,7 @@ describe('a fault schedule', () => {
     ['at any time', {}],
     ['during saves', { saveMs: [5, 5], crashWhileSavingPerMille: 500 }],
     ['by failing disks', failingDisks],
-  ] as const)('that crashes nodes %s never has more down at once than its limit', (_, change) => {
+  ] as const)('that crashes nodes %s never has more down at once than its limit', { tags: ['soak'] }, (_, change) => {
     const most = (downMax: number) => {
       let down = 0
       const { simulator } = countingCluster({
@@ -250,7 +250,7 @@ describe('a fault schedule', () => {
     expect([most(2), most(4)]).toEqual([2, 4])
   })
 
-  test('finally repairs a majority for good, also if saves fail at that time', () => {
+  test('finally repairs a majority for good, also if saves fail at that time', { tags: ['soak'] }, () => {
     for (let seed = 1; seed <= 20; seed++) {
       const { simulator, heard } = stormy(seed, { ...defaultFaultSchedule, ...failingDisks })
       const faults = heard.flatMap(event => (event.type === 'fault' ? [event.fault] : []))

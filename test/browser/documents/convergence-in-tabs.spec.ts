@@ -156,6 +156,7 @@ test('CodeMirror is bound to a document unchanged: text and the others’ cursor
 })
 
 test('Quill is bound to a document unchanged: text and its formats', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const tabs = [await openTab(context, 'quill'), await openTab(context, 'quill')] as const
   await synced(tabs)
   for (const tab of tabs) await tab.evaluate(() => void window.mountQuill())
@@ -169,6 +170,7 @@ test('Quill is bound to a document unchanged: text and its formats', async ({ co
 })
 
 test('ProseMirror is bound to a document unchanged: paragraphs, and the others’ cursors', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const tabs = [await openTab(context, 'prosemirror'), await openTab(context, 'prosemirror')] as const
   await synced(tabs)
   const [left, right] = tabs.map(tab => tab.locator('.ProseMirror')) as [Locator, Locator]

@@ -3,6 +3,7 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { LitElement } from 'lit'
 import type { SharedDocument } from '../../../src/documents/public-types.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type DocumentsPageFixture, scrollUntilOpen, test } from './documents-page-fixture.ts'
 
@@ -172,6 +173,7 @@ test("a card that two tabs move at once is in one place, and undo takes back onl
 test('a draft keeps its text, caret and focus while another tab edits and moves, and both edits are saved', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const save = async (text: string) => {
     await boardIn(bob).locator('textarea').fill(text)
@@ -202,6 +204,7 @@ test('a draft keeps its text, caret and focus while another tab edits and moves,
 })
 
 test('columns are added, named and removed, and a version brings all of it back', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const columns = (page: Page) => boardIn(page).locator('.columns .column-title')
   await boardIn(ann).getByRole('button', { name: 'Add a column' }).click()

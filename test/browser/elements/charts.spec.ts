@@ -39,6 +39,7 @@ test('a number that nodes hold is chosen, drawn for each node and told in the ta
 })
 
 test('a row of the table and a place on a line lead there', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openCharts(page, 'protocol=ping&seed=3')
   const panel = page.locator('swarm-charts')
   const clock = page.locator('swarm-lab .clock')

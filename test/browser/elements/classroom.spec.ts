@@ -152,6 +152,7 @@ test('a share link from a class shows its run to somebody who is in none', async
 })
 
 test('the tab of a lecturer keeps its class and records over a visit to another class', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const { lecturer, student } = await startClass(context)
   const url = lecturer.url()
   const code = (await lecturer.locator('.class-code').textContent())!
@@ -180,6 +181,7 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
 })
 
 test('a link in the URL changes the lesson only after a click of the lecturer', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
   const { lecturer, student } = await startClass(context, hash)
   const offer = lecturer.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
@@ -243,6 +245,7 @@ test('a frame resumes only a class that was started under the same embedding ori
 })
 
 test('a lecturer who reloads after all have left saves the predictions, and waits for no run', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const { lecturer, student } = await startClass(context, '?protocol=ping')
   await lecturer.getByLabel('Question').fill('Yes, or no?')
   await lecturer.getByLabel('Question').press('Enter')

@@ -62,6 +62,7 @@ test('a half-seen transaction is linearizable while it overlaps the reader, and 
 })
 
 test('a second machine for the weakest part opens the shop for days', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/course/en/failures.html`)
   const element = page.locator('swarm-availability')
   await element.scrollIntoViewIfNeeded()
@@ -73,6 +74,7 @@ test('a second machine for the weakest part opens the shop for days', async ({ p
 })
 
 test('orders that are sharded by product are spread evenly only without a bestseller', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/course/en/sharding.html`)
   const element = page.locator('swarm-shard-keys')
   await element.scrollIntoViewIfNeeded()
@@ -168,6 +170,7 @@ test('a course platform that names no learner gets an error', async ({ page }) =
 })
 
 test('a chapter is printed with all of its pictures and answers', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.addInitScript(() => {
     window.print = () => void document.body.classList.add('printed')
   })

@@ -4,6 +4,7 @@ import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { DocumentTrouble, SharedDocument } from '../../../src/documents/public-types.ts'
 import { grantWriting, newDocumentKeys, type WritePermit } from '../../../src/documents/write-permission.ts'
 import type {} from '../../../src/elements/document/events.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { type DocumentsPageFixture, test } from './documents-page-fixture.ts'
 
 let documents: DocumentsPageFixture
@@ -161,6 +162,7 @@ test('the undo history outlasts the loss of a permit, and cannot be used without
 test('the page of documents makes whoever asks the owner of a text, with a link for readers and one for a writer', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const ann = await documents.open(context, 'Ann', '')
   await ann.getByRole('button', { name: 'Create a text with an owner' }).click()
   const notice = (page: Page) => page.locator('swarm-editor[document=notice]')

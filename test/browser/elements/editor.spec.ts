@@ -121,6 +121,7 @@ test('two browsers that a relay helps to meet write one text, and what one wrote
   browser,
   pages,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const relay = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder: pages.folder })
   const other = await chromium.launch()
   const contexts = await Promise.all([browser, other].map(one => one.newContext()))
@@ -336,6 +337,7 @@ test('a version is compared again when it, the text or the language changes, but
 })
 
 test('on a slow computer the names of the others do not get into the text', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const devTools = await context.newCDPSession(bob)
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: 8 })

@@ -6,6 +6,7 @@ import { automaticBytesMax } from '../../../src/elements/files/automatic-downloa
 import type { SwarmFiles } from '../../../src/elements/files/swarm-files.ts'
 import { fileBytesMax } from '../../../src/swarm/file-transfer/pieces.ts'
 import type { RoomFile } from '../../../src/swarm/file-transfer/room-files.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -105,6 +106,7 @@ test('the element gets the room that is joined beside it in a closed shadow root
 })
 
 test('the element stays with its room while the page joins and leaves others', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const ann = await joinAs(context, 'Ann')
   const nameInRoom = () => ann.locator('swarm-files').evaluate((files: SwarmFiles) => files.joinedRoom?.name ?? null)
   await expect.poll(nameInRoom).toBe('Ann')
@@ -175,6 +177,7 @@ test('each file of a drop that cannot be shared is named until files are chosen 
 })
 
 test('a file that is overwritten on the disk is withdrawn, and its owner is told', async ({ context }, testInfo) => {
+  test.skip(!isSoak, soakOnly)
   const path = testInfo.outputPath('slides.txt')
   await writeFile(path, 'first')
   await utimes(path, 1e9, 1e9) // the browser compares the time of the last change

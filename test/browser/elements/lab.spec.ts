@@ -50,6 +50,7 @@ test('a node is selected by its number, its menu opens with Enter, and Escape cl
 })
 
 test('on a phone, an action in a section below shows its effect in the picture', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.setViewportSize({ width: 390, height: 800 })
   await openLab(page, 'protocol=proof-of-work')
   const lab = page.locator('swarm-lab')
@@ -66,6 +67,7 @@ test('on a phone, an action in a section below shows its effect in the picture',
 })
 
 test('the page scrolls to a section once it is loaded, unless a button is being pressed', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
   const slowFiles: Route[] = []
   await page.route(/swarm-timeline/, route => void slowFiles.push(route))
@@ -138,6 +140,7 @@ test('after a click on a moment of the track the arrow keys go on from there', a
 })
 
 test('keys can be switched off, by the page or by the reader, and on again', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openLab(page, 'protocol=raft')
   const lab = page.locator('swarm-lab')
   const place = lab.locator('.place .number')
@@ -197,6 +200,7 @@ test('the bar shows where leaders came, where faults struck, and where a rule fe
 test('a thousand nodes that all speak to all do not bring the page down: it says what is kept, and what is drawn', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&nodes=1000`)
   const lab = page.locator('swarm-lab')
   await expect(lab.locator('.full')).toContainText('The recording is full', { timeout: 60_000 })
@@ -345,6 +349,7 @@ test('the form asks the leader, and tells that a sale waits, and that its seat i
 test('another protocol for the same problem stands beside the lab, in the scenario that both have', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await openLab(page, 'protocol=chord')
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'Break something' }).click()
@@ -456,6 +461,7 @@ test.describe('accessible', () => {
 
   for (const colorScheme of ['light', 'dark'] as const)
     test(`what a button says can be read under the pointer, too: ${colorScheme}`, async ({ page }) => {
+      test.skip(!isSoak, soakOnly)
       await page.emulateMedia({ colorScheme })
       await openLab(page, 'protocol=ping')
       await openSection(page, 'Every message')

@@ -5,6 +5,7 @@ import type { LabAttributes } from '../../../src/elements/lab/session/experiment
 import type { SwarmLiveCluster } from '../../../src/elements/live-cluster/swarm-live-cluster.ts'
 import { es } from '../../../src/locales/backend/es.ts'
 import { pt } from '../../../src/locales/classroom/pt.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 let site: ServedSite
@@ -42,6 +43,7 @@ test('a failure to join or restart is a translated sentence, and its details are
 })
 
 test('an error disappears when another participant starts a new run', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const join = async () => {
     const page = await context.newPage()
     await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=new-run&nodes=2&lang=es`)
@@ -62,6 +64,7 @@ test('an error disappears when another participant starts a new run', async ({ c
 })
 
 test('leaving a room while its cluster is opening is no error, and the next attempt succeeds', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=leaving&nodes=2&lang=es`)
   const cluster = page.locator('swarm-live-cluster')
   await cluster.locator('swarm-room').evaluate((element: HTMLElement) => {
@@ -87,6 +90,7 @@ test('leaving a room while its cluster is opening is no error, and the next atte
 })
 
 test('a failure to open the run of a class is a translated sentence', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${site.origin}demo/classroom.html?protocol=ping&lang=pt`)
   await page.getByRole('button', { name: pt.start }).click()
   await page.getByRole('button', { name: pt.hideClassCode }).click()

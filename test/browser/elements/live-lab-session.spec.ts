@@ -152,6 +152,7 @@ test('a broken rule is shown, but after a gap in the recording the lab says that
 })
 
 test('all options that were changed before the confirmation apply, but no cancelled ones', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openLab(context, 'options'), await openLab(context, 'options')]
   await join(ann, 'Ann')
   await join(bob, 'Bob')
@@ -178,6 +179,7 @@ test('all options that were changed before the confirmation apply, but no cancel
 })
 
 test('a problem of the cluster is shown as a translated sentence, without its technical text', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&room=problem&lang=es`)
   await join(page, 'Ann')
   await page.locator('swarm-lab').evaluate((lab: SwarmLab) => {
@@ -293,6 +295,7 @@ test.describe('on laptops', () => {
 test('the join form and the live cluster are accessible, also translated, light and dark, and fit every width', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const page = await openLab(context, 'axe')
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await expectAccessible(page)

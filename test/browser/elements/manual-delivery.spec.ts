@@ -1,6 +1,7 @@
 // You are the network, in the built pages: held, carried by button and by key alone, counted, judged, and restored by a link.
 
 import { expect, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection, sectionButton } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -58,6 +59,7 @@ test('what is dropped never arrives, and the focus stays in the list', async ({ 
 })
 
 test('a mistake lets the reader break a rule, and it is named', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openHand(page, 'protocol=raft&scenario=calm&seed=1&mutant=votesTwice')
   const delivery = page.locator('swarm-manual-delivery')
   for (let round = 0; round < 20 && (await delivery.locator('.safety.broken').count()) === 0; round++) {

@@ -1,6 +1,7 @@
 // Mining by hand, in the built pages: real workers, under a strict content security policy.
 
 import { expect, type Page, test } from '@playwright/test'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -50,6 +51,7 @@ test('another amount in the first block makes all later ones invalid, too', asyn
 })
 
 test('the longer a payee waits, and the weaker the attacker is, the fewer payments are undone', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openMining(page)
   const element = page.locator('swarm-double-spend')
   const undone = async () => Number((await element.getByRole('status').textContent())!.match(/^\d+/)![0])

@@ -276,6 +276,7 @@ test('a challenge of thrift is missed, and then met by options', async ({ page }
 
 for (const [language, colorScheme] of languagesAndColorSchemes) {
   test(`a phone has room for all of it, and axe finds nothing: ${language}, ${colorScheme}`, async ({ page }) => {
+    test.skip(!isSoak, soakOnly)
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' }) // a section that scrolls into view moves the next button
     await page.setViewportSize({ width: 360, height: 740 })
     await page.goto(`${pages.origin}demo/lab.html?protocol=raft&lang=${language}`)

@@ -2,6 +2,7 @@
 
 import { type Browser, type BrowserContext, chromium, expect, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import { findFirefox, launchFirefox } from '../find-firefox.ts'
 import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
@@ -51,6 +52,7 @@ test('two Firefox tabs connect directly without a server, and detect when the ot
 })
 
 test('Firefox and Chromium connect directly through a relay, and run one Raft cluster that both can replay', async () => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(90_000)
   const chrome = await chromium.launch()
   const contexts: BrowserContext[] = [
@@ -90,6 +92,7 @@ test('Firefox and Chromium connect directly through a relay, and run one Raft cl
 })
 
 test('Firefox and Chromium play the media of each other', async () => {
+  test.skip(!isSoak, soakOnly)
   const chrome = await chromium.launch()
   const contexts = [await fox.newContext(), await chrome.newContext({ permissions: [...loopbackPermissions] })]
   const options = { room: 'media', relays: [`ws://127.0.0.1:${relay.port}/relay`] }

@@ -57,6 +57,7 @@ test('two browsers connect directly by an invitation, and detect when the other 
 })
 
 test('a page that has lost its server can still invite, though joining has not waited for that code', async () => {
+  test.skip(!isSoak, soakOnly)
   const context = await browsers[0]!.newContext()
   const prefetched = context.waitForEvent('requestfinished', request => request.url().includes('invited-connections'))
   const host = await openRoomTab(context, `${pages.origin}/room.html`, { room: 'island' })

@@ -48,6 +48,7 @@ test('two computers connect directly, and meet again after a reload', async ({ b
 })
 
 test('a password keeps out those who only know the name of the room', async ({ browser }) => {
+  test.skip(!isSoak, soakOnly)
   const [left, right, stranger] = [
     await visit(browser, 'closed', 'correct horse'),
     await visit(browser, 'closed', 'correct horse'),

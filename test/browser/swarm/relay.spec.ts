@@ -121,6 +121,7 @@ test('direct connections survive a restart of the relay, and new members are fou
 })
 
 test('after each of many reloads the room is complete again', async () => {
+  test.skip(!isSoak, soakOnly)
   test.setTimeout(120_000)
   const [left, right] = await openLaptops('reloads')
   await expectPeers(left, [right], 'direct')

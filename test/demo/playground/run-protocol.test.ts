@@ -66,7 +66,7 @@ describe('Try to break it', () => {
     expect(result).toMatchObject({ type: 'ruleBroken', says, link: expect.stringContaining('&scenario=two-rounds&') })
   })
 
-  test.each(gaps)('finds a broken rule in Raft with the gap %s', async gap => {
+  test.each(gaps)('finds a broken rule in Raft with the gap %s', { tags: ['soak'] }, async gap => {
     const { result } = await attempt({
       starter: 'raft',
       changes: gaps.filter(([before]) => before !== gap),

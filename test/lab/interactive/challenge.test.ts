@@ -51,7 +51,9 @@ test('ping: one partition causes a false suspicion', () => {
   expect(progress().status).toBe('open')
 })
 
-test('proof-of-stake: two nodes that lose their disks make two histories final, and then their coins burn', () => {
+test('proof-of-stake: two nodes that lose their disks make two histories final, and then their coins burn', {
+  tags: ['soak'],
+}, () => {
   const { session, progress } = begun(proofOfStake, 'burn-a-third')
   session.play(3_500)
   session.perform(part([n1, n2, n3, n4], [n5, n6]))
@@ -96,7 +98,7 @@ describe('raft: cost goal', () => {
     expect(status).toBe('reached')
     expect(costProgress!.cost.operationsAnswered).toBeGreaterThan(600)
   })
-  test('a longer election timeout saves messages at the price of latency', () => {
+  test('a longer election timeout saves messages at the price of latency', { tags: ['soak'] }, () => {
     const { status, costProgress } = played({ electionTimeoutMs: [400, 800], heartbeatIntervalMs: 200 })
     expect(status).toBe('missed')
     const { cost: defaultCost } = played({}).costProgress!

@@ -33,7 +33,7 @@ describe('the tables of the paper', { timeout: limitMs }, () => {
     })
   }
 
-  test('the comparison detects a difference of one cycle, or of one contact in ten', () => {
+  test('the comparison detects a difference of one cycle, or of one contact in ten', { tags: ['soak'] }, () => {
     const settings = { variant: 'push-feedback-counter', k: 3, n, fanout: 1 } as const
     const published = { lastArrival: 18.4, traffic: 4.1, residue: 0.0036 }
     expect(checkEpidemics([{ settings, published }]).map(({ type }) => type)).toEqual(['wrong', 'wrong', 'wrong'])

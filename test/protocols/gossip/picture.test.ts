@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import type { Picture } from '../../../src/pictures/model/parts.ts'
 import lab from '../../../src/protocols/gossip/lab.ts'
 import { drawKeyMoment } from '../../elements/lab/picture/draw-session.ts'
+import { isSoak } from '../../soak.ts'
 
 function drawnAt(scenario: string, moment: string, seed: number) {
   const { nodes, picture } = drawKeyMoment(lab, scenario, moment, seed)
@@ -25,7 +26,7 @@ function drawnAt(scenario: string, moment: string, seed: number) {
 const partsOf = (picture: Picture): readonly Picture[] =>
   picture.type === 'row' || picture.type === 'column' ? picture.parts.flatMap(partsOf) : [picture]
 
-describe.each([1, 2, 3, 4, 5])('with seed %i', seed => {
+describe.each(isSoak ? [1, 2, 3, 4, 5] : [1])('with seed %i', seed => {
   test('one of fifty knows', () => {
     const { informed, metric, curve } = drawnAt('fifty-people', 'one-knows', seed)
     expect(informed).toEqual(['n1'])

@@ -59,7 +59,7 @@ describe('election time (thesis §9.3)', { tags: ['soak'], timeout: 60_000 }, ()
 })
 
 describe('split-vote rate (thesis §9.3)', { timeout: 60_000 }, () => {
-  test('is within three standard errors of the formula', () => {
+  test('is within three standard errors of the formula', { tags: ['soak'] }, () => {
     expect(checkSplitVotes(splitVoteCases).filter(({ type }) => type !== 'right')).toEqual([])
   })
 

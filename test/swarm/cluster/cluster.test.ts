@@ -111,7 +111,9 @@ describe('the merged log', longSimulation, () => {
       expect(run.history.events.some(({ type }) => type === 'lost')).toBe(true)
     }
   })
-  it('is ordered by time on every page, although one page sends its entries a second late', async () => {
+  it('is ordered by time on every page, although one page sends its entries a second late', {
+    tags: ['soak'],
+  }, async () => {
     const [ann, bob] = await advanceTimeUntilSettled(openAll('ann', 'bob'))
     const cyd = await advanceTimeUntilSettled(pages.open('cyd', raft, lateLog(1000)))
     const all = [ann!, bob!, cyd]

@@ -12,7 +12,7 @@ import { historySeeds, runHistory } from './random-history.ts'
 
 type Page = ClusterPage<any, any>
 
-const seeds = historySeeds(isSoak ? 100 : 4)
+const seeds = historySeeds(isSoak ? 100 : 2)
 
 it.each(seeds)('pages agree after the history of seed %i', longSimulation, async seed => {
   const { pages, story } = await runHistory(seed, {

@@ -51,7 +51,9 @@ async function beginDownload(receivers: readonly PeerId[]): Promise<Download> {
   return { network, begunMs, bytesAt: member => files.get(member)!.bytes, longestPauseMs: () => longestPauseMs }
 }
 
-it('a file reaches four members about as soon as one, without a pause, although one of them leaves halfway', async () => {
+it('a file reaches four members about as soon as one, without a pause, although one of them leaves halfway', {
+  tags: ['soak'],
+}, async () => {
   const single = await beginDownload([leaving])
   const singleMs = (await virtualTimeOf(() => single.bytesAt(leaving) === file.size)) - single.begunMs
   const { network, begunMs, bytesAt, longestPauseMs } = await beginDownload(receivers)

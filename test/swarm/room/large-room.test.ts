@@ -39,7 +39,7 @@ async function msUntilMissed(rest: readonly Guest[]): Promise<number> {
 }
 
 describe('a room of thirty', longSimulation, () => {
-  it('receives the broadcasts that a member has awaited just before it leaves', async () => {
+  it('receives the broadcasts that a member has awaited just before it leaves', { tags: ['soak'] }, async () => {
     const [{ room }, ...rest] = (await enterLarge()) as [Guest, ...Guest[]]
     for (const number of [1, 2]) await room.broadcast(Uint8Array.of(number))
     await room.leave()
@@ -136,7 +136,10 @@ it('a room of thirteen never loads gossipsub', async () => {
   expect(all.map(({ room }) => room.meshNeighbours())).toEqual(Array(fullMeshNeighboursMax + 1).fill(null))
 })
 
-it('broadcasts above the limit are dropped, and their author stays', longSimulation, async () => {
+it('broadcasts above the limit are dropped, and their author stays', {
+  ...longSimulation,
+  tags: ['soak'],
+}, async () => {
   // Everybody verifies each broadcast within the limit.
   const size = fullMeshNeighboursMax + 2
   const all = await enter(new PartialMeshNetwork(), size, {

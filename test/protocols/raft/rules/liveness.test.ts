@@ -44,7 +44,7 @@ test('[R21] without pre-vote and check-quorum, a removed server may disrupt the 
   expect(rules.filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
 })
 
-test('[R21] the time to recover grows with the election timeout', () => {
+test('[R21] the time to recover grows with the election timeout', { tags: ['soak'] }, () => {
   for (let seed = 1; seed <= 10; seed++) {
     const { rules } = runExperiment({
       ...withFaultSchedule(lab, defaultFaultSchedule, seed),
