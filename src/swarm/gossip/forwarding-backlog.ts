@@ -13,33 +13,33 @@ const reserveBytes = (1 / 8) * peerUnsentBytesMax
 export class ForwardingBacklog {
   /** Resolves when the neighbour can take more. */
   drained: Promise<void> | undefined
-  /** Written since the link was last drained: at least as many as still wait. */
   #bytes = 0
+  /** In use from when the backlog is full until half of it has left. */
   #reserve: FairShares<PeerId> | null = null
 
   get isFull(): boolean {
-    return this.#bytes > backlogBytesMax
+    return this.#reserve !== null || this.#bytes > backlogBytesMax
   }
 
   /** To be called with each chunk, and with what sending it has returned. */
   sent(bytes: number, drained: Promise<void> | undefined): void {
     this.drained = drained
-    if (drained === undefined) return this.#clear()
     this.#bytes += bytes
-    void drained.then(() => this.drained === drained && this.#clear())
+    if (drained === undefined) this.#remove(bytes)
+    else void drained.then(() => this.#remove(bytes))
   }
 
   /** Whether a broadcast is forwarded. `earlierBytes` are written together with it. */
   admit(author: PeerId, { bytes, earlierBytes }: { readonly bytes: number; readonly earlierBytes: number }): boolean {
-    if (this.#bytes + earlierBytes + bytes <= backlogBytesMax) return true
+    if (this.#reserve === null && this.#bytes + earlierBytes + bytes <= backlogBytesMax) return true
     this.#reserve ??= new FairShares(reserveBytes)
     if (bytes > this.#reserve.remainingOf(author)) return false
     this.#reserve.add(author, bytes)
     return true
   }
 
-  #clear(): void {
-    this.#bytes = 0
-    this.#reserve = null
+  #remove(bytes: number): void {
+    this.#bytes -= bytes
+    if (this.#bytes <= backlogBytesMax / 2) this.#reserve = null
   }
 }

@@ -5,7 +5,7 @@ export function polyfillPromiseWithResolvers(): void {
   Object.defineProperty(Promise, 'withResolvers', { value: withResolvers, configurable: true, writable: true })
 }
 
-function withResolvers<T>() {
+export function withResolvers<T>() {
   let resolve!: (value: T | PromiseLike<T>) => void
   let reject!: (reason?: unknown) => void
   const promise = new Promise<T>((resolved, rejected) => {

@@ -59,11 +59,7 @@ export class FramedPort {
   }
 
   send(bytes: Uint8Array): Promise<void> | undefined {
-    const framed = withLengthPrefix(bytes)
-    this.#sentBytes += framed.length
-    for (let at = 0; at < framed.length; at += portMessageBytesMax) {
-      this.#port.send(framed.slice(at, at + portMessageBytesMax))
-    }
+    this.#write(bytes)
     if (this.#port.bufferedBytes < bufferedBytesHighWaterMark) return
     return new Promise(resolve => this.#drainWaiters.push(resolve))
   }
@@ -73,12 +69,20 @@ export class FramedPort {
     this.#releaseShares()
     const release = this.#forwardingLimit.admit(from, bytes.length)
     if (release === null) return
-    void this.send(bytes)
+    this.#write(bytes)
     this.#unsent.add({ end: this.#sentBytes, release })
   }
 
   close(): void {
     this.#port.close()
+  }
+
+  #write(bytes: Uint8Array): void {
+    const framed = withLengthPrefix(bytes)
+    this.#sentBytes += framed.length
+    for (let at = 0; at < framed.length; at += portMessageBytesMax) {
+      this.#port.send(framed.slice(at, at + portMessageBytesMax))
+    }
   }
 
   #releaseShares(): void {

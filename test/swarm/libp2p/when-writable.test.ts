@@ -2,7 +2,7 @@
 
 import { streamPair } from '@libp2p/utils'
 import { expect, it } from 'vitest'
-import { whenWritable } from '../../../src/swarm/libp2p/when-writable.ts'
+import { sendWithBackpressure, whenWritable } from '../../../src/swarm/libp2p/when-writable.ts'
 
 it('waits for a full stream each time, not only the first', async () => {
   const [stream] = await streamPair({ capacity: 1, delay: 5 })
@@ -29,4 +29,16 @@ it('goes on waiting while what was buffered fills the stream again', async () =>
   stream.send(new Uint8Array(10))
   await whenWritable(stream)
   expect(stream.writeBufferLength).toBe(0)
+})
+
+it('a sender waits until its own message has left, although later ones keep the stream full', async () => {
+  const [stream] = await streamPair({ capacity: 1, delay: 5 })
+  const message = new Uint8Array(65_536)
+  Object.assign(stream, { maxMessageSize: message.length })
+  const waits = Array.from({ length: 40 }, () => sendWithBackpressure(stream, message))
+  await waits[9]
+  expect(stream.writeBufferLength / message.length).toBeLessThanOrEqual(30)
+  expect(stream.writeBufferLength / message.length).toBeGreaterThan(20)
+  stream.abort(new Error('closed'))
+  await Promise.all(waits)
 })
