@@ -1,11 +1,11 @@
-// Duplicate filter for broadcasts: remembers the latest sequence numbers of each author, so that a message is delivered
+// Duplicate filter for broadcasts: remembers the sequence numbers of each author, so that a message is delivered
 // once, whatever path it takes. Numbers begin anew with each session of an author, such as a page load.
 
 import type { PeerId } from '../../core/ids.ts'
 import { AuthorSessions } from './author-sessions.ts'
 
-/** Numbers older than those remembered count as duplicates. */
-export const numbersPerSessionMax = 2048
+/** Of missing numbers. When there are more, the numbers of the oldest gap count as duplicates. */
+export const gapsPerSessionMax = 1024
 
 export interface SequenceNumber {
   readonly session: number
@@ -32,21 +32,28 @@ export class DedupWindow {
 }
 
 class SessionWindow {
-  readonly #numbers = new Set<number>()
-  #floor = -1
+  /** Ascending: the first missing number, the next received one, the next missing one, and so on. */
+  readonly #bounds = [0]
 
   has(number: number): boolean {
-    return number <= this.#floor || this.#numbers.has(number)
+    return this.#indexAfter(number) % 2 === 0
   }
 
   addIfNew(number: number): boolean {
     if (this.has(number)) return false
-    this.#numbers.add(number)
-    if (this.#numbers.size > numbersPerSessionMax) {
-      // The lowest number is forgotten. Only after a gap does it have to be searched for.
-      if (!this.#numbers.has(++this.#floor)) this.#floor = Math.min(...this.#numbers)
-      this.#numbers.delete(this.#floor)
-    }
+    this.#toggleBound(number)
+    this.#toggleBound(number + 1)
+    if (this.#bounds.length > 2 * gapsPerSessionMax + 1) this.#bounds.splice(0, 2)
     return true
+  }
+
+  #toggleBound(number: number): void {
+    const index = this.#indexAfter(number)
+    if (this.#bounds[index - 1] === number) this.#bounds.splice(index - 1, 1)
+    else this.#bounds.splice(index, 0, number)
+  }
+
+  #indexAfter(number: number): number {
+    return this.#bounds.findLastIndex(bound => bound <= number) + 1
   }
 }

@@ -4,14 +4,14 @@ import { expect, it } from 'vitest'
 import type { PeerId } from '../../../src/core/ids.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { rememberedAuthorsMax, sessionsPerAuthorMax } from '../../../src/swarm/gossip/author-sessions.ts'
-import { DedupWindow, numbersPerSessionMax } from '../../../src/swarm/gossip/dedup-window.ts'
+import { DedupWindow, gapsPerSessionMax } from '../../../src/swarm/gossip/dedup-window.ts'
 
 const ann = 'ann' as PeerId
 
 it('each number is accepted once, in whatever order and however often it arrives', () => {
   const random = new SeededRandom(7)
   const numbers = new DedupWindow(() => false)
-  const said = Array.from({ length: numbersPerSessionMax }, (_, number) => number)
+  const said = Array.from({ length: 2 * gapsPerSessionMax }, (_, number) => number)
   const arriving = [...said, ...said].map(number => ({ number, order: random.between(0, 1_000_000) }))
   arriving.sort((left, right) => left.order - right.order)
   const heard = arriving
@@ -20,31 +20,19 @@ it('each number is accepted once, in whatever order and however often it arrives
   expect(heard.toSorted((left, right) => left - right)).toEqual(said)
 })
 
-it('a number older than those remembered counts as a duplicate', () => {
+it('only the numbers of the oldest gaps count as duplicates when there are too many', () => {
   const numbers = new DedupWindow(() => false)
-  for (let number = 1; number <= numbersPerSessionMax + 10; number++)
-    expect(numbers.addIfNew(ann, { session: 1, number })).toBe(true)
-  expect([0, 1, 10, 11].map(number => numbers.addIfNew(ann, { session: 1, number }))).toEqual([
-    false,
-    false,
-    false,
-    false,
-  ])
-  expect(numbers.addIfNew(ann, { session: 1, number: numbersPerSessionMax + 11 })).toBe(true)
+  const add = (number: number) => numbers.addIfNew(ann, { session: 1, number })
+  for (let gap = 1; gap <= gapsPerSessionMax + 2; gap++) expect(add(10 * gap)).toBe(true)
+  expect([0, 5, 10, 19, 20, 21, 30].filter(add)).toEqual([21])
 })
 
 it('an old number does not make a later one acceptable again', () => {
   const numbers = new DedupWindow(() => false)
-  numbers.addIfNew(ann, { session: 1, number: 100 })
-  numbers.addIfNew(ann, { session: 1, number: 5 })
-  for (let number = 101; number <= numbersPerSessionMax + 99; number++) numbers.addIfNew(ann, { session: 1, number })
-  expect(numbers.addIfNew(ann, { session: 1, number: numbersPerSessionMax + 100 })).toBe(true)
-  expect([5, 99, 100, 101].map(number => numbers.addIfNew(ann, { session: 1, number }))).toEqual([
-    false,
-    false,
-    false,
-    false,
-  ])
+  const add = (number: number) => numbers.addIfNew(ann, { session: 1, number })
+  const received = [...Array.from({ length: gapsPerSessionMax }, (_, index) => 100 + 2 * index), 5]
+  expect(received.filter(add)).toEqual(received)
+  expect(received.filter(add)).toEqual([])
 })
 
 it('the least recently active author is evicted when there are too many', () => {
@@ -66,7 +54,14 @@ it('a new session of an author begins with any number, and messages of the previ
 
 it('a number that overtakes a long backlog does not make the rest of it count as duplicates', () => {
   const numbers = new DedupWindow(() => false)
-  const backlog = Array.from({ length: 2 * numbersPerSessionMax }, (_, number) => number)
+  const backlog = Array.from({ length: 4 * gapsPerSessionMax }, (_, number) => number)
   const arriving = [backlog.length, ...backlog, backlog.length]
   expect(arriving.filter(number => !numbers.addIfNew(ann, { session: 1, number }))).toEqual([backlog.length])
+})
+
+it('nor do thousands of numbers that overtake it, as when a room returns from gossip to a full mesh', () => {
+  const numbers = new DedupWindow(() => false)
+  const sent = Array.from({ length: 20_000 }, (_, number) => number)
+  const arriving = [...sent.slice(10_000), ...sent.slice(0, 10_000)]
+  expect(arriving.filter(number => !numbers.addIfNew(ann, { session: 1, number }))).toHaveLength(0)
 })
