@@ -1,6 +1,7 @@
 // The element <swarm-room>: join a room, see its peers and how they are connected, chat, and invite others.
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import { repeat } from 'lit/directives/repeat.js'
 import { en } from '../../locales/room/en.ts'
 import { loadRoomTexts } from '../../locales/room/load-texts.ts'
 import type { RoomTexts } from '../../locales/room/texts.ts'
@@ -282,9 +283,11 @@ export class SwarmRoom extends LitElement {
 
   #renderChat(room: Room): TemplateResult {
     const { texts } = this
+    const renderMessage = ({ sender, text }: ChatMessage) =>
+      html`<li class=${sender === null ? 'own' : ''}><strong>${sender ?? texts.you}</strong> ${text}</li>`
     return html`<h3>${texts.chat}</h3>
       <ol aria-label=${texts.chatMessages} aria-live="polite" tabindex="0" ?hidden=${this.chatMessages.length === 0}>
-        ${this.chatMessages.map(({ sender, text }) => html`<li class=${sender === null ? 'own' : ''}><strong>${sender ?? texts.you}</strong> ${text}</li>`)}
+        ${repeat(this.chatMessages, message => message, renderMessage)}
       </ol>
       <form @submit=${(event: SubmitEvent) => this.#sendChatMessage(event, room)}>
         <input name="line" aria-label=${texts.chat} maxlength=${chatMessageLengthMax} autocomplete="off" />

@@ -1,6 +1,7 @@
 // The page of rooms and <swarm-room> in real tabs: loaded only on joining, true about who is here, and deaf to markup.
 
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
+import { chatMessagesMax } from '../../../src/elements/room/chat-history.ts'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
@@ -58,6 +59,20 @@ test('two tabs of one browser see each other with no server, talk, and the one t
   expect(await qrCodeCount(), 'a change of the members does not encode the link again').toBe(0)
   await invitationOf(ann)
   expect(await qrCodeCount()).toBe(1)
+})
+
+test('a line that displaces the oldest of a full chat leaves the others as they are', async ({ context }) => {
+  const page = await joinAs(context, origin, 'Ann')
+  const send = (texts: readonly string[]) =>
+    page.locator('.talk input').evaluate((input: HTMLInputElement, texts) => {
+      for (const value of texts) Object.assign(input, { value }).form!.requestSubmit()
+    }, texts)
+  await send(Array.from({ length: chatMessagesMax }, (_, index) => `line ${index}`))
+  const lines = page.locator('.talk li')
+  const second = await lines.nth(1).elementHandle()
+  await send(['one more'])
+  await expect(lines.first()).toContainText('line 1')
+  expect(await second!.textContent()).toContain('line 1')
 })
 
 test('two tabs with different passwords are told why they do not meet, and what to do', async ({ context }) => {
