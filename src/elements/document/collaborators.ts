@@ -2,6 +2,7 @@
 
 import type { Awareness } from 'y-protocols/awareness'
 import type { SharedDocument } from '../../documents/public-types.ts'
+import { controlCharacters } from '../../swarm/encoding/control-characters.ts'
 import { collaboratorColours, colourIndexFor } from './collaborator-colours.ts'
 
 export const displayNameLengthMax = 40
@@ -87,7 +88,7 @@ function nameInAwareness(awarenessState: Readonly<Record<string, unknown>>): str
 
 /** Removes control characters and text direction marks, which could change the text around the name. */
 export function sanitizeDisplayName(name: string): string {
-  const shown = name.slice(0, 10 * displayNameLengthMax).replace(/[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu, '')
+  const shown = name.slice(0, 10 * displayNameLengthMax).replace(controlCharacters, '')
   return [...shown.trim()].slice(0, displayNameLengthMax).join('').trim()
 }
 

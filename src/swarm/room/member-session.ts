@@ -2,6 +2,7 @@
 // with it.
 
 import type { PeerId } from '../../core/ids.ts'
+import { controlCharacters } from '../encoding/control-characters.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import type { SequenceNumber } from '../gossip/dedup-window.ts'
@@ -106,8 +107,9 @@ export class MemberSession {
   }
 
   /** Returns whether the profile differs from the last one. */
-  setProfile({ name, presence }: MemberProfile): boolean {
+  setProfile({ name: sentName, presence }: MemberProfile): boolean {
     const { id, now } = this.#options
+    const name = sentName.replace(controlCharacters, '')
     if (this.peer?.name === name && this.#presence === presence) return false
     const peer = this.peer ?? { id, route: this.#route, roundTripMs: null, firstSeenMs: now() }
     this.#presence = presence

@@ -139,7 +139,7 @@ export class Room {
     return this.#membership.profile.name
   }
 
-  /** Changes the name that the other members see. */
+  /** Changes the name that the other members see, without its control characters. */
   setName(name: string): void {
     this.#membership.setProfile({ ...this.#membership.profile, name: truncateText(name, nameBytesMax) })
   }

@@ -13,6 +13,7 @@ import { concatBytes, toHex, utf8Encode } from '../../core/bytes.ts'
 import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bool, bytesOf, type Infer, intBetween, list, peer, record, textOf } from '../../core/schema.ts'
+import { controlCharacters } from '../encoding/control-characters.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
 import { truncateText } from '../messaging/messages.ts'
 
@@ -122,8 +123,6 @@ export const acceptElection = (value: Election, { secretKey, draw }: OwnVoter): 
   signature: signStatement(secretKey, rollStatement(value)),
 })
 
-/** Control characters and text direction marks could change the text around a name. */
-const controls = /[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu
 /** Not the category of format characters, which grows with each version of Unicode: all replicas must accept the same names. */
 const invisible = /[\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]/gu
 /** With the blank Braille pattern. */
@@ -131,13 +130,13 @@ const spaces = /[\s\u2800]+/gu
 
 /** As an election accepts the texts of people. Empty if nothing is visible. */
 export function cleanText(text: string, bytesMax: number): string {
-  const cleaned = truncateText(text.replace(controls, ' ').trim(), bytesMax).trimEnd()
+  const cleaned = truncateText(text.replace(controlCharacters, ' ').trim(), bytesMax).trimEnd()
   return visibleText(cleaned) === '' ? '' : cleaned
 }
 
 /** Only for comparisons: emoji and some scripts need their invisible joiners. */
 export const visibleText = (text: string): string =>
-  text.replace(controls, ' ').replace(invisible, '').replace(spaces, ' ').trim().normalize('NFC')
+  text.replace(controlCharacters, ' ').replace(invisible, '').replace(spaces, ' ').trim().normalize('NFC')
 
 /** Without those that look like an earlier one, whose votes they would split. */
 export function distinctOptions(options: readonly string[]): readonly string[] {

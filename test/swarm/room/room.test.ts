@@ -37,6 +37,12 @@ describe('membership', () => {
     await eventually(() => log).toEqual(["+bob bob's name link", '-bob'])
     expect(room.peers.size).toBe(0)
   })
+  it('a name cannot reverse or break the sentence around it', async () => {
+    const network = new InMemoryNetwork()
+    const room = join(network, ann)
+    join(network, eve, { name: 'Eve\u202e\n' })
+    await eventually(() => room.peers.get(eve)?.name).toBe('Eve')
+  })
   it('name and presence can change, and reach members that join later', async () => {
     const network = new InMemoryNetwork()
     const [room, other] = [join(network, ann), join(network, bob)]
