@@ -88,7 +88,7 @@ export class TestBroadcasts {
   #addReport(from: PeerId, { author, number, firstFrom, duplicateCount }: DeliveryReport): void {
     const { latest } = this
     if (latest === null || latest.author !== author || latest.number !== number) return // of an earlier test
-    if (from === author || latest.reports.has(from) || !this.#isMember(firstFrom)) return
+    if (from === author || from === firstFrom || latest.reports.has(from) || !this.#isMember(firstFrom)) return
     this.latest = { ...latest, reports: new Map([...latest.reports, [from, { firstFrom, duplicateCount }]]) }
   }
 

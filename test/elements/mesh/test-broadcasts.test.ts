@@ -48,13 +48,14 @@ it('in a room of fourteen, the reports are complete paths of several hops, with 
   expect([...own.latest!.reports.values()].some(({ duplicateCount }) => duplicateCount > 0)).toBe(true)
 })
 
-it('the first valid report of each member counts, and one that names a stranger is not valid', async () => {
+it('the first valid report of each member counts, and one that names a stranger or its sender is not valid', async () => {
   const [room, other] = await joinPair()
   const own = testsIn(room)
   own.send()
   const reports = other.channel(reportChannelName, { message: deliveryReport })
   const report = { author: room.self, number: 0, firstFrom: room.self, duplicateCount: 1 }
   await reports.broadcast({ ...report, firstFrom: peerId('stranger') })
+  await reports.broadcast({ ...report, firstFrom: other.self })
   await reports.broadcast({ ...report, number: 7 })
   await reports.broadcast(report)
   await reports.broadcast({ ...report, duplicateCount: 2 })
