@@ -1,4 +1,4 @@
-// Goal: a member cannot wipe the chat of others. Method: the history of a chat, with time as an input.
+// Goal: a member cannot wipe the chat of others within seconds. Method: the history of a chat, with time as an input.
 
 import { expect, it } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
