@@ -15,6 +15,9 @@ export type BroadcastContent = BroadcastMessage extends infer Message
     : never
   : never
 
+/** What gossipsub adds to a broadcast: author, signature and topic. */
+export const envelopeBytes = 256
+
 export const isBroadcastMessage = (message: RoomMessage): message is BroadcastMessage => 'heard' in message
 
 export function decodeBroadcast(bytes: Uint8Array): BroadcastMessage | null {

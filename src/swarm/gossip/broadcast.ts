@@ -10,7 +10,7 @@ import { TokenBucket } from '../limits/rate-limiter.ts'
 import { roomMessage } from '../messaging/messages.ts'
 import type { MemberProfile } from '../messaging/room-peer.ts'
 import { adapterPeersMax, fullMeshNeighboursMax } from '../network-adapters/network-adapter.ts'
-import { type BroadcastContent, type BroadcastMessage, decodeBroadcast } from './broadcast-message.ts'
+import { type BroadcastContent, type BroadcastMessage, decodeBroadcast, envelopeBytes } from './broadcast-message.ts'
 import { DedupWindow, type SequenceNumber } from './dedup-window.ts'
 import type { GossipChunk } from './emulated-connection.ts'
 import { FailureDetector, HeartbeatSchedule } from './failure-detector.ts'
@@ -248,7 +248,7 @@ export class Broadcaster {
     const path = firstFrom === author ? 'direct' : isNew ? 'forwarded' : 'repeated'
     if (!this.#options.accepts(author, bytes.length, path)) return false
     const isSmallRoom = this.#isFullMesh() && this.#connectedPeers.size <= fullMeshNeighboursMax
-    if (!isSmallRoom || this.#smallRoomForwarding.take(bytes.length, this.#options.now())) return true
+    if (!isSmallRoom || this.#smallRoomForwarding.take(bytes.length + envelopeBytes, this.#options.now())) return true
     // Gossipsub delivers only what it forwards.
     this.receiveBroadcast(author, message, { firstFrom, duplicatesFrom: new Set() })
     return false

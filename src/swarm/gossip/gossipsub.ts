@@ -22,6 +22,7 @@ import { FairShares } from '../limits/fair-share.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
 import { peerIdOfMultihash } from './author-id.ts'
+import { envelopeBytes } from './broadcast-message.ts'
 import { type GossipChunk, GossipConnection, GossipsubRegistrar } from './emulated-connection.ts'
 import { InboundQueue } from './inbound-queue.ts'
 import { penalizingOnlyForgeries, type ValidateMessage, yieldingToEventLoop } from './message-validation.ts'
@@ -95,8 +96,6 @@ const unreadBytesMin = 1_048_576
 const fieldBytes = { from: 38, seqno: 8, signature: 64, key: 36 } as const
 /** Gossipsub encodes ids of any length as text, keeps them, and sends them back. Measured: six megabytes block a page for a second. */
 const messageIdBytes = fieldBytes.key + fieldBytes.seqno
-/** Of a message besides its content, with the topic. */
-const envelopeBytes = 256
 
 /** Parts of gossipsub that its interface leaves out. The peer score records who sent a message again. */
 type Gossipsub = GossipSub &
