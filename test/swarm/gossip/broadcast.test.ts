@@ -78,6 +78,10 @@ it('in a small room, forwards few bytes for a member that begins gossip, and del
   )
   expect(forwarded).toEqual([true, true, false, false])
   expect(received.mock.calls.map(([, { number }]) => number)).toEqual([2, 3]) // gossipsub delivers what it forwards
+  const forwardsEmpty = (number: number) =>
+    listener.shouldForward(eve, encodeWithSchema(roomMessage, { ...content, bytes: new Uint8Array(0), number }), eve)
+  const { length } = Array.from({ length: 1000 }, (_, index) => 4 + index).filter(forwardsEmpty)
+  expect(length, 'with their envelopes, in the remaining 62 kB').toBeLessThan(250)
   await broadcaster.close()
 })
 
