@@ -28,10 +28,10 @@ export class FramedPort {
     senderRate: forwardedSenderRate,
     bytesPerMessage: portMessageBytesMax,
   })
-  /** Forwarded messages that may still be in the port, oldest first; `end` is `#sentBytes` after each. */
+  /** Forwarded or awaited messages that may still be in the port, oldest first; `end` is `#sentBytes` after each. */
   readonly #unsent = new Set<{ readonly end: number; readonly release: () => void }>()
   #sentBytes = 0
-  #drainWaiters: (() => void)[] = []
+  readonly #drainWaiters = new Set<() => void>()
 
   constructor(port: Port) {
     this.#port = port
@@ -60,13 +60,17 @@ export class FramedPort {
 
   send(bytes: Uint8Array): Promise<void> | undefined {
     this.#write(bytes)
+    this.#releaseFlushed() // a slow reader can keep the port from ever draining
     if (this.#port.bufferedBytes < bufferedBytesHighWaterMark) return
-    return new Promise(resolve => this.#drainWaiters.push(resolve))
+    return new Promise(release => {
+      this.#drainWaiters.add(release)
+      this.#unsent.add({ end: this.#sentBytes, release })
+    })
   }
 
   /** Sends a message of another peer, which gets no backpressure: above its share or its rate, the message is dropped. */
   forward(bytes: Uint8Array, from: PeerId): void {
-    this.#releaseShares()
+    this.#releaseFlushed()
     const release = this.#forwardingLimit.admit(from, bytes.length)
     if (release === null) return
     this.#write(bytes)
@@ -85,16 +89,18 @@ export class FramedPort {
     }
   }
 
-  #releaseShares(): void {
+  #releaseFlushed(): void {
     const leftBytes = this.#sentBytes - this.#port.bufferedBytes
     for (const message of this.#unsent) {
       if (message.end > leftBytes) return
       this.#unsent.delete(message)
+      this.#drainWaiters.delete(message.release)
       message.release()
     }
   }
 
   #notifyDrained(): void {
-    for (const resolve of this.#drainWaiters.splice(0)) resolve()
+    for (const resolve of this.#drainWaiters) resolve()
+    this.#drainWaiters.clear()
   }
 }

@@ -41,6 +41,7 @@ export class BufferedPortListener {
   }
 
   message(bytes: Uint8Array): void {
+    if (this.#isClosed) return
     if (this.#listener !== null) this.#listener.message(bytes)
     else if (this.#bufferedMessages.length < bufferedMessagesMax) this.#bufferedMessages.push(bytes)
   }
@@ -53,6 +54,7 @@ export class BufferedPortListener {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#listener?.closed()
+    this.#listener = null // a closed port can wait long for a slow link, and would keep its whole connection
   }
 }
 
