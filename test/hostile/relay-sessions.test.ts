@@ -3,10 +3,14 @@
 
 import type { Connection } from '@libp2p/interface'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { peerId } from '../../src/core/ids.ts'
+import { memberIds, peerId } from '../../src/core/ids.ts'
 import type { Semaphore } from '../../src/swarm/async/semaphore.ts'
 import { sleep } from '../../src/swarm/async/sleep.ts'
+import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing.ts'
+import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
+import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
+import { type RelayServerMessage, relayServerMessage } from '../../src/swarm/network-adapters/relay-protocol.ts'
 import { MemoryStream } from './memory-stream.ts'
 
 beforeEach(() => void vi.useFakeTimers())
@@ -30,7 +34,7 @@ function openUrl(dialMs: number, relayLocks = new Map<string, Semaphore>()) {
   }
   const adapter = relayAdapter({ self: peerId('ann'), rendezvousId: '00'.repeat(32), connect, relayLocks })
   onTestFinished(adapter.open({ receive() {}, peersChanged() {} }))
-  return url
+  return Object.assign(url, { adapter })
 }
 
 async function endSession({ streams }: ReturnType<typeof openUrl>): Promise<void> {
@@ -72,4 +76,18 @@ it('a page that is refused again and again leaves the rates of its network to ot
   }
   await refuseForAMinute()
   expect(await refuseForAMinute()).toBeOneOf([1, 2])
+})
+
+it('a member whose arrival overtakes the departures from a full room is listed after them', async () => {
+  const { streams, adapter } = openUrl(0)
+  await vi.advanceTimersByTimeAsync(100)
+  const notify = (message: RelayServerMessage) => {
+    const data = withLengthPrefix(encodeWithSchema(relayServerMessage, message))
+    streams[0]!.dispatchEvent(Object.assign(new Event('message'), { data }))
+  }
+  const idsOfEve = memberIds(adapterPeersMax)
+  for (const peer of [...idsOfEve, peerId('bob')]) notify({ type: 'joined', peer })
+  expect(adapter.peers()).toEqual(idsOfEve)
+  for (const peer of idsOfEve) notify({ type: 'left', peer })
+  expect(adapter.peers()).toEqual(['bob'])
 })

@@ -36,6 +36,8 @@ export const reconnectJitter = 0.25
 /** A relay that has sent nothing for this long is pinged: it may hang, or the path to it may be gone. */
 export const keepAliveIntervalMs = 4000
 export const unansweredKeepAlivesMax = 2
+/** More than a room has: arrivals can overtake hundreds of departures, and are listed when these have made place. */
+const knownPeersMax = 8 * adapterPeersMax
 
 export interface RelayAdapterOptions {
   readonly self: PeerId
@@ -68,7 +70,7 @@ class RelaySession {
   }
 
   peers(): PeerId[] {
-    return [...this.#peers]
+    return [...this.#peers].slice(0, adapterPeersMax)
   }
 
   send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined {
@@ -201,6 +203,6 @@ class RelaySession {
   }
 
   #addPeer(peer: PeerId): void {
-    if (peer !== this.#options.self && this.#peers.size < adapterPeersMax) this.#peers.add(peer)
+    if (peer !== this.#options.self && this.#peers.size < knownPeersMax) this.#peers.add(peer)
   }
 }
