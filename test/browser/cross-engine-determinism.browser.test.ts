@@ -1,7 +1,6 @@
 // Goal: a run repeats itself in every engine. Method: Node and Chromium do the same pure work and compare the answers.
 
 import { describe, expect, inject, test } from 'vitest'
-import './cross-engine-determinism.setup.ts'
 import { deterministicComputations } from './cross-engine-determinism.ts'
 
 describe('Chromium and Node give the same answer:', () => {
