@@ -152,7 +152,6 @@ test('a share link from a class shows its run to somebody who is in none', async
 })
 
 test('the tab of a lecturer keeps its class and records over a visit to another class', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
   const { lecturer, student } = await startClass(context)
   const url = lecturer.url()
   const code = (await lecturer.locator('.class-code').textContent())!
@@ -181,7 +180,6 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
 })
 
 test('a link in the URL changes the lesson only after a click of the lecturer', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
   const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
   const { lecturer, student } = await startClass(context, hash)
   const offer = lecturer.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })

@@ -4,7 +4,6 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, type Page, test } from '@playwright/test'
 import { packCode } from '../../../demo/playground/code-link.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -82,7 +81,6 @@ test('code of a link reaches neither the site nor the network', async ({ page })
 })
 
 test('code of a link that has run does not replace that of the reader at the next visit', async ({ page, context }) => {
-  test.skip(!isSoak, soakOnly)
   await runFromLink(page, starter)
   await page.getByRole('textbox').focus()
   await page.keyboard.insertText('// of the reader\n')
