@@ -186,7 +186,9 @@ export class ConnectionManager {
     for (const [peer, usedMs] of this.#onDemand)
       if (performance.now() - usedMs >= onDemandIdleTimeoutMs) this.#onDemand.delete(peer)
     this.#closeUnusedConnections()
-    if (this.#knownPeers().length <= fullMeshNeighboursMax) return // a full mesh needs every connection
+    // A room also becomes small when peers leave that were no longer discovered, which no signaling adapter reports.
+    const isSelectionDue = this.#cancelJoinBurstDelay === null && this.unconnectedPeers().length > 0
+    if (this.#knownPeers().length <= fullMeshNeighboursMax && !isSelectionDue) return
     this.#selectNeighbours()
     for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
   }
