@@ -29,9 +29,8 @@ export class FramedPort {
     bytesPerMessage: portMessageBytesMax,
   })
   /** Forwarded or awaited messages that may still be in the port, oldest first; `end` is `#sentBytes` after each. */
-  readonly #unsent = new Set<{ readonly end: number; readonly release: () => void }>()
+  readonly #unsent = new Set<{ readonly end: number; readonly release: () => void; readonly isAwaited: boolean }>()
   #sentBytes = 0
-  readonly #drainWaiters = new Set<() => void>()
 
   constructor(port: Port) {
     this.#port = port
@@ -62,10 +61,7 @@ export class FramedPort {
     this.#write(bytes)
     this.#releaseFlushed() // a slow reader can keep the port from ever draining
     if (this.#port.bufferedBytes < bufferedBytesHighWaterMark) return
-    return new Promise(release => {
-      this.#drainWaiters.add(release)
-      this.#unsent.add({ end: this.#sentBytes, release })
-    })
+    return new Promise(release => this.#unsent.add({ end: this.#sentBytes, release, isAwaited: true }))
   }
 
   /** Sends a message of another peer, which gets no backpressure: above its share or its rate, the message is dropped. */
@@ -74,7 +70,7 @@ export class FramedPort {
     const release = this.#forwardingLimit.admit(from, bytes.length)
     if (release === null) return
     this.#write(bytes)
-    this.#unsent.add({ end: this.#sentBytes, release })
+    this.#unsent.add({ end: this.#sentBytes, release, isAwaited: false })
   }
 
   close(): void {
@@ -90,17 +86,15 @@ export class FramedPort {
   }
 
   #releaseFlushed(): void {
-    const leftBytes = this.#sentBytes - this.#port.bufferedBytes
+    const flushedBytes = this.#sentBytes - this.#port.bufferedBytes
     for (const message of this.#unsent) {
-      if (message.end > leftBytes) return
+      if (message.end > flushedBytes) return
       this.#unsent.delete(message)
-      this.#drainWaiters.delete(message.release)
       message.release()
     }
   }
 
   #notifyDrained(): void {
-    for (const resolve of this.#drainWaiters) resolve()
-    this.#drainWaiters.clear()
+    for (const { release, isAwaited } of this.#unsent) if (isAwaited) release()
   }
 }
