@@ -36,7 +36,7 @@ export const reconnectJitter = 0.25
 /** A relay that has sent nothing for this long is pinged: it may hang, or the path to it may be gone. */
 export const keepAliveIntervalMs = 4000
 export const unansweredKeepAlivesMax = 2
-/** More than a room has: arrivals can overtake hundreds of departures, and are listed when these have made place. */
+/** More than a room has: arrivals can overtake hundreds of departures, and are listed after them. */
 const knownPeersMax = 8 * adapterPeersMax
 
 export interface RelayAdapterOptions {
