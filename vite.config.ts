@@ -63,13 +63,13 @@ const elementMetadata: Plugin = {
 }
 
 /** The minifier leaves the styles of elements as they are. Lines are kept, so that source maps stay right. */
-const stylesWithoutComments: Plugin = {
-  name: 'styles-without-comments',
+const minifiedStyles: Plugin = {
+  name: 'minified-styles',
   apply: 'build',
   transform: {
     filter: { id: /\/src\/.*\.ts$/, code: 'css`' },
     handler: code => ({
-      code: code.replace(/\bcss`[^`]*`/g, css => css.replace(/^ +| ?\/\*.*?\*\//gm, '')),
+      code: code.replace(/\bcss`[^`]*`/g, css => css.replace(/^ +| ?\/\*.*?\*\/|; (?=})|(?<=[;{]) | (?={)/gm, '')),
       map: null,
     }),
   },
@@ -100,7 +100,7 @@ export default defineConfig({
     coursePlugin,
     siteHeaderPlugin,
     plainDynamicImports,
-    stylesWithoutComments,
+    minifiedStyles,
     elementMetadata,
     playgroundPlugin,
     trimLibp2pPlugin,
