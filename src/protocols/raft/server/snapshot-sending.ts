@@ -2,7 +2,7 @@
 
 import type { Context } from '../../../core/protocol.ts'
 import type { Raft } from '../schemas.ts'
-import type { FollowerProgress, Leader, RaftNode } from './node-state.ts'
+import type { FollowerProgress, Leader, OutgoingSnapshot, RaftNode } from './node-state.ts'
 import type { RaftSetup } from './setup.ts'
 
 export function sendSnapshotChunk(
@@ -12,7 +12,8 @@ export function sendSnapshotChunk(
   { options, decisions }: RaftSetup,
   ctx: Context<Raft>,
 ): void {
-  const started = progress.state.type === 'snapshot' ? progress.state.outgoingSnapshot : null
+  const started =
+    progress.state.type === 'snapshot' ? progress.state.outgoingSnapshot : sharedSnapshot(role, node.snapshot.index)
   const outgoingSnapshot = decisions.snapshotToSend(started, node.snapshot)
   progress.state = { type: 'snapshot', isPaused: true, outgoingSnapshot }
   const { index, bytes, offset } = outgoingSnapshot
@@ -26,6 +27,14 @@ export function sendSnapshotChunk(
     bytes: bytes.slice(offset, end),
     done: end === bytes.length,
   })
+}
+
+/** Followers that are sent the same snapshot share its bytes. */
+function sharedSnapshot({ followers }: Leader, index: number): OutgoingSnapshot | null {
+  for (const { state } of followers.values())
+    if (state.type === 'snapshot' && state.outgoingSnapshot.index === index)
+      return { ...state.outgoingSnapshot, offset: 0 }
+  return null
 }
 
 /**
