@@ -1,13 +1,18 @@
-// Goal: questions and streams that have ended do not stay in memory, where no limit counts them, while their member reads nothing.
+// Goal: small replies, and questions and streams that have ended, do not stay in memory, where no limit counts them, while their member reads nothing.
 // Method: as on a full stream, all senders get the same promise, which never resolves.
 
 import { setImmediate as nextTask } from 'node:timers/promises'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { openDocumentChannel } from '../../src/documents/network/document-mux.ts'
+import { documentIdOf } from '../../src/documents/write-permission.ts'
 import { peerUnsentBytesMax } from '../../src/swarm/connections/peer-stream.ts'
 import { ByteStreams } from '../../src/swarm/messaging/byte-streams.ts'
 import { partBytesMax } from '../../src/swarm/messaging/multipart-payload.ts'
 import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
+import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
+import { Room } from '../../src/swarm/room/room.ts'
 import { collectGarbage } from '../collect-garbage.ts'
 
 const drained = new Promise<void>(() => {})
@@ -65,4 +70,23 @@ it('the answers to all questions that a member may ask at once take turns, and d
     for (const read of unread.splice(0)) read()
   }
   expect(readCount).toBe(2 * concurrentAsksMax)
+})
+
+it.each(['channel', 'document'])('a reply of a %s keeps nothing but its bytes', async sender => {
+  const network = new InMemoryNetwork()
+  const ann = new Room({ adapter: { ...network.adapter(peerId('ann')), send }, name: 'Ann' })
+  const eve = new Room({ adapter: network.adapter(peerId('eve')), name: 'Eve' })
+  onTestFinished(async () => void (await Promise.all([ann.leave(), eve.leave()])))
+  await expect.poll(() => ann.peers.size).toBe(1)
+  const document = openDocumentChannel(ann, documentIdOf({ name: 'notes' }), {} as never)
+  const replyCount = 30_000
+  collectGarbage()
+  const { heapUsed } = process.memoryUsage()
+  for (let count = 0; count < replyCount; count++)
+    if (sender === 'channel') void ann.send(eve.self, 1)
+    else document.announce(eve.self, { type: 'queryAwareness' })
+  await nextTask()
+  collectGarbage()
+  document.close()
+  expect((process.memoryUsage().heapUsed - heapUsed) / replyCount).toBeLessThan(50)
 })

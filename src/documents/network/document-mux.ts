@@ -186,7 +186,8 @@ class DocumentMux {
   /** When a class opens a document, each peer has to answer all others: one broadcast does that. */
   #announce(channel: OpenChannel, to: PeerId, message: DocumentMessage): void {
     const { id, announcements } = channel
-    if (this.#tabTransport?.has(to) || this.#isLinked(to)) return void this.#send(channel, to, [message])
+    if (this.#tabTransport?.has(to)) return this.#tabTransport.send([to], { document: id, message })
+    if (this.#isLinked(to)) return void this.#roomChannel.send(to, { document: id, message })
     if (!this.#announcementRate.take(`${toHex(id)} ${to}`, 1, performance.now())) return
     const isScheduled = announcements.size > 0
     announcements.set(message.type, message)

@@ -19,7 +19,7 @@ export interface PartialChannelSchemas<Ask, Answer, Message> {
 
 export interface ChannelRegistryOptions {
   readonly ask: (to: PeerId, channel: string, question: Uint8Array, options: AskOptions) => Promise<Uint8Array>
-  readonly send: (to: PeerId, channel: string, message: Uint8Array) => Promise<void>
+  readonly send: (to: PeerId, channel: string, message: Uint8Array) => Promise<void> | undefined
   readonly broadcast: (channel: string, message: Uint8Array) => Promise<void>
 }
 

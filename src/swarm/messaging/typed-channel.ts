@@ -10,7 +10,7 @@ import { AskError, type AskOptions } from './request-response.ts'
 export interface ChannelTransport {
   ask(to: PeerId, question: Uint8Array, options: AskOptions): Promise<Uint8Array>
   setAskHandler(handler: PeerAskHandler): () => void
-  send(to: PeerId, message: Uint8Array): Promise<void>
+  send(to: PeerId, message: Uint8Array): Promise<void> | undefined
   broadcast(message: Uint8Array): Promise<void>
   addMessageListener(listener: PeerMessageListener): () => void
 }
@@ -68,8 +68,13 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
   }
 
   /** Sends a message without an answer. Resolves when the peer can take more, not when it has received it. */
-  async send(to: PeerId, message: Message): Promise<void> {
-    await this.#transport.send(to, this.#encode('message', message))
+  send(to: PeerId, message: Message): Promise<void> {
+    // Not `async`: for a member that does not read, each suspended call would take many times the memory of a small message.
+    try {
+      return Promise.resolve(this.#transport.send(to, this.#encode('message', message)))
+    } catch (error) {
+      return Promise.reject(error)
+    }
   }
 
   /** Sends to all members, once each. Resolves when the slowest can take more. */

@@ -91,7 +91,7 @@ export class Room {
     this.#invitations = invitations ?? null
     this.#channels = new ChannelRegistry({
       ask: (to, channel, question, options) => this.#ask(to, channel, question, options),
-      send: async (to, channel, bytes) =>
+      send: (to, channel, bytes) =>
         this.#member(to)?.send({ type: 'message', channel, bytes: assertPayloadFits(bytes) }),
       broadcast: async (channel, bytes) =>
         await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes) }),
