@@ -157,7 +157,9 @@ export class ConnectionManager {
   }
 
   #selectNeighbours(): void {
-    const members = this.#knownPeers()
+    // Peers that are no longer discovered may be known to this one only: they must not make a small room large.
+    const discovered = this.#node.dialer.peers()
+    const members = discovered.length <= fullMeshNeighboursMax ? discovered : this.#knownPeers()
     this.#node.dialSemaphore.permits =
       members.length <= fullMeshNeighboursMax ? concurrentDialsMax : largeRoomConcurrentDialsMax
     this.#selection.select(this.#node.self, members, this.peers(), performance.now())
@@ -186,9 +188,7 @@ export class ConnectionManager {
     for (const [peer, usedMs] of this.#onDemand)
       if (performance.now() - usedMs >= onDemandIdleTimeoutMs) this.#onDemand.delete(peer)
     this.#closeUnusedConnections()
-    // A room also becomes small when peers leave that were no longer discovered, which no signaling adapter reports.
-    const isSelectionDue = this.#cancelJoinBurstDelay === null && this.unconnectedPeers().length > 0
-    if (this.#knownPeers().length <= fullMeshNeighboursMax && !isSelectionDue) return
+    if (this.#knownPeers().length <= fullMeshNeighboursMax) return // a full mesh needs every connection
     this.#selectNeighbours()
     for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
   }

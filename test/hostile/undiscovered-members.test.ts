@@ -1,4 +1,4 @@
-// Goal: a small room is a full mesh again when ids that made it large have left, although discovery does not report that. Method: a
+// Goal: the members of a small room stay connected with each other, whatever ids do that are no longer discovered. Method: a
 // connection manager whose connections open at once, in simulated time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
@@ -29,7 +29,7 @@ vi.mock('../../src/swarm/connections/peer-connector.ts', () => ({
   },
 }))
 
-it('a member dials the others again when the undiscovered ids have closed their connections', () => {
+it('a member is connected with all others while undiscovered ids keep their connections, and afterwards', () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   let discovered = memberIds(37)
@@ -41,7 +41,7 @@ it('a member dials the others again when the undiscovered ids have closed their 
   for (const id of idsOfEve) manager.keepConnected(id)
   discovered = honest
   vi.advanceTimersByTime(connectionLifetimeMsMin)
-  expect(manager.unconnectedPeers()).not.toEqual([])
+  expect(manager.peers()).toEqual(expect.arrayContaining(honest))
   for (const id of idsOfEve) manager.connectors.get(id)!.disconnect()
   vi.advanceTimersByTime(maintenanceIntervalMs)
   expect(new Set(manager.peers())).toEqual(new Set(honest))
