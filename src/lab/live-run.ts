@@ -1,5 +1,6 @@
 // Live run: records a cluster of real peers and checks its rules as it runs. It cannot be paused, stepped or branched.
 
+import { estimatedBytes } from '../core/estimated-bytes.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Protocol, Vocabulary } from '../core/protocol.ts'
 import { deepEqual } from '../core/state-value.ts'
@@ -74,6 +75,9 @@ interface LiveTraceHeaderInput {
 /** Each node that moves to another device causes some of them. */
 const migrationFaults: ReadonlySet<Fault['type']> = new Set(['crash', 'restart', 'join', 'leave'])
 
+/** Participants choose how large their nodes are. The snapshots of a full log take 200 MB at most. */
+const snapshotBytesPerEventMax = 2048
+
 export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, Node> {
   readonly history: RunHistory<V, Node>
   readonly ruleVerdicts: LiveRuleVerdicts
@@ -95,6 +99,8 @@ export class LiveRun<V extends Vocabulary = any, Node = any> implements Run<V, N
       initialMembers: cluster.initialMembers,
       isSimulated: false,
       isDiskSlow: true,
+      skipsSnapshot: ({ node, timers }, eventCount) =>
+        estimatedBytes([node, timers]) > eventCount * snapshotBytesPerEventMax,
       initialConditions: healthyNetwork,
     })
     this.ruleVerdicts = new LiveRuleVerdicts({

@@ -8,7 +8,7 @@ import type { ReplayDivergence } from '../../trace/node-replayer.ts'
 import { countPrefixWhere } from './binary-search.ts'
 import { ReplayedNode, type ReplayedNodeState, type ReplayOptions } from './replayed-node.ts'
 
-/** Events of this node between two snapshots. */
+/** Events of this node between two snapshots, at least. */
 const snapshotInterval = 64
 
 interface NodeHistoryEntry<V extends Vocabulary> {
@@ -16,11 +16,17 @@ interface NodeHistoryEntry<V extends Vocabulary> {
   readonly faultState: FaultState
 }
 
+interface Snapshot<V extends Vocabulary, Node> {
+  /** Of the entries before it. */
+  readonly count: number
+  readonly state: ReplayedNodeState<V, Node>
+}
+
 export class NodeHistory<V extends Vocabulary, Node> {
   readonly #options: ReplayOptions<V, Node>
   readonly #peer: PeerId
   readonly #entries: NodeHistoryEntry<V>[] = []
-  readonly #snapshots: ReplayedNodeState<V, Node>[]
+  readonly #snapshots: Snapshot<V, Node>[]
   readonly #latest: ReplayedNode<V, Node>
   /** The node of the last query: the next query is often for a slightly later event. */
   #replayedNode: ReplayedNode<V, Node> | null = null
@@ -30,7 +36,7 @@ export class NodeHistory<V extends Vocabulary, Node> {
     this.#options = options
     this.#peer = peer
     this.#latest = new ReplayedNode(options, peer)
-    this.#snapshots = [this.#latest.state]
+    this.#snapshots = [{ count: 0, state: this.#latest.state }]
   }
 
   get divergence(): ReplayDivergence | null {
@@ -39,9 +45,11 @@ export class NodeHistory<V extends Vocabulary, Node> {
 
   /** Takes every event of this node, in order, and returns the effects performed at it. */
   append(event: TraceEvent<V>, faultState: FaultState): readonly Effect<V>[] {
-    this.#entries.push({ event, faultState })
+    const count = this.#entries.push({ event, faultState })
     const performed = this.#latest.replay(event, faultState)
-    if (this.#entries.length % snapshotInterval === 0) this.#snapshots.push(this.#latest.state)
+    const eventCount = count - this.#snapshots.at(-1)!.count
+    if (count % snapshotInterval === 0 && !this.#options.skipsSnapshot?.(this.#latest, eventCount))
+      this.#snapshots.push({ count, state: this.#latest.state })
     return performed
   }
 
@@ -49,12 +57,11 @@ export class NodeHistory<V extends Vocabulary, Node> {
   nodeAt(position: number): ReplayedNode<V, Node> {
     const count = countPrefixWhere(this.#entries, ({ event }) => event.index < position)
     if (count === this.#entries.length) return this.#latest
-    const snapshotIndex = Math.floor(count / snapshotInterval)
-    const snapshotCount = snapshotIndex * snapshotInterval
-    if (this.#replayedNode === null || this.#replayedCount > count || this.#replayedCount < snapshotCount) {
+    const snapshot = this.#snapshots.findLast(snapshot => snapshot.count <= count)!
+    if (this.#replayedNode === null || this.#replayedCount > count || this.#replayedCount < snapshot.count) {
       this.#replayedNode = new ReplayedNode(this.#options, this.#peer)
-      this.#replayedNode.state = this.#snapshots[snapshotIndex]!
-      this.#replayedCount = snapshotCount
+      this.#replayedNode.state = snapshot.state
+      this.#replayedCount = snapshot.count
     }
     while (this.#replayedCount < count) {
       const { event, faultState } = this.#entries[this.#replayedCount++]!

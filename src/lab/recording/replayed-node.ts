@@ -21,6 +21,8 @@ export interface ReplayOptions<V extends Vocabulary, Node> {
   readonly isSimulated: boolean
   /** Saves take time, and the effects of a step wait for its save. */
   readonly isDiskSlow: boolean
+  /** Whether a node is too large to be copied, so many of its events after its previous snapshot. */
+  readonly skipsSnapshot?: (node: ReplayedNode<V, Node>, eventCount: number) => boolean
 }
 
 export interface ReplayedNodeState<V extends Vocabulary, Node> extends NodeReplayerState<Node> {

@@ -23,6 +23,7 @@ import { MergedLog, type MergedLogEntry } from './log/merged-log.ts'
 import { OwnLog } from './log/own-log.ts'
 import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
 import { newWriter } from './messages.ts'
+import { hostedBytesMax } from './node-memory.ts'
 import { type ClusterPermissions, isLoggedByHost, mayLogFault } from './permissions.ts'
 
 /** Each change of the members is a step of all nodes. Those of this time are one. */
@@ -111,6 +112,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       seed: randomInteger(32),
       firstTicket: randomInteger(28) * 2 ** 24 + 1,
       members: () => this.members,
+      hostedBytesMax,
       appendToLog: event => this.#appendToLog(event),
       forwardMessage: (from, to, message, cause) => this.#forwardMessage(from, to, message, cause),
       saveDisk: (node, disk) => store.saveDisk(name, epoch.id, node, this.encodeDisk(disk)),

@@ -20,6 +20,7 @@ import { type OnOutcome, PendingRequests } from '../../../host/pending-requests.
 import type { ActiveTimer } from '../../../host/timers.ts'
 import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../../../trace/event.ts'
 import { startTimeout } from '../../async/unthrottled-timers.ts'
+import { NodeMemory } from '../node-memory.ts'
 import { InboxLimit } from './inbox-limit.ts'
 import { abandonJobs, runInWorkers } from './job-workers.ts'
 
@@ -37,6 +38,8 @@ export interface LiveHostEnvironmentOptions<V extends Vocabulary> {
   /** Ticket ranges of different pages do not overlap. */
   readonly firstTicket: number
   readonly members: () => MemberList
+  /** While the states of all nodes take more memory, a node crashes at its next step. */
+  readonly hostedBytesMax?: number
   appendToLog(event: TraceEvent<V>): void
   /** Sends a message to the page that hosts the node. */
   forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult
@@ -50,7 +53,6 @@ export interface LiveHostEnvironmentOptions<V extends Vocabulary> {
 export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvironment<V, Node, CancelTimeout> {
   readonly protocol: Protocol<V, Node>
   readonly seed: number
-  readonly step: StepFunction = step
   readonly startCounts = new Map<PeerId, number>()
   readonly hosts = new Map<PeerId, LiveHost<V, Node>>()
   readonly tickets: PendingRequests
@@ -60,6 +62,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   /** By link, where messages keep their order. */
   readonly #messagesInOrder = new Map<string, FifoQueue<() => void>>()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
+  readonly #nodeMemory = new NodeMemory()
   #nextLogIndex = 0
 
   constructor(
@@ -80,6 +83,15 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
 
   get latestLogIndex(): number {
     return this.#nextLogIndex - 1
+  }
+
+  readonly step: StepFunction = (protocol, node, input, context) => {
+    const state = step(protocol, node, input, context)
+    const { hostedBytesMax } = this.#options
+    if (hostedBytesMax === undefined) return state
+    this.#nodeMemory.update(context.self, state, input)
+    if (this.#nodeMemory.bytes <= hostedBytesMax) return state
+    throw new RangeError(`the nodes on this page take more than ${hostedBytesMax / 2 ** 20} MB`)
   }
 
   /** Returns the log index of the event. */
@@ -114,6 +126,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     const host = this.hosts.get(node)
     if (host === undefined) return
     this.hosts.delete(node) // first, because a client that learns its outcome may let the node join again
+    this.#nodeMemory.delete(node)
     host.crash('synced')
     abandonJobs(host)
   }
@@ -203,7 +216,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   #hasRoomFor(host: LiveHost<V, Node>, kind: 'message' | 'request', input: Message<V> | Request<V>): boolean {
     if (host.inboxLength === 0) return true // as for most inputs, which then need not be measured
     const bytes = encodedLength<unknown>(schemasOf(this.protocol.vocabulary)[kind], input)
-    return this.#inboxLimits.get(host)!.take(bytes, host.inboxLength)
+    return this.#inboxLimits.get(host)!.take(input, bytes, host.inboxLength)
   }
 
   ask(node: PeerId, request: Request<V>, settled: OnOutcome, cause: number | null): Ticket {

@@ -1,8 +1,12 @@
 // Limit of the messages and requests that wait for a node while it is paused, or saves its state.
 
+import { estimatedBytes } from '../../../core/estimated-bytes.ts'
+
 export const inboxLengthMax = 1000
-/** Encoded. Decoded messages can take a hundred times as much memory. */
+/** Encoded. */
 export const inboxBytesMax = 2_097_152
+/** A decoded message can take a hundred times the memory of its bytes. Above this factor, it counts as a larger one. */
+const expansionMax = 8
 /** These are limited only by their number, so that large ones do not crowd out votes and heartbeats. */
 const smallMessageBytesMax = 1024
 
@@ -11,8 +15,9 @@ export class InboxLimit {
   readonly #sizes: number[] = []
 
   /** Counts a message for an inbox of this length; false if it has to be dropped. */
-  take(bytes: number, inboxLength: number): boolean {
+  take(message: unknown, encodedBytes: number, inboxLength: number): boolean {
     if (inboxLength >= inboxLengthMax) return false
+    const bytes = Math.max(encodedBytes, estimatedBytes(message) / expansionMax)
     const sizes = this.#sizes
     sizes.splice(0, sizes.length - inboxLength)
     if (bytes > smallMessageBytesMax && sizes.reduce((sum, size) => sum + size, bytes) > inboxBytesMax) return false

@@ -114,7 +114,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** Adds an event of this page. */
   appendOwn(writer: string, index: number, text: string, event: TraceEvent<V>): void {
     this.#add(writer, index, text, event)
-    this.#usage.add('own', text)
+    this.#usage.addOwn(text, event)
   }
 
   /** Copies the merged entries of another participant in their order. Entries that it skipped are skipped here, too. */
@@ -168,7 +168,7 @@ export class MergedLog<V extends Vocabulary, Node> {
     this.#mergedIndexes.set(writer, mergedIndexes.set(index, event.index))
     const entry = { writer, index, text }
     this.#entries.push(entry)
-    this.#usage.add('merged', text)
+    this.#usage.addMerged(text, event)
     this.#events.push(event)
     this.#validator.addMerged(event)
     this.#options.eventMerged(event, entry)
@@ -225,7 +225,9 @@ export class MergedLog<V extends Vocabulary, Node> {
     if (own?.type === 'step') return { ...step, effects: own.effects }
     if ('peers' in input && (input.peers?.length ?? 0) > clusterNodesMax)
       throw new MalformedError(`input.peers: expected at most ${clusterNodesMax}`)
-    const effects = this.#replayerFor(node).computeEffects(step)
+    const replayer = this.#replayerFor(node)
+    const effects = replayer.computeEffects(step)
+    this.#usage.replayedNodes.update(node, replayer.node, input)
     if (digest(effects) !== loggedDigest) throw new MalformedError(`effects: ${node} acts differently when replayed`)
     return { ...step, effects }
   }
@@ -258,6 +260,7 @@ export class MergedLog<V extends Vocabulary, Node> {
       case 'leave':
         this.writers.left(fault.node)
         this.#replayers.delete(fault.node)
+        this.#usage.replayedNodes.delete(fault.node)
         this.#members = this.#members.without(fault.node)
     }
     return true

@@ -1,0 +1,46 @@
+// Estimated memory of the states of nodes. Valid inputs can make a state grow without end, as the log of a Raft follower does.
+
+import { estimatedBytes } from '../../core/estimated-bytes.ts'
+import type { PeerId } from '../../core/ids.ts'
+import type { Input } from '../../core/protocol.ts'
+
+/** Of all nodes that a page hosts. */
+export const hostedBytesMax = 256 * 2 ** 20
+
+/** A state is measured at its start, and again after so many steps, or inputs of this size. */
+const unmeasuredStepsMax = 32
+const unmeasuredInputBytesMax = 2 ** 20
+
+interface Measurement {
+  readonly bytes: number
+  laterSteps: number
+  laterInputBytes: number
+}
+
+export class NodeMemory {
+  readonly #measurements = new Map<PeerId, Measurement>()
+  #bytes = 0
+
+  /** A node that is down still counts, for its disk. */
+  get bytes(): number {
+    return this.#bytes
+  }
+
+  /** Takes the state after each step. */
+  update(node: PeerId, state: unknown, input: Input<any>): void {
+    const latest = this.#measurements.get(node)
+    if (latest !== undefined && input.type !== 'start') {
+      latest.laterSteps++
+      latest.laterInputBytes += estimatedBytes(input)
+      if (latest.laterSteps < unmeasuredStepsMax && latest.laterInputBytes < unmeasuredInputBytesMax) return
+    }
+    const bytes = estimatedBytes(state)
+    this.#bytes += bytes - (latest?.bytes ?? 0)
+    this.#measurements.set(node, { bytes, laterSteps: 0, laterInputBytes: 0 })
+  }
+
+  delete(node: PeerId): void {
+    this.#bytes -= this.#measurements.get(node)?.bytes ?? 0
+    this.#measurements.delete(node)
+  }
+}
