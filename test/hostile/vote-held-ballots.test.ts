@@ -1,8 +1,11 @@
 // Goal: a chair gains little by holding ballots back. Method: an honest page that does not get some of its messages.
 
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { peerId } from '../../src/core/ids.ts'
+import { memberIds, peerId } from '../../src/core/ids.ts'
+import { sleep } from '../../src/swarm/async/sleep.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { BallotBox, VoterCommands } from '../../src/swarm/voting/ballot-box.ts'
+import { createVoter } from '../../src/swarm/voting/election.ts'
 import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
 import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
@@ -26,7 +29,7 @@ async function startVote(tamperWith: (chairsChannel: VoteChannel) => void) {
     await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'voting'))
   }
   await start()
-  return { network, chair, pages, start }
+  return { network, channel, chair, pages, start }
 }
 
 it('a voter whose ballot was held back keeps the result when the next vote begins', longSimulation, async () => {
@@ -58,4 +61,22 @@ it('a chair that does not answer a latecomer does not delay its ballot', longSim
   void dan.vote!.vote(1)
   await vi.advanceTimersByTimeAsync(500)
   expect(chair.vote!.result.counts).toEqual([0, 1])
+})
+
+it('a chair that hands a voter many admissions leaves a place for its ballot', longSimulation, async () => {
+  const { channel, chair, pages } = await startVote(channel => {
+    const send = channel.send.bind(channel)
+    channel.send = (to, message) => sleep(100).then(() => send(to, message))
+  })
+  const { signed, ownVoter, election } = chair.vote!
+  const commands = new VoterCommands(new BallotBox(signed), election.chair, ownVoter!.secretKey)
+  const { room, session } = pages[0]!
+  for (const id of memberIds(20)) {
+    const command = commands.admit(createVoter(id, id).voter)
+    channel.ask(room.self, { type: 'execute', command }).catch(() => {}) // it may be refused
+  }
+  await vi.advanceTimersByTimeAsync(50)
+  await advanceTimeUntilSettled(session.vote!.vote(1))
+  await advanceTimeUntil(() => session.vote!.ownChoice !== null)
+  expect(session.vote!.result.counts).toEqual([0, 1])
 })

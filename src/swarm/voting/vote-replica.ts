@@ -84,7 +84,9 @@ export class VoteReplica implements Replica {
 
   /** Requests are executed one after the other: a voter that hands over hundreds of ballots would delay that of this page. */
   execute(command: VoteCommand): Promise<void> {
-    const key = deduplicationKey(command)
+    const { self, signed } = this.#options
+    // The chair can sign any number of admissions. Other pages take one at a time, and it asks the next replica for the rest.
+    const key = command.type === 'admit' && self !== signed.election.chair ? command.type : deduplicationKey(command)
     const pending =
       this.#pendingCommands.get(key) ?? this.#request(command).finally(() => this.#pendingCommands.delete(key))
     this.#pendingCommands.set(key, pending)
