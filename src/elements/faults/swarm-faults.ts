@@ -27,7 +27,7 @@ const defaultLinkAmounts = { loss: 200, delay: 100, duplicate: 200 } as const
 /** One sale through each of two leaders, and a lookup. */
 const outcomesShownMax = 3
 
-type ActionError = { readonly where: 'next' | 'node' | 'network' | 'ask'; readonly why: string }
+type ActionError = { readonly where: 'next' | 'node' | 'network' | 'ask'; readonly text: () => string }
 
 /** @fires swarm-cluster-action - The reader has injected a fault, or sent a request while only the form is shown. */
 export class SwarmFaults extends LabViewElement {
@@ -98,8 +98,8 @@ export class SwarmFaults extends LabViewElement {
   }
 
   #renderError(where: ActionError['where']): TemplateResult {
-    const why = this.trouble?.where === where ? this.trouble.why : ''
-    return html`<p class="trouble" role="status">${why}</p>`
+    const text = this.trouble?.where === where ? this.trouble.text() : ''
+    return html`<p class="trouble" role="status">${text}</p>`
   }
 
   // Node faults
@@ -170,7 +170,10 @@ export class SwarmFaults extends LabViewElement {
     event.preventDefault()
     const groups = parsePartitionGroups(formFieldReader(event)('groups'), session.members)
     if (groups === null)
-      this.trouble = { where: 'network', why: `${this.#language.texts.groups}: ${this.#language.texts.groupsHint}` }
+      this.trouble = {
+        where: 'network',
+        text: () => `${this.#language.texts.groups}: ${this.#language.texts.groupsHint}`,
+      }
     else this.#inject({ faults: [{ type: 'partition', groups }] }, 'network')
   }
 
@@ -220,7 +223,7 @@ export class SwarmFaults extends LabViewElement {
     if (node === null) return
     try {
       const sent = sendRequest(session, node, name, this.#readValues(event.target as HTMLFormElement, session, form))
-      this.trouble = sent === null ? { where: 'ask', why: this.#language.texts.tooLate } : null
+      this.trouble = sent === null ? { where: 'ask', text: () => this.#language.texts.tooLate } : null
       if (sent === null) return
       this.sentRequests = [sent, ...this.sentRequests].slice(0, outcomesShownMax)
       void this.#showOutcome()
@@ -229,7 +232,7 @@ export class SwarmFaults extends LabViewElement {
       selectionOf(session).select({}) // the picture shows the request, and not the node
     } catch (error) {
       if (!(error instanceof InvalidFieldError)) throw error
-      this.trouble = { where: 'ask', why: error.message }
+      this.trouble = { where: 'ask', text: () => error.message }
     }
   }
 
@@ -253,7 +256,7 @@ export class SwarmFaults extends LabViewElement {
   }
 
   #showResult(isDone: boolean, where: ActionError['where']): void {
-    this.trouble = isDone ? null : { where, why: this.#language.texts.tooLate }
+    this.trouble = isDone ? null : { where, text: () => this.#language.texts.tooLate }
     if (isDone && where !== 'next') this.dispatchEvent(new Event('swarm-cluster-action'))
   }
 }

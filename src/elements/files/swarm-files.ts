@@ -35,7 +35,7 @@ export class SwarmFiles extends LitElement {
   declare private message: string
   declare private readingCount: number
   /** At most one for each file that the user has chosen. They stay until files are chosen again. */
-  declare private problems: readonly string[]
+  declare private problems: readonly ((texts: FilesTexts) => string)[]
   declare private isDropping: boolean
   readonly #language = new LocalizeController<FilesTexts>(this, en, loadFilesTexts)
   readonly #automaticDownloads = new AutomaticDownloads()
@@ -108,7 +108,7 @@ export class SwarmFiles extends LitElement {
         ${this.readingCount > 0 ? html`<button type="button" part="button" @click=${this.#cancel}>${texts.cancel}</button>` : nothing}
       </div>
       <p role="status">${this.message}</p>
-      ${this.problems.map(problem => html`<p class="warning" role="alert">${problem}</p>`)}
+      ${this.problems.map(problem => html`<p class="warning" role="alert">${problem(texts)}</p>`)}
       ${
         this.files.length === 0
           ? html`<p class="quiet">${texts.none}</p>`
@@ -237,14 +237,14 @@ export class SwarmFiles extends LitElement {
     }
     const unreadable = (id: string) => {
       this.#automaticDownloads.exclude(id)
-      this.problems = [...this.problems, this.#language.texts.withdrawn(file.name)]
+      this.problems = [...this.problems, texts => texts.withdrawn(file.name)]
     }
     try {
       await room.files.share(file, { signal, progress, unreadable })
     } catch (error) {
-      const problem =
+      const problem = (texts: FilesTexts) =>
         error instanceof RangeError
-          ? texts.tooLarge(file.name, formatBytes(fileBytesMax, code))
+          ? texts.tooLarge(file.name, formatBytes(fileBytesMax, this.#language.code))
           : texts.failed(file.name)
       if (!signal.aborted) this.problems = [...this.problems, problem]
     }

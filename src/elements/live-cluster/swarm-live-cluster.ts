@@ -45,7 +45,7 @@ export class SwarmLiveCluster extends LitElement {
   /** Configuration of the cluster, if this participant is the first. */
   declare labAttributes: LabAttributes
   declare private sessionState: LiveSessionState
-  declare private trouble: string | null
+  declare private trouble: ((texts: BackendTexts) => string) | null
   declare private isConfirmingRestart: boolean
   readonly #language = new LocalizeController<BackendTexts>(this, en, loadBackendTexts)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.#liveSession?.room)
@@ -131,7 +131,7 @@ export class SwarmLiveCluster extends LitElement {
           this.#show(opened)
         },
         changed: () => this.requestUpdate(),
-        trouble: why => this.#showError(this.#language.texts.runProblem, why),
+        trouble: why => this.#showError(texts => texts.runProblem, why),
       })
       if (this.#joinedRoom !== room) return await session.close()
       this.#liveSession = session
@@ -159,15 +159,15 @@ export class SwarmLiveCluster extends LitElement {
       return true
     } catch (error) {
       if (this.#joinedRoom !== room) return false // cancelled by leaving
-      const { failed, tooManyNodes } = this.#language.texts
-      const sentence = error instanceof TooManyNodesError ? tooManyNodes[operation](liveNodesMax) : failed[operation]
+      const sentence = ({ failed, tooManyNodes }: BackendTexts) =>
+        error instanceof TooManyNodesError ? tooManyNodes[operation](liveNodesMax) : failed[operation]
       this.#showError(sentence, (error as Error).message)
       return false
     }
   }
 
   /** `details` are for developers: they are in English, and may quote other peers. */
-  #showError(sentence: string, details: string): void {
+  #showError(sentence: (texts: BackendTexts) => string, details: string): void {
     console.warn(details.slice(0, troubleLengthMax))
     this.trouble = sentence
   }
@@ -185,7 +185,7 @@ export class SwarmLiveCluster extends LitElement {
       <h3>${texts.title}</h3>
       ${live === null ? html`<p class="quiet">${sessionState === 'over' ? texts.left : texts.introduction}</p>` : this.#renderLive(live, texts)}
       ${sessionState === 'opening' ? html`<p role="status">${texts.joining}</p>` : nothing}
-      ${trouble === null ? nothing : html`<p class="trouble" role="alert">${texts.error}. ${trouble}</p>`}
+      ${trouble === null ? nothing : html`<p class="trouble" role="alert">${texts.error}. ${trouble(texts)}</p>`}
       <details class=${sessionState === 'outside' || sessionState === 'over' ? 'door' : ''} open>
         <summary>${texts.room}</summary>
         <swarm-room .room=${this.room} .name=${this.name} .password=${this.password} .relays=${this.relays} .meet=${this.meet}></swarm-room>

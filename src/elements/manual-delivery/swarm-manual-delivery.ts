@@ -41,14 +41,14 @@ export class SwarmManualDelivery extends LabViewElement {
 
   /** Shows only messages to or from this node. */
   declare private filteredNode: PeerId | null
-  declare private trouble: string
+  declare private trouble: 'notReceived' | 'tooLate' | null
   readonly #language = new LocalizeController(this, en, loadManualDeliveryTexts)
   readonly #labTexts = new LabTextsController(this, () => ({ lab: this.session?.lab, language: this.#language.code }))
 
   constructor() {
     super()
     this.filteredNode = null
-    this.trouble = ''
+    this.trouble = null
   }
 
   protected override render(): TemplateResult | typeof nothing {
@@ -70,7 +70,7 @@ export class SwarmManualDelivery extends LabViewElement {
     const all = messagesInFlight(session)
     const { filteredNode } = this
     const shown = filteredNode === null ? all : all.filter(pending => isSentOrReceivedBy(pending, filteredNode))
-    return html`<p class="count number" role="status">${texts.inFlight(all.length)} ${this.trouble}</p>
+    return html`<p class="count number" role="status">${texts.inFlight(all.length)} ${this.trouble && texts[this.trouble]}</p>
       <div class="verbs">
         <label>${texts.senderOrReceiver}
           <select @change=${(event: Event) => this.#filterByNode(event)}>
@@ -169,11 +169,10 @@ export class SwarmManualDelivery extends LabViewElement {
   #apply(action: DeliveryAction, pending: MessageInFlight): void {
     const { session } = this
     if (session === null) return
-    const { texts } = this.#language
     const isThere = messagesInFlight(session).some(({ id }) => id === pending.id)
     const isDone =
       action === 'deliver' ? deliverMessage(session, pending) : session.perform({ type: action, pendingId: pending.id })
-    this.trouble = isDone ? '' : isThere ? texts.notReceived : texts.tooLate
+    this.trouble = isDone ? null : isThere ? 'notReceived' : 'tooLate'
   }
 
   #applyToAll(action: DeliveryAction, all: readonly MessageInFlight[]): void {

@@ -187,6 +187,8 @@ test('a file that is overwritten on the disk is withdrawn, and its owner is told
   await writeFile(path, 'second')
   const received = (await joinAs(context, 'Eve')).locator('swarm-files')
   await expect(sent.getByRole('alert')).toContainText('You no longer share slides.txt')
+  await sent.page().evaluate(() => void (document.documentElement.lang = 'es'))
+  await expect(sent.getByRole('alert')).toContainText('Ya no compartes slides.txt')
   await expect(received).toContainText('nobody here has all of it')
   await sent.locator('input').setInputFiles(path)
   await expect(received).toContainText('everybody has it')

@@ -3,6 +3,7 @@
 import { expect, type Locator, test } from '@playwright/test'
 import type { LabAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'
 import type { SwarmLiveCluster } from '../../../src/elements/live-cluster/swarm-live-cluster.ts'
+import { en } from '../../../src/locales/backend/en.ts'
 import { es } from '../../../src/locales/backend/es.ts'
 import { pt } from '../../../src/locales/classroom/pt.ts'
 import { isSoak, soakOnly } from '../../soak.ts'
@@ -40,6 +41,9 @@ test('a failure to join or restart is a translated sentence, and its details are
   await restartWith(cluster, { scenario: 'unknown' })
   await expectError(es.failed.restart)
   expect(warnings).toContainEqual(expect.stringContaining('scenario: expected one of'))
+
+  await page.evaluate(() => void (document.documentElement.lang = 'en'))
+  await expect(cluster.locator('.trouble')).toHaveText(`${en.error}. ${en.failed.restart}`)
 })
 
 test('an error disappears when another participant starts a new run', async ({ context }) => {
