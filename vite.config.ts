@@ -69,7 +69,7 @@ const minifiedStyles: Plugin = {
   transform: {
     filter: { id: /\/src\/.*\.ts$/, code: 'css`' },
     handler: code => ({
-      code: code.replace(/\bcss`[^`]*`/g, css => css.replace(/^ +| ?\/\*.*?\*\/|; (?=})|(?<=[;{]) | (?={)/gm, '')),
+      code: code.replace(/\bcss`[^`]*`/g, css => css.replace(/^ +| ?\/\*.*?\*\/|; (?=})|(?<=[;{]|\w:) | (?={)/gm, '')),
       map: null,
     }),
   },
