@@ -1,5 +1,6 @@
 // Oral messages, OM(m): the generals relay the orders that they received for m rounds, and obey the majority (§3).
 
+import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Context } from '../../core/protocol.ts'
 import { defaultOrder } from './decision-functions.ts'
@@ -7,6 +8,9 @@ import type { General, GeneralConfig } from './node-state.ts'
 import type { ByzantineGenerals, CommanderOrder } from './schemas.ts'
 
 type Path = readonly PeerId[]
+
+/** Of one general. Their number grows exponentially with the round; the recording of a lab is full before this. */
+const roundMessagesMax = 250_000
 
 export function handleOralMessage(
   node: General,
@@ -25,7 +29,9 @@ export function handleOralMessage(
 
 /** Relays every order of this round, and the default for each one that is missing. */
 export function relayOralOrders(node: General, config: GeneralConfig, ctx: Context<ByzantineGenerals>): void {
-  for (const path of expectedPaths(node, config, ctx)) {
+  const paths = expectedPaths(node, config, ctx)
+  assertExtensible(paths, ctx)
+  for (const path of paths) {
     const onward = [...path, ctx.self]
     const order = node.ordersByPath.get(pathKey(path)) ?? defaultOrder
     for (const to of config.decisions.relayRecipients([...ctx.peers], path))
@@ -62,9 +68,15 @@ export function decideOralOrder(
 function expectedPaths(node: General, { commander }: GeneralConfig, ctx: Context<ByzantineGenerals>): readonly Path[] {
   let paths: readonly Path[] = [[commander]]
   for (let length = 1; length < node.round; length++) {
+    assertExtensible(paths, ctx)
     paths = paths.flatMap(path => [...ctx.peers].filter(peer => !path.includes(peer)).map(peer => [...path, peer]))
   }
   return paths
+}
+
+function assertExtensible(paths: readonly Path[], { peers }: Context<ByzantineGenerals>): void {
+  const count = paths.length * (peers.length - (paths[0]?.length ?? 0))
+  assert(count <= roundMessagesMax, `a general handles at most ${roundMessagesMax} messages in a round`)
 }
 
 export const pathKey = (path: Path): string => path.join(' > ')
