@@ -5,12 +5,20 @@ import { isWellFormed, messageBytesMax } from '../core/codec.ts'
 import type { PeerId } from '../core/ids.ts'
 import type { Effect, Message, Protocol, Vocabulary } from '../core/protocol.ts'
 import { isRecord } from '../core/schema.ts'
+import { recordFrom } from '../core/sparse-record.ts'
 import type { ByzantineAction } from './byzantine-action.ts'
 
 /** Messages that are sent instead of one. */
 export const repeatTimesMax = 16
 /** Traces and logs are read up to 64 levels, some of which the event around the message takes. */
 const messageDepthMax = 48
+/** In the messages after each action, for one step. Further messages are omitted: a stranger may have chosen the actions. */
+const changedValuesMax = 262_144
+const charactersPerValue = 64
+
+interface StepBudget {
+  values: number
+}
 
 /** Returns the effects of a step to perform. `sentMessages` holds the latest message of each type, for replays. */
 export type ByzantineTransform<V extends Vocabulary> = (
@@ -24,10 +32,13 @@ export function byzantineTransform<V extends Vocabulary>(
   signAgain: (message: Message<V>) => Message<V> = message => message,
 ): ByzantineTransform<V> {
   return (effects, sentMessages) => {
+    const budget = { values: changedValuesMax }
     const performed = effects.flatMap<Effect<V>>(effect => {
       if (effect.type !== 'send') return [effect]
-      const isForged = actions.some(action => isTargetOf(action, effect) && claimsSignature(action))
-      return tamperWithSend(effect, actions, sentMessages).map(send =>
+      if (budget.values < 0) return []
+      const applicable = actions.filter(action => isTargetOf(action, effect))
+      const isForged = applicable.some(claimsSignature)
+      return tamperWithSend(effect, applicable, sentMessages, budget).map(send =>
         send === effect || isForged ? send : { ...send, message: signAgain(send.message) },
       )
     })
@@ -53,7 +64,7 @@ export const byzantineDelayMs = (actions: readonly ByzantineAction[], send: Addr
 
 /** It remains false: signing again would replace it. */
 const claimsSignature = (action: ByzantineAction): boolean =>
-  action.type === 'claim' && action.field.split('.').at(-1) === 'signature'
+  action.type === 'claim' && `.${action.field}`.endsWith('.signature')
 
 type SendEffect<V extends Vocabulary> = Extract<Effect<V>, { type: 'send' }>
 
@@ -61,24 +72,30 @@ function tamperWithSend<V extends Vocabulary>(
   honest: SendEffect<V>,
   actions: readonly ByzantineAction[],
   sentMessages: ReadonlyMap<string, Message<V>>,
+  budget: StepBudget,
 ): readonly SendEffect<V>[] {
   let sends: readonly SendEffect<V>[] = [honest]
   for (const action of actions) {
-    if (!isTargetOf(action, honest)) continue
-    sends = sends.flatMap(send => applyByzantineAction(send, honest, action, sentMessages)).slice(0, repeatTimesMax)
+    if (--budget.values < 0) return []
+    sends = sends
+      .flatMap(send => applyByzantineAction(send, honest, action, sentMessages))
+      .slice(0, repeatTimesMax)
+      .filter(send => (!isOversized(send.message, budget) && typeof send.message.type === 'string') || send === honest)
   }
-  return sends.filter(send => send === honest || (typeof send.message.type === 'string' && !isOversized(send.message)))
+  return sends
 }
 
 /**
  * Whether it has more values and characters than a message has bytes, or too many levels. Each `select` can make a message
- * 64 times as large, so counting stops at the limit.
+ * 64 times as large, so counting stops at the limit. What is counted is taken from the budget.
  */
-function isOversized(message: unknown): boolean {
+function isOversized(message: unknown, budget: StepBudget): boolean {
   let size = 0
   const exceeds = (value: unknown, depth: number): boolean => {
     const isFlat = typeof value === 'string' || value instanceof Uint8Array
-    size += isFlat ? 1 + value.length : 1
+    const length = isFlat ? value.length : 0
+    size += 1 + length
+    budget.values -= 1 + length / charactersPerValue
     if (size > messageBytesMax || depth > messageDepthMax) return true
     return !isFlat && Object.values(value ?? {}).some(part => exceeds(part, depth + 1))
   }
@@ -92,7 +109,7 @@ function applyByzantineAction<V extends Vocabulary>(
   sentMessages: ReadonlyMap<string, Message<V>>,
 ): readonly SendEffect<V>[] {
   const changed = (field: string, change: FieldChange) => [
-    { ...send, message: changeField(send.message, field.split('.'), change) as Message<V> },
+    { ...send, message: changeField(send.message, field.split('.', messageDepthMax), change) as Message<V> },
   ]
   switch (action.type) {
     case 'silent':
@@ -114,7 +131,10 @@ function applyByzantineAction<V extends Vocabulary>(
     case 'insert':
       return [
         send,
-        { ...send, message: { ...(isRecord(action.fields) && action.fields), type: action.name } as Message<V> },
+        {
+          ...send,
+          message: withField(isRecord(action.fields) ? action.fields : {}, 'type', action.name) as Message<V>,
+        },
       ]
     case 'delay': // see `byzantineDelayMs`
       return [send]
@@ -141,5 +161,8 @@ function changeField(value: unknown, [field, ...rest]: readonly string[], change
   const inner = changeField((value as Record<string, unknown>)[field], rest, change)
   return Array.isArray(value)
     ? value.map((item, index) => (`${index}` === field ? inner : item))
-    : { ...value, [field]: inner }
+    : withField(value, field, inner)
 }
+
+const withField = (record: object, field: string, value: unknown): object =>
+  recordFrom([...Object.entries(record), [field, value]])

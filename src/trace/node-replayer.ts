@@ -86,7 +86,9 @@ export class NodeReplayer<V extends Vocabulary, Node> {
     const context = this.#context
     context.nowMs = clockMsOf(event)
     this.node = step(this.#protocol, this.node, event.input, context)
-    return this.#byzantineTransform?.(context.effects, this.#sentMessages) ?? context.effects
+    const { effects } = context
+    context.effects = [] // or those that a Byzantine node omits would stay in memory
+    return this.#byzantineTransform?.(effects, this.#sentMessages) ?? effects
   }
 
   replayStep(event: StepTraceEvent<V>): ReplayDivergence | null {

@@ -226,9 +226,11 @@ export class MergedLog<V extends Vocabulary, Node> {
     if ('peers' in input && (input.peers?.length ?? 0) > clusterNodesMax)
       throw new MalformedError(`input.peers: expected at most ${clusterNodesMax}`)
     const replayer = this.#replayerFor(node)
+    this.#replayers.delete(node) // until the step is verified: nothing counts the memory of a rejected one
     const effects = replayer.computeEffects(step)
-    this.#usage.replayedNodes.update(node, replayer.node, input)
     if (digest(effects) !== loggedDigest) throw new MalformedError(`effects: ${node} acts differently when replayed`)
+    this.#replayers.set(node, replayer)
+    this.#usage.replayedNodes.update(node, replayer.node, input)
     return { ...step, effects }
   }
 
