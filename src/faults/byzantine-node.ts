@@ -95,8 +95,9 @@ function isOversized(message: unknown, budget: StepBudget): boolean {
     const isFlat = typeof value === 'string' || value instanceof Uint8Array
     const length = isFlat ? value.length : 0
     size += 1 + length
-    budget.values -= 1 + length / charactersPerValue
-    if (size > messageBytesMax || depth > messageDepthMax) return true
+    const namesLength = isRecord(value) ? Object.keys(value).join('').length : 0
+    budget.values -= 1 + (length + namesLength) / charactersPerValue
+    if (size > messageBytesMax || depth > messageDepthMax || budget.values < 0) return true
     return !isFlat && Object.values(value ?? {}).some(part => exceeds(part, depth + 1))
   }
   return exceeds(message, 0)

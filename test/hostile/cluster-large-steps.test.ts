@@ -43,6 +43,11 @@ it('a Byzantine node falls silent for the rest of a step that has copied too man
   expect(broadcastWith(copying(fields, 'n1')).length).toBeLessThan(10 * repeatTimesMax)
 })
 
+it('the names of fields count, too', () => {
+  const select = { type: 'select', ...everyMessage, field: 'total', indexes: Array(64).fill(0) } as const
+  expect(broadcastWith([...copying([{ ['x'.repeat(4096)]: 0 }], '0'), select]).length).toBeLessThan(10 * repeatTimesMax)
+})
+
 it.each<[string, ByzantineAction[]]>([
   ['changed', copying({ 1023: 0 }, '1023')],
   ['inserted', [repeat, { type: 'insert', ...everyMessage, name: 'told', fields: { 1023: 0 } }]],
