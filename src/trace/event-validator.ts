@@ -10,6 +10,7 @@ import type { ClientOperation, TraceEvent } from './event.ts'
 import {
   anyValue,
   discriminatedUnion,
+  distinctNodes,
   listOf,
   optionalField,
   type Validator,
@@ -32,7 +33,7 @@ export function traceEventValidator<V extends Vocabulary>(vocabulary: V): (value
    */
   const requestTypes = new Map<number, string>()
 
-  const peers = list(peer, nodesMax)
+  const peers = distinctNodes(list(peer, nodesMax))
   const start = { durable: optionalField(schemas.durable), random: randomState, peers: optionalField(peers) }
   const messageValidator = (from: unknown): Validator =>
     byzantineNodes.has(from as string) ? anyRecord : schemas.message

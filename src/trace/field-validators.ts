@@ -60,6 +60,17 @@ export const listOf = (of: Validator): Validator => ({
   },
 })
 
+export const distinctNodes = (list: Validator): Validator => ({
+  check(value, path) {
+    const seen = new Set<unknown>()
+    for (const [index, node] of (list.check(value, path) as readonly unknown[]).entries()) {
+      if (seen.has(node)) return failCheck(fieldPath(path, index), 'each node once', node)
+      seen.add(node)
+    }
+    return value
+  },
+})
+
 /** The field may be undefined or absent. */
 export const optionalField = (of: Validator): Validator => ({
   isOptional: true,

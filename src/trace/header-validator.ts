@@ -1,7 +1,6 @@
 // Trace header validator: checks the first line of an untrusted trace file, field by field.
 
 import { failCheck } from '../core/failed-check.ts'
-import type { PeerId } from '../core/ids.ts'
 import { intRangeBetween } from '../core/int-range.ts'
 import {
   bool,
@@ -21,7 +20,14 @@ import { wireValue } from '../core/wire-value.ts'
 import { byzantineAction } from '../faults/byzantine-action.ts'
 import { fault, nodesMax } from '../faults/fault.ts'
 import type { FaultSchedule } from '../faults/fault-schedule.ts'
-import { numbersByName, optionalField, type Validator, type ValidatorsOf, validateRecord } from './field-validators.ts'
+import {
+  distinctNodes,
+  numbersByName,
+  optionalField,
+  type Validator,
+  type ValidatorsOf,
+  validateRecord,
+} from './field-validators.ts'
 import { manualActionsValidator } from './manual-actions.ts'
 import { timestampMs } from './timestamp-schema.ts'
 import { type TraceHeader, traceFaultsMax, traceFormatVersion } from './trace.ts'
@@ -40,18 +46,6 @@ const nonEmptyList = <T>(of: Schema<T>, lengthMax?: number): Validator => ({
     return items.length > 0 ? items : failCheck(path, 'at least 1 item', items)
   },
 })
-
-const initialMembers: Validator = {
-  check(value, path) {
-    const members = nonEmptyList(peer, nodesMax).check(value, path) as readonly PeerId[]
-    const seen = new Set<PeerId>()
-    for (const [index, member] of members.entries()) {
-      if (seen.has(member)) return failCheck(`${path}.${index}`, 'each node once', member)
-      seen.add(member)
-    }
-    return members
-  },
-}
 
 const faultSchedule: Validator = {
   check: (value, path) =>
@@ -77,7 +71,7 @@ const headerFields: ValidatorsOf<TraceHeader> = {
   trace: intBetween(traceFormatVersion, traceFormatVersion),
   protocol: text,
   options: protocolOptions,
-  nodes: initialMembers,
+  nodes: distinctNodes(nonEmptyList(peer, nodesMax)),
   seed: int,
   scenario: text,
   mutant: nullable(text),

@@ -20,10 +20,13 @@ export function phi(silenceMs: number, meanMs: number, standardDeviationMs: numb
   return (Math.max(0, exponent) + logOfOnePlusExp(-Math.abs(exponent))) / Math.LN10
 }
 
+/** Above it, the sum of two bounds is inexact, and a bisection may never end. */
+const searchedMsMax = 2 ** 52
+
 /** The shortest silence with such a phi, in whole milliseconds. */
 export function silenceWithPhi(threshold: number, meanMs: number, standardDeviationMs: number): number {
   let [low, high] = [0, 1]
-  while (phi(high, meanMs, standardDeviationMs) < threshold) [low, high] = [high, 2 * high]
+  while (high < searchedMsMax && phi(high, meanMs, standardDeviationMs) < threshold) [low, high] = [high, 2 * high]
   while (high - low > 1) {
     const middle = Math.floor((low + high) / 2)
     if (phi(middle, meanMs, standardDeviationMs) < threshold) low = middle

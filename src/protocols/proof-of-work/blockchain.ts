@@ -3,6 +3,7 @@
 import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
 import { type BlockHeader, hashOfHeader } from '../../algorithms/blockchain/block-header.ts'
 import type { Payment } from '../../algorithms/blockchain/transaction.ts'
+import { assert } from '../../core/assert.ts'
 import { applyBlock, merkleRootOf, undoBlock } from './block-validation.ts'
 import {
   type ConsensusParameters,
@@ -21,11 +22,16 @@ export function initialBlockchain(parameters: ConsensusParameters): Blockchain {
   return { blocks: new Map([[tip, { block, height, chainWork, spent: [] }]]), tip, unspent: new Map() }
 }
 
-/** For a restart: payments spend the first outputs, and a disk does not keep the order of a map. */
-export const withSortedOutputs = (chain: Blockchain): Blockchain => ({
-  ...chain,
-  unspent: new Map([...chain.unspent].sort(([left], [right]) => (left < right ? -1 : 1))),
-})
+/** The chain of a disk, which may come from another page. */
+export function restoredBlockchain(chain: Blockchain): Blockchain {
+  for (const [hash, { block }] of chain.blocks)
+    assert(
+      hash === hashOfHeader(block.header),
+      'a block must be stored under its hash, or it could be its own ancestor',
+    )
+  // Payments spend the first outputs, and a disk does not keep the order of a map.
+  return { ...chain, unspent: new Map([...chain.unspent].sort(([left], [right]) => (left < right ? -1 : 1))) }
+}
 
 /** The chain with a block whose parent it has, or the reason why it is invalid. */
 export function addBlock(

@@ -17,7 +17,7 @@ import {
   initialBlockchain,
   nextHeaders,
   paymentsOf,
-  withSortedOutputs,
+  restoredBlockchain,
 } from './blockchain.ts'
 import { compactBlock, completeBlocks } from './compact-block.ts'
 import { askForBlocks, askForHeaders, type Downloads, type NodeContext } from './downloads.ts'
@@ -63,7 +63,7 @@ export function fullNodeHandlers(
   return {
     start(ctx, durable = { type: 'fullNode', blockchain: initialBlockchain(parameters), mempool: [] }) {
       const node: FullNode = {
-        ...{ role: 'fullNode', blockchain: withSortedOutputs(durable.blockchain), mempool: durable.mempool },
+        ...{ role: 'fullNode', blockchain: restoredBlockchain(durable.blockchain), mempool: durable.mempool },
         ...{ searchedBlock: null, orphans: new Map(), secretBranch: null, payees: [] },
       }
       startMining(node, ctx)

@@ -89,6 +89,7 @@ export function expectedText(
   for (let next = open.pop(); next !== undefined; next = open.pop()) {
     if (!deleted.has(dotKey(next.id))) text.push(next)
     open.push(...[...(children.get(dotKey(next.id)) ?? [])].sort(byDotAscending))
+    children.delete(dotKey(next.id)) // an id that was used twice can make a cycle
   }
   return text
 }
