@@ -10,6 +10,7 @@ import { resumeStream } from '../swarm/libp2p/unpause-stream.ts'
 import { whenWritable } from '../swarm/libp2p/when-writable.ts'
 import { frameRate } from '../swarm/libp2p/yamux-frame-limits.ts'
 import { type RateLimiter, TokenBucket } from '../swarm/limits/rate-limiter.ts'
+import { adapterPeersMax } from '../swarm/network-adapters/network-adapter.ts'
 import {
   type RelayClientMessage,
   type RelayServerMessage,
@@ -97,6 +98,7 @@ export class ClientSession implements RoomMember, BufferingClient {
     // Large messages of ids that have left could otherwise wait behind a flood of small ones, until the limit is reached.
     if (message.type === 'left' && this.unsent.senderCount > limits.queuedSendersPerMemberMax / 2)
       this.unsent.dropMessagesOf(from.peer)
+    if (message.type === 'joined' && this.#roomId !== null) this.#makePlaceForNewcomer(this.#roomId)
     if (this.unsent.senderCount >= limits.queuedSendersPerMemberMax) return this.#disconnectSlowReader()
     const bytes = withLengthPrefix(encodeWithSchema(relayServerMessage, message))
     if (message.type !== 'message') this.unsent.addNotice(from, bytes)
@@ -104,6 +106,14 @@ export class ClientSession implements RoomMember, BufferingClient {
     // Departures have no rate limit: when a network leaves its full rooms at once, sending all notices takes ten seconds.
     if (message.type === 'left') runInBackground(this.#startSending)
     else this.#startSending()
+  }
+
+  /** A page lists a limited number of peers, and one that has left until its last messages have arrived. */
+  #makePlaceForNewcomer(roomId: string): void {
+    const { rooms } = this.#options
+    const departed = this.unsent.senders.filter(peer => rooms.memberOf(roomId, peer) === null)
+    const listedCount = rooms.memberCountOf(roomId) - 1 + departed.length
+    if (listedCount > adapterPeersMax) for (const peer of departed) this.unsent.dropMessagesOf(peer)
   }
 
   readonly #startSending = (): void => {

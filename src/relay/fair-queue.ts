@@ -5,6 +5,9 @@ import type { PeerId } from '../core/ids.ts'
 import { fairShare } from '../swarm/limits/fair-share.ts'
 import { arrayOverheadBytes } from '../swarm/limits/memory-budget.ts'
 
+/** A shorter message takes the turn of one of this length: the number of messages to a member is limited, too. */
+const costBytesMin = 1024
+
 export interface Sender {
   readonly peer: PeerId
   readonly network: string
@@ -44,20 +47,25 @@ export class FairQueue {
     return this.#senders.size
   }
 
+  get senders(): PeerId[] {
+    return [...this.#senders.keys()]
+  }
+
   /** Adds a message of the relay itself. It passes those of all other members, but not those that the named one has sent before. */
   addNotice(about: Sender, bytes: Uint8Array<ArrayBuffer>): void {
     this.#append(about, { bytes, isNotice: true }, 0)
   }
 
   /** Returns false, and adds nothing, when the sender has used up its share. */
-  add(sender: Sender, bytes: Uint8Array<ArrayBuffer>): boolean {
+  add(from: Sender, bytes: Uint8Array<ArrayBuffer>): boolean {
+    const sender = this.#senders.get(from.peer) ?? from // it may have come back from another network
     const senders = [...this.#senders.values()]
     const neighbours = senders.filter(({ peer, network }) => network === sender.network && peer !== sender.peer)
     const others = senders.filter(({ network }) => network !== sender.network)
     // New ids cost nothing, so that a network gets one share, which its members divide.
     const share = fairShare(fairShare(this.#bytesMax, sumOfBytes(others)), sumOfBytes(neighbours))
     if ((this.#senders.get(sender.peer)?.bufferedBytes ?? 0) + bytes.length > share) return false
-    this.#append(sender, { bytes, isNotice: false }, bytes.length * (neighbours.length + 1))
+    this.#append(sender, { bytes, isNotice: false }, Math.max(bytes.length, costBytesMin) * (neighbours.length + 1))
     return true
   }
 
@@ -91,8 +99,10 @@ export class FairQueue {
   /** Notices stay: without them, the member would have a wrong list of the others. */
   dropMessagesOf(peer: PeerId): void {
     const sender = this.#senders.get(peer)
-    if (sender === undefined) return
-    sender.messages = sender.messages.filter(({ isNotice }) => isNotice)
+    if (sender === undefined || sender.bufferedBytes === sender.noticeBytes) return
+    sender.messages = sender.messages
+      .filter(({ isNotice }) => isNotice)
+      .map(notice => ({ ...notice, finishTag: this.#virtualTime }))
     sender.bufferedBytes = sender.noticeBytes
     if (sender.messages.length === 0) this.#senders.delete(peer)
   }

@@ -59,6 +59,10 @@ export class RoomRegistry {
     return this.#rooms.get(roomId)?.members.get(peer) ?? null
   }
 
+  memberCountOf(roomId: string): number {
+    return this.#rooms.get(roomId)?.members.size ?? 0
+  }
+
   #openRoom(id: string, network: string): Room | null {
     if (this.#rooms.size >= this.#limits.roomsMax && !this.#closeRoomFor(network)) return null
     const room: Room = { id, openedBy: network, members: new Map() }

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
-import { peerId } from '../../src/core/ids.ts'
+import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
 import { ClientSession } from '../../src/relay/client-session.ts'
 import type { Sender } from '../../src/relay/fair-queue.ts'
 import { relayLimits } from '../../src/relay/limits.ts'
@@ -22,6 +22,7 @@ import { multiaddrFromUrl, webSocketTransport } from '../../src/swarm/libp2p/web
 import { frameRate } from '../../src/swarm/libp2p/yamux-frame-limits.ts'
 import { RateLimiter } from '../../src/swarm/limits/rate-limiter.ts'
 import type { WebSocketLike } from '../../src/swarm/message-ports/web-socket.ts'
+import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import {
   type RelayClientMessage,
   relayClientMessage,
@@ -102,6 +103,23 @@ it('ids that leave a large message behind a flood of small ones do not get its r
     }
   }
   expect(stream.status).toBe('open')
+})
+
+it('the last messages of ids that have left are dropped when their receiver could otherwise list no newcomer', () => {
+  const { stream, rooms, session } = connectSlowReader()
+  onTestFinished(stream.abort)
+  const join = encodeWithSchema(relayClientMessage, { type: 'join', roomId: new Uint8Array(roomIdBytes) })
+  stream.dispatchEvent(Object.assign(new Event('message'), { data: withLengthPrefix(join) }))
+  const visit = (peer: PeerId) => {
+    const member = { peer, network: 'another', send() {}, disconnect() {} }
+    const leave = rooms.join('00'.repeat(roomIdBytes), member)!
+    session.send({ type: 'message', from: peer, bytes: new Uint8Array(1000) }, member)
+    leave()
+  }
+  for (const peer of memberIds(adapterPeersMax)) visit(peer)
+  expect(session.unsent.droppableBytes().get('another')).toBeGreaterThan(adapterPeersMax * 1000)
+  visit(peerId('bob'))
+  expect(session.unsent.droppableBytes().get('another')).toBeLessThan(2000)
 })
 
 it('a client whose connection overflows with the answer to its join does not stay in the room', () => {

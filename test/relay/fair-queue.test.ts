@@ -68,3 +68,28 @@ it('a network with many members gets no more than one with a single member', () 
   expect(order.indexOf(12)).toBeLessThan(20)
   expect(order.indexOf(13)).toBeLessThan(30)
 })
+
+it('ids that come back from another network still divide one share', () => {
+  const queue = new FairQueue(1_000_000)
+  const ids = Array.from({ length: 20 }, (_, index) => `eve ${index}`)
+  for (const id of ids) queue.addNotice(sender(id, 'first'), message(0, 10))
+  for (const id of ids) queue.add(sender(id, 'second'), message(1))
+  queue.add(ann, message(11, 2000))
+  expect(takeAll(queue).indexOf(11)).toBe(ids.length)
+})
+
+it('few tiny messages pass a large one, since a member is sent only so many a second', () => {
+  const queue = new FairQueue(10_000_000)
+  for (let count = 0; count < 1000; count++) queue.add(eve, message(1, 10))
+  queue.add(ann, message(11, 10_000))
+  expect(takeAll(queue).indexOf(11)).toBeLessThanOrEqual(10)
+})
+
+it('a notice does not wait for the turn of messages that were dropped', () => {
+  const queue = new FairQueue(1_000_000)
+  queue.add(eve, message(1, 50_000))
+  queue.addNotice(eve, message(2, 10))
+  queue.add(ann, message(11))
+  queue.dropMessagesOf(eve.peer)
+  expect(takeAll(queue)).toEqual([2, 11])
+})
