@@ -2,6 +2,7 @@
 // messages of others, or the answers to them, fail.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { getState } from 'yjs'
 import { MemoryDatabase } from '../../src/documents/storage/in-memory-store.ts'
 import { encodedStateOf, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { attackStoredDocument, bytesOf, times } from './malicious-document-peer.ts'
@@ -116,4 +117,18 @@ it('a member is not disconnected when a listener of the page fails on a change o
   bob.document.awareness.setLocalState({ name: 'Bob' })
   await vi.advanceTimersByTimeAsync(100)
   expect([member.troubles, uncaught]).toEqual([[], [new Error('of this page')]])
+})
+
+it('a page whose observer writes in response to an edit that has used up its clocks is not banned', async () => {
+  const { member, send, join } = await attackStoredDocument()
+  const { doc } = member.document
+  doc.getText('other').observe(() => insertText(member, 'very '))
+  const clock = getState(doc.store, doc.clientID)
+  const [character, collected] = [
+    [4, 1, 'other', 'x'],
+    [0, Number.MAX_SAFE_INTEGER - clock - 1],
+  ]
+  await send('missing', bytesOf(1, 2, doc.clientID, clock, character, collected, 0))
+  const bob = await join('bob', 15_000)
+  expect([textOf(bob), bob.troubles]).toEqual(['very precious', []])
 })

@@ -35,6 +35,7 @@ export class DocumentUpdates {
   constructor(doc: Doc) {
     this.doc = doc
     doc.on('update', this.#onUpdate)
+    doc.on('beforeObserverCalls', replaceUsedClientId)
     doc.on('afterTransactionCleanup', this.#beforeUpdateEvent)
     doc.on('beforeAllTransactions', this.#watchTransactions)
   }
@@ -89,6 +90,7 @@ export class DocumentUpdates {
 
   close(): void {
     this.doc.off('update', this.#onUpdate)
+    this.doc.off('beforeObserverCalls', replaceUsedClientId)
     this.doc.off('afterTransactionCleanup', this.#beforeUpdateEvent)
     this.doc.off('beforeAllTransactions', this.#watchTransactions)
   }
@@ -131,6 +133,11 @@ export class DocumentUpdates {
       this.doc.clientID = randomInteger(32) // yjs has not checked whether the transaction used clocks of this page
       for (const { onUnreportedChange } of [...this.#listeners]) onUnreportedChange?.()
     })
+}
+
+/** yjs does so only after the observers, which may write: beyond the safe integers, if the update has used up the clocks. */
+function replaceUsedClientId({ doc, local, beforeState, afterState }: Transaction): void {
+  if (!local && afterState.get(doc.clientID) !== beforeState.get(doc.clientID)) doc.clientID = randomInteger(32)
 }
 
 function hasContent({ deleteSet, beforeState, afterState }: Transaction): boolean {
