@@ -1,6 +1,7 @@
 // The fork choice once more, slowly and from its definition, to judge that of the nodes.
 
 import type { BlockHash } from '../../../algorithms/blockchain/block-hash.ts'
+import { groupBy } from '../../../core/group-by.ts'
 import { branchTo } from '../block-tree.ts'
 import { activeStakes, type ConsensusParameters } from '../chain-state.ts'
 import type { ProofOfStakeNode } from '../node-state.ts'
@@ -10,23 +11,27 @@ export function heaviestBranch(
   { tree, head, justified, votes }: ProofOfStakeNode,
   parameters: ConsensusParameters,
 ): BlockHash {
-  const branches = [...tree.keys()].map(tip => branchTo(tree, tip).map(({ hash }) => hash))
-  const possible = branches.filter(branch => tree.get(branch.at(-1)!)!.state.justified.at(-1)!.epoch >= justified.epoch)
+  const possible = new Set<BlockHash>()
+  for (const [tip, { state }] of tree) {
+    if (state.justified.at(-1)!.epoch < justified.epoch) continue
+    for (let at: BlockHash | undefined = tip; at !== undefined && !possible.has(at); at = tree.get(at)?.block?.parent)
+      possible.add(at)
+  }
+  const children = groupBy(tree.keys(), hash => tree.get(hash)!.block?.parent)
   const stakes = activeStakes((tree.get(justified.hash) ?? tree.get(head)!).state, parameters)
   const voted = stakes.flatMap(([name, stake]) => {
     const newest = (votes.votes.get(name) ?? []).reduce<Vote | null>(
       (best, vote) => (best !== null && best.target.epoch >= vote.target.epoch ? best : vote),
       null,
     )
-    const branch = branches.find(branch => branch.at(-1) === newest?.head)
-    return branch === undefined || votes.evidence.has(name) ? [] : [{ branch, stake }]
+    if (newest === null || votes.evidence.has(name)) return []
+    return [{ branch: new Set(branchTo(tree, newest.head).map(({ hash }) => hash)), stake }]
   })
   const weightOf = (hash: BlockHash) =>
-    voted.reduce((sum, { branch, stake }) => sum + (branch.includes(hash) ? stake : 0), 0)
+    voted.reduce((sum, { branch, stake }) => sum + (branch.has(hash) ? stake : 0), 0)
   let at = tree.has(justified.hash) ? justified.hash : [...tree.keys()][0]!
   for (;;) {
-    const children = new Set(possible.flatMap(branch => branch[branch.indexOf(at) + 1] ?? []))
-    const next = [...children].filter(child => tree.get(child)!.block?.parent === at)
+    const next = (children.get(at) ?? []).filter(child => possible.has(child))
     if (next.length === 0) return at
     at = next.reduce((best, child) => {
       const difference = weightOf(child) - weightOf(best)

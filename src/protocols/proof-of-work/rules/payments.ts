@@ -59,11 +59,7 @@ export const paymentRules = [
     check({ halvingBlocks }, { peer, node }, _cluster, before) {
       if (node.role !== 'fullNode' || node.blockchain.tip === before?.hash) return true
       const { blocks, tip, unspent } = node.blockchain
-      const heights = Array.from({ length: blocks.get(tip)!.height }, (_, index) => index + 1)
-      const created = heights.reduce(
-        (sum, height) => sum + (50 >> Math.min(halvingsMax, Math.floor(height / halvingBlocks))),
-        0,
-      )
+      const created = coinsCreatedUpTo(blocks.get(tip)!.height, halvingBlocks)
       const existing = sumOfAmounts([...unspent.values()])
       return existing === created || `${peer} counts ${existing} coins, and ${created} were created`
     },
@@ -199,4 +195,15 @@ function missingIn(
 ): readonly string[] {
   const waiting = new Set(mempool.map(paymentId))
   return [...accepted].flatMap(([id, payment]) => (payment.peer === peer && !waiting.has(id) ? [id] : []))
+}
+
+/** The first block, of height 0, creates none. */
+function coinsCreatedUpTo(height: number, halvingBlocks: number): number {
+  let coins = 0
+  for (let halvings = 0; halvings < halvingsMax; halvings++) {
+    const first = Math.max(1, halvings * halvingBlocks)
+    const end = Math.min(height + 1, (halvings + 1) * halvingBlocks)
+    coins += Math.max(0, end - first) * (50 >> halvings)
+  }
+  return coins
 }
