@@ -3,9 +3,10 @@
 import { runSteps } from './run/step-runner.ts'
 import { testRunSteps } from './run/steps.ts'
 import { exitCode } from './run/test-results.ts'
+import { isSoak } from './soak.ts'
 
 /** Two cores of their own need less than half of this; a shared machine is slow, not wrong. After more, something hangs. */
-const wholeRunLimitMs = 45 * 60_000
+const wholeRunLimitMs = (isSoak ? 100 : 45) * 60_000
 
 process.chdir(`${import.meta.dirname}/..`)
 const filters = process.argv.slice(2)

@@ -3,10 +3,12 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { groupBy } from '../../src/core/group-by.ts'
 import { findHeadlessShell } from '../browser/find-chromium.ts'
 import { findOrInstallChromium } from '../browser/install-chromium.ts'
+import { isSoak } from '../soak.ts'
 import { runChildProcess } from './child-process.ts'
-import { noResults, oneFailed, onePassed, resultsOfRunner, type TestResults } from './test-results.ts'
+import { mergeResults, noResults, oneFailed, onePassed, resultsOfRunner, type TestResults } from './test-results.ts'
 import { readResultsFile, resultsFileVariable } from './test-results-file.ts'
 
 export interface TestRunStep {
@@ -52,6 +54,9 @@ function vitest(project: 'node*' | 'chromium', { filters, limitMs }: StepOptions
   return counted('node_modules/vitest/vitest.mjs', words, limitMs)
 }
 
+/** Its fourteen tabs need both cores: beside other specs, they take minutes to connect. */
+const runsAlone = (spec: string): boolean => isSoak && spec.endsWith('many-tabs.spec.ts')
+
 async function playwright({ filters, limitMs }: StepOptions): Promise<TestResults> {
   const specs = readdirSync('test/browser', { recursive: true, encoding: 'utf8' })
     .filter(file => file.endsWith('.spec.ts'))
@@ -61,8 +66,12 @@ async function playwright({ filters, limitMs }: StepOptions): Promise<TestResult
     console.log('no spec to run')
     return noResults
   }
-  const words = ['test', '--config', 'test/browser/playwright.config.ts', ...specs]
-  return withChromium(() => counted('node_modules/@playwright/test/cli.js', words, limitMs))
+  const results: TestResults[] = []
+  for (const group of groupBy(specs, runsAlone).values()) {
+    const words = ['test', '--config', 'test/browser/playwright.config.ts', ...group]
+    results.push(await withChromium(() => counted('node_modules/@playwright/test/cli.js', words, limitMs)))
+  }
+  return mergeResults(results)
 }
 
 let chromium: Promise<string> | null = null
