@@ -57,7 +57,7 @@ export class NodeHistory<V extends Vocabulary, Node> {
   nodeAt(position: number): ReplayedNode<V, Node> {
     const count = countPrefixWhere(this.#entries, ({ event }) => event.index < position)
     if (count === this.#entries.length) return this.#latest
-    const snapshot = this.#snapshots.findLast(snapshot => snapshot.count <= count)!
+    const snapshot = this.#snapshots[countPrefixWhere(this.#snapshots, snapshot => snapshot.count <= count) - 1]!
     if (this.#replayedNode === null || this.#replayedCount > count || this.#replayedCount < snapshot.count) {
       this.#replayedNode = new ReplayedNode(this.#options, this.#peer)
       this.#replayedNode.state = snapshot.state
