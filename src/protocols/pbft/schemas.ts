@@ -16,6 +16,8 @@ import {
 
 /** No interval between checkpoints may be longer, or a new view would not fit into one message. */
 export const checkpointIntervalMax = 8
+/** Between the low and the high watermark. */
+export const logSlotsMax = 2 * checkpointIntervalMax
 export const stateChunkBytesMax = 16_384
 
 /**
@@ -39,7 +41,7 @@ export const viewChangeContent = record({
   by: peer,
   view: uint,
   stable: stableCheckpoint,
-  prepared: list(preparedCertificate, 2 * checkpointIntervalMax),
+  prepared: list(preparedCertificate, logSlotsMax),
 })
 export type ViewChangeContent = Infer<typeof viewChangeContent>
 export const signedViewChange = record({ content: viewChangeContent, signature })
@@ -61,7 +63,7 @@ export const logSlot = record({
 export type LogSlot = Infer<typeof logSlot>
 
 /** With what a view began: the latest stable checkpoint of its view changes, and the digests after it (min-s and O, §4.4). */
-const viewStart = record({ low: uint, digests: list(hash, 2 * checkpointIntervalMax) })
+const viewStart = record({ low: uint, digests: list(hash, logSlotsMax) })
 export type ViewStart = Infer<typeof viewStart>
 
 export const vocabulary = {
@@ -73,11 +75,11 @@ export const vocabulary = {
     commit: { proposal: proposalId },
     checkpoint: { checkpoint: checkpointId, signature },
     /** `requests`: those of the certificates, which contain only digests. */
-    viewChange: { signed: signedViewChange, requests: list(signedRequest, 2 * checkpointIntervalMax) },
+    viewChange: { signed: signedViewChange, requests: list(signedRequest, logSlotsMax) },
     newView: {
       view: uint,
       viewChanges: list(signedViewChange, replicasMax),
-      assignments: list(assignmentRecord, 2 * checkpointIntervalMax),
+      assignments: list(assignmentRecord, logSlotsMax),
     },
     /** Asks for what the sender has missed. */
     status: { view: uint, lastStable: uint, lastFinished: uint },
@@ -109,7 +111,7 @@ export const vocabulary = {
     viewStart,
     stable: stableCheckpoint,
     state: replicatedState,
-    log: list(logSlot, 2 * checkpointIntervalMax),
+    log: list(logSlot, logSlotsMax),
   }),
 } as const satisfies Vocabulary
 

@@ -8,7 +8,7 @@ import { deepEqual } from '../../../core/state-value.ts'
 import { primaryOf } from '../../../protocol-families/byzantine-replicas/replica-node.ts'
 import { isQuorum } from '../../../protocol-families/byzantine-replicas/rules.ts'
 import { digestOf } from '../../../protocol-families/byzantine-replicas/signed-requests.ts'
-import { checkpointIntervalMax, type Pbft, type PbftMessage, type ProposalId, type ViewStart } from '../schemas.ts'
+import { logSlotsMax, type Pbft, type PbftMessage, type ProposalId, type ViewStart } from '../schemas.ts'
 import type { PbftNode } from '../server/node-state.ts'
 import type { PbftOptions } from '../server/options.ts'
 import { proposalOf } from '../server/signatures.ts'
@@ -101,7 +101,7 @@ function viewStartOf({ viewChanges }: PbftMessage<'newView'>): ViewStart {
   const latest: (ProposalId | undefined)[] = []
   for (const { proposal } of viewChanges.flatMap(({ content }) => content.prepared)) {
     const index = proposal.sequenceNumber - low - 1
-    if (index < 0 || index >= 2 * checkpointIntervalMax) continue // in no log
+    if (index < 0 || index >= logSlotsMax) continue // in no log
     if (proposal.view > (latest[index]?.view ?? -1)) latest[index] = proposal
   }
   return { low, digests: Array.from(latest, proposal => proposal?.digest ?? digestOf(null)) }

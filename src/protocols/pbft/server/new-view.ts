@@ -2,7 +2,7 @@
 
 import { primaryOf } from '../../../protocol-families/byzantine-replicas/replica-node.ts'
 import { digestOf } from '../../../protocol-families/byzantine-replicas/signed-requests.ts'
-import { checkpointIntervalMax, type PbftMessage, type SignedViewChange } from '../schemas.ts'
+import { logSlotsMax, type PbftMessage, type SignedViewChange } from '../schemas.ts'
 import { acceptProposal, handlePrePrepare } from './agreement.ts'
 import { adoptStableCheckpoint } from './checkpoints.ts'
 import { isInLog, type PbftContext, type PbftNode, type PbftSetup, sendToReplicas } from './node-state.ts'
@@ -22,7 +22,7 @@ function computeNewView(viewChanges: readonly SignedViewChange[], { decisions }:
   const certificates = contents.flatMap(({ prepared }) => prepared)
   const low = Math.max(...contents.map(({ stable }) => stable.checkpoint.sequenceNumber))
   const high = Math.max(low, ...certificates.map(({ proposal }) => proposal.sequenceNumber))
-  const length = Math.min(high - low, 2 * checkpointIntervalMax) // only an invented disk has more
+  const length = Math.min(high - low, logSlotsMax) // only an invented disk has more
   const proposals = Array.from({ length }, (_, index) => {
     const sequenceNumber = low + 1 + index
     const certificate = decisions.certificateToKeep(
