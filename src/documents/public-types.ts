@@ -32,8 +32,8 @@ export interface SharedDocument {
 
 export interface DocumentStatus {
   /**
-   * `alone`: no peer has the document open. `synced`: everything that a peer had when it was found has arrived, and no edits
-   * of a present peer were left out.
+   * `alone`: no peer has the document open. `synced`: everything that a writer had when it was found has arrived, and no edits
+   * of a present one were left out. Readers pass nothing on: see `writerCount`.
    */
   readonly sync: 'alone' | 'syncing' | 'synced'
   /** `saved`: the present state of `doc` is on disk. `memory`: it cannot be stored, for the reason given by `trouble`. */

@@ -31,16 +31,19 @@ export function renderSyncStatusBadge({
   </p>`
 }
 
-function sharingStatusOf({ sync }: DocumentStatus, isInRoom: boolean): SyncStatusKey {
+function sharingStatusOf({ sync, canWrite, writerCount }: DocumentStatus, isInRoom: boolean): SyncStatusKey {
   if (!isInRoom) return 'noRoom'
   if (sync === 'alone' && !navigator.onLine) return 'offline' // tabs of this browser synchronize without a network
-  return sync
+  return sync === 'synced' && !canWrite && writerCount === 0 ? 'onlyReaders' : sync
 }
+
+const circle = 'M8 3a5 5 0 1 0 0 10A5 5 0 0 0 8 3'
 
 const icons: Readonly<Record<SyncStatusKey, string>> = {
   noRoom: 'M3 3h10v10H3z',
   offline: 'M3 3l10 10M13 3 3 13',
-  alone: 'M8 3a5 5 0 1 0 0 10A5 5 0 0 0 8 3',
+  alone: circle,
+  onlyReaders: circle,
   syncing: 'M8 2v7M4.5 6 8 9.5 11.5 6M3 13h10',
   synced: 'M3 8.5 6.5 12 13 4.5',
 }

@@ -12,6 +12,7 @@ export const en: DocumentTexts = {
     noRoom: () => 'Only in this browser',
     offline: () => 'Offline: changes will be sent later',
     alone: () => 'No one else is here',
+    onlyReaders: () => 'Only readers are here: this copy may be out of date',
     syncing: () => 'Synchronizing…',
     synced: others => (others === 1 ? 'Synchronized with 1 other' : `Synchronized with ${others} others`),
   },

@@ -12,6 +12,7 @@ export const es: DocumentTexts = {
     noRoom: () => 'Solo en este navegador',
     offline: () => 'Sin conexión: los cambios se enviarán después',
     alone: () => 'No hay nadie más',
+    onlyReaders: () => 'Solo hay lectores: esta copia puede estar desactualizada',
     syncing: () => 'Sincronizando…',
     synced: others => (others === 1 ? 'Sincronizado con otra persona' : `Sincronizado con otras ${others} personas`),
   },

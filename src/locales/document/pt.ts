@@ -12,6 +12,7 @@ export const pt: DocumentTexts = {
     noRoom: () => 'Só neste navegador',
     offline: () => 'Sem conexão: as alterações serão enviadas depois',
     alone: () => 'Não há mais ninguém aqui',
+    onlyReaders: () => 'Só há leitores aqui: esta cópia pode estar desatualizada',
     syncing: () => 'Sincronizando…',
     synced: others => (others === 1 ? 'Sincronizado com outra pessoa' : `Sincronizado com outras ${others} pessoas`),
   },

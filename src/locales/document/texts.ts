@@ -1,7 +1,7 @@
 // Texts of all elements that show a shared document.
 
 /** `noRoom`: the document is not shared; `alone`: no one else is in the room. */
-export type SyncStatusKey = 'noRoom' | 'offline' | 'alone' | 'syncing' | 'synced'
+export type SyncStatusKey = 'noRoom' | 'offline' | 'alone' | 'onlyReaders' | 'syncing' | 'synced'
 
 /** `memory`: the browser offers no storage. */
 export type StorageStatusKey = 'opening' | 'saving' | 'saved' | 'memory'

@@ -73,6 +73,14 @@ test('of a document with an owner each sees who may write; a reader is told why 
   await expect(textIn(ann)).not.toContainText('script')
 })
 
+test('readers, who do not pass a document on, are told that they wait for a writer', async ({ context }) => {
+  await openAs(context, 'Bob', null)
+  const cleo = await openAs(context, 'Cleo', null)
+  await expect(badgeIn(cleo)).toContainText('Only readers are here: this copy may be out of date')
+  await openAs(context, 'Ann', { secretKey: owner.secretKey })
+  await expect(badgeIn(cleo)).toContainText('Synchronized with 2 others')
+})
+
 test('an owner that is no key, and a permit that the owner never gave, are refused by name, until they are right', async ({
   context,
 }) => {
