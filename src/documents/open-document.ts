@@ -100,7 +100,7 @@ class OpenDocument implements SharedDocument {
       canWrite: () => this.#canWrite,
       writerProof: () => this.#writerProof,
       mayWrite: (peer, proof) => mayWrite(identity, peer, proof),
-      peerOfClient: client => this.#awarenessSync.peerOf(client),
+      writerOfClient: client => (this.mayWrite(client) ? this.#awarenessSync.peerOf(client) : null),
       peers: () => room?.peers ?? noPeers,
       now: () => performance.now(),
       onStatusChange,

@@ -330,3 +330,34 @@ it('of a flood of large presences, which are slow to parse, only a few and the l
     await send({ type: 'awareness', bytes: bytesOf(1, 7, clock, JSON.stringify({ clock, text: 'x'.repeat(60_000) })) })
   expect(shown).toEqual([1, 5, 10])
 })
+
+it('a delayed answer does not repeat the proof that a writer has withdrawn meanwhile', async () => {
+  const { broadcast, open } = joinLargeRoom()
+  const channel = open(documentId)
+  channel.announce(peerId('eve'), heartbeat)
+  await channel.broadcast({ type: 'closed' })
+  broadcast.mockClear()
+  await vi.advanceTimersByTimeAsync(announcementDelayMs)
+  expect(broadcast).not.toHaveBeenCalled()
+})
+
+it('a reader that claims the client id of a writer, who seemed to have left, does not delay its edits', async () => {
+  vi.useFakeTimers()
+  const rooms = new InMemoryRooms()
+  const writer = rooms.join('ann', { owner, permit: { secretKey } })
+  const reader = rooms.join('bob', { owner })
+  const eve = rooms.room('eve')
+  const send = (from: typeof eve, message: DocumentMessage) =>
+    from
+      .channel(documentsChannelName, { message: muxedMessage })
+      .send(reader.room.self, { document: documentId, message })
+  await vi.advanceTimersByTimeAsync(2000)
+  await send(writer.room, { type: 'closed' })
+  await vi.advanceTimersByTimeAsync(10)
+  await send(eve, { type: 'awareness', bytes: bytesOf(1, writer.document.doc.clientID, 1, '{}') })
+  insertText(writer, 'lesson')
+  await vi.advanceTimersByTimeAsync(1500)
+  insertText(writer, 'our ')
+  await vi.advanceTimersByTimeAsync(100)
+  expect(textOf(reader)).toBe('our lesson')
+})

@@ -135,7 +135,10 @@ class DocumentMux {
     return {
       send: (to, messages) => this.#send(channel, to, messages),
       announce: (to, message) => this.#announce(channel, to, message),
-      broadcast: message => this.#multicast(channel, [...this.#room.peers.keys()], [message]),
+      broadcast: message => {
+        if (message.type === 'closed') channel.announcements.clear() // they may have a proof that is withdrawn
+        return this.#multicast(channel, [...this.#room.peers.keys()], [message])
+      },
       multicast: (ids, messages) => this.#multicast(channel, ids, messages),
       close: () => {
         this.#openChannels.delete(toHex(id))

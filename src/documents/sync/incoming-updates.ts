@@ -19,8 +19,8 @@ import { type UpdateSummary, validateUpdate } from './update-validator.ts'
 
 export interface IncomingUpdatesOptions {
   readonly updates: DocumentUpdates
-  /** The present peer that makes the edits of this yjs client. */
-  readonly peerOfClient: (client: number) => PeerId | null
+  /** The present writer that makes the edits of this yjs client. */
+  readonly writerOfClient: (client: number) => PeerId | null
   readonly now: () => number
   /** Edits to which an update of this peer refers did not arrive in time. */
   readonly onMissing: (peer: PeerId) => void
@@ -134,7 +134,7 @@ export class IncomingUpdates {
 
   /** Otherwise a peer could use up the clock of another one, whose later edits would be taken for known ones. */
   #isOfAnotherPeer(client: number, sender: PeerId): boolean {
-    const peer = this.#options.peerOfClient(client)
+    const peer = this.#options.writerOfClient(client)
     return peer !== null && peer !== sender
   }
 }

@@ -34,8 +34,8 @@ export interface DocumentSynchronizerOptions {
   /** Sent to peers as proof that this one may write. */
   readonly writerProof: () => WriterProof | null
   readonly mayWrite: (peer: PeerId, writerProof: WriterProof | null) => boolean
-  /** The present peer that makes the edits of this yjs client. */
-  readonly peerOfClient: (client: number) => PeerId | null
+  /** The present writer that makes the edits of this yjs client. */
+  readonly writerOfClient: (client: number) => PeerId | null
   readonly peers: () => DocumentRoomPeers
   readonly now: () => number
   /** The peers that have the document open changed, or `sync` did. */
@@ -67,12 +67,12 @@ export class DocumentSynchronizer {
 
   constructor(options: DocumentSynchronizerOptions) {
     this.#options = options
-    const { updates, channel, now, peers, peerOfClient, onStatusChange, onTrouble, onHostilePeer } = options
+    const { updates, channel, now, peers, writerOfClient, onStatusChange, onTrouble, onHostilePeer } = options
     this.#doc = updates.doc
     this.#encodedState = new EncodedStateCache(updates.doc, now)
     this.#incoming = new IncomingUpdates({
       updates,
-      peerOfClient,
+      writerOfClient,
       now,
       onMissing: peer => this.#requestEdits(peer),
       onUnmergeable: (peer, reason) => this.#ignoreUnmergeable(peer, reason),
