@@ -4,8 +4,10 @@
 import type { PeerId } from '../../core/ids.ts'
 import { AuthorSessions } from './author-sessions.ts'
 
-/** Of missing numbers. When there are more, the numbers of the oldest gap count as duplicates. */
-export const gapsPerSessionMax = 1024
+/** Numbers so far behind the highest one count as duplicates. Three times the largest burst that a room allows by default. */
+export const windowLength = 65_536
+const wordBits = 32
+const wordCount = windowLength / wordBits
 
 export interface SequenceNumber {
   readonly session: number
@@ -31,29 +33,26 @@ export class DedupWindow {
   }
 }
 
+/** A sliding bitmap in a ring of words, as in RFC 6479. */
 class SessionWindow {
-  /** Ascending: the first missing number, the next received one, the next missing one, and so on. */
-  readonly #bounds = [0]
+  readonly #words = new Int32Array(wordCount)
+  #highestWord = 0
 
   has(number: number): boolean {
-    return this.#indexAfter(number) % 2 === 0
+    const word = wordOf(number)
+    if (word > this.#highestWord) return false
+    return word <= this.#highestWord - wordCount || (this.#words[word % wordCount]! & bitOf(number)) !== 0
   }
 
   addIfNew(number: number): boolean {
     if (this.has(number)) return false
-    this.#toggleBound(number)
-    this.#toggleBound(number + 1)
-    if (this.#bounds.length > 2 * gapsPerSessionMax + 1) this.#bounds.splice(0, 2)
+    const word = wordOf(number)
+    this.#highestWord = Math.max(this.#highestWord, word - wordCount)
+    while (this.#highestWord < word) this.#words[++this.#highestWord % wordCount] = 0
+    this.#words[word % wordCount]! |= bitOf(number)
     return true
   }
-
-  #toggleBound(number: number): void {
-    const index = this.#indexAfter(number)
-    if (this.#bounds[index - 1] === number) this.#bounds.splice(index - 1, 1)
-    else this.#bounds.splice(index, 0, number)
-  }
-
-  #indexAfter(number: number): number {
-    return this.#bounds.findLastIndex(bound => bound <= number) + 1
-  }
 }
+
+const wordOf = (number: number): number => Math.floor(number / wordBits)
+const bitOf = (number: number): number => 1 << (number % wordBits)

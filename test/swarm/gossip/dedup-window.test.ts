@@ -4,14 +4,15 @@ import { expect, it } from 'vitest'
 import type { PeerId } from '../../../src/core/ids.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { rememberedAuthorsMax, sessionsPerAuthorMax } from '../../../src/swarm/gossip/author-sessions.ts'
-import { DedupWindow, gapsPerSessionMax } from '../../../src/swarm/gossip/dedup-window.ts'
+import { DedupWindow, windowLength } from '../../../src/swarm/gossip/dedup-window.ts'
+import { defaultLimits } from '../../../src/swarm/room/limits.ts'
 
 const ann = 'ann' as PeerId
 
 it('each number is accepted once, in whatever order and however often it arrives', () => {
   const random = new SeededRandom(7)
   const numbers = new DedupWindow(() => false)
-  const said = Array.from({ length: 2 * gapsPerSessionMax }, (_, number) => number)
+  const said = Array.from({ length: 2048 }, (_, number) => number)
   const arriving = [...said, ...said].map(number => ({ number, order: random.between(0, 1_000_000) }))
   arriving.sort((left, right) => left.order - right.order)
   const heard = arriving
@@ -20,17 +21,26 @@ it('each number is accepted once, in whatever order and however often it arrives
   expect(heard.toSorted((left, right) => left - right)).toEqual(said)
 })
 
-it('only the numbers of the oldest gaps count as duplicates when there are too many', () => {
+it('only numbers that are far behind the highest one count as duplicates without having arrived', () => {
   const numbers = new DedupWindow(() => false)
   const add = (number: number) => numbers.addIfNew(ann, { session: 1, number })
-  for (let gap = 1; gap <= gapsPerSessionMax + 2; gap++) expect(add(10 * gap)).toBe(true)
-  expect([0, 5, 10, 19, 20, 21, 30].filter(add)).toEqual([21])
+  for (const highest of [1, 2, 5, 2 ** 36].map(factor => factor * windowLength)) {
+    const behind = [0, windowLength, windowLength - 32, 1, 0]
+    expect(behind.filter(distance => add(highest - distance))).toEqual([0, windowLength - 32, 1])
+  }
+})
+
+it('a neighbour that passes on every second message of a burst first does not make the others count as duplicates', () => {
+  const numbers = new DedupWindow(() => false)
+  const sent = Array.from({ length: defaultLimits.messageBurstMax }, (_, number) => number)
+  const arriving = sent.toSorted((left, right) => (left % 2) - (right % 2))
+  expect(arriving.filter(number => !numbers.addIfNew(ann, { session: 1, number }))).toHaveLength(0)
 })
 
 it('an old number does not make a later one acceptable again', () => {
   const numbers = new DedupWindow(() => false)
   const add = (number: number) => numbers.addIfNew(ann, { session: 1, number })
-  const received = [...Array.from({ length: gapsPerSessionMax }, (_, index) => 100 + 2 * index), 5]
+  const received = [...Array.from({ length: 1024 }, (_, index) => 100 + 2 * index), 5]
   expect(received.filter(add)).toEqual(received)
   expect(received.filter(add)).toEqual([])
 })
@@ -54,7 +64,7 @@ it('a new session of an author begins with any number, and messages of the previ
 
 it('a number that overtakes a long backlog does not make the rest of it count as duplicates', () => {
   const numbers = new DedupWindow(() => false)
-  const backlog = Array.from({ length: 4 * gapsPerSessionMax }, (_, number) => number)
+  const backlog = Array.from({ length: 4096 }, (_, number) => number)
   const arriving = [backlog.length, ...backlog, backlog.length]
   expect(arriving.filter(number => !numbers.addIfNew(ann, { session: 1, number }))).toEqual([backlog.length])
 })
