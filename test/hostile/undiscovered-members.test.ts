@@ -1,5 +1,5 @@
-// Goal: the members of a small room stay connected with each other, whatever ids do that are no longer discovered. Method: a
-// connection manager whose connections open at once, in simulated time.
+// Goal: the members of a small room stay connected with each other, whatever ids do that not all of them discover. Method: a
+// connection manager whose dials succeed at once, in simulated time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { memberIds, peerId } from '../../src/core/ids.ts'
@@ -14,11 +14,12 @@ vi.mock('../../src/swarm/connections/peer-connector.ts', () => ({
   PeerConnector: class {
     route: string | null = null
     readonly #routeChanged
-    readonly connect = () => this.#setRoute('direct')
+    readonly connect
     readonly disconnect = () => this.#setRoute(null)
 
-    constructor(_node: unknown, _peer: unknown, listener: { routeChanged(route: string | null): void }) {
+    constructor(node: { self: string }, peer: string, listener: { routeChanged(route: string | null): void }) {
       this.#routeChanged = listener.routeChanged
+      this.connect = () => node.self < peer && this.#setRoute('direct')
     }
 
     #setRoute(route: string | null): void {
@@ -29,15 +30,38 @@ vi.mock('../../src/swarm/connections/peer-connector.ts', () => ({
   },
 }))
 
-it('a member is connected with all others while undiscovered ids keep their connections, and afterwards', () => {
+function openManager(self: string, peers: () => readonly string[]) {
   vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
+  const dialer = { open: vi.fn().mockReturnValue(() => {}), requestDial: vi.fn(), peers }
+  const libp2p = {
+    handle() {},
+    unhandle() {},
+    addEventListener() {},
+    removeEventListener() {},
+    getConnections: () => [],
+  }
+  const node = { self: peerId(self), dialer, libp2p, dialSemaphore: {} }
+  const manager = new ConnectionManager(node as never, { receive() {}, peersChanged() {} }, () => {}, new Set())
+  onTestFinished(() => {
+    manager.close()
+    vi.useRealTimers()
+  })
+  return { manager, dialer }
+}
+
+it('a newcomer asks to be dialled, at growing intervals, by a member to which the room seems large', () => {
+  const { dialer } = openManager('bob', () => ['ann', 'cleo'])
+  dialer.open.mock.lastCall![0].peersChanged(dialer.peers())
+  vi.advanceTimersByTime(2 * maintenanceIntervalMs)
+  expect(dialer.requestDial.mock.calls).toEqual([['ann']])
+  vi.advanceTimersByTime(100 * maintenanceIntervalMs)
+  expect(dialer.requestDial).toHaveBeenCalledTimes(6)
+})
+
+it('a member is connected with all others while undiscovered ids keep their connections, and afterwards', () => {
   let discovered = memberIds(37)
   const [honest, idsOfEve] = [discovered.slice(0, 7), discovered.slice(7)]
-  const dialer = { open: vi.fn(), peers: () => discovered }
-  const libp2p = { handle() {}, addEventListener() {}, getConnections: () => [] }
-  const node = { self: peerId('ann'), dialer, libp2p, dialSemaphore: {} }
-  const manager = new ConnectionManager(node as never, { receive() {}, peersChanged() {} }, () => {}, new Set())
+  const { manager } = openManager('ann', () => discovered)
   for (const id of idsOfEve) manager.keepConnected(id)
   discovered = honest
   vi.advanceTimersByTime(connectionLifetimeMsMin)

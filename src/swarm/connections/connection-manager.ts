@@ -47,6 +47,8 @@ export class ConnectionManager {
   readonly #unused = new UnusedConnections()
   readonly #connectedSinceMs = new Map<PeerId, number>()
   readonly #selection = new NeighbourSelection()
+  /** For how many rounds of maintenance each neighbour has not dialled. */
+  #missingRounds = new Map<PeerId, number>()
   #cancelJoinBurstDelay: (() => void) | null = null
   #isOpen = true
 
@@ -188,9 +190,22 @@ export class ConnectionManager {
     for (const [peer, usedMs] of this.#onDemand)
       if (performance.now() - usedMs >= onDemandIdleTimeoutMs) this.#onDemand.delete(peer)
     this.#closeUnusedConnections()
-    if (this.#knownPeers().length <= fullMeshNeighboursMax) return // a full mesh needs every connection
+    if (this.#knownPeers().length <= fullMeshNeighboursMax) return this.#requestMissingDials()
     this.#selectNeighbours()
     for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
+  }
+
+  /**
+   * In a small room: a peer to which it seems large does not dial by itself. The intervals double, since the peer may be out of
+   * reach, and signaling scarce.
+   */
+  #requestMissingDials(): void {
+    const missing = [...this.#neighbours].filter(
+      peer => peer < this.#node.self && this.connectors.get(peer)?.route === null,
+    )
+    this.#missingRounds = new Map(missing.map(peer => [peer, (this.#missingRounds.get(peer) ?? 0) + 1]))
+    for (const [peer, rounds] of this.#missingRounds)
+      if (rounds > 1 && Number.isInteger(Math.log2(rounds))) this.#node.dialer.requestDial(peer)
   }
 
   readonly #closeUnusedConnections = (): void => {
