@@ -18,6 +18,15 @@ export interface MessageTypeMark {
   readonly dash: string
 }
 
+/** A Byzantine node can send a type that the protocol does not have. */
+export const unknownTypeMark: MessageTypeMark = {
+  name: '?',
+  label: '?',
+  hue: 'vermillion',
+  shape: 'circle',
+  dash: 'none',
+}
+
 /** One mark per message type, in the order of the vocabulary. The first twelve differ in shape or hue. */
 export function messageTypeMarks(
   names: readonly string[],

@@ -5,6 +5,7 @@ import type { LocalizedFormatter } from '../../lab/localized-formatter.ts'
 import type { FaultInterval } from '../../lab/recording/fault-intervals.ts'
 import type { RecordedMessage } from '../../lab/recording/message-history.ts'
 import { faultSentence } from '../event-log/trace-event-sentences.ts'
+import { unknownTypeMark } from '../lab-view/role-and-message-marks.ts'
 import { selectionOf } from '../lab-view/selection.ts'
 import { crossPath } from '../network/rendering/node-shape.ts'
 import { renderEventShape } from './event-shape.ts'
@@ -120,7 +121,7 @@ function renderMessageArrow(
   const { lanes, timeScale, messageTypeMarks, session, texts, formatter, happensBefore } = viewport
   const [from, to] = [lanes.indexOf(message.from), lanes.indexOf(message.to)]
   if (from === undefined || to === undefined) return nothing
-  const mark = messageTypeMarks.get(message.body.type)!
+  const mark = messageTypeMarks.get(message.body.type) ?? unknownTypeMark
   const isLost = message.end !== null && message.end.lossReason !== null
   const start = { x: lanes.xOf(from), y: timeScale.yOf(message.sentIndex) }
   const end = { x: lanes.xOf(to), y: timeScale.yOf(message.end?.index ?? session.history.length) }

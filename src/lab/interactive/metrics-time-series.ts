@@ -1,7 +1,7 @@
 // Metrics over time: messages, bytes, losses and numeric state fields of a run, computed in slices that keep a page
 // responsive.
 
-import { encodedLength, schemasOf } from '../../core/codec.ts'
+import { accepts, encodedLength, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Message } from '../../core/protocol.ts'
 import { isRecord } from '../../core/schema.ts'
@@ -91,11 +91,12 @@ export function* computeTimeSeries(
 
 const encodedSizes = new WeakMap<Message<any>, number>()
 
-/** Size on the wire. */
+/** Size on the wire. A malformed message of a Byzantine node does not get there. */
 function encodedSizeOf({ protocol }: RunHistory, message: RecordedMessage['body']): number {
   let size = encodedSizes.get(message)
   if (size === undefined) {
-    size = encodedLength(schemasOf(protocol.vocabulary).message, message)
+    const schema = schemasOf(protocol.vocabulary).message
+    size = accepts(schema, message) ? encodedLength(schema, message) : 0
     encodedSizes.set(message, size)
   }
   return size

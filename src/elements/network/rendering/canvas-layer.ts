@@ -4,6 +4,7 @@ import { html, type TemplateResult } from 'lit'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Point } from '../../../lab/layout/unit-circle.ts'
 import type { RecordedMessage } from '../../../lab/recording/message-history.ts'
+import { unknownTypeMark } from '../../lab-view/role-and-message-marks.ts'
 import { selectionOf } from '../../lab-view/selection.ts'
 import type { NetworkViewModel } from '../view-model.ts'
 import { CanvasPainter, colourProbes, readCanvasColours } from './canvas-painter.ts'
@@ -27,7 +28,7 @@ export function paintCanvas(root: ParentNode, viewModel: NetworkViewModel): void
     const linkIndices = viewModel.linkIndicesOf(message)
     if (linkIndices === null) return []
     const position = messagePositionOf(linkIndices, geometry, progress, hasReducedMotion)
-    return [{ linkIndices, mark: messageTypeMarks.get(messageType)!, position }]
+    return [{ linkIndices, mark: messageTypeMarks.get(messageType) ?? unknownTypeMark, position }]
   })
   const lostMessages = traffic.lost.flatMap(lost => {
     const linkIndices = viewModel.linkIndicesOf(lost)

@@ -1,7 +1,7 @@
 // SVG shapes of one message: marker, trail, lost message, and delivery arrow.
 
 import { nothing, svg, type TemplateResult } from 'lit'
-import { type MessageTypeMark, shapePath } from '../../lab-view/role-and-message-marks.ts'
+import { type MessageTypeMark, shapePath, unknownTypeMark } from '../../lab-view/role-and-message-marks.ts'
 import { type DiagramGeometry, messagePathOf, pointAlong } from '../layout/node-and-link-geometry.ts'
 import type { InFlightMessageGroup, LostMessage } from '../state/network-traffic.ts'
 import { crossPath } from './node-shape.ts'
@@ -79,7 +79,7 @@ export function renderLostMessage(
   linkIndices: LinkIndices,
   { geometry, messageTypeMarks, hasReducedMotion }: MessageShapeContext,
 ): TemplateResult {
-  const mark = messageTypeMarks.get(lost.messageType)!
+  const mark = messageTypeMarks.get(lost.messageType) ?? unknownTypeMark
   const { x, y } = pointAlong(messagePathOf(geometry, linkIndices.from, linkIndices.to), lost.progress)
   const age = hasReducedMotion ? 0 : lost.age
   return svg`<g class="lost-message ${mark.hue}" transform="translate(${x} ${y + age * lostMessageFallHeight})" opacity=${1 - age * 0.9}>

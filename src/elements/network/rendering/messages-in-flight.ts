@@ -3,6 +3,7 @@
 
 import { nothing, svg, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
+import { unknownTypeMark } from '../../lab-view/role-and-message-marks.ts'
 import { selectionOf } from '../../lab-view/selection.ts'
 import type { InFlightMessageGroup } from '../state/network-traffic.ts'
 import type { NetworkViewModel } from '../view-model.ts'
@@ -100,7 +101,7 @@ function appearanceOf(
 ): MessageAppearance {
   const isSelected = selectionOf(session).message === message
   return {
-    mark: messageTypeMarks.get(messageType)!,
+    mark: messageTypeMarks.get(messageType) ?? unknownTypeMark,
     hasReducedMotion,
     isSelected,
     hasLabel: traffic.messages.length <= labelsMax,

@@ -1,0 +1,32 @@
+// Goal: the views of a lab show the messages of a Byzantine node that do not fit the protocol. Method: a simulated node sends them.
+
+import { expect, test } from '@playwright/test'
+import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
+import { openSection } from './lab-sections.ts'
+import { type ServedSite, serveSite } from './site-server.ts'
+
+let pages: ServedSite
+test.beforeAll(async () => {
+  pages = await serveSite()
+})
+test.afterAll(() => pages.close())
+
+test('diagrams and charts are drawn after a message of an unknown type', async ({ page }) => {
+  const errors: string[] = []
+  page.on('pageerror', ({ message }) => errors.push(message))
+  await page.setViewportSize({ width: 1280, height: 3000 })
+  await page.goto(`${pages.origin}demo/lab.html?protocol=ping&scenario=calm`)
+  await openSection(page, 'Break something')
+  await page.locator('swarm-lab').evaluate(lab => {
+    const session = (lab as SwarmLab).session!
+    const actions = [{ type: 'insert', message: null, to: null, name: 'invented', fields: {} }] as const
+    session.perform({ type: 'fault', fault: { type: 'byzantine', node: session.members[0]!, actions } })
+    while (session.currentEvent?.type !== 'lost') session.step()
+  })
+  await openSection(page, 'Every message')
+  await expect.soft(page.locator('swarm-network .legend')).toBeVisible()
+  await expect.soft(page.locator('swarm-timeline .legend')).toBeVisible()
+  await openSection(page, 'Look inside')
+  await expect.soft(page.locator('swarm-charts figure')).not.toHaveCount(0)
+  expect(errors).toEqual([])
+})
