@@ -33,7 +33,7 @@ export class SwarmEventLog extends LabViewElement {
       ol { display: grid; align-content: start; block-size: 22rem; overflow-y: auto; }
       li button {
         display: grid;
-        grid-template-columns: 6.5ch 1fr;
+        grid-template-columns: max-content 1fr;
         gap: var(--space-3);
         inline-size: 100%;
         padding: var(--space-1) var(--space-2);
@@ -44,7 +44,7 @@ export class SwarmEventLog extends LabViewElement {
       }
       li .earlier { display: block; text-decoration: underline; text-underline-offset: 0.25em; }
       li.decisive { font-weight: 600; }
-      time { color: var(--quiet); font-weight: 400; text-align: end; }
+      time { min-inline-size: 7ch; color: var(--quiet); font-weight: 400; text-align: end; }
       li[aria-current] button { background: var(--raised); box-shadow: inset 3px 0 var(--accent); }
     `,
   ]
