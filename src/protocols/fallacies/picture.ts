@@ -85,7 +85,7 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
     return {
       node: ({ id }) => (id === wall ? { role: 'leader', caption: text('wall') } : {}),
 
-      cluster: ([first, ...others]) => ({
+      cluster: signs => ({
         type: 'column',
         ...(fallacy !== 'none' && { title: text('believes', { fallacy: text(`fallacy.${fallacy}`) }) }),
         parts: [
@@ -95,9 +95,9 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
           },
           {
             type: 'cells',
-            columns: [text('taken'), text('onTheWay'), first!],
-            rows: owners.map(({ id, state }, index) => ({
-              header: others[index]!,
+            columns: [text('taken'), text('onTheWay'), signs.find(({ id }) => id === wall) ?? text('wall')],
+            rows: owners.map(({ id, state }) => ({
+              header: signs.find(sign => sign.id === id)!,
               cells: [takenBy(state), onTheWay(id), onWall(id, state)],
             })),
           },

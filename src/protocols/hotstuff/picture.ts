@@ -118,8 +118,7 @@ function draw(moment: ClusterMoment<HotStuff, HotStuffNode, Memory>): MomentPict
 
     cluster(signs) {
       if (isCostShown(replicas)) return drawCost('HotStuff', cost, signs, replicas.length, text)
-      const [top, ...others] = signs
-      const placed = [{ ...top!, isCaptionAbove: true }, ...others] // below it are the arrows
+      const placed = signs.map((sign, index) => (index === 0 ? { ...sign, isCaptionAbove: true } : sign)) // below it are the arrows
       const network = { type: 'network', nodes: placed, partitions: moment.partitions, messages: messages() } as const
       return { type: 'row', parts: [network, { type: 'blockchain', label: text('blocks'), blocks: chain() }] }
     },
