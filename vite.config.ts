@@ -143,9 +143,11 @@ export default defineConfig({
       },
       { test: { name: 'package', include: ['test/package/*.check.ts'], testTimeout: 300_000, hookTimeout: 600_000 } },
       {
+        optimizeDeps: { noDiscovery: true }, // a dependency that is discovered late reloads the page of the tests
         test: {
           name: 'chromium',
           include: ['test/**/*.browser.test.ts'],
+          tags: nodeTests.tags,
           testTimeout: 120_000, // one test runs every scenario of every lab
           globalSetup: 'test/browser/cross-engine-determinism.setup.ts',
           browser: {

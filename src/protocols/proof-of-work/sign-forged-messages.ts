@@ -1,5 +1,6 @@
 // What a Byzantine node can do to make others believe its messages: sign its own payments, and work for its own blocks.
 
+import { targetOf } from '../../algorithms/blockchain/difficulty.ts'
 import { merkleRoot } from '../../algorithms/blockchain/merkle-root.ts'
 import { findNonce } from '../../algorithms/blockchain/nonce-search.ts'
 import { coinbaseId, signPayment } from '../../algorithms/blockchain/transaction.ts'
@@ -29,6 +30,6 @@ export function signAgain(
 
 function workAgain(block: CompactBlock): CompactBlock {
   const root = merkleRoot([coinbaseId(block.coinbase), ...block.paymentIds])
-  if (root === null || workOf(block.header) > workAtOnceMax) return block
+  if (root === null || targetOf(block.header.bits) === null || workOf(block.header) > workAtOnceMax) return block
   return { ...block, header: findNonce({ ...block.header, merkleRoot: root }) ?? block.header }
 }
