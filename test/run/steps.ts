@@ -67,8 +67,9 @@ async function playwright({ filters, limitMs }: StepOptions): Promise<TestResult
     return noResults
   }
   const results: TestResults[] = []
-  for (const group of groupBy(specs, runsAlone).values()) {
-    const words = ['test', '--config', 'test/browser/playwright.config.ts', ...group]
+  for (const [isAlone, group] of groupBy(specs, runsAlone)) {
+    const output = `--output=test-results/${isAlone ? 'alone' : 'together'}` // each run empties its folder
+    const words = ['test', '--config', 'test/browser/playwright.config.ts', output, ...group]
     results.push(await withChromium(() => counted('node_modules/@playwright/test/cli.js', words, limitMs)))
   }
   return mergeResults(results)
