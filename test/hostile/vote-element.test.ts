@@ -35,3 +35,17 @@ it('a closed vote can be left for one that began before it, and its result stays
   await eventually(() => [ben.session.vote?.election.chair, countsOn(ben)]).toEqual(['ann', [0, 0]])
   expect(JSON.stringify(renderPreviousVote({ ...view, vote: ben.session.previousVote! }))).toContain(en.traitors('eve'))
 })
+
+it('a latecomer whose ballot no replica confirms is told so', async () => {
+  const { pages } = await openPages('ann', 'eve')
+  const [ann, eve] = pages as [VotingPage, VotingPage]
+  await eve.session.start(zooOrSea, [])
+  await eventually(() => phaseOn(ann)).toBe('voting')
+  await ann.session.join()
+  await eve.session.vote!.admit(eve.session.latecomers[0]!)
+  await eventually(() => ann.session.vote!.isVoter).toBe(true)
+  expect(currentVoteOn(ann)).not.toContain(en.unconfirmed)
+  await eve.room.leave()
+  await expect(ann.session.vote!.vote(0)).rejects.toThrow()
+  expect(currentVoteOn(ann)).toContain(en.unconfirmed)
+})

@@ -110,7 +110,7 @@ function renderBallot({ vote, texts, join }: CurrentVoteViewOptions): TemplateRe
   const send = (event: SubmitEvent) => {
     event.preventDefault()
     const choice = Number(new FormData(event.target as HTMLFormElement).get('choice'))
-    vote.vote(choice).catch(() => {}) // the form is enabled again
+    vote.vote(choice).catch(() => {}) // the form says so
   }
   const choices = election.options.map(
     (option, index) =>
@@ -122,6 +122,7 @@ function renderBallot({ vote, texts, join }: CurrentVoteViewOptions): TemplateRe
     ${election.isSecret ? html`<p class="quiet small">${texts.secretHint}</p>` : nothing}
     <button class="primary" part="button" ?disabled=${isSending}>${texts.vote}</button>
     ${isSending ? html`<p role="status">${texts.sending}</p>` : nothing}
+    ${vote.hasSendingFailed ? html`<p class="warning" role="alert">${texts.unconfirmed}</p>` : nothing}
   </form>`
 }
 

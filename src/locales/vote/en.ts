@@ -39,6 +39,7 @@ export const en: VoteTexts = {
     `The vote did not start. Busy with another vote, or invited too often: ${names}. Try again in a minute, or uncheck these names to start without them.`,
   vote: 'Vote',
   sending: 'The others are writing down your ballot.',
+  unconfirmed: 'Your ballot was not confirmed. Vote again: only the first one that arrives counts.',
   yourChoice: option => `You chose ${option}.`,
   voted: (count, all) => `${count} of ${all} have voted.`,
   missing: names => `Missing: ${names}`,

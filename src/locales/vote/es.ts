@@ -39,6 +39,7 @@ export const es: VoteTexts = {
     `La votación no empezó. En otra votación, o con demasiadas invitaciones: ${names}. Inténtalo de nuevo en un minuto, o desmarca esos nombres para empezar sin ellos.`,
   vote: 'Votar',
   sending: 'Los demás están anotando tu voto.',
+  unconfirmed: 'Tu voto no se ha confirmado. Vota de nuevo: solo cuenta el primero que llegue.',
   yourChoice: option => `Elegiste ${option}.`,
   voted: (count, all) => `Han votado ${count} de ${all}.`,
   missing: names => `Faltan: ${names}`,

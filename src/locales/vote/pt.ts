@@ -39,6 +39,7 @@ export const pt: VoteTexts = {
     `A votação não começou. Em outra votação, ou com convites demais: ${names}. Tente de novo em um minuto, ou desmarque esses nomes para começar sem eles.`,
   vote: 'Votar',
   sending: 'Os outros estão anotando o seu voto.',
+  unconfirmed: 'Seu voto não foi confirmado. Vote de novo: só conta o primeiro que chegar.',
   yourChoice: option => `Você escolheu ${option}.`,
   voted: (count, all) => `${count} de ${all} já votaram.`,
   missing: names => `Faltam: ${names}`,

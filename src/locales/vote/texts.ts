@@ -30,6 +30,7 @@ export interface VoteTexts {
   readonly busy: (names: string) => string
   readonly vote: string
   readonly sending: string
+  readonly unconfirmed: string
   readonly yourChoice: (option: string) => string
   readonly voted: (count: number, all: number) => string
   readonly missing: (names: string) => string

@@ -151,6 +151,10 @@ export class CurrentVote {
     return this.#isSending && this.#ownBallot === undefined
   }
 
+  get hasSendingFailed(): boolean {
+    return this.#hasSentBallot && !this.#isSending
+  }
+
   /** This page has asked the chair to admit it. */
   get isLatecomer(): boolean {
     return this.#ownVoter !== null && !this.#hasRequestFailed && !this.isVoter
