@@ -3,11 +3,12 @@
 import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
 import { MemberList } from '../../src/core/cluster-members.ts'
-import { memberIds, peerId } from '../../src/core/ids.ts'
+import { memberIds, peerId, type Ticket } from '../../src/core/ids.ts'
 import type { Input, Protocol } from '../../src/core/protocol.ts'
 import { StepContext } from '../../src/core/step.ts'
 import type { Lab } from '../../src/lab/define-lab.ts'
 import { LiveRun } from '../../src/lab/live-run.ts'
+import cap from '../../src/protocols/cap/lab.ts'
 import { expectedText } from '../../src/protocols/crdt/rules/reference-model.ts'
 import { silenceWithPhi } from '../../src/protocols/failure-detector/phi-accrual.ts'
 import { vocabulary } from '../../src/protocols/gossip/schemas.ts'
@@ -95,4 +96,18 @@ it('the fork choice of proof of stake is checked in time for thousands of blocks
   const tree = new Map(hashes.map((hash, index) => [hash, { block: { parent: hashes[index - 1] }, state }]))
   const validator = { ...record(proofOfStake, 1, startWith()), tree, head: hashes[0] }
   expect(withTimeLimit(() => heaviestBranch(validator, parameters))).toBe(hashes.at(-1))
+})
+
+it('the orders of unanswered requests for a bike are not searched', () => {
+  const rent = (ticket: number): Input<any> => ({
+    type: 'request',
+    ticket: ticket as Ticket,
+    request: { type: 'rent', bike: 1, rider: 'Eve' },
+  })
+  const unanswered = Array.from({ length: 24 }, (_, ticket) => [startWith(), rent(ticket)]).flat()
+  const rentals = new Map([[1, { rider: 'Zed', owner: node, version: 1, isConfirmed: true }]])
+  const lab = { ...cap, protocol: () => cap.protocol({ prefers: 'consistency' }) }
+  expect(record(lab, 3, ...unanswered, startWith({ latestVersion: 1, rentals }), rent(24)).saved.rentals).toEqual(
+    rentals,
+  )
 })

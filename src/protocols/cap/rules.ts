@@ -1,16 +1,12 @@
 // Rules of cap: one rider for each bike, and nodes that agree in the end.
 
-import { linearizable } from '../../checkers/consistency/linearizable.ts'
 import { takeSettled } from '../../checkers/rules/client-requests.ts'
 import { completedStep, emitted, received } from '../../checkers/rules/completed-step.ts'
 import { evictOldest } from '../../checkers/rules/evict-oldest.ts'
 import { rulesFor } from '../../checkers/rules/rule.ts'
 import { withNoClientWaiting } from '../../checkers/rules/waiting-clients.ts'
-import { resultOf } from '../../checkers/time-slicing.ts'
 import type { PeerId, Ticket } from '../../core/ids.ts'
-import { type HistoryEvent, pairHistoryEvents } from '../../trace/operation-history/history.ts'
 import type { CapNode, CapOptions } from './protocol.ts'
-import { rentalModel } from './rules/rental-model.ts'
 import type { Cap, Rental, Renter } from './schemas.ts'
 
 const { always, alwaysAfterStep, eventually, sometimesAfterStep } = rulesFor<Cap, CapNode, CapOptions>()
@@ -20,28 +16,28 @@ export const rules = [
     id: 'R1',
     says: 'The nodes answer as if they were one computer (“linearizable”): whoever asks for a bike is told the same rider.',
     source: 'consistency',
-    /** `open`: the bike of each request. `histories`: by bike. */
-    memory: () => ({ open: new Map<Ticket, number>(), histories: new Map<number, readonly HistoryEvent[]>() }),
-    check({ open, histories }, event, cluster) {
-      const record = (bike: number, process: Ticket, type: HistoryEvent['type'], value: string | null) =>
-        histories.set(bike, [...(histories.get(bike) ?? []), { process, type, f: 'rent', value }])
+    /** `open`: the bike of each request. `candidates`: requests that came before the first answer about theirs, and were not refused. */
+    memory: () => ({
+      open: new Map<Ticket, number>(),
+      candidates: new Map<Ticket, { readonly bike: number; readonly rider: string }>(),
+      riders: new Map<number, string>(),
+    }),
+    check({ open, candidates, riders }, event, cluster) {
       // A request may reach the disk although its node crashes before the step is complete.
       if (event.type === 'step' && event.input.type === 'request') {
         const { ticket, request } = event.input
         open.set(ticket, request.bike)
-        record(request.bike, ticket, 'invoke', request.rider)
+        if (!riders.has(request.bike)) candidates.set(ticket, request)
       }
       for (const [bike, outcome] of takeSettled(open, completedStep(event, cluster)?.effects ?? [])) {
-        if (outcome.type === 'refuse') record(bike, outcome.ticket, 'fail', null)
+        if (outcome.type === 'refuse') candidates.delete(outcome.ticket)
         if (outcome.type !== 'answer') continue
         const { rider } = outcome.answer as Renter
-        const history = record(bike, outcome.ticket, 'ok', rider).get(bike)!
-        const verdict = resultOf(linearizable(pairHistoryEvents(history, { model: rentalModel.name }), rentalModel))
-        if (verdict.type !== 'broken') continue
-        const other = history.find(({ type, value }) => type === 'ok' && value !== rider)
-        return other === undefined
-          ? `bike ${bike} goes to ${rider}, who has not asked for it or was sent away`
-          : `${other.value} and ${rider} were both told that bike ${bike} is theirs`
+        const first = riders.get(bike) ?? rider
+        if (first !== rider) return `${first} and ${rider} were both told that bike ${bike} is theirs`
+        if (![...candidates.values()].some(asked => asked.bike === bike && asked.rider === rider))
+          return `bike ${bike} goes to ${rider}, who has not asked for it or was sent away`
+        riders.set(bike, rider)
       }
       return true
     },
