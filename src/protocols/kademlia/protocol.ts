@@ -77,7 +77,7 @@ type KademliaContext = CallContext<Kademlia, Operations>
 type PublishedCopy = RecordOf<Kademlia['calls']['store']['ask']>
 
 export function kademlia(
-  given: Partial<KademliaOptions> = {},
+  given: Partial<KademliaOptions & { knowsAllMembers: true }> = {},
   decisions = kademliaDecisions,
 ): Protocol<Kademlia, KademliaNode> {
   const all = { ...options.defaultOptions, ...given }
@@ -102,7 +102,7 @@ export function kademlia(
       if (failures > 0 && failures < staleAfterFailures) ping(peer, ctx)
       if (failures !== staleAfterFailures) return
       ctx.emit({ type: 'lostContact', peer })
-      refreshBucket(node, sharedPrefixLength(idOf(peer), node.ownId), ctx)
+      if (!given.knowsAllMembers) refreshBucket(node, sharedPrefixLength(idOf(peer), node.ownId), ctx)
     },
 
     onCall: {

@@ -232,7 +232,8 @@ class OpenPut {
   }
 }
 
-const inner = kademlia(options)
+/** A lookup for each lost contact would find nobody new, and its own timeouts would cause further ones. */
+const inner = kademlia({ ...options, knowsAllMembers: true })
 const protocol: Protocol<Kademlia, KademliaNode> = {
   ...inner,
   onTimer: {

@@ -1,0 +1,29 @@
+// Goal: members that let calls time out cannot make the calls of a page multiply. Method: one node of the hash table, in simulated time.
+
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { encode, schemasOf } from '../../src/core/codec.ts'
+import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
+import { kademlia } from '../../src/protocols/kademlia/protocol.ts'
+import { staleAfterFailures } from '../../src/protocols/kademlia/routing-table.ts'
+import { RoomKademlia } from '../../src/swarm/dht/kademlia.ts'
+import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
+
+it('members that send a ping whenever they are about to be given up cause no further lookups', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const { message } = schemasOf(kademlia().vocabulary)
+  const callCounts = new Map(memberIds(6).map(id => [id, 0]))
+  const send = vi.fn((to: PeerId, bytes: Uint8Array) => {
+    if (decodeOrNull(message, bytes, 'message')!.type === 'pingReply') return
+    callCounts.set(to, callCounts.get(to)! + 1)
+    const ping = () => node.receive(to, encode(message, { type: 'ping', callId: 1 }))
+    if (callCounts.get(to)! % staleAfterFailures === 0) setTimeout(ping, 2510)
+  })
+  const room = { self: peerId('ann'), peers: callCounts, on() {}, onLeave() {} }
+  const node = new RoomKademlia(room as never, { send } as never)
+  void node.get('key').catch(() => {})
+  await vi.advanceTimersByTimeAsync(120_000)
+  // Each call is followed by its pings. The hourly refresh may add two calls.
+  expect(Math.min(...callCounts.values())).toBeGreaterThanOrEqual(staleAfterFailures)
+  expect(Math.max(...callCounts.values())).toBeLessThanOrEqual(3 * staleAfterFailures)
+})
