@@ -9,6 +9,7 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { AskError } from '../messaging/request-response.ts'
 import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
+import { contactSeeders } from './distant-seeders.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
 import { mayRead, nonReadersOf } from './file-readers.ts'
 import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
@@ -172,6 +173,7 @@ export class FileSharing {
     file.start(pieces)
     this.#updatePeers(file)
     this.#tellReaders(file, offerOf(file))
+    if (!file.isComplete) contactSeeders(file, this.#channel, () => this.#connectedPeers)
     if (!file.isComplete) for (const peer of nonReadersOf(file)) file.announceTo(peer)
     this.#report()
   }

@@ -1,0 +1,24 @@
+// Pieces come from connected members. In a large room, none of them may have the file: then a download connects with one that has.
+
+import type { PeerId } from '../../core/ids.ts'
+import { startInterval } from '../async/unthrottled-timers.ts'
+import { mayRead } from './file-readers.ts'
+import { offerOf } from './file-views.ts'
+import type { FilesChannel } from './messages.ts'
+import type { SharedFile } from './shared-file.ts'
+
+const stallTimeoutMs = 2000
+
+/** One after the other, while no piece arrives. Any message opens a connection. */
+export function contactSeeders(file: SharedFile, channel: FilesChannel, connected: () => ReadonlySet<PeerId>): void {
+  let [byteCount, attempts] = [file.byteCount, 0]
+  const stop = startInterval(stallTimeoutMs, () => {
+    const isStalled = byteCount === file.byteCount
+    byteCount = file.byteCount
+    const distant = [...file.members].flatMap(([peer, { isComplete }]) =>
+      isComplete && !connected().has(peer) && mayRead(peer, file) ? [peer] : [],
+    )
+    if (isStalled && distant.length > 0) void channel.send(distant[attempts++ % distant.length]!, offerOf(file))
+  })
+  file.whole().then(stop, stop)
+}
