@@ -14,6 +14,7 @@ import {
   fullMeshNeighboursMax,
   type NetworkAdapterListener,
 } from '../network-adapters/network-adapter.ts'
+import { DialRequestBackoff } from './dial-request-backoff.ts'
 import { NeighbourSelection } from './neighbour-selection.ts'
 import { ConnectError, PeerConnector, peerStreamProtocol } from './peer-connector.ts'
 import { UnusedConnections } from './unused-connections.ts'
@@ -47,8 +48,7 @@ export class ConnectionManager {
   readonly #unused = new UnusedConnections()
   readonly #connectedSinceMs = new Map<PeerId, number>()
   readonly #selection = new NeighbourSelection()
-  /** For how many rounds of maintenance each neighbour has not dialled. */
-  #missingRounds = new Map<PeerId, number>()
+  readonly #dialRequests = new DialRequestBackoff()
   #cancelJoinBurstDelay: (() => void) | null = null
   #isOpen = true
 
@@ -195,17 +195,10 @@ export class ConnectionManager {
     for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
   }
 
-  /**
-   * In a small room: a peer to which it seems large does not dial by itself. The intervals double, since the peer may be out of
-   * reach, and signaling scarce.
-   */
   #requestMissingDials(): void {
-    const missing = [...this.#neighbours].filter(
-      peer => peer < this.#node.self && this.connectors.get(peer)?.route === null,
-    )
-    this.#missingRounds = new Map(missing.map(peer => [peer, (this.#missingRounds.get(peer) ?? 0) + 1]))
-    for (const [peer, rounds] of this.#missingRounds)
-      if (rounds > 1 && Number.isInteger(Math.log2(rounds))) this.#node.dialer.requestDial(peer)
+    const missing = [...this.#neighbours].filter(peer => this.connectors.get(peer)?.route === null)
+    for (const peer of this.#dialRequests.takeDue(missing))
+      if (this.#node.self > peer) this.#node.dialer.requestDial(peer)
   }
 
   readonly #closeUnusedConnections = (): void => {
