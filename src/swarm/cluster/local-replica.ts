@@ -16,7 +16,7 @@ import type { ClusterStore } from './hosting/durable-store.ts'
 import { type ForwardingResult, LiveHostEnvironment } from './hosting/host-environment.ts'
 import { type LiveMemberChange, LiveMembers } from './hosting/live-members.ts'
 import { PausedNodes } from './hosting/paused-nodes.ts'
-import { encodeLogEntry, sendableEntry } from './log/log-entry.ts'
+import { encodeLogEntry, placeholderEntry, sendableEntry, startsWithInvalidDisk } from './log/log-entry.ts'
 import { exceedsNetworkLimits } from './log/log-limits.ts'
 import { liveNetworkConditions } from './log/logged-network.ts'
 import { MergedLog, type MergedLogEntry } from './log/merged-log.ts'
@@ -252,7 +252,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const isCrash = event.type === 'fault' && event.fault.type === 'crash'
     const offeredTo = isCrash ? this.mergedLog.writers.offers.receiverAt(event.fault.node, position) : null
     const encoded = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber), offeredTo)
-    const text = sendableEntry(encoded, event.atMs)
+    const isInvalid = startsWithInvalidDisk(event, this.options.protocol.vocabulary)
+    const text = isInvalid ? placeholderEntry(event.atMs) : sendableEntry(encoded, event.atMs)
     this.ownLog.append(text)
     this.mergedLog.appendOwn(this.writer, event.index, text, event)
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)

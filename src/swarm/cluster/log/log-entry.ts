@@ -3,8 +3,10 @@
 
 import { MalformedError } from '../../../core/byte-reader-writer.ts'
 import { utf8Length } from '../../../core/bytes.ts'
+import { accepts } from '../../../core/codec.ts'
 import { failCheck } from '../../../core/failed-check.ts'
 import type { Digest, PeerId } from '../../../core/ids.ts'
+import type { Vocabulary } from '../../../core/protocol.ts'
 import { isRecord, text, uint } from '../../../core/schema.ts'
 import { digest } from '../../../core/state-digest.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
@@ -51,7 +53,15 @@ export function encodeLogEntry(
 /** A placeholder for an entry that is too large for the others, so that later ones keep their index. */
 export function sendableEntry(text: string, atMs: number): string {
   const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyTokens(text) || hasTooManyKeys(text)
-  return isOversized ? JSON.stringify({ atMs, cause: null, type: 'oversized' }) : text
+  return isOversized ? placeholderEntry(atMs) : text
+}
+
+export const placeholderEntry = (atMs: number): string => JSON.stringify({ atMs, cause: null, type: 'oversized' })
+
+/** The messages of others can make a disk exceed its schema. Other pages would reject the whole log for a start with it. */
+export function startsWithInvalidDisk(event: TraceEvent, { durable }: Vocabulary): boolean {
+  const disk = event.type === 'step' && event.input.type === 'start' ? event.input.durable : undefined
+  return disk !== undefined && !accepts(durable, disk)
 }
 
 /** Throws `MalformedError`. */
