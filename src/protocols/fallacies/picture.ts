@@ -79,7 +79,6 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
     const isHidden = fallacy === 'homogeneous' && !memory.isShown
     const state = nodes.find(({ id }) => id === wall)?.state
     const hanging = state?.role === 'wall' ? state : null
-    const owners = nodes.filter(({ id }) => id !== wall)
     const nameOf = (subject: Subject) => text(`subject.${subject}`)
 
     return {
@@ -96,10 +95,9 @@ export const picture: ProtocolPicture<PhotoWall, PhotoWallNode, Memory> = {
           {
             type: 'cells',
             columns: [text('taken'), text('onTheWay'), signs.find(({ id }) => id === wall) ?? text('wall')],
-            rows: owners.map(({ id, state }) => ({
-              header: signs.find(sign => sign.id === id)!,
-              cells: [takenBy(state), onTheWay(id), onWall(id, state)],
-            })),
+            rows: nodes.flatMap(({ id, state }, index) =>
+              id === wall ? [] : { header: signs[index]!, cells: [takenBy(state), onTheWay(id), onWall(id, state)] },
+            ),
           },
         ],
       }),
