@@ -7,7 +7,8 @@ import { SeededRandom } from '../../src/core/seeded-random.ts'
 import { openDocument } from '../../src/documents/open-document.ts'
 import { batchIntervalMs } from '../../src/documents/sync/update-batcher.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import { Room, type RoomNetworkAdapter } from '../../src/swarm/room/room.ts'
+import { Room } from '../../src/swarm/room/room.ts'
+import type { RoomNetworkAdapter } from '../../src/swarm/room/room-network-adapter.ts'
 
 export const typistCount = 30
 const keysEach = 40

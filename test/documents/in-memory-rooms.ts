@@ -7,7 +7,8 @@ import { peerId } from '../../src/core/ids.ts'
 import { type OpenDocumentOptions, openDocument } from '../../src/documents/open-document.ts'
 import type { DocumentTrouble, SharedDocument } from '../../src/documents/public-types.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import { Room, type RoomNetworkAdapter } from '../../src/swarm/room/room.ts'
+import { Room } from '../../src/swarm/room/room.ts'
+import type { RoomNetworkAdapter } from '../../src/swarm/room/room-network-adapter.ts'
 
 export interface RoomDocument {
   readonly room: Room

@@ -18,7 +18,7 @@ import { untypedMessage } from '../../src/swarm/messaging/channel-registry.ts'
 import { nameBytesMax, payloadBytesMax, type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { adapterMessageBytesMax, adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
-import type { RoomLimits } from '../../src/swarm/room/limits.ts'
+import { type RoomLimits, reloadRate } from '../../src/swarm/room/limits.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)
@@ -229,4 +229,40 @@ it('a member that was only heard has its route as soon as it is connected', asyn
   network.adapter(bob).open({ receive() {}, peersChanged() {} })
   await vi.advanceTimersByTimeAsync(0)
   expect(room.peers.get(bob)?.route).toBe('link')
+})
+
+/** Bob's first session has proven itself. Returns the later `left` and `peer` events. */
+async function watchBob() {
+  const { room, forward, nextHeartbeat } = await joinLargeRoom([bob])
+  const heard = [(await nextHeartbeat()).session]
+  forward(1, 0, heard)
+  const events: string[] = []
+  for (const name of ['left', 'peer'] as const) room.on(name, () => events.push(name))
+  await vi.advanceTimersByTimeAsync(1)
+  return { events, forward, heard }
+}
+
+it('a reload is reported once, whatever is repeated or held back of other sessions', async () => {
+  const { events, forward, heard } = await watchBob()
+  forward(9, 0)
+  expect(events).toEqual([])
+  for (const number of [1, 2]) for (const session of [2, 1]) forward(session, number, heard)
+  expect(events).toEqual(['left', 'peer'])
+})
+
+it('a member that names a new session in each broadcast causes few events', async () => {
+  const { events, forward, heard } = await watchBob()
+  for (let session = 2; session < 100; session++) {
+    forward(session, 0, heard)
+    await vi.advanceTimersByTimeAsync(1)
+  }
+  expect(events).toHaveLength(2 * reloadRate.capacity)
+})
+
+it('a discovered member is heard while connected ids fill the room', async () => {
+  const { room, network, hear } = await joinLargeRoom([bob])
+  for (const id of memberIds(adapterPeersMax)) network.adapter(id).open({ receive() {}, peersChanged() {} })
+  await vi.advanceTimersByTimeAsync(1)
+  hear(bob, 0, heartbeat)
+  expect([...room.peers.keys()]).toEqual([bob])
 })

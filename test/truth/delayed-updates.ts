@@ -5,7 +5,7 @@ import { documentsChannelName } from '../../src/documents/network/document-mux.t
 import { muxedMessage } from '../../src/documents/network/messages.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
 import { roomMessage } from '../../src/swarm/messaging/messages.ts'
-import type { RoomNetworkAdapter } from '../../src/swarm/room/room.ts'
+import type { RoomNetworkAdapter } from '../../src/swarm/room/room-network-adapter.ts'
 
 interface DelayedUpdate {
   readonly transaction: number

@@ -24,3 +24,10 @@ export function nextTask(): Promise<void> {
     port2.postMessage(null)
   })
 }
+
+/** Resolves when the work is done or the time is up. */
+export function waitAtMost(timeoutMs: number, work: Promise<unknown>): Promise<void> {
+  return new Promise((resolve, reject) => {
+    work.then(() => resolve(), reject).finally(startTimeout(timeoutMs, resolve))
+  })
+}

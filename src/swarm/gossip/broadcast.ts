@@ -3,7 +3,8 @@
 // large room needs it.
 
 import type { PeerId } from '../../core/ids.ts'
-import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
+import { waitAtMost } from '../async/sleep.ts'
+import { startInterval } from '../async/unthrottled-timers.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
@@ -92,13 +93,7 @@ export class Broadcaster {
       const wait = subscribers?.has(peer) ? undefined : this.#options.send(peer, bytes)
       if (wait !== undefined) waits.push(wait)
     }
-    if (waits.length === 0) return undefined
-    return new Promise((resolve, reject) => {
-      const stopWaiting = startTimeout(slowestHopTimeoutMs, resolve)
-      Promise.all(waits)
-        .then(() => resolve(), reject)
-        .finally(stopWaiting)
-    })
+    return waits.length === 0 ? undefined : waitAtMost(slowestHopTimeoutMs, Promise.all(waits))
   }
 
   /** Sends the current name and presence. */
@@ -107,7 +102,7 @@ export class Broadcaster {
   }
 
   /** A broadcast arrived over a connection or through gossip. */
-  receiveBroadcast(author: PeerId, message: BroadcastMessage, copies: BroadcastCopies = directCopy(author)): void {
+  receiveBroadcast(author: PeerId, message: BroadcastMessage, copies: BroadcastCopies = firstCopy(author)): void {
     const isProven = (session: number) => this.#proofs.isProven(author, session)
     if (!this.#dedupWindow.addIfNew(author, message, isProven)) return // a duplicate that came over another path
     const nowMs = this.#options.now()
@@ -133,8 +128,12 @@ export class Broadcaster {
   }
 
   /** A newcomer learns the names of those who are present from their first heartbeats, which may be old. */
-  #isIntroduction(author: PeerId, message: BroadcastMessage): boolean {
-    return message.type === 'heartbeat' && this.#unconnectedPeers.has(author) && !this.#proofs.hasProof(author)
+  #isIntroduction(author: PeerId, { type }: BroadcastMessage): boolean {
+    return type === 'heartbeat' && this.#unconnectedPeers.has(author) && this.currentSessionOf(author) === undefined
+  }
+
+  currentSessionOf(author: PeerId): number | undefined {
+    return this.#proofs.currentSessionOf(author)
   }
 
   /** A member sent its hello; again, after it lost its connection state. */
@@ -250,7 +249,7 @@ export class Broadcaster {
     const isSmallRoom = this.#isFullMesh() && this.#connectedPeers.size <= fullMeshNeighboursMax
     if (!isSmallRoom || this.#smallRoomForwarding.take(bytes.length + envelopeBytes, this.#options.now())) return true
     // Gossipsub delivers only what it forwards.
-    this.receiveBroadcast(author, message, { firstFrom, duplicatesFrom: new Set() })
+    this.receiveBroadcast(author, message, firstCopy(firstFrom))
     return false
   }
 
@@ -294,4 +293,4 @@ export class Broadcaster {
   }
 }
 
-const directCopy = (author: PeerId): BroadcastCopies => ({ firstFrom: author, duplicatesFrom: new Set() })
+const firstCopy = (firstFrom: PeerId): BroadcastCopies => ({ firstFrom, duplicatesFrom: new Set() })

@@ -60,11 +60,10 @@ export class SessionProofs {
     return this.isNew(author, { session, number: Number.MAX_VALUE })
   }
 
-  /** Whether anything is known to be new of this author. */
-  hasProof(author: PeerId): boolean {
-    return [...(this.#sessions.byAuthor.get(author)?.values() ?? [])].some(
-      ({ newFrom }) => newFrom < Number.POSITIVE_INFINITY,
-    )
+  /** Of the proven sessions of the author, the one that was first heard last. */
+  currentSessionOf(author: PeerId): number | undefined {
+    const proven = [...(this.#sessions.byAuthor.get(author) ?? [])].filter(([, { newFrom }]) => newFrom < Infinity)
+    return proven.sort(([, a], [, b]) => a.sinceMs - b.sinceMs).at(-1)?.[0]
   }
 
   /**

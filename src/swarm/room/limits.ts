@@ -27,6 +27,9 @@ export type RoomLimits = { readonly [name in keyof typeof defaultLimits]: number
  */
 export const readDelayMsMax = 4000
 
+/** Reloads of a member that are reported although it was never missed. Each makes all pages greet it, and costs it one broadcast. */
+export const reloadRate = { perSecond: 1 / 5, capacity: 8 } as const
+
 export const exceededRates = ({ messagesPerSecondMax, bytesPerSecondMax }: RoomLimits): string =>
   `more than ${messagesPerSecondMax} messages or ${bytesPerSecondMax} bytes a second`
 
@@ -38,6 +41,7 @@ export class MemberRates {
   /** By author. */
   readonly #broadcasts: Readonly<Record<BroadcastPath, TrafficLimiter>>
   readonly #malformed: RateLimiter<PeerId>
+  readonly #reloads = new RateLimiter<PeerId>(reloadRate)
 
   constructor(limits: RoomLimits) {
     const limiter = () => trafficLimiter(name => limits[name])
@@ -57,6 +61,10 @@ export class MemberRates {
   takeBroadcast(author: PeerId, path: BroadcastPath, length: number, nowMs: number): boolean {
     const { messages, bytes } = this.#broadcasts[path]
     return messages.take(author, 1, nowMs) && bytes.take(author, length, nowMs)
+  }
+
+  takeReload(member: PeerId, nowMs: number): boolean {
+    return this.#reloads.take(member, 1, nowMs)
   }
 
   /** Counts a malformed message; false when it is one too many. */

@@ -35,6 +35,8 @@ export class MemberSession {
   readonly streams: ByteStreams
   /** Null until its hello arrives. */
   peer: RoomPeer | null = null
+  /** The random number of its page load. */
+  session: number | null = null
   isConnected = false
   /** Over the current connection. */
   hasReceivedHello = false

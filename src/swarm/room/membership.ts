@@ -13,11 +13,12 @@ import type { IncomingStream } from '../messaging/byte-streams.ts'
 import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { AskHandler } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
-import { adapterPeersMax, type NetworkAdapter, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
 import { BufferLimit } from './buffer-limit.ts'
 import { EclipseProtection, unheardCheckIntervalMs } from './eclipse-protection.ts'
 import { exceededRates, MemberRates, type RoomLimits, readDelayMsMax } from './limits.ts'
 import { MemberSession } from './member-session.ts'
+import type { RoomNetworkAdapter } from './room-network-adapter.ts'
 
 /**
  * A peer that misses this many pings has failed: detected within eight seconds, or later where a hidden tab's timers
@@ -25,19 +26,6 @@ import { MemberSession } from './member-session.ts'
  */
 export const pingIntervalMs = 2000
 export const unansweredPingsMax = 3
-
-/** Network adapter with the optional capabilities that a room uses where they exist. */
-export interface RoomNetworkAdapter extends NetworkAdapter {
-  routeTo?(peer: PeerId): PeerRoute | null
-  pauseReading?(peer: PeerId, delayMs: number): void
-  ban?(peer: PeerId): void
-  /** Discovered peers without a connection. */
-  unconnectedPeers?(): readonly PeerId[]
-  /** Whether the peer has been discovered, even if it has left since. */
-  hasMet?(peer: PeerId): boolean
-  /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
-  keepConnected?(peer: PeerId): boolean
-}
 
 export interface RoomMembershipOptions {
   readonly adapter: RoomNetworkAdapter
@@ -224,9 +212,20 @@ export class RoomMembership {
   }
 
   #handleHello(from: PeerId, member: MemberSession, hello: Extract<RoomMessage, { type: 'hello' }>): void {
+    this.#setSession(member, hello.session)
+    if (!this.#members.has(from)) return // banned by a listener
     this.#setProfile(member, hello, () => {
       if (member.handleHello(hello.expectsReply)) this.#broadcaster.peerConnected(from, hello)
     })
+  }
+
+  /** With gossip, a member can reload its page before it is missed. It is reported as having left, and with its profile as new. */
+  #setSession(member: MemberSession, session: number): void {
+    const { peer, session: former } = member
+    member.session = session
+    if (peer === null || former === session || !this.#rates.takeReload(peer.id, this.#options.now())) return
+    member.peer = null
+    this.#options.left(peer)
   }
 
   /** Reports a new or changed member after it was handled, so that messages can be sent to it at once. */
@@ -245,18 +244,21 @@ export class RoomMembership {
     return this.#rates.takeBroadcast(author, path, length, this.#options.now())
   }
 
-  /** In a full room, a discovered peer replaces one that is only heard: anybody can sign heartbeats for ids that have left. */
+  /** A discovered peer always has one, if possible that of one that is only heard: anybody can sign heartbeats for ids that have left. */
   #findSlotFor(author: PeerId): boolean {
     if (this.#members.size < adapterPeersMax) return true
     const discovered = this.#adapter.unconnectedPeers?.() ?? []
     if (!discovered.includes(author)) return false
     const replaced = [...this.#members].findLast(([id, { isConnected }]) => !isConnected && !discovered.includes(id))
     if (replaced !== undefined) this.#removeMember(replaced[0], 'the room is full')
-    return replaced !== undefined
+    return true
   }
 
   #handleBroadcast(author: PeerId, message: BroadcastMessage, copies: BroadcastCopies): void {
     const member = this.#members.get(author) ?? this.#addMember(author)
+    if (!member.hasReceivedHello)
+      this.#setSession(member, this.#broadcaster.currentSessionOf(author) ?? member.session ?? message.session)
+    if (!this.#members.has(author)) return // banned by a listener
     if (message.type === 'heartbeat') this.#setProfile(member, message)
     else if (member.peer === null) this.#setProfile(member, { name: message.name, presence: '' })
     if (this.#bannedPeers.has(author)) return // by a listener for new members

@@ -28,11 +28,11 @@ import type { IceOptions } from '../webrtc/prepared-peer-connection.ts'
 import type { RoomEvents } from './events.ts'
 import { defaultLimits, type RoomLimits } from './limits.ts'
 import type { MemberSession } from './member-session.ts'
-import { RoomMembership, type RoomMembershipOptions, type RoomNetworkAdapter } from './membership.ts'
+import { RoomMembership, type RoomMembershipOptions } from './membership.ts'
+import type { RoomNetworkAdapter } from './room-network-adapter.ts'
 
 export type { RoomPeer } from '../messaging/room-peer.ts'
 export type { RoomEvents } from './events.ts'
-export { pingIntervalMs, type RoomNetworkAdapter, unansweredPingsMax } from './membership.ts'
 
 /** Further changes of a member within this time are reported together. */
 export const changeIntervalMs = 50

@@ -2,7 +2,7 @@
 
 import { expect, it, vi } from 'vitest'
 import { outdatedTimeout } from 'y-protocols/awareness'
-import type { RoomNetworkAdapter } from '../../../src/swarm/room/room.ts'
+import type { RoomNetworkAdapter } from '../../../src/swarm/room/room-network-adapter.ts'
 import { eventually } from '../../swarm/eventually.ts'
 import { InMemoryRooms, type RoomDocument } from '../in-memory-rooms.ts'
 

@@ -1,12 +1,14 @@
 // Rooms too large for a full mesh, in memory, with the real topology and gossipsub.
 
+import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../../src/core/ids.ts'
 import { neighboursOf } from '../../../src/swarm/connections/topology.ts'
 import { openGossipNetwork } from '../../../src/swarm/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import type { NetworkAdapterListener } from '../../../src/swarm/network-adapters/network-adapter.ts'
-import { Room, type RoomNetworkAdapter, type RoomOptions } from '../../../src/swarm/room/room.ts'
+import { Room, type RoomOptions } from '../../../src/swarm/room/room.ts'
+import type { RoomNetworkAdapter } from '../../../src/swarm/room/room-network-adapter.ts'
 
 export interface Guest {
   readonly room: Room
@@ -70,21 +72,28 @@ export async function enter(
   count: number,
   options: Partial<RoomOptions> = {},
 ): Promise<Guest[]> {
-  for (let number = 0; number < count; number++) {
-    const privateKey = await generateKeyPair()
-    const self = peerIdOfKey(privateKey)
-    const room = new Room({
-      adapter: place.adapter(self),
-      name: `guest ${number}`,
-      openGossip: async listener => {
-        guest.gossips++
-        return await openGossipNetwork({ privateKey, topic: 'large', listener })
-      },
-      ...options,
-    })
-    const guest: Guest = { room, broadcasts: [], gossips: 0, fallSilent: () => void place.silent.add(self) }
-    room.on('broadcast', ({ from, message }) => guest.broadcasts.push(`${from} ${message}`))
-    guests.push(guest)
-  }
+  for (let number = 0; number < count; number++)
+    enterWithKey(place, await generateKeyPair(), { name: `guest ${number}`, ...options })
   return guests
+}
+
+export function enterWithKey(
+  place: PartialMeshNetwork,
+  privateKey: PrivateKey,
+  options: Partial<RoomOptions> = {},
+): Guest {
+  const self = peerIdOfKey(privateKey)
+  const room = new Room({
+    adapter: place.adapter(self),
+    name: 'guest',
+    openGossip: async listener => {
+      guest.gossips++
+      return await openGossipNetwork({ privateKey, topic: 'large', listener })
+    },
+    ...options,
+  })
+  const guest: Guest = { room, broadcasts: [], gossips: 0, fallSilent: () => void place.silent.add(self) }
+  room.on('broadcast', ({ from, message }) => guest.broadcasts.push(`${from} ${message}`))
+  guests.push(guest)
+  return guest
 }

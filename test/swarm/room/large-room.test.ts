@@ -3,13 +3,14 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import { largeRoomNeighboursMax } from '../../../src/swarm/connections/topology.ts'
+import { generateKeyPair } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { fullMeshNeighboursMax } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import type { RoomEvents, RoomOptions } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
 import { join, leaveRooms } from './in-memory-rooms.ts'
-import { enter, type Guest, leaveLargeRooms, PartialMeshNetwork } from './large-in-memory-rooms.ts'
+import { enter, enterWithKey, type Guest, leaveLargeRooms, PartialMeshNetwork } from './large-in-memory-rooms.ts'
 
 // All members share one thread. In real time, a busy machine has more heartbeats to verify, and its delays extend all deadlines.
 beforeEach(() => void vi.useFakeTimers())
@@ -169,3 +170,26 @@ it('a connection is kept for a member that only sends messages over it', async (
   await vi.advanceTimersByTimeAsync(1)
   expect(keepConnected.mock.calls).toEqual([[bob.self], [bob.self]])
 })
+
+it(
+  'a quick reload is reported to neighbours and to the others, before the next broadcast',
+  longSimulation,
+  async () => {
+    const [place, key] = [new PartialMeshNetwork(), await generateKeyPair()]
+    const others = [...(await enter(place, fullMeshNeighboursMax + 3))]
+    const before = enterWithKey(place, key)
+    await advanceTimeUntil(() => seen([before, ...others]).every(count => count === others.length))
+    expect(linksOf(before).length).toBeLessThan(others.length)
+    const events = others.map(({ room }) => {
+      const names: string[] = []
+      for (const name of ['left', 'peer', 'broadcast'] as const) room.on(name, () => names.push(name))
+      return names
+    })
+    await before.room.leave()
+    const { room } = enterWithKey(place, key)
+    await advanceTimeUntil(() => room.peers.size === others.length)
+    await room.broadcast(Uint8Array.of(1))
+    await advanceTimeUntil(() => events.every(names => names.includes('broadcast')))
+    expect(events).toEqual(others.map(() => ['left', 'peer', 'broadcast']))
+  },
+)

@@ -9,13 +9,9 @@ import { streamCreditBytes } from '../../../src/swarm/messaging/byte-streams.ts'
 import { untypedMessage } from '../../../src/swarm/messaging/channel-registry.ts'
 import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
-import {
-  pingIntervalMs,
-  Room,
-  type RoomNetworkAdapter,
-  type RoomOptions,
-  unansweredPingsMax,
-} from '../../../src/swarm/room/room.ts'
+import { pingIntervalMs, unansweredPingsMax } from '../../../src/swarm/room/membership.ts'
+import { Room, type RoomOptions } from '../../../src/swarm/room/room.ts'
+import type { RoomNetworkAdapter } from '../../../src/swarm/room/room-network-adapter.ts'
 import { eventually } from '../eventually.ts'
 import { delayed } from '../network-adapters/delayed-adapter.ts'
 import { join, joinPair, leaveRooms } from './in-memory-rooms.ts'
