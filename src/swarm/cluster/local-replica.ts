@@ -4,64 +4,29 @@ import { MalformedError } from '../../core/byte-reader-writer.ts'
 import type { MemberList } from '../../core/cluster-members.ts'
 import { decode, decodeOwnDisk, durableBytesMax, encode, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { Durable, Message, Protocol, Vocabulary } from '../../core/protocol.ts'
+import type { Durable, Message, Vocabulary } from '../../core/protocol.ts'
 import { type Fault, fault as faultSchema } from '../../faults/fault.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { AskError } from '../messaging/request-response.ts'
-import type { SynchronizedClock } from './epochs/synchronized-clock.ts'
 import { CauseNumbers } from './hosting/cause-numbers.ts'
-import type { ClusterStore } from './hosting/durable-store.ts'
 import { type ForwardingResult, LiveHostEnvironment } from './hosting/host-environment.ts'
 import { type LiveMemberChange, LiveMembers } from './hosting/live-members.ts'
 import { PausedNodes } from './hosting/paused-nodes.ts'
+import type { LocalReplicaOptions } from './local-replica-options.ts'
 import { encodeLogEntry, placeholderEntry, sendableEntry, startsWithInvalidDisk } from './log/log-entry.ts'
 import { exceedsNetworkLimits } from './log/log-limits.ts'
 import { liveNetworkConditions } from './log/logged-network.ts'
-import { MergedLog, type MergedLogEntry } from './log/merged-log.ts'
+import { MergedLog } from './log/merged-log.ts'
 import { OwnLog } from './log/own-log.ts'
-import type { ClusterEpoch, ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
+import type { ClusterLogBatch, ClusterLogCause, ClusterLogPosition } from './messages.ts'
 import { newWriter } from './messages.ts'
 import { hostedBytesMax } from './node-memory.ts'
-import { type ClusterPermissions, isLoggedByHost, mayLogFault } from './permissions.ts'
+import { isLoggedByHost, mayLogFault } from './permissions.ts'
 
 /** Each change of the members is a step of all nodes. Those of this time are one. */
 const membersIntervalMs = 50
-
-/** What a replica needs of the message routing. */
-export interface LocalReplicaCallbacks<V extends Vocabulary> {
-  forwardMessage(
-    from: PeerId,
-    to: PeerId,
-    bytes: Uint8Array,
-    cause: Pick<ClusterLogCause, 'index' | 'writtenUpTo'>,
-  ): ForwardingResult
-  eventMerged(event: TraceEvent<V>, entry: MergedLogEntry): void
-  nodeLeft(node: PeerId): void
-  reportProblem(subject: string, reason: string): void
-  /** Entries were written that the other pages should get without delay. */
-  sendLogEarly(): void
-  /** Log writers of the other participants. */
-  otherWriters(): readonly string[]
-  isAwaited(writer: string): boolean
-  /** No other page participates, so entries need not wait for others' entries. */
-  isAlone(): boolean
-}
-
-export interface LocalReplicaOptions<V extends Vocabulary, Node> {
-  readonly self: PeerId
-  readonly name: string
-  readonly protocol: Protocol<V, Node>
-  readonly epoch: ClusterEpoch
-  readonly config: string
-  /** When the log began. */
-  readonly members: MemberList
-  readonly clock: SynchronizedClock
-  readonly store: ClusterStore
-  readonly permissions: ClusterPermissions | undefined
-  readonly callbacks: LocalReplicaCallbacks<V>
-}
 
 /** The disk of a node, and the log position of its end. */
 export interface StoppedNode {
@@ -83,6 +48,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
   readonly #causeNumbers: CauseNumbers
   readonly #pausedNodes = new PausedNodes(node => this.environment.hosts.has(node))
   readonly #latestStartIndexes = new Map<PeerId, number>()
+  /** According to the merged log. */
+  readonly #byzantineNodes = new Set<PeerId>()
 
   constructor(options: LocalReplicaOptions<V, Node>) {
     const { protocol, members, epoch, clock, callbacks, store, name, permissions } = options
@@ -101,10 +68,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       hasPermissions: permissions !== undefined,
       mayLogFault: (writer, fault) => mayLogFault(permissions, writer, fault),
       faultReceived: (position, fault, offeredTo) => this.#applyReceivedFault(position, fault, offeredTo),
-      eventMerged: (event, entry) => {
-        if (entry.writer !== this.writer) this.#pausedNodes.applyRemote(event)
-        callbacks.eventMerged(event, entry)
-      },
+      eventMerged: (event, { writer }) => this.#handleMergedEvent(event, writer),
       writerRejected: (writer, reason) => callbacks.reportProblem(writer, reason),
     })
     this.environment = new LiveHostEnvironment<V, Node>(protocol, liveNetworkConditions, {
@@ -156,8 +120,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   /** Starts a node with the content of its disk. */
   startNode(node: PeerId, durable: Durable<V> | undefined, after: ClusterLogPosition | null): void {
     const cause = after === null ? null : this.#causeNumbers.numberOf(after)
-    // A new process does not know which faulty behaviour was set for its node on another page.
-    if (!this.isHonest(node)) this.inject({ type: 'byzantine', node, actions: [] })
+    this.#recordAsHonest(node)
     this.#pausedNodes.delete(node) // its former page may have been away
     this.#latestStartIndexes.set(node, this.environment.latestLogIndex + 1)
     this.environment.startNode(node, durable, cause)
@@ -244,6 +207,22 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.closed.abort(new AskError('refused', 'this page has left the epoch'))
     this.mergedLog.close()
     for (const node of this.hostedNodes) this.environment.removeNode(node)
+  }
+
+  #handleMergedEvent(event: TraceEvent<V>, writer: string): void {
+    if (writer !== this.writer) this.#pausedNodes.applyRemote(event)
+    const fault = event.type === 'fault' ? event.fault : null
+    if (fault?.type === 'byzantine' && fault.actions.length > 0) this.#byzantineNodes.add(fault.node)
+    else if (fault?.type === 'byzantine' || fault?.type === 'leave') this.#byzantineNodes.delete(fault.node)
+    this.options.callbacks.eventMerged(event)
+    // The fault of its former page may not have been merged when the node started here.
+    const isOwnStart = writer === this.writer && event.type === 'step' && event.input.type === 'start'
+    if (isOwnStart && this.environment.hosts.get(event.node)?.isHonest) this.#recordAsHonest(event.node)
+  }
+
+  /** A new process does not know which faulty behaviour was set for its node on another page. */
+  #recordAsHonest(node: PeerId): void {
+    if (this.#byzantineNodes.has(node)) this.inject({ type: 'byzantine', node, actions: [] })
   }
 
   #appendToLog(event: TraceEvent<V>): void {

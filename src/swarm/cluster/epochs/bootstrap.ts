@@ -10,7 +10,8 @@ import { startTimeout } from '../../async/unthrottled-timers.ts'
 import { randomId } from '../../identity/random-id.ts'
 import { AskError } from '../../messaging/request-response.ts'
 import type { StoredCluster } from '../hosting/durable-store.ts'
-import { LocalReplica, type LocalReplicaOptions } from '../local-replica.ts'
+import { LocalReplica } from '../local-replica.ts'
+import type { LocalReplicaOptions } from '../local-replica-options.ts'
 import {
   type ClusterChannel,
   type ClusterEpoch,

@@ -30,7 +30,8 @@ export class NodeWriters {
   readonly #log: MergeProgress
   readonly #options: NodeWritersOptions
   readonly #byNode = new Map<PeerId, NodeWriter>()
-  readonly #participantsThatHosted = new Set<string>()
+  /** By participant: all nodes that it has ever started. */
+  readonly #hostedNodes = new Map<string, Set<PeerId>>()
 
   constructor(options: NodeWritersOptions, log: MergeProgress) {
     this.#options = options
@@ -59,8 +60,10 @@ export class NodeWriters {
     return writer !== holder && writer !== this.latestOf(node) && this.#isAwaited(holder)
   }
 
-  hasHosted(writer: string): boolean {
-    return this.#participantsThatHosted.has(participantOfWriter(writer))
+  /** Any node, or one of these. */
+  hasHosted(writer: string, nodes?: readonly PeerId[]): boolean {
+    const hosted = this.#hostedNodes.get(participantOfWriter(writer))
+    return hosted !== undefined && (nodes?.some(node => hosted.has(node)) ?? true)
   }
 
   isAway(node: PeerId): boolean {
@@ -104,7 +107,8 @@ export class NodeWriters {
   started(node: PeerId, writer: string): void {
     this.#endReservation(node)
     this.#byNode.set(node, { writer, isRunning: true, offeredTo: null, isAway: false })
-    this.#participantsThatHosted.add(participantOfWriter(writer))
+    const participant = participantOfWriter(writer)
+    this.#hostedNodes.set(participant, (this.#hostedNodes.get(participant) ?? new Set<PeerId>()).add(node))
   }
 
   stopped(node: PeerId, offeredTo: string | null): void {
