@@ -20,5 +20,5 @@ export function contactSeeders(file: SharedFile, channel: FilesChannel, connecte
     )
     if (isStalled && distant.length > 0) void channel.send(distant[attempts++ % distant.length]!, offerOf(file))
   })
-  file.whole().then(stop, stop)
+  file.whenComplete.then(stop, stop)
 }

@@ -74,7 +74,7 @@ export class SharedFile {
   readonly #latePieces = new Set<number>()
   readonly #awaitingAnnouncement = new Set<PeerId>()
   readonly #closed = new AbortController()
-  readonly #completed: Promise<void>
+  readonly whenComplete: Promise<void>
   #complete!: () => void
   /** Null until this page wants the file. */
   #node: FilesNode | null = null
@@ -87,11 +87,11 @@ export class SharedFile {
     this.members = options.members
     this.#options = options
     this.#context = new StepContext(options.self, new MemberList([]))
-    this.#completed = new Promise((resolve, reject) => {
+    this.whenComplete = new Promise((resolve, reject) => {
       this.#complete = resolve
       this.#closed.signal.addEventListener('abort', () => reject(this.#closed.signal.reason))
     })
-    this.#completed.catch(() => {}) // perhaps nobody waits for it
+    this.whenComplete.catch(() => {}) // perhaps nobody waits for it
   }
 
   get isWanted(): boolean {
@@ -134,7 +134,7 @@ export class SharedFile {
 
   /** Resolves when all pieces are here. */
   async whole(): Promise<Blob> {
-    await this.#completed
+    await this.whenComplete
     const { size, mimeType } = this.file
     const parts = Array.from({ length: pieceCountOf(size) }, (_, index) => this.#bytes.get(index + 1)!)
     return new Blob(parts, { type: mimeType || 'application/octet-stream' }) // Firefox would sniff for HTML
