@@ -10,7 +10,7 @@ import type { TraceEvent } from '../../../src/trace/event.ts'
 import { traceEventValidator } from '../../../src/trace/event-validator.ts'
 import { NodeReplayer } from '../../../src/trace/node-replayer.ts'
 import { attempt } from './attempt.ts'
-import { EventInventor } from './event-inventor.ts'
+import { EventFuzzer } from './event-fuzzer.ts'
 
 const nodesMax = 20
 const simulatedEventsMax = 600
@@ -18,7 +18,7 @@ const simulatedEventsMax = 600
 export class InventedRun {
   readonly run: LiveRun
   readonly #random: SeededRandom
-  readonly #inventor: EventInventor
+  readonly #fuzzer: EventFuzzer
   readonly #cluster
   #record!: (event: TraceEvent) => void
 
@@ -36,7 +36,7 @@ export class InventedRun {
       return () => {}
     }
     this.#random = random
-    this.#inventor = new EventInventor(protocol, simulated, random)
+    this.#fuzzer = new EventFuzzer(protocol, simulated, random)
     this.#cluster = { initialMembers, events: [], nowMs: 0, mayInject: () => true, watch }
     this.run = new LiveRun({
       lab,
@@ -52,7 +52,7 @@ export class InventedRun {
   /** Appends a few events, and returns them. */
   invent(): readonly TraceEvent[] {
     const { events, length } = this.run.history
-    for (const proposed of this.#inventor.propose()) {
+    for (const proposed of this.#fuzzer.propose()) {
       const merged = attempt(() => this.#merged(proposed))
       if (merged !== null) this.#append(merged)
     }
@@ -62,7 +62,7 @@ export class InventedRun {
   #append(event: TraceEvent): void {
     this.#cluster.nowMs = event.atMs
     this.#record(event)
-    this.#inventor.observe(event)
+    this.#fuzzer.observe(event)
   }
 
   /** As the next event of the run, with its effects. Null where a page skips it; throws where it rejects the log. */

@@ -17,9 +17,11 @@ import { mutated } from './value-mutator.ts'
 type Step = StepTraceEvent<any>
 
 const followingSteps = 7
+/** Enough to show exponential work. */
+const repetitions = 30
 const attemptsPerMutation = 10
 
-export class EventInventor {
+export class EventFuzzer {
   readonly #protocol: AnyProtocol
   readonly #simulated: readonly TraceEvent[]
   readonly #random: SeededRandom
@@ -27,6 +29,7 @@ export class EventInventor {
   /** The steps that the effects so far can lead to. */
   readonly #consequences: Step[] = []
   #nowMs = 0
+  #nextTicket = 1_000_000
 
   constructor(protocol: AnyProtocol, simulated: readonly TraceEvent[], random: SeededRandom) {
     this.#protocol = protocol
@@ -44,6 +47,7 @@ export class EventInventor {
   /** One changed event, and steps that may use what it has left behind. */
   *propose(): Generator<TraceEvent> {
     const random = this.#random
+    if (random.chance(0.1)) yield* this.#repeatedSteps()
     const known = this.#consequences.length
     let event = this.#plausibleEvent()
     for (let count = random.pick([1, 1, 2, 4]); count > 0; count--) event = this.#mutated(event)
@@ -54,6 +58,17 @@ export class EventInventor {
       const following = related.filter(other => kindOf(other) !== 'start')
       if (following.length > 0) yield this.#pickOfAnyKind(following)
     }
+  }
+
+  /** A few steps of one node, again and again: rules remember what a restart makes the node forget. */
+  *#repeatedSteps(): Generator<TraceEvent> {
+    const picked = Array.from({ length: this.#random.between(1, 3) }, () => this.#pickOfAnyKind(this.#simulated))
+    const steps = picked.filter(event => event.type === 'step')
+    for (let count = 0; count < repetitions; count++)
+      for (const { input, ...step } of steps) {
+        const renewed = input.type === 'request' ? { ...input, ticket: this.#nextTicket++ as Ticket } : input
+        yield { ...step, node: steps[0]!.node, input: renewed }
+      }
   }
 
   #plausibleEvent(): TraceEvent {
