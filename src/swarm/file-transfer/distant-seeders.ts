@@ -2,23 +2,20 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
-import { mayRead } from './file-readers.ts'
-import { offerOf } from './file-views.ts'
-import type { FilesChannel } from './messages.ts'
 import type { SharedFile } from './shared-file.ts'
 
 const stallTimeoutMs = 2000
 
 /** One after the other, while no piece arrives. Any message opens a connection. */
-export function contactSeeders(file: SharedFile, channel: FilesChannel, connected: () => ReadonlySet<PeerId>): void {
+export function contactSeeders(file: SharedFile, connected: () => ReadonlySet<PeerId>): void {
   let [byteCount, attempts] = [file.byteCount, 0]
   const stop = startInterval(stallTimeoutMs, () => {
     const isStalled = byteCount === file.byteCount
     byteCount = file.byteCount
     const distant = [...file.members].flatMap(([peer, { isComplete }]) =>
-      isComplete && !connected().has(peer) && mayRead(peer, file) ? [peer] : [],
+      isComplete && !connected().has(peer) ? [peer] : [],
     )
-    if (isStalled && distant.length > 0) void channel.send(distant[attempts++ % distant.length]!, offerOf(file))
+    if (isStalled && distant.length > 0) file.announceTo(distant[attempts++ % distant.length]!)
   })
   file.whenComplete.then(stop, stop)
 }

@@ -173,7 +173,7 @@ export class FileSharing {
     file.start(pieces)
     this.#updatePeers(file)
     this.#tellReaders(file, offerOf(file))
-    if (!file.isComplete) contactSeeders(file, this.#channel, () => this.#connectedPeers)
+    if (!file.isComplete) contactSeeders(file, () => this.#connectedPeers)
     if (!file.isComplete) for (const peer of nonReadersOf(file)) file.announceTo(peer)
     this.#report()
   }

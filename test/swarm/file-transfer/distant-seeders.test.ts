@@ -1,20 +1,46 @@
 // Goal: a file arrives in a large room, although no neighbour has it. Method: rooms in memory, with the real topology.
 
-import { afterEach, expect, it } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
+import {
+  bitfieldOf,
+  filesChannelName,
+  filesMessage,
+  pieceAnswer,
+  pieceRequest,
+} from '../../../src/swarm/file-transfer/messages.ts'
 import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { enter, leaveLargeRooms, PartialMeshNetwork } from '../room/large-in-memory-rooms.ts'
 import { testFile, watchFiles } from './file-fixtures.ts'
 
 afterEach(leaveLargeRooms)
 
-it('a download connects with the only member that has the file', async () => {
+/** Ann shares it, and Bob lists it. */
+async function shareWithDistantMember(size: number) {
   const [ann, ...others] = (await enter(new PartialMeshNetwork(), 14)).map(({ room }) => room)
   const distant = () => others.find(({ peers }) => peers.get(ann!.self)?.route === viaOtherPeers)
   await expect.poll(() => [ann!, ...others].every(({ peers }) => peers.size === 13), { timeout: 20_000 }).toBe(true)
   const bob = distant()!
   const files = watchFiles(bob)
   await bob.files.share(testFile(1)) // its page listens from here on
-  const id = await ann!.files.share(testFile(1000))
+  const id = await ann!.files.share(testFile(size))
   await expect.poll(files, { timeout: 10_000 }).toHaveLength(2)
+  return { ann: ann!, bob, others, id }
+}
+
+it('a download connects with the only member that has the file', async () => {
+  const { bob, id } = await shareWithDistantMember(1000)
   expect((await bob.files.download(id)).size).toBe(1000)
+})
+
+it('also after a neighbour has delivered the first piece as a private one', async () => {
+  const size = 1_000_000
+  const { ann, bob, others, id } = await shareWithDistantMember(size)
+  const eve = others.find(({ self }) => bob.peers.get(self)?.route === 'memory')!
+  const key = { root: id.split(' ')[0]!, size }
+  const channel = eve.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
+  const answer = vi.fn().mockReturnValue({ ...(await channel.ask(ann.self, { ...key, number: 1 })), isPrivate: true })
+  channel.answer(answer)
+  channel.onMessage(from => void channel.send(from, { type: 'have', ...key, bitfield: bitfieldOf(new Set([1])) }))
+  expect((await bob.files.download(id)).size).toBe(size)
+  expect(answer).toHaveBeenCalled()
 })
