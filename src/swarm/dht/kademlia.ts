@@ -4,7 +4,7 @@
 import { MemberList } from '../../core/cluster-members.ts'
 import { encode, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { Message, Protocol, Request } from '../../core/protocol.ts'
+import type { Input, Message, Protocol, Request } from '../../core/protocol.ts'
 import type { Outcome } from '../../core/request-outcome.ts'
 import { text } from '../../core/schema.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
@@ -48,6 +48,13 @@ const options = {
   lifetimeMs: 24 * 3_600_000,
 }
 
+type StoreMessage = Extract<Message<Kademlia>, { type: 'store' }>
+
+interface ValueOrigin {
+  readonly member: PeerId
+  readonly isRepublished: boolean
+}
+
 export class RoomKademlia {
   readonly #room: DhtRoom
   readonly #channel: DhtChannel
@@ -56,7 +63,7 @@ export class RoomKademlia {
   /** Kept, as any member can have them searched with each message, and fill the cache of `idOf` with keys. */
   #contacts: readonly Contact[] = []
   /** Who stored each value here first. */
-  readonly #storedBy = new Map<string, PeerId>()
+  readonly #storedBy = new Map<string, ValueOrigin>()
   readonly #openPuts = new Set<OpenPut>()
   readonly #messageRate = new RateLimiter<PeerId>(messageRate)
 
@@ -150,7 +157,7 @@ export class RoomKademlia {
     const membersIn = (peers: readonly PeerId[]) => peers.filter(peer => this.#members.indexOf(peer) >= 0)
     switch (message.type) {
       case 'store':
-        if (!this.#mayStore(message.key, message.version) || !this.#makePlaceFor(from, message.key)) return null
+        if (!this.#mayStore(message.key, message.version) || !this.#makePlaceFor(from, message)) return null
         return { ...message, lifetimeMs: Math.min(message.lifetimeMs, options.lifetimeMs) }
       case 'findNodeReply':
         return { ...message, answer: membersIn(message.answer) }
@@ -173,13 +180,18 @@ export class RoomKademlia {
     return closestPeers(this.#contacts, idOf(key), replicationFactor, kademliaDecisions)
   }
 
-  /** One person can be many members: a value for which there is no place replaces one of the member that has stored the most. */
-  #makePlaceFor(from: PeerId, key: string): boolean {
-    if (this.#storedBy.has(key)) return true
-    const stored = [...this.#storedBy].map(([key, member]) => ({ key, member }))
-    if (stored.filter(({ member }) => member === from).length >= valuesPerMemberMax) return false
-    if (stored.length < valuesMax) return true
-    const [replaced] = evictable(stored, ({ member }) => member, from)
+  /**
+   * One person can be many members: a value for which there is no place replaces one of the member that has stored the most.
+   * Others choose what a member republishes, so those values make place for its own.
+   */
+  #makePlaceFor(from: PeerId, store: StoreMessage): boolean {
+    if (this.#storedBy.has(store.key)) return true
+    const stored = [...this.#storedBy].map(([key, origin]) => ({ key, ...origin }))
+    const ofSender = stored.filter(({ member }) => member === from)
+    const isBelowQuota = ofSender.length < valuesPerMemberMax
+    if (isBelowQuota && stored.length < valuesMax) return true
+    const ofOthers = isBelowQuota ? evictable(stored, ({ member }) => member, from) : []
+    const replaced = ofOthers[0] ?? ofSender.find(value => value.isRepublished && !isRepublished(store))
     if (replaced === undefined) return false
     const timer = { type: 'expire', key: replaced.key } as const
     this.#environment.hosts.get(this.#room.self)!.receive({ type: 'timer', timer }, null)
@@ -192,9 +204,15 @@ export class RoomKademlia {
     for (const effect of effects) {
       if (effect.type !== 'emit') continue
       if (effect.event.type === 'expired') this.#storedBy.delete(effect.event.key)
-      if (effect.event.type === 'stored')
-        this.#storedBy.set(effect.event.key, input.type === 'message' ? input.from : this.#room.self)
+      if (effect.event.type === 'stored') this.#storedBy.set(effect.event.key, this.#originOf(input))
     }
+  }
+
+  /** A value of this page is stored in the step that ends its lookup, which is mostly a reply. */
+  #originOf(input: Input<Kademlia>): ValueOrigin {
+    return input.type === 'message' && input.message.type === 'store'
+      ? { member: input.from, isRepublished: isRepublished(input.message) }
+      : { member: this.#room.self, isRepublished: false }
   }
 }
 
@@ -209,7 +227,7 @@ class OpenPut {
     this.#copy = copy
   }
 
-  handleStore(to: PeerId, { key, version, callId }: Extract<Message<Kademlia>, { type: 'store' }>): void {
+  handleStore(to: PeerId, { key, version, callId }: StoreMessage): void {
     if (key === this.#copy.key && version.value === this.#copy.value) this.#openCalls.set(callId, to)
   }
 
@@ -252,6 +270,8 @@ const messageSchema = schemasOf(protocol.vocabulary).message
 
 /** The room's connections add their own delays. */
 const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }
+
+const isRepublished = ({ lifetimeMs }: StoreMessage): boolean => lifetimeMs < options.lifetimeMs
 
 const isAcceptable = ({ value, sequence }: ValueVersion): boolean =>
   /^[\w-]*$/.test(value) && sequence <= Date.now() + clockSkewMsMax

@@ -279,6 +279,22 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     expect(await writer.dht.put('lesson', bytesOf('raft'))).toContain(victim.self)
     expect(stored).toEqual(Array(valuesPerMemberMax).fill(true))
   })
+  it('has places for the own values of a member that has passed on many of others', async () => {
+    const table = new Table()
+    const holder = await table.seat()
+    const stored: number[] = []
+    const { send } = await table.seatLiar(message => {
+      if (message.type === 'storeReply') stored.push(message.callId)
+      return knowsOnly()(message)
+    })
+    const version = { value: '', sequence: 1, signature: null }
+    for (let callId = 0; callId < 3 * valuesPerMemberMax; callId++) {
+      const lifetimeMs = callId < valuesPerMemberMax ? 60_000 : 24 * 3_600_000
+      send(holder.self, { type: 'store', version, lifetimeMs, key: `${callId}`, callId })
+    }
+    expect(await holder.dht.get('0')).toBeNull()
+    expect(stored).toHaveLength(2 * valuesPerMemberMax)
+  })
   it('has places for the values of others when ten members store as many as they can', async () => {
     const table = new Table()
     const [victim, writer] = [await table.seat(), await table.seat()]
