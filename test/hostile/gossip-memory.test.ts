@@ -327,3 +327,12 @@ it('a neighbour is still heard after it has passed on signatures that only pages
   write(bob, ann, await bob.sign(3))
   await eventually(() => ann.receivedSizes).toEqual([2, 3])
 })
+
+it('a small broadcast does not keep the rest of its RPC in memory', async () => {
+  const bufferSizes: number[] = []
+  const [ann, eve] = [await join({ received: (_, { buffer }) => bufferSizes.push(buffer.byteLength) }), await join()]
+  await connect(ann, eve)
+  write(eve, ann, await eve.sign(1), { topic: 'another', data: new Uint8Array(500_000) })
+  await eventually(() => bufferSizes).toHaveLength(1)
+  expect(bufferSizes).toEqual([1])
+})

@@ -25,7 +25,7 @@ import { peerIdOfMultihash } from './author-id.ts'
 import { envelopeBytes } from './broadcast-message.ts'
 import { type GossipChunk, GossipConnection, GossipsubRegistrar } from './emulated-connection.ts'
 import { InboundQueue } from './inbound-queue.ts'
-import { penalizingOnlyForgeries, type ValidateMessage, yieldingToEventLoop } from './message-validation.ts'
+import { copyOf, penalizingOnlyForgeries, type ValidateMessage, yieldingToEventLoop } from './message-validation.ts'
 import { RpcFilter } from './rpc-filter.ts'
 
 export interface GossipListener {
@@ -178,7 +178,7 @@ class GossipsubNetwork implements GossipNetwork {
       const isConnected = () => this.#connections.has(peerId(from.toString()))
       const handle = (part: Partial<RPC>) =>
         handleReceivedRpc.call(this.#gossipsub, from, { subscriptions: [], messages: [], ...part })
-      await handle({ subscriptions: isConnected() ? rpc.subscriptions : [], messages: rpc.messages })
+      await handle({ subscriptions: isConnected() ? rpc.subscriptions : [], messages: rpc.messages.map(copyOf) })
       if (rpc.control !== undefined && isConnected()) await handle({ control: rpc.control })
     }
     const validate: ValidateMessage = async (from, message) => {

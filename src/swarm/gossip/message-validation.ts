@@ -44,3 +44,9 @@ function isForged({ signature, key: _, ...fields }: RPC.Message): boolean {
   const signed = concatBytes(utf8Encode('libp2p-pubsub:'), RPC.Message.encode(fields))
   return signature?.length !== 64 || !ed25519.verify(signature, signed, fields.from!.subarray(-32))
 }
+
+/** The fields of a decoded message are views of its whole RPC, which gossipsub's cache would keep in memory. */
+export const copyOf = (message: RPC.Message): RPC.Message =>
+  Object.fromEntries(
+    Object.entries(message).map(([name, value]) => [name, value instanceof Uint8Array ? new Uint8Array(value) : value]),
+  ) as RPC.Message
