@@ -9,10 +9,11 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { AskError } from '../messaging/request-response.ts'
 import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
+import { DistantOffers } from './distant-offers.ts'
 import { contactSeeders } from './distant-seeders.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
 import { mayRead, nonReadersOf } from './file-readers.ts'
-import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
+import type { FileDescription, FileStore, StoredPiece } from './file-store.ts'
 import { offerOf, viewOf } from './file-views.ts'
 import { MemberSemaphores } from './member-semaphores.ts'
 import { MessageLimit } from './message-limit.ts'
@@ -31,7 +32,7 @@ import {
 } from './messages.ts'
 import { hasManyFreePlaces, placeForOffer, reassignOneOffer } from './offer-limits.ts'
 import { fileBytesMax, pieceDigestsOf, pieceOf } from './pieces.ts'
-import { FileError, type FilesRoom, type OpenFileStore, type RoomFile, type ShareOptions } from './room-files.ts'
+import { FileError, type FilesRoom, type RoomFile, type ShareOptions } from './room-files.ts'
 import { SharedFile } from './shared-file.ts'
 
 /** Of one member about one file: for a file with thousands of pieces, each takes some milliseconds. */
@@ -52,21 +53,10 @@ export interface FileSharingOptions {
   readonly changed: (files: readonly RoomFile[]) => void
 }
 
-export async function openFileSharing({
-  openStore,
-  ...options
-}: Omit<FileSharingOptions, 'store'> & { readonly openStore: OpenFileStore | null }): Promise<FileSharing> {
-  const store = (await openStore?.()) ?? noFileStore
-  const stored = await store.load().catch(() => null) // then nothing is saved: it could make a private file public
-  const sharing = new FileSharing({ ...options, store: stored === null ? noFileStore : store })
-  for (const { file, pieces } of stored ?? []) sharing.resume(file, pieces)
-  sharing.greetPeers()
-  return sharing
-}
-
 export class FileSharing {
   readonly #options: FileSharingOptions
   readonly #channel: FilesChannel
+  readonly #distantOffers: DistantOffers
   readonly #files = new Map<string, SharedFile>()
   readonly #messageLimit = new MessageLimit(to => void this.#channel.send(to, { type: 'hello' }))
   readonly #semaphores = new MemberSemaphores()
@@ -90,6 +80,7 @@ export class FileSharing {
         return file.answer(context.from, number)
       }),
     )
+    this.#distantOffers = new DistantOffers(room, this.#channel, () => this.#files.values())
     room.on('peer', () => this.greetPeers())
     room.on('changed', () => this.greetPeers())
     room.on('left', ({ id }) => {
@@ -219,6 +210,7 @@ export class FileSharing {
   #receive(from: PeerId, message: FilesMessage): void {
     if (!this.#messageLimit.take(from, message)) return
     if (message.type === 'hello') return this.#sendOffers(from)
+    if (message.type === 'requestOffers') return this.#distantOffers.answer(from)
     if (message.type === 'offer') this.#listOffered(from, message)
     const file = this.#files.get(idOf(message))
     if (file === undefined) return

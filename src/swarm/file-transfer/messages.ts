@@ -25,6 +25,8 @@ export const filesMessage = variantOf({
   withdraw: fileKey,
   /** All pieces that the sender has, one bit for each, as in BitTorrent (BEP 3). */
   have: { ...fileKey, bitfield: bytesOf(piecesMax / 8) },
+  /** As `hello`, but broadcast, for the members that the sender is not connected with. */
+  requestOffers: {},
 })
 export type FilesMessage = Infer<typeof filesMessage>
 export type FileOffer = Extract<FilesMessage, { type: 'offer' }>

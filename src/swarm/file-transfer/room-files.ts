@@ -66,7 +66,7 @@ export class RoomFiles {
 
   constructor(room: FilesRoom, openStore: OpenFileStore | null) {
     this.#open = loadOnce(async () => {
-      const { openFileSharing } = await import('./file-sharing.ts')
+      const { openFileSharing } = await import('./open-file-sharing.ts')
       return await openFileSharing({
         room,
         openStore,
