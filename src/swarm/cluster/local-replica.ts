@@ -2,7 +2,15 @@
 
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import type { MemberList } from '../../core/cluster-members.ts'
-import { decode, decodeOwnDisk, durableBytesMax, encode, schemasOf } from '../../core/codec.ts'
+import {
+  decode,
+  decodeOwnDisk,
+  durableBytesMax,
+  encode,
+  encodedLength,
+  messageBytesMax,
+  schemasOf,
+} from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Durable, Message, Vocabulary } from '../../core/protocol.ts'
 import { type Fault, fault as faultSchema } from '../../faults/fault.ts'
@@ -78,6 +86,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
       members: () => this.members,
       hostedBytesMax,
       appendToLog: event => this.#appendToLog(event),
+      isSendable: (from, message) => this.#isSendable(from, message),
       forwardMessage: (from, to, message, cause) => this.#forwardMessage(from, to, message, cause),
       saveDisk: (node, disk) => store.saveDisk(name, epoch.id, node, this.encodeDisk(disk)),
       failed: (node, error) => callbacks.reportProblem(node, error.message),
@@ -180,6 +189,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
 
   /** Delivers a message of a node on another page. Malformed ones are recorded and dropped. */
   receiveMessage(from: PeerId, to: PeerId, bytes: Uint8Array, cause: ClusterLogCause): void {
+    if (!this.#latestStartIndexes.has(to)) return // its loss would fill this log, and not be merged
     try {
       const message = decode(schemasOf(this.options.protocol.vocabulary).message, bytes, 'message')
       this.environment.deliverMessage(from, to, message, this.#causeNumbers.addMessage(cause))
@@ -236,6 +246,19 @@ export class LocalReplica<V extends Vocabulary, Node> {
     this.ownLog.append(text)
     this.mergedLog.appendOwn(this.writer, event.index, text, event)
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)
+  }
+
+  /** Valid inputs can make a node exceed the limits of its schema. Other pages would reject the whole log for such a message. */
+  #isSendable(from: PeerId, message: Message<V>): boolean {
+    const { message: schema } = schemasOf(this.options.protocol.vocabulary)
+    try {
+      if (encodedLength(schema, schema.check(message, 'message')) <= messageBytesMax) return true
+      this.options.callbacks.reportProblem(from, `message: expected at most ${messageBytesMax} bytes`)
+    } catch (error) {
+      if (!(error instanceof MalformedError)) throw error
+      this.options.callbacks.reportProblem(from, error.message)
+    }
+    return false
   }
 
   #forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult {

@@ -41,6 +41,8 @@ export interface LiveHostEnvironmentOptions<V extends Vocabulary> {
   /** While the states of all nodes take more memory, a node crashes at its next step. */
   readonly hostedBytesMax?: number
   appendToLog(event: TraceEvent<V>): void
+  /** Other messages are dropped without a record. */
+  isSendable?(from: PeerId, message: Message<V>): boolean
   /** Sends a message to the page that hosts the node. */
   forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult
   /** Returns null when the disk is saved synchronously. */
@@ -194,6 +196,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   }
 
   send(from: LiveHost<V, Node>, to: PeerId, message: Message<V>, cause: number): void {
+    if (this.#options.isSendable?.(from.peer, message) === false) return
     const plan = this.network.planDelivery(from, to, message, this.nowUs)
     if (plan.type === 'lost')
       return this.#recordLostMessage({ from: from.peer, to, message, reason: plan.reason, cause })

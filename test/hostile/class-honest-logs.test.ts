@@ -1,0 +1,74 @@
+// Goal: requests and messages of a student get the log of another page neither rejected nor filled unnoticed. Method: pages in
+// memory, in simulated time.
+
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { encode, schemasOf } from '../../src/core/codec.ts'
+import { listLengthMax } from '../../src/core/schema.ts'
+import { SeededRandom } from '../../src/core/seeded-random.ts'
+import type { Lab } from '../../src/lab/define-lab.ts'
+import quorumStore from '../../src/protocols/quorum-store/lab.ts'
+import { OwnLog } from '../../src/swarm/cluster/log/own-log.ts'
+import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
+import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
+import { clusterOptionsOf, epoch } from './class-pages.ts'
+
+const pages = new InMemoryPages()
+const protocol = (quorumStore as Lab).protocol({})
+const schemas = schemasOf(protocol.vocabulary)
+beforeEach(() => void vi.useFakeTimers())
+afterEach(async () => {
+  await settled(pages.close())
+  vi.useRealTimers()
+  vi.restoreAllMocks()
+})
+
+async function openClass() {
+  let channelOfEve: any
+  const open = (name: string) =>
+    settled(
+      pages.open(name, { ...clusterOptionsOf(name, { nodes: 3 }), protocol: () => protocol }, room => ({
+        channel: (...parameters) => (channelOfEve = room.channel(...parameters)),
+      })),
+    )
+  const [lecturer, ann] = [await open('lecturer'), await open('ann'), await open('eve')]
+  await vi.advanceTimersByTimeAsync(5000)
+  const nodeOf = (name: string) => [...lecturer.cluster.participantsByNode].find(([, host]) => host === name)![0]
+  return { lecturer, ann, channelOfEve, nodeOf }
+}
+
+it.each([
+  { actorCount: listLengthMax, nameLength: 0, putCount: 1, reason: 'at most 4096 entries' },
+  { actorCount: 250, nameLength: 150, putCount: 2, reason: 'at most 65536 bytes' },
+])(
+  'a page drops a message of its node, of which others expect $reason',
+  async ({ actorCount, nameLength, putCount, reason }) => {
+    const { lecturer, ann, channelOfEve, nodeOf } = await openClass()
+    for (let put = 0; put < putCount; put++) {
+      const context = new Map(
+        Array.from({ length: actorCount }, (_, index) => [`${put}a${index}`.padEnd(nameLength), 1]),
+      )
+      const bytes = encode(schemas.request, {
+        type: 'put',
+        client: 'e',
+        key: 'k',
+        consistency: 'one',
+        value: 'v',
+        context,
+      })
+      const answer = channelOfEve.ask('ann', { type: 'request', epoch, node: nodeOf('ann'), bytes })
+      await settled(Promise.allSettled([answer])) // it can be too large as well
+    }
+    await vi.advanceTimersByTimeAsync(1000)
+    expect(lecturer.troubles).toEqual([])
+    expect(ann.troubles.join()).toContain(reason)
+  },
+)
+
+it('a message for a node that a page has never hosted takes no place in its log', async () => {
+  const { channelOfEve, nodeOf } = await openClass()
+  const append = vi.spyOn(OwnLog.prototype, 'append')
+  const bytes = encode(schemas.message, schemas.message.sample(new SeededRandom(1)))
+  channelOfEve.send('ann', { type: 'message', from: nodeOf('eve'), to: 'nobody', index: 0, writtenUpTo: 0, bytes })
+  await vi.advanceTimersByTimeAsync(100)
+  expect(append.mock.calls.join()).not.toContain('nobody')
+})
