@@ -1,5 +1,5 @@
 // The questions of a page: for what it has missed of a vote, and whether others have been shown another result. A question opens a
-// connection, so those about a closed vote are repeated only to members that have one.
+// connection, so without an open vote they are repeated only to members that have one.
 
 import type { PeerId } from '../../core/ids.ts'
 import { randomInteger } from '../identity/random-id.ts'
@@ -68,8 +68,9 @@ export class VoteFollower {
   /** Until a vote is closed, its first voters have the latest state. */
   #sourcesOf(vote: CurrentVote | null): readonly PeerId[] {
     const { peers } = this.#options.room
-    if (vote?.phase === 'closed') return [...peers.keys()].filter(id => peers.get(id)!.route !== viaOtherPeers)
-    const voters = vote?.election.voters.map(({ id }) => id).filter(id => peers.has(id)) ?? []
+    if (vote === null || vote.phase === 'closed')
+      return [...peers.keys()].filter(id => peers.get(id)!.route !== viaOtherPeers)
+    const voters = vote.election.voters.map(({ id }) => id).filter(id => peers.has(id))
     return voters.length > 0 ? voters : [...peers.keys()]
   }
 
