@@ -4,7 +4,7 @@
 import { MemberList } from '../../core/cluster-members.ts'
 import { encode, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { Input, Message, Protocol, Request } from '../../core/protocol.ts'
+import type { Input, Message, Protocol, Request, Timer } from '../../core/protocol.ts'
 import type { Outcome } from '../../core/request-outcome.ts'
 import { text } from '../../core/schema.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
@@ -15,14 +15,15 @@ import { type KademliaNode, kademlia, valuesMax } from '../../protocols/kademlia
 import { type Contact, closestPeers, recordSeen } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import type { TraceEvent } from '../../trace/event.ts'
-import { startTimeout } from '../async/unthrottled-timers.ts'
 import { type ForwardingResult, LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { evictable } from '../limits/eviction.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
+import { Throttle } from '../limits/throttle.ts'
 import type { DhtChannel, DhtRoom } from './distributed-hash-table.ts'
+import { OpenPut, type StoreMessage } from './open-put.ts'
 
 export const dhtKeyBytesMax = 128
 export const dhtValueBytesMax = 32_768
@@ -39,6 +40,8 @@ const distantClockSkewMsMax = 60_000
 export const messageRate = { perSecond: 200, capacity: 2000 } as const
 /** Values that one member can store here, of the thousand that a node holds. */
 export const valuesPerMemberMax = 100
+/** Any member can cause hand-overs, by joining with further ids. */
+const handOversPerSecondMax = 20
 
 const options = {
   bucketSize: replicationFactor,
@@ -47,8 +50,6 @@ const options = {
   republishMs: 300_000,
   lifetimeMs: 24 * 3_600_000,
 }
-
-type StoreMessage = Extract<Message<Kademlia>, { type: 'store' }>
 
 interface ValueOrigin {
   readonly member: PeerId
@@ -64,6 +65,8 @@ export class RoomKademlia {
   #contacts: readonly Contact[] = []
   /** Who stored each value here first. */
   readonly #storedBy = new Map<string, ValueOrigin>()
+  readonly #handedOver = new WeakSet<ValueOrigin>()
+  readonly #handOvers = new Throttle<'values', true>(1000, () => this.#handOverValues())
   readonly #openPuts = new Set<OpenPut>()
   readonly #messageRate = new RateLimiter<PeerId>(messageRate)
 
@@ -89,6 +92,7 @@ export class RoomKademlia {
     const stopListening = [room.on('peer', () => this.#membersChanged()), room.on('left', () => this.#membersChanged())]
     room.onLeave(() => {
       for (const stop of stopListening) stop()
+      this.#handOvers.clear()
       this.#environment.removeNode(self)
     })
   }
@@ -101,7 +105,7 @@ export class RoomKademlia {
     const put = new OpenPut(copy)
     this.#openPuts.add(put)
     await this.#ask({ type: 'put', ...copy })
-    await put.repliesReceived()
+    await put.repliesReceived(callTimeoutMs)
     this.#openPuts.delete(put)
     if (put.holders.length === 0 && this.#room.peers.size > 0) throw new Error(`${key}: no peer stored the value`)
     return put.holders
@@ -149,6 +153,23 @@ export class RoomKademlia {
     this.#members = new MemberList([this.#room.self, ...this.#room.peers.keys()])
     this.#contacts = this.#members.all.map(peer => ({ peer, id: idOf(peer), failures: 0 }))
     this.#environment.sendPeersToNodes(0)
+    if (this.#storedBy.size > 0) this.#handOvers.receive('values', true)
+  }
+
+  /** Lookups end at the closest members. A page that is no longer among them republishes the value ahead of time, once. */
+  #handOverValues(): void {
+    const due = [...this.#storedBy].filter(
+      ([key, origin]) => !this.#handedOver.has(origin) && !this.#closestMembers(key).includes(this.#room.self),
+    )
+    for (const [key, origin] of due.slice(0, handOversPerSecondMax)) {
+      this.#handedOver.add(origin)
+      this.#fireTimer({ type: 'republish', key })
+    }
+    if (due.length > handOversPerSecondMax) this.#handOvers.receive('values', true)
+  }
+
+  #fireTimer(timer: Timer<Kademlia>): void {
+    this.#environment.hosts.get(this.#room.self)!.receive({ type: 'timer', timer }, null)
   }
 
   /** Returns what the node may learn from a member that may lie, or null. */
@@ -193,8 +214,7 @@ export class RoomKademlia {
     const ofOthers = isBelowQuota ? evictable(stored, ({ member }) => member, from) : []
     const replaced = ofOthers[0] ?? ofSender.find(value => value.isRepublished && !isRepublished(store))
     if (replaced === undefined) return false
-    const timer = { type: 'expire', key: replaced.key } as const
-    this.#environment.hosts.get(this.#room.self)!.receive({ type: 'timer', timer }, null)
+    this.#fireTimer({ type: 'expire', key: replaced.key })
     return true
   }
 
@@ -213,40 +233,6 @@ export class RoomKademlia {
     return input.type === 'message' && input.message.type === 'store'
       ? { member: input.from, isRepublished: isRepublished(input.message) }
       : { member: this.#room.self, isRepublished: false }
-  }
-}
-
-/** Collects the confirmations of all copies of a value. The protocol itself waits for one. */
-class OpenPut {
-  readonly holders: PeerId[] = []
-  readonly #copy: { readonly key: string; readonly value: string }
-  readonly #openCalls = new Map<number, PeerId>()
-  #allReplied = () => {}
-
-  constructor(copy: { readonly key: string; readonly value: string }) {
-    this.#copy = copy
-  }
-
-  handleStore(to: PeerId, { key, version, callId }: StoreMessage): void {
-    if (key === this.#copy.key && version.value === this.#copy.value) this.#openCalls.set(callId, to)
-  }
-
-  handleReply(from: PeerId, { callId, answer }: Extract<Message<Kademlia>, { type: 'storeReply' }>): void {
-    if (this.#openCalls.get(callId) !== from) return
-    this.#openCalls.delete(callId)
-    if (answer) this.holders.push(from)
-    if (this.#openCalls.size === 0) this.#allReplied()
-  }
-
-  async repliesReceived(): Promise<void> {
-    if (this.#openCalls.size === 0) return
-    await new Promise<void>(resolve => {
-      const stop = startTimeout(callTimeoutMs, resolve)
-      this.#allReplied = () => {
-        stop()
-        resolve()
-      }
-    })
   }
 }
 
