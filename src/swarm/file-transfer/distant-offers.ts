@@ -25,7 +25,11 @@ export class DistantOffers {
     this.#room = room
     this.#channel = channel
     this.#files = files
-    room.on('peer', ({ route }) => route === viaOtherPeers && this.#request())
+    room.on('peer', ({ id, route }) => {
+      if (route !== viaOtherPeers) return
+      this.#request()
+      this.#connectIfReader(id)
+    })
     room.onLeave(() => this.#throttle.clear())
     if ([...room.peers.values()].some(({ route }) => route === viaOtherPeers)) this.#request()
   }
@@ -33,6 +37,7 @@ export class DistantOffers {
   /** The own files first: a receiver lists only some. */
   answer(requester: PeerId): void {
     if (this.#room.peers.get(requester)?.route !== viaOtherPeers) return
+    this.#connectIfReader(requester)
     this.#throttle.receive('answer', () => {
       const complete = [...this.#files()].filter(({ file, isComplete }) => isComplete && file.readers === null)
       const own = complete.filter(({ offeredBy }) => offeredBy === null)
@@ -43,6 +48,14 @@ export class DistantOffers {
 
   #request(): void {
     this.#throttle.receive('request', () => void this.#channel.broadcast({ type: 'requestOffers' }))
+  }
+
+  /** A private file is offered only over a connection, which any message opens. */
+  #connectIfReader(peer: PeerId): void {
+    const isUndelivered = ({ file, isWanted, members }: SharedFile) =>
+      isWanted && file.readers?.includes(peer) && !members.get(peer)?.isComplete
+    const file = [...this.#files()].find(isUndelivered)
+    if (file !== undefined) void this.#channel.send(peer, offerOf(file))
   }
 
   #isRepeatingSeeder({ members }: SharedFile): boolean {

@@ -6,16 +6,20 @@ import type { SharedFile } from './shared-file.ts'
 
 const stallTimeoutMs = 2000
 
-/** One after the other, while no piece arrives. Any message opens a connection. */
+/**
+ * One after the other: while no piece arrives, and otherwise at doubling intervals, as a neighbour can deliver just often enough.
+ * Any message opens a connection.
+ */
 export function contactSeeders(file: SharedFile, connected: () => ReadonlySet<PeerId>): void {
-  let [byteCount, attempts] = [file.byteCount, 0]
+  let [byteCount, attempts, checks] = [file.byteCount, 0, 0]
   const stop = startInterval(stallTimeoutMs, () => {
     const isStalled = byteCount === file.byteCount
+    const isLong = ++checks >= 4 && Number.isInteger(Math.log2(checks))
     byteCount = file.byteCount
     const distant = [...file.members].flatMap(([peer, { isComplete }]) =>
       isComplete && !connected().has(peer) ? [peer] : [],
     )
-    if (isStalled && distant.length > 0) file.announceTo(distant[attempts++ % distant.length]!)
+    if ((isStalled || isLong) && distant.length > 0) file.announceTo(distant[attempts++ % distant.length]!)
   })
   file.whenComplete.then(stop, stop)
 }

@@ -4,8 +4,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { DistantOffers, repeatIntervalMs } from '../../../src/swarm/file-transfer/distant-offers.ts'
+import { generateKeyPair } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
-import { enter, leaveLargeRooms, PartialMeshNetwork } from '../room/large-in-memory-rooms.ts'
+import { enter, enterWithKey, leaveLargeRooms, PartialMeshNetwork } from '../room/large-in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
 import { testFile, watchFiles } from './file-fixtures.ts'
 
@@ -38,6 +39,20 @@ it('an earlier file is listed, and again after its owner has seemed to have left
   network.silent.clear()
   await advanceTimeUntil(() => files().length === 1)
   expect(bob.peers.get(ann.self)?.route).toBe(viaOtherPeers)
+})
+
+it('a private file is offered again to a distant reader that has reloaded', longSimulation, async () => {
+  const [network, key] = [new PartialMeshNetwork(), await generateKeyPair()]
+  const others = (await enter(network, 13)).map(({ room }) => room)
+  const { room: bob } = enterWithKey(network, key)
+  await advanceTimeUntil(() => others.every(({ peers }) => peers.size === 13))
+  const ann = others.find(({ peers }) => peers.get(bob.self)?.route === viaOtherPeers)!
+  await advanceTimeUntilSettled(ann.files.share(testFile(1), { to: bob.self }))
+  await bob.leave()
+  network.onDemandLinks.clear()
+  const files = watchFiles(enterWithKey(network, key).room)
+  await advanceTimeUntil(() => files().length > 0)
+  expect(files()).toMatchObject([{ seeders: [ann.self] }])
 })
 
 it('many requests get two answers, with the own public files and those that few lower ids have', () => {

@@ -1,6 +1,8 @@
 // Goal: a file arrives in a large room, although no neighbour has it. Method: rooms in memory, with the real topology.
 
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { memberIds } from '../../../src/core/ids.ts'
+import { contactSeeders } from '../../../src/swarm/file-transfer/distant-seeders.ts'
 import {
   bitfieldOf,
   filesChannelName,
@@ -43,4 +45,15 @@ it('also after a neighbour has delivered the first piece as a private one', asyn
   channel.onMessage(from => void channel.send(from, { type: 'have', ...key, bitfield: bitfieldOf(new Set([1])) }))
   expect((await bob.files.download(id)).size).toBe(size)
   expect(answer).toHaveBeenCalled()
+})
+
+it('a download that a neighbour keeps going slowly contacts seeders at growing intervals', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const members = new Map(memberIds(20).map(id => [id, { isComplete: true }]))
+  const file = { byteCount: 0, members, announceTo: vi.fn(), whenComplete: new Promise(() => {}) }
+  contactSeeders(file as never, () => new Set())
+  setInterval(() => file.byteCount++, 1500)
+  vi.advanceTimersByTime(60_000)
+  expect(file.announceTo.mock.calls.flat()).toEqual(memberIds(3))
 })

@@ -27,7 +27,7 @@ export async function leaveLargeRooms(): Promise<void> {
 /** Network in which each member is connected with its topology neighbours, and on demand with others. */
 export class PartialMeshNetwork {
   readonly #hub = new InMemoryNetwork()
-  readonly #wanted = new Set<string>()
+  readonly onDemandLinks = new Set<string>()
   readonly #adapters = new Map<PeerId, { tell: () => void }>()
   readonly silent = new Set<PeerId>()
   /** Two peers whose messages are dropped, although their adapters list each other. */
@@ -39,7 +39,7 @@ export class PartialMeshNetwork {
     const isLinked = (peer: PeerId) => {
       const present = inner.peers()
       if (present.join() !== members) [neighbours, members] = [neighboursOf(self, present), present.join()]
-      return neighbours.has(peer) || this.#wanted.has([self, peer].sort().join())
+      return neighbours.has(peer) || this.onDemandLinks.has([self, peer].sort().join())
     }
     return {
       ...inner,
@@ -51,7 +51,7 @@ export class PartialMeshNetwork {
         return isLinked(to) && !isBroken && !this.silent.has(self) ? inner.send(to, bytes) : undefined
       },
       keepConnected: peer => {
-        this.#wanted.add([self, peer].sort().join())
+        this.onDemandLinks.add([self, peer].sort().join())
         for (const id of [self, peer]) this.#adapters.get(id)?.tell()
         return inner.peers().includes(peer)
       },
