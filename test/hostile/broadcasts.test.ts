@@ -10,6 +10,7 @@ import type { BroadcastContent, BroadcastMessage } from '../../src/swarm/gossip/
 import {
   failureTimeoutMs,
   heartbeatIntervalMs,
+  probeDelayMs,
   suspicionRate,
   suspicionTimeoutMs,
 } from '../../src/swarm/gossip/failure-detector.ts'
@@ -83,7 +84,7 @@ it('a member that reports all others as failed, without telling them, removes on
   const { room, hear } = await joinLargeRoom([eve, ...others])
   for (const peer of others) hear(peer, 0, heartbeat)
   for (const [number, peer] of others.entries()) hear(eve, number, { type: 'suspect', peer })
-  await vi.advanceTimersByTimeAsync(suspicionTimeoutMs + failureCheckIntervalMs)
+  await vi.advanceTimersByTimeAsync(probeDelayMs + suspicionTimeoutMs + failureCheckIntervalMs)
   expect(others.filter(peer => !room.peers.has(peer))).toHaveLength(suspicionRate.capacity)
 })
 

@@ -120,6 +120,7 @@ export class Broadcaster {
       if (message.peer === this.#options.self) this.#heartbeat.suspected(nowMs)
       else this.#failureDetector.suspicionReceived(author, message.peer, nowMs)
     }
+    if (message.type === 'probe' && message.peers.includes(this.#options.self)) this.#heartbeat.suspected(nowMs)
     this.#options.received(author, message, copies)
   }
 
@@ -281,6 +282,8 @@ export class Broadcaster {
     }
     if (gossip.subscribers().size === 0) return
     for (const bytes of this.#bufferedBroadcasts.splice(0)) void gossip.publish(bytes)
+    const peers = this.#failureDetector.takeReported(nowMs)
+    if (peers.length > 0) void this.send({ type: 'probe', peers })
     if (!this.#heartbeat.isDue(nowMs)) return
     this.#heartbeat.heartbeatSent(nowMs)
     void gossip.publish(this.#encode(this.#heartbeatContent()))

@@ -3,6 +3,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
+import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
 
 /**
  * Every heartbeat reaches every member: a room of thirty receives ninety times as many per second as a room of ten
@@ -22,27 +23,47 @@ export const failureTimeoutMs = 20_000
 /** Time for a refutation to arrive from the far side of the room, on a busy machine: it may wait for a second, and at each hop. */
 export const suspicionTimeoutMs = 2500
 /**
- * Suspicions of one member: all of its eight neighbours can fail at once. It can hide a false one from the suspected member, which
- * then does not refute it.
+ * A member can hide a false suspicion from the suspected one. So a page that gets no refutation within this time asks for one itself,
+ * by a probe, and waits for the timeout only from then on.
  */
+export const probeDelayMs = 1000
+/** In a busy room, many refutations are late, and each probe adds to the load. */
+export const probeIntervalMs = 3000
+/** Suspicions of one member: all of its eight neighbours can fail at once. */
 export const suspicionRate = { perSecond: 1 / 60, capacity: 8 } as const
 
 /** Tracks when each member without a connection was last heard. */
 export class FailureDetector {
   readonly #deadlinesMs = new Map<PeerId, number>()
   readonly #suspicionRate = new RateLimiter<PeerId>(suspicionRate)
+  /** Reported by others, and neither heard nor probed since. */
+  readonly #reported = new Set<PeerId>()
+  #nextProbeMs = Number.NEGATIVE_INFINITY
 
   /** A heartbeat arrived, or the direct connection to the peer was closed. */
   heartbeatReceived(peer: PeerId, nowMs: number): void {
     this.#deadlinesMs.set(peer, nowMs + failureTimeoutMs)
+    this.#reported.delete(peer)
   }
 
   /** Another member reports the peer as failed. */
   suspicionReceived(from: PeerId, peer: PeerId, nowMs: number): void {
-    if (this.has(peer) && this.#suspicionRate.take(from, 1, nowMs)) this.suspect(peer, nowMs)
+    if (!this.has(peer) || !this.#suspicionRate.take(from, 1, nowMs)) return
+    if (this.#reported.size === 0) this.#nextProbeMs = Math.max(this.#nextProbeMs, nowMs + probeDelayMs)
+    this.#reported.add(peer)
   }
 
-  /** The peer was reported, or it left a signaling adapter: without a heartbeat within the timeout it has failed. */
+  /** The members that have to be probed now. They are suspected from here on. */
+  takeReported(nowMs: number): PeerId[] {
+    if (this.#reported.size === 0 || nowMs < this.#nextProbeMs) return []
+    const peers = [...this.#reported].slice(0, adapterPeersMax)
+    this.#reported.clear()
+    this.#nextProbeMs = nowMs + probeIntervalMs
+    for (const peer of peers) this.suspect(peer, nowMs)
+    return peers
+  }
+
+  /** The peer was probed, or it left a signaling adapter: without a heartbeat within the timeout it has failed. */
   suspect(peer: PeerId, nowMs: number): void {
     const untilMs = this.#deadlinesMs.get(peer)
     if (untilMs !== undefined) this.#deadlinesMs.set(peer, Math.min(untilMs, nowMs + suspicionTimeoutMs))
@@ -56,12 +77,13 @@ export class FailureDetector {
   /** The peer has a direct connection, or left. */
   remove(peer: PeerId): void {
     this.#deadlinesMs.delete(peer)
+    this.#reported.delete(peer)
   }
 
   /** Removes and returns the members whose deadline has passed. */
   takeFailed(nowMs: number): PeerId[] {
     const failed = [...this.#deadlinesMs].filter(([, untilMs]) => untilMs <= nowMs).map(([peer]) => peer)
-    for (const peer of failed) this.#deadlinesMs.delete(peer)
+    for (const peer of failed) this.remove(peer)
     return failed
   }
 

@@ -68,6 +68,8 @@ export const roomMessage = variantOf({
   reset: { stream: uint, isSender: bool, reason: textOf(reasonBytesMax) },
   /** Keeps a connection open that the topology does not need. */
   keepAlive: {},
+  /** Others suspect these peers. The author asks them for a heartbeat. */
+  probe: { ...broadcastFields, peers: list(peer, adapterPeersMax) },
 })
 export type RoomMessage = Infer<typeof roomMessage>
 

@@ -9,6 +9,8 @@ import {
   failureTimeoutMs,
   HeartbeatSchedule,
   heartbeatIntervalMs,
+  probeDelayMs,
+  probeIntervalMs,
   refutationIntervalMs,
   suspicionTimeoutMs,
 } from '../../../src/swarm/gossip/failure-detector.ts'
@@ -69,6 +71,21 @@ describe('a peer without a connection', () => {
     presence.suspect(ann, 5000)
     presence.suspect(ann, 6000)
     expect(presence.takeFailed(5000 + suspicionTimeoutMs)).toEqual([ann])
+  })
+  it('is probed, at a limited rate, when another member has reported it and it has not refuted that', () => {
+    const presence = new FailureDetector()
+    const reportAt = (nowMs: number) => {
+      presence.heartbeatReceived(ann, nowMs)
+      presence.suspicionReceived(peerId('eve'), ann, nowMs)
+    }
+    reportAt(0)
+    expect([probeDelayMs - 1, probeDelayMs].map(nowMs => presence.takeReported(nowMs))).toEqual([[], [ann]])
+    reportAt(probeDelayMs)
+    const nextMs = probeDelayMs + probeIntervalMs
+    expect([nextMs - 1, nextMs].map(nowMs => presence.takeReported(nowMs))).toEqual([[], [ann]])
+    reportAt(nextMs)
+    presence.heartbeatReceived(ann, nextMs)
+    expect(presence.takeReported(2 * nextMs)).toEqual([])
   })
   it('gets an extension when this page itself was suspended', () => {
     const presence = new FailureDetector()

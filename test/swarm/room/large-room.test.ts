@@ -3,7 +3,10 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import { largeRoomNeighboursMax } from '../../../src/swarm/connections/topology.ts'
+import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
+import { suspicionRate } from '../../../src/swarm/gossip/failure-detector.ts'
 import { generateKeyPair } from '../../../src/swarm/identity/ed25519-key-pair.ts'
+import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { fullMeshNeighboursMax } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import type { RoomEvents, RoomOptions } from '../../../src/swarm/room/room.ts'
@@ -191,5 +194,27 @@ it(
     await room.broadcast(Uint8Array.of(1))
     await advanceTimeUntil(() => events.every(names => names.includes('broadcast')))
     expect(events).toEqual(others.map(() => ['left', 'peer', 'broadcast']))
+  },
+)
+
+it(
+  'a suspicion that is hidden from the suspected member does not make it seem to have left',
+  longSimulation,
+  async () => {
+    const place = new PartialMeshNetwork()
+    const adapters = vi.spyOn(place, 'adapter')
+    const all = await enter(place, fullMeshNeighboursMax + 2)
+    await advanceTimeUntil(() => seen(all).every(count => count === all.length - 1))
+    const bob = all[0]!
+    const adapterOfEve = adapters.mock.results.find(({ value }) => value.self === linksOf(bob)[0])!.value
+    const [peer, left] = [farFrom(bob), vi.fn()]
+    bob.room.on('left', left)
+    for (let number = 0; number < suspicionRate.capacity; number++) {
+      const suspicion = { type: 'suspect', peer, session: 1, number, heard: [], name: '' } as const
+      adapterOfEve.send(bob.room.self, encodeWithSchema(roomMessage, suspicion))
+      const nextMs = performance.now() + 3000
+      await advanceTimeUntil(() => performance.now() > nextMs)
+    }
+    expect(left).not.toHaveBeenCalled()
   },
 )
