@@ -97,13 +97,14 @@ export class CatchUpScheduler {
   handleResponse(peerState: PeerSyncState, isComplete: boolean): void {
     peerState.isResponseIncomplete = !isComplete
     if (this.#pendingRequest?.peerState === peerState) {
+      const mayBeForEarlierRequest = peerState.isUnresponsive
       peerState.isUnresponsive = false
       if (isComplete) {
         peerState.stateDigest ??= this.#options.ownStateDigest()
         peerState.hasSynced = true
       }
       // The peer has nothing more to offer until it reports another state.
-      peerState.fetchedStateDigest = this.#pendingRequest.state ?? peerState.stateDigest
+      if (!mayBeForEarlierRequest) peerState.fetchedStateDigest = this.#pendingRequest.state ?? peerState.stateDigest
       this.#finishRequest()
     }
     if (isComplete) return
