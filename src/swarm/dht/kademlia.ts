@@ -203,7 +203,7 @@ export class RoomKademlia {
 
   /**
    * One person can be many members: a value for which there is no place replaces one of the member that has stored the most.
-   * Others choose what a member republishes, so those values make place for its own.
+   * Others choose what a member republishes, so those values are replaced first, and make place for its own.
    */
   #makePlaceFor(from: PeerId, store: StoreMessage): boolean {
     if (this.#storedBy.has(store.key)) return true
@@ -212,7 +212,8 @@ export class RoomKademlia {
     const isBelowQuota = ofSender.length < valuesPerMemberMax
     if (isBelowQuota && stored.length < valuesMax) return true
     const ofOthers = isBelowQuota ? evictable(stored, ({ member }) => member, from) : []
-    const replaced = ofOthers[0] ?? ofSender.find(value => value.isRepublished && !isRepublished(store))
+    const candidates = ofOthers.length > 0 || isRepublished(store) ? ofOthers : ofSender
+    const replaced = candidates.findLast(value => value.isRepublished) ?? ofOthers[0]
     if (replaced === undefined) return false
     this.#fireTimer({ type: 'expire', key: replaced.key })
     return true

@@ -295,6 +295,18 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     expect(await holder.dht.get('0')).toBeNull()
     expect(stored).toHaveLength(2 * valuesPerMemberMax)
   })
+  it('evicts what a member has passed on before its own values', async () => {
+    const table = new Table()
+    const holder = await table.seat()
+    const { send } = await table.seatLiar(knowsOnly())
+    const version = { value: '', sequence: 1, signature: null }
+    for (let callId = 0; callId < valuesPerMemberMax; callId++) {
+      const lifetimeMs = callId === 0 ? 24 * 3_600_000 : 60_000
+      send(holder.self, { type: 'store', version, lifetimeMs, key: `${callId}`, callId })
+    }
+    await floodWithValues(table, holder.self, 10)
+    expect(await holder.dht.get('0')).toEqual(new Uint8Array(0))
+  })
   it('has places for the values of others when ten members store as many as they can', async () => {
     const table = new Table()
     const [victim, writer] = [await table.seat(), await table.seat()]
