@@ -11,7 +11,8 @@ const stallTimeoutMs = 2000
  * Any message opens a connection.
  */
 export function contactSeeders(file: SharedFile, connected: () => ReadonlySet<PeerId>): void {
-  let [byteCount, attempts, checks] = [file.byteCount, 0, 0]
+  let [byteCount, checks] = [file.byteCount, 0]
+  const contacted = new Set<PeerId>()
   const stop = startInterval(stallTimeoutMs, () => {
     const isStalled = byteCount === file.byteCount
     const isLong = ++checks >= 4 && Number.isInteger(Math.log2(checks))
@@ -19,7 +20,11 @@ export function contactSeeders(file: SharedFile, connected: () => ReadonlySet<Pe
     const distant = [...file.members].flatMap(([peer, { isComplete }]) =>
       isComplete && !connected().has(peer) ? [peer] : [],
     )
-    if ((isStalled || isLong) && distant.length > 0) file.announceTo(distant[attempts++ % distant.length]!)
+    if (!(isStalled || isLong) || distant.length === 0) return
+    if (distant.every(peer => contacted.has(peer))) contacted.clear()
+    const next = distant.find(peer => !contacted.has(peer))!
+    contacted.add(next)
+    file.announceTo(next)
   })
   file.whenComplete.then(stop, stop)
 }

@@ -57,3 +57,14 @@ it('a download that a neighbour keeps going slowly contacts seeders at growing i
   vi.advanceTimersByTime(60_000)
   expect(file.announceTo.mock.calls.flat()).toEqual(memberIds(3))
 })
+
+it('two ids that take turns at being seeders do not keep a download from contacting a third', () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const [first, last] = [{ isComplete: true }, { isComplete: false }]
+  const members = new Map(Object.entries({ first, ann: { isComplete: true }, last }))
+  const announceTo = vi.fn(() => ([first.isComplete, last.isComplete] = [last.isComplete, first.isComplete]))
+  contactSeeders({ byteCount: 0, members, announceTo, whenComplete: new Promise(() => {}) } as never, () => new Set())
+  vi.advanceTimersByTime(6000)
+  expect(announceTo).toHaveBeenCalledWith('ann')
+})
