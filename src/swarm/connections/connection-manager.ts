@@ -274,6 +274,8 @@ export class ConnectionManager {
   #routeChanged(peer: PeerId, route: string | null): void {
     if (route === null) {
       this.#connectedSinceMs.delete(peer)
+      // The other end may have found it idle a moment sooner.
+      if (performance.now() - (this.#onDemand.get(peer) ?? 0) > onDemandIdleTimeoutMs / 2) this.#onDemand.delete(peer)
       if (!this.#isNeeded(peer)) this.#disconnect(peer) // closed remotely
       this.#removeIfUnreachable(peer)
     } else if (!this.#connectedSinceMs.has(peer)) {

@@ -9,6 +9,7 @@ import type { SignalingProtection } from '../password/signaling-protection.ts'
 import { introductionAdapter } from '../room/introductions.ts'
 import type { Room } from '../room/room.ts'
 import type { SignalingAdapter } from '../webrtc/dialer.ts'
+import { stayConnectedWithHosts } from './host-connections.ts'
 import { nostrAdapter } from './network-adapter.ts'
 import { publicNostrRelays } from './public-relays.ts'
 import { serverClockOffsetMs } from './server-clock.ts'
@@ -49,6 +50,7 @@ export function meetAnywhere({
     ],
     start(room) {
       introductions.useConnectionsOf(room)
+      stayConnectedWithHosts(room, introductions.peers)
       for (const event of ['peer', 'left'] as const) room.on(event, () => nostr.setMembers([...room.peers.keys()]))
     },
   }
