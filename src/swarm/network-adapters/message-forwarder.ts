@@ -146,12 +146,15 @@ export class MessageForwarder {
     }
   }
 
-  /** The neighbours first. Each of them may announce as many peers as the others, so that none crowds out theirs. */
+  /** The neighbours first. They take turns at adding a peer that is not listed yet, so that none crowds out those of the others. */
   #peersChanged(): void {
     const peers = new Set(this.#links.keys())
-    const announced = [...peers].map(id => this.#announced.get(id) ?? [])
-    for (let index = 0; index < adapterPeersMax; index++)
-      for (const { [index]: peer } of announced) if (peer !== undefined) peers.add(peer)
+    const remaining = [...peers].map(id => this.#announced.get(id)?.toReversed() ?? [])
+    for (let round = 0; round < adapterPeersMax && peers.size <= adapterPeersMax; round++)
+      for (const announced of remaining) {
+        const { size } = peers
+        while (announced.length > 0 && peers.size === size) peers.add(announced.pop()!)
+      }
     peers.delete(this.#self)
     this.#peers = [...peers].slice(0, adapterPeersMax)
     for (const peer of this.#routes.keys()) if (!peers.has(peer)) this.#routes.delete(peer)

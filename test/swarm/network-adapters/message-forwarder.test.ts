@@ -1,7 +1,7 @@
 // Forwarding between the neighbours of a peer, one of which lies about its own.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type PeerId, peerId } from '../../../src/core/ids.ts'
+import { memberIds, type PeerId, peerId } from '../../../src/core/ids.ts'
 import {
   announcedPeerRate,
   announcementRate,
@@ -104,4 +104,20 @@ it('announces together that many neighbours have left, and its other neighbours 
   vi.advanceTimersByTime(4000)
   expect(sentBytes).toBeLessThan(1_000_000)
   expect(ofAnn.peers()).toEqual([host, bob])
+})
+
+it('lists a class of 60 that three neighbours announce, although three others invent peers', () => {
+  const forwarder = new MessageForwarder(ann, { receive: () => {}, peersChanged: () => {} })
+  const silent = { send: () => undefined, forward: () => {} }
+  const students = memberIds(60)
+  const lists = [1, 2, 3].flatMap(liar => [students, students.map(id => peerId(`${liar}${id}`))])
+  for (const [index, peers] of lists.entries()) {
+    const id = peerId(`neighbour${index}`)
+    const neighbour = new MessageForwarder(id, { receive: () => {}, peersChanged: () => {} })
+    for (const peer of peers) neighbour.addNeighbour(peer, silent)
+    neighbour.addNeighbour(ann, { ...silent, send: bytes => void forwarder.receive(id, bytes) })
+    forwarder.addNeighbour(id, silent)
+  }
+  vi.runAllTimers()
+  expect(forwarder.peers()).toEqual(expect.arrayContaining([...students]))
 })
