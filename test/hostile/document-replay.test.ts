@@ -1,11 +1,12 @@
 // Goal: a member that delays broadcasts while a writer reloads gets no edit into another document. Method: rooms whose gossip the
 // test delivers, and simulated time.
 
-import { afterEach, expect, it, vi } from 'vitest'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { newDocumentKeys } from '../../src/documents/write-permission.ts'
 import type { GossipListener, GossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { MemberRates } from '../../src/swarm/room/limits.ts'
 import { InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { join as joinRoom, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
@@ -103,6 +104,8 @@ it('an edit of an open document that overtakes the heartbeats after a reload is 
   const [stopWithholdingAnn, stopWithholdingBob] = [withhold(ann), withhold(bob)]
   await Promise.all([annsRoom.leave(), vi.advanceTimersByTimeAsync(1000)])
   stopWithholdingAnn() // Bob never learns that she has left
+  const takeReload = vi.spyOn(MemberRates.prototype, 'takeReload').mockReturnValue(false) // as after many reloads
+  onTestFinished(() => takeReload.mockRestore())
   const annsPad = rooms.open(join(ann, bob), {}, 'pad') // her first document, as the notice was
   await settle()
   const pad = rooms.open(bobsRoom, {}, 'pad')

@@ -34,7 +34,7 @@ it('a download connects with the only member that has the file', async () => {
   expect((await bob.files.download(id)).size).toBe(1000)
 })
 
-it('also after a neighbour has delivered the first piece as a private one', async () => {
+it('also after a neighbour has delivered the first piece as a private one', { tags: ['soak'] }, async () => {
   const size = 1_000_000
   const { ann, bob, others, id } = await shareWithDistantMember(size)
   const eve = others.find(({ self }) => bob.peers.get(self)?.route === 'memory')!

@@ -7,6 +7,7 @@ import { ConnectionManager } from '../../../src/swarm/connections/connection-man
 import { MessageForwarder } from '../../../src/swarm/network-adapters/message-forwarder.ts'
 import { stayConnectedWithHosts } from '../../../src/swarm/nostr/host-connections.ts'
 import { hostsAmong, lingerMs } from '../../../src/swarm/nostr/rendezvous-hosts.ts'
+import { longSimulation } from '../simulated-time.ts'
 
 const members = new Map<PeerId, Member>()
 let dialCount = 0
@@ -121,7 +122,10 @@ function expectToSettle(): void {
   expect({ discoveredCounts, dialCount }).toEqual({ discoveredCounts: new Set([members.size - 1]), dialCount: 0 })
 }
 
-it('a class of 36 settles after all have joined, and after all hosts have left', () => {
+it('a class of 36 settles after all have joined, and after all hosts have left', {
+  ...longSimulation,
+  tags: ['soak'],
+}, () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   for (const id of memberIds(36).toReversed()) {
