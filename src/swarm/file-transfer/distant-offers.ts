@@ -59,8 +59,7 @@ export class DistantOffers {
   }
 
   #isRepeatingSeeder({ members }: SharedFile): boolean {
-    return (
-      [...members].filter(([peer, { isComplete }]) => isComplete && peer < this.#room.self).length < repeatingSeeders
-    )
+    const lower = [...members].filter(([peer, { isComplete }]) => isComplete && peer < this.#room.self)
+    return lower.length < repeatingSeeders
   }
 }

@@ -5,6 +5,8 @@ import { startInterval } from '../async/unthrottled-timers.ts'
 import type { SharedFile } from './shared-file.ts'
 
 const stallTimeoutMs = 2000
+/** Most downloads end sooner, and need no further connection. */
+const checksOfLongDownload = 4
 
 /**
  * One after the other: while no piece arrives, and otherwise at doubling intervals, as a neighbour can deliver just often enough.
@@ -15,7 +17,7 @@ export function contactSeeders(file: SharedFile, connected: () => ReadonlySet<Pe
   const contacted = new Set<PeerId>()
   const stop = startInterval(stallTimeoutMs, () => {
     const isStalled = byteCount === file.byteCount
-    const isLong = ++checks >= 4 && Number.isInteger(Math.log2(checks))
+    const isLong = ++checks >= checksOfLongDownload && Number.isInteger(Math.log2(checks))
     byteCount = file.byteCount
     const distant = [...file.members].flatMap(([peer, { isComplete }]) =>
       isComplete && !connected().has(peer) ? [peer] : [],
