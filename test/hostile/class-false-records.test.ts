@@ -8,7 +8,7 @@ import { LocalReplica } from '../../src/swarm/cluster/local-replica.ts'
 import { initialFaultState, reduceFaults } from '../../src/trace/fault-reducer.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
-import { clusterOptionsOf } from './class-pages.ts'
+import { openWithProtocol } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 beforeEach(() => void vi.useFakeTimers())
@@ -21,12 +21,15 @@ afterEach(async () => {
 async function openClass() {
   const protocol = (raft as Lab).protocol({})
   const startNode = vi.spyOn(LocalReplica.prototype, 'startNode')
-  const open = (name: string) =>
-    settled(pages.open(name, { ...clusterOptionsOf(name, { nodes: 3 }), protocol: () => protocol }))
-  const [{ cluster }, , , eve] = [await open('lecturer'), await open('ann'), await open('bob'), await open('eve')]
+  const open = (name: string) => openWithProtocol(pages, name, protocol, 3)
+  const [{ cluster, nodeOf }, , , eve] = [
+    await open('lecturer'),
+    await open('ann'),
+    await open('bob'),
+    await open('eve'),
+  ]
   await vi.advanceTimersByTimeAsync(12_000)
   const replicas = startNode.mock.contexts as LocalReplica<any, any>[]
-  const nodeOf = (name: string) => [...cluster.participantsByNode].find(([, host]) => host === name)![0]
   return { cluster, eve, nodeOf, replicaOfEve: replicas.find(({ options }) => options.self === 'eve')! }
 }
 

@@ -10,7 +10,7 @@ import quorumStore from '../../src/protocols/quorum-store/lab.ts'
 import { OwnLog } from '../../src/swarm/cluster/log/own-log.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
-import { clusterOptionsOf, epoch } from './class-pages.ts'
+import { epoch, openWithProtocol } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 const protocol = (quorumStore as Lab).protocol({})
@@ -23,17 +23,10 @@ afterEach(async () => {
 })
 
 async function openClass() {
-  let channelOfEve: any
-  const open = (name: string) =>
-    settled(
-      pages.open(name, { ...clusterOptionsOf(name, { nodes: 3 }), protocol: () => protocol }, room => ({
-        channel: (...parameters) => (channelOfEve = room.channel(...parameters)),
-      })),
-    )
-  const [lecturer, ann] = [await open('lecturer'), await open('ann'), await open('eve')]
+  const open = (name: string) => openWithProtocol(pages, name, protocol, 3)
+  const [lecturer, ann, eve] = [await open('lecturer'), await open('ann'), await open('eve')]
   await vi.advanceTimersByTimeAsync(5000)
-  const nodeOf = (name: string) => [...lecturer.cluster.participantsByNode].find(([, host]) => host === name)![0]
-  return { lecturer, ann, channelOfEve, nodeOf }
+  return { lecturer, ann, channelOfEve: eve.channel, nodeOf: lecturer.nodeOf }
 }
 
 it.each([

@@ -2,6 +2,7 @@
 
 import { vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
+import type { AnyProtocol } from '../../src/core/protocol.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import { type ClusterStore, memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { encodeLogEntry } from '../../src/swarm/cluster/log/log-entry.ts'
@@ -9,6 +10,7 @@ import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/
 import type { ClusterPermissions } from '../../src/swarm/cluster/permissions.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 import type { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
+import { advanceTimeUntilSettled } from '../swarm/simulated-time.ts'
 
 export const lecturer = peerId('lecturer')
 export const epoch = { generation: 0, startedMs: 5, id: 'run' }
@@ -47,6 +49,17 @@ export async function openInClass(pages: InMemoryPages, name: string, options?: 
   const opening = page.finally(() => (isOpen = true))
   while (!isOpen) await vi.advanceTimersByTimeAsync(1000) // longer while the log waits for a silent participant
   return await opening
+}
+
+/** A page of a class that runs this protocol. Over its `channel`, a test sends what it likes in the name of that page. */
+export async function openWithProtocol(pages: InMemoryPages, name: string, protocol: AnyProtocol, nodes: number) {
+  let channel: any
+  const options = { ...clusterOptionsOf(name, { nodes }), protocol: () => protocol }
+  const page = await advanceTimeUntilSettled(
+    pages.open(name, options, room => ({ channel: (...parameters) => (channel = room.channel(...parameters)) })),
+  )
+  const nodeOf = (host: string) => [...page.cluster.participantsByNode].find(([, other]) => other === host)![0]
+  return { ...page, channel, nodeOf }
 }
 
 /** Her id is the lowest, which decides between equals. */

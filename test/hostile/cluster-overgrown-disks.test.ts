@@ -7,7 +7,7 @@ import type { Lab } from '../../src/lab/define-lab.ts'
 import raft from '../../src/protocols/raft/lab.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
-import { clusterOptionsOf } from './class-pages.ts'
+import { openWithProtocol } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 beforeEach(() => void vi.useFakeTimers())
@@ -18,17 +18,11 @@ afterEach(async () => {
 
 it('the log of a page is still merged after one of its nodes has restarted with too long a Raft log', async () => {
   const protocol = (raft as Lab).protocol({})
-  let latestChannel: any
-  const open = (name: string) =>
-    settled(
-      pages.open(name, { ...clusterOptionsOf(name, { nodes: 4 }), protocol: () => protocol }, room => ({
-        channel: (...parameters) => (latestChannel = room.channel(...parameters)),
-      })),
-    )
-  const [{ cluster, troubles }, ann] = [await open('lecturer'), await open('ann'), await open('eve')]
+  const open = (name: string) => openWithProtocol(pages, name, protocol, 4)
+  const [{ cluster, troubles, nodeOf }, ann, eve] = [await open('lecturer'), await open('ann'), await open('eve')]
   await vi.advanceTimersByTimeAsync(12_000)
-  const [node, from] = ['ann', 'eve'].map(name => [...cluster.participantsByNode].find(([, host]) => host === name)![0])
-  const entriesOfAnn = () => (ann.cluster.node(node!) as any).log.entries
+  const [node, from] = [nodeOf('ann'), nodeOf('eve')]
+  const entriesOfAnn = () => (ann.cluster.node(node) as any).log.entries
   const bytes = encode(schemasOf(protocol.vocabulary).message, {
     type: 'appendEntries',
     term: 99,
@@ -38,12 +32,12 @@ it('the log of a page is still merged after one of its nodes has restarted with 
     entries: Array(listLengthMax).fill({ term: 99, content: { type: 'noOp' } }),
     leaderCommit: 0,
   })
-  latestChannel.send('ann', { type: 'message', from, to: node, index: 0, writtenUpTo: 0, bytes })
+  eve.channel.send('ann', { type: 'message', from, to: node, index: 0, writtenUpTo: 0, bytes })
   await vi.advanceTimersByTimeAsync(10)
   expect(entriesOfAnn().length).toBeGreaterThan(listLengthMax)
-  cluster.injectFault({ type: 'crash', node: node!, disk: 'synced' })
+  cluster.injectFault({ type: 'crash', node, disk: 'synced' })
   await vi.advanceTimersByTimeAsync(1000)
-  cluster.injectFault({ type: 'restart', node: node! })
+  cluster.injectFault({ type: 'restart', node })
   await vi.advanceTimersByTimeAsync(3000)
   expect(troubles).toEqual([])
 })
