@@ -199,8 +199,8 @@ export class MergedLog<V extends Vocabulary, Node> {
       if (event.type === 'step') return this.#replayAndVerify(event, entry, writer, own)
       if (event.type === 'fault') return this.#applyFault(event.fault, writer, entry.offeredTo) ? event : null
       if (event.type === 'synced') return this.writers.runningOf(event.node) === writer ? event : null
-      const witnesses = event.type === 'lost' ? [event.from, event.to] : undefined
-      return this.#options.hasPermissions && !this.writers.hasHosted(writer, witnesses) ? null : event
+      const endpoints = event.type === 'lost' ? [event.from, event.to] : undefined
+      return this.#options.hasPermissions && !this.writers.hasHosted(writer, endpoints) ? null : event
     } catch (error) {
       this.#merger.rejectWriter(writer, (error as Error).message)
       this.writers.stopAllOf(writer)
