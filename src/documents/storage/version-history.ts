@@ -1,7 +1,7 @@
 // Named versions of a document, stored as complete copies. A version is restored by an edit that reverts later changes, so that
 // concurrent edits are preserved.
 
-import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateVector, UndoManager } from 'yjs'
+import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateVectorFromUpdate, UndoManager } from 'yjs'
 import type { DocumentVersion, VersionHistory } from '../public-types.ts'
 import { withoutFormatCleanup } from '../sync/format-cleanup.ts'
 import type { DocumentStore } from './document-store.ts'
@@ -79,11 +79,13 @@ export class StoredVersionHistory implements VersionHistory {
   }
 }
 
-/** Applies all later changes to the version and undoes them: the undo operations are the update that reverts the document. */
+/**
+ * Applies all later changes to the version and undoes them: the undo operations are the update that reverts the document. It also has
+ * the edits of the version that the document lacks, as another tab may have saved it.
+ */
 function revertingUpdate(version: Doc, later: Uint8Array): Uint8Array {
   const undoManager = new UndoManager(version, { trackedOrigins: new Set(['later']) })
   applyUpdate(version, later, 'later')
-  const stateVector = encodeStateVector(version)
   undoManager.undo()
-  return encodeStateAsUpdate(version, stateVector)
+  return encodeStateAsUpdate(version, encodeStateVectorFromUpdate(later))
 }

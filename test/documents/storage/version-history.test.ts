@@ -106,6 +106,16 @@ describe('restoring a version', () => {
     await eventually(() => [textOf(ann), textOf(bob)]).toEqual(['BOB old', 'BOB old'])
     expect(encodedStateOf(ann.document.doc)).toBe(encodedStateOf(bob.document.doc))
   })
+  it('that another tab has saved adds the edits which this one lacks', async () => {
+    const database = new MemoryDatabase()
+    const [one, other] = [openUnshared(database), openUnshared(database)]
+    await Promise.all([one.loaded, other.loaded])
+    one.doc.getText('text').insert(0, 'essay')
+    const { id } = await one.versions.save('essay')
+    other.doc.getText('text').insert(0, 'other')
+    await other.versions.restore(id)
+    expect(other.doc.getText('text').toString()).toBe('essay')
+  })
   it('changes nothing if the version does not exist', async () => {
     const document = openUnshared()
     document.doc.getText('text').insert(0, 'text')
