@@ -140,12 +140,22 @@ class OpenDocument implements SharedDocument {
     const couldWrite = this.#canWrite
     this.#writerProof = this.#proofOf(permit)
     if (this.#canWrite === couldWrite || this.#closing !== null) return
-    this.#synchronizer.sendBatchedEdits()
-    // Peers remember a proof until the document is closed, and then forget the presence too.
-    if (couldWrite) void this.#channel.broadcast({ type: 'closed' })
+    if (couldWrite) void this.#withdrawProof()
+    else this.#announcePermission()
+    this.#emitStatusIfChanged()
+  }
+
+  /** Peers remember a proof until the document is closed, and then forget the presence too. */
+  async #withdrawProof(): Promise<void> {
+    await this.#synchronizer.sendBatchedEdits()
+    if (this.#closing !== null) return
+    void this.#channel.broadcast({ type: 'closed' })
+    this.#announcePermission()
+  }
+
+  #announcePermission(): void {
     this.#synchronizer.broadcastHeartbeat(true)
     this.awareness.setLocalState(this.awareness.getLocalState())
-    this.#emitStatusIfChanged()
   }
 
   #proofOf(permit: WritePermit | null): WriterProof | null {
@@ -187,9 +197,9 @@ class OpenDocument implements SharedDocument {
   async #close(): Promise<void> {
     globalThis.removeEventListener?.('pagehide', this.#flushOnPageHide)
     this.#awarenessSync.close()
+    const editsSent = this.#synchronizer.sendBatchedEdits()
     this.#synchronizer.close()
-    this.#channel.close()
-    await this.#persistence.close()
+    await Promise.all([this.#channel.close(editsSent), this.#persistence.close()])
     this.#updates.close()
     this.#events.clear()
   }
@@ -246,8 +256,9 @@ const noPeers = new Map<PeerId, never>()
 
 const offlineChannel: DocumentChannel = {
   send: async () => {},
+  acquireResponsePermit: async () => () => {},
   broadcast: async () => {},
   announce: () => {},
   multicast: async () => {},
-  close: () => {},
+  close: async () => {},
 }

@@ -26,7 +26,7 @@ export interface SharedDocument {
   export(): Uint8Array
   /** Merges an exported document into `doc`. Throws `MalformedUpdate`, without changing `doc`, if the bytes are invalid or do not fit. */
   import(bytes: Uint8Array): void
-  /** Saves the document and disconnects it from peers. `doc` remains usable, but is no longer stored. */
+  /** Saves the document, sends its last edits, and disconnects it from peers. `doc` remains usable, but is no longer stored. */
   close(): Promise<void>
 }
 

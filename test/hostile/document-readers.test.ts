@@ -72,13 +72,22 @@ it('a newcomer gets the document after readers that read nothing have left', asy
 it('readers who use up the limit of unread responses keep none from writers, and no small one from other readers', () => {
   const [doc, now] = [new Doc(), () => 0]
   const encodedState = new EncodedStateCache(doc, now)
-  const send = vi.fn(() => new Promise<void>(() => {}))
-  const responder = new SyncResponder({ doc, now, encodedState, send, onTrouble() {}, onHostilePeer() {} })
+  const acquireResponsePermit = vi.fn(() => new Promise<never>(() => {}))
+  const channel = { acquireResponsePermit, send: async () => {} }
+  const responder = new SyncResponder({
+    doc,
+    now,
+    encodedState,
+    channel,
+    messagesFor: () => [],
+    onTrouble() {},
+    onHostilePeer() {},
+  })
   const isAnswered = (name: string, mayWrite: boolean, bytes: number) => {
-    send.mockClear()
+    acquireResponsePermit.mockClear()
     encodedState.diffFor = () => new Uint8Array(bytes)
     responder.respond(Object.assign(new PeerSyncState(peerId(name), 0), { mayWrite }), Uint8Array.of(0))
-    return send.mock.calls.length === 1
+    return acquireResponsePermit.mock.calls.length === 1
   }
   expect(isAnswered('eve', false, unfinishedBytesMax)).toBe(true)
   expect(isAnswered('new reader', false, chunkBytesMax + 1)).toBe(false)

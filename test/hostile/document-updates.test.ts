@@ -10,6 +10,7 @@ import { transitTimeoutMs } from '../../src/documents/limits.ts'
 import { ChunkReassembler } from '../../src/documents/network/chunking.ts'
 import { documentsChannelName } from '../../src/documents/network/document-mux.ts'
 import { type DocumentMessage, muxedMessage } from '../../src/documents/network/messages.ts'
+import { withResolvers } from '../../src/swarm/libp2p/promise-with-resolvers-polyfill.ts'
 import { encodedStateOf, InMemoryRooms, insertText, textOf } from '../documents/in-memory-rooms.ts'
 import { eventually } from '../swarm/eventually.ts'
 import { documentId, heartbeat, joinMaliciousPeer, update } from './malicious-document-peer.ts'
@@ -82,10 +83,10 @@ it('hundreds of small updates that depend on missing ones take little time', asy
 
 it('a participant that reads nothing delays the edits of others by little more than a second', async () => {
   let isReading = true
-  const neverSent = new Promise<void>(() => {})
+  const { promise: unsent, resolve: disconnect } = withResolvers<void>()
   const rooms = new InMemoryRooms(adapter => ({
     ...adapter,
-    send: (to, bytes) => (to === 'eve' && !isReading ? neverSent : adapter.send(to, bytes)),
+    send: (to, bytes) => (to === 'eve' && !isReading ? unsent : adapter.send(to, bytes)),
   }))
   const [ann, bob, eve] = [rooms.join('ann'), rooms.join('bob'), rooms.join('eve')]
   insertText(ann, 'lesson')
@@ -105,6 +106,7 @@ it('a participant that reads nothing delays the edits of others by little more t
   }
   await Promise.all(measured)
   expect(Math.max(...lagsMs)).toBeLessThan(5000)
+  disconnect() // closing the document would wait for Eve
 })
 
 it('a peer that denies a writer its permission does not make the page report that its edits are not shared', async () => {

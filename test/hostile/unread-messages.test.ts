@@ -87,6 +87,6 @@ it.each(['channel', 'document'])('a reply of a %s keeps nothing but its bytes', 
     else document.announce(eve.self, { type: 'queryAwareness' })
   await nextTask()
   collectGarbage()
-  document.close()
+  void document.close(Promise.resolve())
   expect((process.memoryUsage().heapUsed - heapUsed) / replyCount).toBeLessThan(50)
 })

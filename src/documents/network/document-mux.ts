@@ -3,6 +3,7 @@
 import { toHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Schema } from '../../core/schema.ts'
+import { Semaphore } from '../../swarm/async/semaphore.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
@@ -16,6 +17,8 @@ export const documentsChannelName = 'd'
 export const openDocumentsPerPeerMax = 128
 /** Announcements to peers without a direct link wait for others within this time. */
 export const announcementDelayMs = 100
+/** To one peer, for all documents together. Each leaves up to 255 kB unsent, and a room disconnects the peer at 8 MB. */
+const concurrentResponsesMax = 8
 
 export type DocumentRoomPeers = ReadonlyMap<PeerId, { readonly route: string; readonly roundTripMs: number | null }>
 
@@ -42,6 +45,8 @@ export interface MuxChannel<Message> {
 export interface DocumentChannel {
   /** Sends to this peer only, over a direct link, which is opened if there is none. */
   send(to: PeerId, messages: Iterable<DocumentMessage>): Promise<void>
+  /** Waits while too many responses of any document are being sent to the peer. Resolves with the release function. */
+  acquireResponsePermit(to: PeerId): Promise<() => void>
   /** Tells this peer the state of this one. If it has no direct link, others are told as well. */
   announce(to: PeerId, message: DocumentMessage): void
   /** Sends to all peers of the room, whether they have the document open or not. */
@@ -51,7 +56,8 @@ export interface DocumentChannel {
    * and arrive in order; each is sent when the previous one has been accepted.
    */
   multicast(ids: readonly PeerId[], messages: Iterable<DocumentMessage>): Promise<void>
-  close(): void
+  /** Receives no more. Peers ignore what follows the message `closed`, so they get it after the last edits have left. */
+  close(editsSent: Promise<void>): Promise<void>
 }
 
 export interface DocumentChannelListener {
@@ -94,6 +100,9 @@ class DocumentMux {
   readonly #roomChannel: MuxChannel<MuxedMessage>
   readonly #tabTransport: BroadcastChannelTransport | null
   readonly #openChannels = new Map<string, OpenChannel>()
+  /** Closed here, which the peers have not been told yet. */
+  readonly #closingChannels = new Map<string, OpenChannel>()
+  readonly #responseSemaphores = new Map<PeerId, Semaphore>()
   readonly #heartbeatRate = new RateLimiter<PeerId>(heartbeatRate)
   /** By document and peer. */
   readonly #announcementRate = new RateLimiter<string>(announcementRate)
@@ -110,6 +119,7 @@ class DocumentMux {
       }),
       room.on('left', ({ id }) => {
         this.#tabTransport?.removePeer(id)
+        this.#responseSemaphores.delete(id)
         this.#notifyListeners(listener => listener.onPeerLeft(id))
       }),
     ]
@@ -125,6 +135,7 @@ class DocumentMux {
     if (this.#openChannels.has(toHex(id))) throw new Error('document: it is already open in this room')
     if (this.#openChannels.size === openDocumentsPerPeerMax)
       throw new RangeError(`document: ${openDocumentsPerPeerMax} are open in this room already`)
+    this.#finishClosing(toHex(id)) // peers request the rest of its edits again
     const channel: OpenChannel = {
       id,
       listener,
@@ -134,17 +145,30 @@ class DocumentMux {
     this.#openChannels.set(toHex(id), channel)
     return {
       send: (to, messages) => this.#send(channel, to, messages),
+      acquireResponsePermit: to => this.#acquireResponsePermit(to),
       announce: (to, message) => this.#announce(channel, to, message),
       broadcast: message => {
         if (message.type === 'closed') channel.announcements.clear() // they may have a proof that is withdrawn
         return this.#multicast(channel, [...this.#room.peers.keys()], [message])
       },
       multicast: (ids, messages) => this.#multicast(channel, ids, messages),
-      close: () => {
-        this.#openChannels.delete(toHex(id))
-        channel.announcements.clear()
-      },
+      close: editsSent => this.#close(channel, editsSent),
     }
+  }
+
+  async #close(channel: OpenChannel, editsSent: Promise<void>): Promise<void> {
+    const key = toHex(channel.id)
+    this.#openChannels.delete(key)
+    this.#closingChannels.set(key, channel)
+    channel.announcements.clear()
+    await editsSent
+    if (this.#closingChannels.get(key) === channel) this.#finishClosing(key)
+  }
+
+  #finishClosing(key: string): void {
+    const channel = this.#closingChannels.get(key)
+    this.#closingChannels.delete(key)
+    if (channel !== undefined) void this.#multicast(channel, [...this.#room.peers.keys()], [{ type: 'closed' }])
   }
 
   /** Null outside of browsers. Node has a BroadcastChannel, but no tabs. */
@@ -180,6 +204,12 @@ class DocumentMux {
   async #send(channel: OpenChannel, to: PeerId, messages: Iterable<DocumentMessage>): Promise<void> {
     if (this.#tabTransport?.has(to)) return await this.#multicast(channel, [to], messages)
     for (const message of messages) await this.#roomChannel.send(to, { document: channel.id, message })
+  }
+
+  #acquireResponsePermit(to: PeerId): Promise<() => void> {
+    const semaphore = this.#responseSemaphores.get(to) ?? new Semaphore(concurrentResponsesMax)
+    this.#responseSemaphores.set(to, semaphore)
+    return semaphore.acquire()
   }
 
   #broadcast(channel: OpenChannel, message: DocumentMessage): Promise<void> {

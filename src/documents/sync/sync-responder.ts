@@ -5,7 +5,8 @@ import { ByteReader } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import { bytesPerItem, itemsPerMs, readerItemRate, unfinishedBytesMax } from '../limits.ts'
-import { chunkBytesMax } from '../network/messages.ts'
+import type { DocumentChannel } from '../network/document-mux.ts'
+import { chunkBytesMax, type DocumentMessage } from '../network/messages.ts'
 import type { DocumentTrouble } from '../public-types.ts'
 import { structCountOf } from './document-size.ts'
 import type { EncodedStateCache } from './encoded-state-cache.ts'
@@ -15,8 +16,8 @@ export interface SyncResponderOptions {
   readonly doc: Doc
   readonly now: () => number
   readonly encodedState: EncodedStateCache
-  /** Resolves when the peer has read it. */
-  readonly send: (peerState: PeerSyncState, missing: Uint8Array) => Promise<void>
+  readonly channel: Pick<DocumentChannel, 'acquireResponsePermit' | 'send'>
+  readonly messagesFor: (peerState: PeerSyncState, missing: Uint8Array) => Iterable<DocumentMessage>
   readonly onTrouble: (trouble: DocumentTrouble) => void
   readonly onHostilePeer: (peer: PeerId, reason: string) => void
 }
@@ -40,7 +41,7 @@ export class SyncResponder {
   /** A peer that gets no response asks others, or again later. */
   respond(peerState: PeerSyncState, stateVector: Uint8Array): void {
     const { id, mayWrite } = peerState
-    const { doc, now, encodedState, send, onTrouble, onHostilePeer } = this.#options
+    const { doc, now, encodedState, onTrouble, onHostilePeer } = this.#options
     if (this.#unread.has(id)) return
     if (!mayWrite) {
       const items = Math.min(structCountOf(doc) + stateVector.length, readerItemRate.capacity)
@@ -67,7 +68,16 @@ export class SyncResponder {
     const response = { bytes: missing.length, isForWriter: mayWrite }
     if (!this.#hasPlaceFor(response)) return
     this.#unread.set(id, response)
-    void send(peerState, missing).finally(() => this.#unread.delete(id))
+    void this.#send(peerState, missing)
+  }
+
+  async #send(peerState: PeerSyncState, missing: Uint8Array): Promise<void> {
+    const { channel, messagesFor } = this.#options
+    const release = await channel.acquireResponsePermit(peerState.id)
+    await channel.send(peerState.id, messagesFor(peerState, missing)).finally(() => {
+      this.#unread.delete(peerState.id)
+      release()
+    })
   }
 
   /** Readers and writers have separate limits. A small response is always sent: later edits wait for it. */

@@ -82,15 +82,12 @@ export class DocumentSynchronizer {
       doc: updates.doc,
       now,
       encodedState: this.#encodedState,
-      send: (to, missing) =>
-        channel.send(to.id, this.#whileConnected(to, syncMessages('missing', missing, this.#transferCount++))),
+      channel,
+      messagesFor: (to, missing) => this.#whileConnected(to, syncMessages('missing', missing, this.#transferCount++)),
       onTrouble,
       onHostilePeer,
     })
-    this.#batcher = new UpdateBatcher({
-      send: update => this.#multicast(syncMessages('update', update, this.#transferCount++)),
-      now,
-    })
+    this.#batcher = new UpdateBatcher({ send: update => this.#sendLocalUpdate(update), now })
     this.#quietPeriod = new QuietPeriod(now, () => this.broadcastHeartbeat(false))
     this.#catchUp = new CatchUpScheduler({
       peerStates: this.peerStates,
@@ -171,8 +168,9 @@ export class DocumentSynchronizer {
     else if (message.type === 'closed') this.handlePeerLeft(from)
   }
 
-  sendBatchedEdits(): void {
-    this.#batcher.flush()
+  /** Resolves when no later message can overtake an edit. */
+  sendBatchedEdits(): Promise<void> {
+    return this.#batcher.drain()
   }
 
   close(): void {
@@ -184,7 +182,6 @@ export class DocumentSynchronizer {
     this.#catchUp.close()
     this.#incoming.close()
     this.peerStates.clear()
-    void this.#options.channel.broadcast({ type: 'closed' })
     this.#options.onStatusChange()
   }
 
@@ -282,9 +279,13 @@ export class DocumentSynchronizer {
     this.#onUpdate(update)
     if (!this.#options.canWrite()) return this.#options.onTrouble({ is: 'unshared' })
     if (isTooLargeToShare(update)) this.#options.onTrouble({ is: 'editTooLarge' })
-    // Peers request imported edits of others after the next heartbeat: new edits must be of their sender.
+    this.#batcher.push(update)
+  }
+
+  /** New edits must be of their sender. Those of an import or a restored version are not, and are sent like a response. */
+  #sendLocalUpdate(update: Uint8Array): Promise<void> {
     const isOwn = [...parseUpdateMeta(update).to.keys()].every(client => client === this.#doc.clientID)
-    if (isOwn) this.#batcher.push(update)
+    return this.#multicast(syncMessages(isOwn ? 'update' : 'missing', update, this.#transferCount++))
   }
 
   #onUpdate(update: Uint8Array | null): void {

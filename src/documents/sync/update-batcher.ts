@@ -1,13 +1,17 @@
 // Batches the updates that are sent to peers. The first one is sent at once, with all others of the same task. Those that
 // follow within a frame are merged and sent at its end, or when the slowest peer has received the last batch.
 
+import { waitAtMost } from '../../swarm/async/sleep.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
+import { updateBytesMax } from '../network/messages.ts'
 import { mergeManyUpdates } from './merge-updates.ts'
 
 /** One frame at 60 Hz. */
 export const batchIntervalMs = 16
 /** The longest time for which a peer that reads nothing delays the others. After it, nobody waits until the peer reads again. */
 const slowPeerTimeoutMs = 1000
+/** The longest time for which such a peer delays the closing of a document. */
+export const drainTimeoutMs = 10_000
 
 export interface UpdateBatcherOptions {
   readonly send: (update: Uint8Array) => Promise<void>
@@ -22,6 +26,8 @@ export class UpdateBatcher {
   /** Batches that not all peers have received yet, and how many of them for too long. */
   #sendingCount = 0
   #lateCount = 0
+  /** Those that are sent in chunks, one after another: a later message would overtake them. */
+  readonly #chunkedBatches = new Set<Promise<void>>()
   #isClosed = false
   #lastSentMs = Number.NEGATIVE_INFINITY
 
@@ -34,9 +40,15 @@ export class UpdateBatcher {
     this.#schedule()
   }
 
+  /** Sends the waiting updates at once, and resolves when no later message can overtake any. */
+  async drain(): Promise<void> {
+    this.#flush()
+    await waitAtMost(drainTimeoutMs, Promise.all(this.#chunkedBatches))
+  }
+
   /** Sends the remaining updates. */
   close(): void {
-    this.flush()
+    this.#flush()
     this.#isClosed = true
   }
 
@@ -46,15 +58,15 @@ export class UpdateBatcher {
     if (this.#isFlushScheduled || isWaiting || this.#isClosed || this.#updates.length === 0) return
     this.#isFlushScheduled = true
     const waitMs = this.#lastSentMs + batchIntervalMs - now()
-    if (waitMs <= 0) queueMicrotask(() => this.flush())
-    else startTimeout(waitMs, () => this.flush())
+    if (waitMs <= 0) queueMicrotask(() => this.#flush())
+    else startTimeout(waitMs, () => this.#flush())
   }
 
-  flush(): void {
+  #flush(): void {
     this.#isFlushScheduled = false
     if (this.#updates.length === 0 || this.#isClosed) return
     const { now, send } = this.#options
-    const updates = this.#updates
+    const batch = mergeManyUpdates(this.#updates)
     this.#updates = []
     this.#lastSentMs = now()
     this.#sendingCount++
@@ -68,8 +80,10 @@ export class UpdateBatcher {
       stopWaiting()
       if (isLate) this.#lateCount--
       this.#sendingCount--
+      this.#chunkedBatches.delete(sent)
       this.#schedule()
     }
-    void send(mergeManyUpdates(updates)).then(finishSending, finishSending)
+    const sent = send(batch).then(finishSending, finishSending)
+    if (batch.length > updateBytesMax) this.#chunkedBatches.add(sent)
   }
 }

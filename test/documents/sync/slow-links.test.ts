@@ -1,0 +1,128 @@
+// Goal: what waits for a slow link is neither lost when its document is closed, nor too much for the room. Method: rooms in memory
+// with slow links, in simulated time.
+
+import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { Doc, encodeStateAsUpdate } from 'yjs'
+import { updateBytesMax } from '../../../src/documents/network/messages.ts'
+import { drainTimeoutMs } from '../../../src/documents/sync/update-batcher.ts'
+import { newDocumentKeys } from '../../../src/documents/write-permission.ts'
+import { sleep } from '../../../src/swarm/async/sleep.ts'
+import { peerUnsentBytesMax } from '../../../src/swarm/connections/peer-stream.ts'
+import { advanceTimeUntilSettled } from '../../swarm/simulated-time.ts'
+import { InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
+
+const largeText = 'x'.repeat(4 * updateBytesMax)
+
+beforeEach(() => void vi.useFakeTimers())
+
+function roomsWithLinksOf(bytesPerMs: number) {
+  const unsent = { bytes: 0, bytesMax: 0 }
+  const rooms = new InMemoryRooms(adapter => {
+    let queue = Promise.resolve()
+    return {
+      ...adapter,
+      send(to, bytes) {
+        unsent.bytes += bytes.length
+        unsent.bytesMax = Math.max(unsent.bytesMax, unsent.bytes)
+        queue = queue.then(async () => {
+          await sleep(bytes.length / bytesPerMs)
+          unsent.bytes -= bytes.length
+          await adapter.send(to, bytes)
+        })
+        return queue
+      },
+    }
+  })
+  return { rooms, unsent }
+}
+
+async function writerAndReader(bytesPerMs = 1000) {
+  const { rooms } = roomsWithLinksOf(bytesPerMs)
+  const { secretKey, publicKey: owner } = newDocumentKeys()
+  const options = { owner, permit: { secretKey } }
+  const [ann, bob] = [rooms.join('ann', options), rooms.join('bob', { owner })]
+  await vi.advanceTimersByTimeAsync(2000)
+  return { ann, bob, reopen: () => rooms.open(ann.room, options) }
+}
+
+it('a reader gets an edit that was made during a download of more than half a minute', async () => {
+  const length = 3_500_000
+  const { rooms } = roomsWithLinksOf(100)
+  const { secretKey, publicKey: owner } = newDocumentKeys()
+  const ann = rooms.join('ann', { owner, permit: { secretKey } })
+  insertText(ann, 'x'.repeat(length))
+  await vi.advanceTimersByTimeAsync(5000)
+  const bob = rooms.join('bob', { owner })
+  await vi.advanceTimersByTimeAsync(5000)
+  insertText(ann, 'edit')
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect([bob.document.status.sync, textOf(bob).length]).toEqual(['synced', length + 4])
+})
+
+it('a newcomer that opens many large documents at once gets them without being taken for one that does not read', async () => {
+  const { rooms, unsent } = roomsWithLinksOf(5000)
+  const names = Array.from({ length: 40 }, (_, number) => `document ${number}`)
+  const text = 'x'.repeat(250_000)
+  const ann = rooms.room('ann')
+  for (const name of names) insertText(rooms.open(ann, {}, name), text)
+  const bob = rooms.room('bob')
+  await vi.advanceTimersByTimeAsync(2000)
+  const documents = names.map(name => rooms.open(bob, {}, name))
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(documents.filter(document => textOf(document) === text)).toHaveLength(names.length)
+  expect(unsent.bytesMax).toBeLessThan(peerUnsentBytesMax / 2)
+})
+
+describe('the last edit of a writer arrives', () => {
+  it('if it is sent in chunks, and the document is closed at once', async () => {
+    const { ann, bob } = await writerAndReader()
+    insertText(ann, largeText)
+    await advanceTimeUntilSettled(ann.document.close())
+    await vi.advanceTimersByTimeAsync(100)
+    expect([bob.document.status.sync, textOf(bob).length]).toEqual(['alone', largeText.length])
+  })
+  it('if it is sent in chunks, and the permit is removed at once', async () => {
+    const { ann, bob } = await writerAndReader()
+    insertText(ann, largeText)
+    ann.document.setPermit(null)
+    await vi.advanceTimersByTimeAsync(5000)
+    expect([bob.document.status.writerCount, textOf(bob).length]).toEqual([0, largeText.length])
+  })
+  it('if it restores a version, and the document is closed at once', async () => {
+    const { ann, bob } = await writerAndReader()
+    insertText(ann, 'original')
+    const { id } = await ann.document.versions.save('original')
+    ann.document.doc.getText('text').delete(0, 4)
+    await vi.advanceTimersByTimeAsync(2000)
+    await ann.document.versions.restore(id)
+    await advanceTimeUntilSettled(ann.document.close())
+    await vi.advanceTimersByTimeAsync(100)
+    expect(textOf(bob)).toBe('original')
+  })
+  it('if it imports a file, and the document is closed at once', async () => {
+    const { ann, bob } = await writerAndReader()
+    const exported = new Doc()
+    exported.getText('text').insert(0, 'imported')
+    ann.document.import(encodeStateAsUpdate(exported))
+    await advanceTimeUntilSettled(ann.document.close())
+    await vi.advanceTimersByTimeAsync(100)
+    expect(textOf(bob)).toBe('imported')
+  })
+})
+
+it('a document that is opened again while its last edit is being sent stays open for the others', async () => {
+  const { ann, bob, reopen } = await writerAndReader()
+  insertText(ann, largeText)
+  void ann.document.close()
+  reopen()
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(bob.document.status.writerCount).toBe(1)
+})
+
+it('a reader that is too slow for the last edit delays the closing by a limited time', async () => {
+  const { ann } = await writerAndReader(10)
+  insertText(ann, largeText)
+  const startMs = performance.now()
+  await advanceTimeUntilSettled(ann.document.close())
+  expect(performance.now() - startMs).toBe(drainTimeoutMs)
+})
