@@ -123,7 +123,9 @@ export class FileSharing {
     const file = this.#files.get(id)
     if (file === undefined) throw new FileError('no member shares this file')
     if (!file.isWanted) this.#start(file, new Map())
-    return await raceWithSignal(signal, file.whole())
+    const orIfSharedSince = (error: Error) =>
+      this.#files.get(id)?.isComplete ? this.#files.get(id)!.whole() : Promise.reject(error)
+    return await raceWithSignal(signal, file.whole().catch(orIfSharedSince))
   }
 
   /** While it is incomplete, it has one of the places for offers: it may be one that never arrives. */
@@ -202,7 +204,11 @@ export class FileSharing {
 
   #completed(file: SharedFile): void {
     this.#tellReaders(file, offerOf(file))
-    const { offeredBy } = file
+    this.#requestUnlistedOffers(file)
+  }
+
+  /** To be called when the file no longer takes one of the places for offers. */
+  #requestUnlistedOffers({ offeredBy }: SharedFile): void {
     if (offeredBy === null || !hasManyFreePlaces([...this.#files.values()], offeredBy)) return
     if (this.#partlyListed.delete(offeredBy)) this.#messageLimit.requestOffers(offeredBy)
   }
@@ -248,7 +254,8 @@ export class FileSharing {
 
   #memberLeft(file: SharedFile, peer: PeerId): void {
     if (!file.members.delete(peer)) return
-    if (file.members.size === 0 && !file.isWanted) this.#files.delete(idOf(file.file))
+    if (file.members.size === 0 && !file.isWanted && this.#files.delete(idOf(file.file)))
+      this.#requestUnlistedOffers(file)
     this.#updatePeers(file)
     this.#report()
   }

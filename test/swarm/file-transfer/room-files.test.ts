@@ -5,6 +5,7 @@ import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { sanitizeFileName } from '../../../src/swarm/file-transfer/file-name.ts'
 import { browserFileStore, type FileStore } from '../../../src/swarm/file-transfer/file-store.ts'
+import { offersPerMemberMax } from '../../../src/swarm/file-transfer/offer-limits.ts'
 import { pieceBytesOf } from '../../../src/swarm/file-transfer/pieces.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { eventually } from '../eventually.ts'
@@ -42,6 +43,27 @@ describe('a shared file', () => {
     const id = await from.files.share(new Blob(['a'], { type }))
     expect((await offerIn(to)).type).toBe(received)
     expect((await to.files.download(id)).type).toBe(received || 'application/octet-stream')
+  })
+  it('ends the download of a member that shares the same content meanwhile', async () => {
+    const network = new InMemoryNetwork()
+    const [from, to] = [join(network, ann), join(network, bob)]
+    const file = testFile(1000)
+    const id = await from.files.share(file)
+    await offerIn(to)
+    const download = to.files.download(id)
+    await from.leave()
+    await to.files.share(file)
+    expect(await bytesIn(await download)).toEqual(await bytesIn(file))
+  })
+  it('that found no place in a list is listed when the earlier files of its owner are removed', async () => {
+    const network = new InMemoryNetwork()
+    const [from, to] = [join(network, ann), join(network, bob)]
+    const list = watchFiles(to)
+    const ids: string[] = []
+    for (let length = 0; length <= offersPerMemberMax; length++) ids.push(await from.files.share(testFile(length)))
+    await eventually(() => list().length).toBe(offersPerMemberMax)
+    for (const { id } of list()) await from.files.remove(id)
+    await eventually(() => list().map(({ id }) => id)).toEqual(ids.slice(-1))
   })
   it('may be empty', async () => {
     const network = new InMemoryNetwork()
