@@ -1,6 +1,7 @@
 // Manual connections in one process: the ICE user name of a description identifies the connection, its password the
 // remote side.
 
+import { InvitationError } from '../../src/swarm/invitations/invitation-error.ts'
 import type { ManualConnection } from '../../src/swarm/invitations/manual-signaling.ts'
 import type { ConnectionEndpoint } from '../../src/swarm/invitations/text-format.ts'
 import { BufferedPortListener, type Port } from '../../src/swarm/message-ports/message-port.ts'
@@ -8,6 +9,8 @@ import { BufferedPortListener, type Port } from '../../src/swarm/message-ports/m
 export class InMemorySignaling {
   /** Answers are accepted, but no connection opens. */
   isCut = false
+  /** No ICE candidates are found. */
+  isOffline = false
   readonly #calls = new Map<string, MemoryPort>()
   readonly #opened = new Map<string, (port: Port) => void>()
 
@@ -18,10 +21,10 @@ export class InMemorySignaling {
     const port = new Promise<Port>(resolve => this.#opened.set(user, resolve))
     return {
       port,
-      createOffer: async () => signalOf(user),
+      createOffer: async () => this.#gather(user),
       acceptOffer: async ({ description }) => {
         own.far = this.#calls.get(description.usernameFragment)!
-        return signalOf(user)
+        return this.#gather(user)
       },
       acceptAnswer: async ({ description }) => {
         if (this.isCut) return
@@ -30,6 +33,11 @@ export class InMemorySignaling {
       },
       close: () => own.close(),
     }
+  }
+
+  #gather(user: string): ConnectionEndpoint {
+    if (this.isOffline) throw new InvitationError('noWay', 'invitation: no ICE candidates')
+    return signalOf(user)
   }
 }
 

@@ -75,7 +75,7 @@ export class InvitedConnections {
       expiresAtS: Math.floor(this.#nowMs() / 1000) + invitationLifetimeS,
     }
     const connection = this.#createConnection(terms)
-    return await encodeInvitation(privateKey, terms, await connection.createOffer())
+    return await encodeInvitation(privateKey, terms, await this.#discardOnError(terms, connection.createOffer()))
   }
 
   async accept(text: string): Promise<string | null> {
@@ -106,7 +106,7 @@ export class InvitedConnections {
       throw new InvitationError('used', 'invitation: already accepted')
     const connection = this.#createConnection(terms)
     this.#usedInvitations.add(terms.session) // or its author could also send an answer to it
-    const own = await connection.acceptOffer(endpoint)
+    const own = await this.#discardOnError(terms, connection.acceptOffer(endpoint))
     void connection.port.then(port => this.#addNeighbour(terms.session, from, new FramedPort(port)))
     return await encodeInvitationAnswer(privateKey, invitation, own)
   }
@@ -138,6 +138,16 @@ export class InvitedConnections {
     const cancelExpiry = startTimeout(invitationLifetimeS * 1000, () => this.#discardInvitation(terms.session))
     this.#pendingInvitations.set(terms.session, { terms, connection, cancelExpiry })
     return connection
+  }
+
+  /** So that it can be tried again, such as when the computer has joined a network. */
+  async #discardOnError<Result>({ session }: InvitationTerms, step: Promise<Result>): Promise<Result> {
+    try {
+      return await step
+    } catch (error) {
+      this.#discardInvitation(session)
+      throw error
+    }
   }
 
   #discardInvitation(session: number): void {

@@ -57,6 +57,20 @@ describe('an invitation', () => {
     ann.link.send(bob.self, Uint8Array.of(7))
     await eventually(() => bob.heard).toEqual([`${ann.self} 7`])
   })
+  it('can be created and accepted once there is a network, however often that has failed before', async () => {
+    const calls = new InMemorySignaling()
+    const [ann, bob] = [await open(calls, 1), await open(calls, 2)]
+    const invitation = await ann.link.invite()
+    calls.isOffline = true
+    expect(await errorCodeOf(bob.link.accept(invitation))).toBe('noWay')
+    for (let count = 0; count < pendingInvitationsMax; count++)
+      expect(await errorCodeOf(ann.link.invite())).toBe('noWay')
+    calls.isOffline = false
+    expect([await errorCodeOf(bob.link.accept(invitation)), await errorCodeOf(ann.link.invite())]).toEqual([
+      'none',
+      'none',
+    ])
+  })
   it('is shorter than 300 characters, with two candidates and a room name of ten letters', async () => {
     const side = signalOf('abcd')
     const hidden = { kind: 'name', address: new Uint8Array(16), port: 50_000, isServerReflexive: false } as const
