@@ -8,10 +8,11 @@ import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { RateLimiter, TokenBucket } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax, adapterPeersMax, type NetworkAdapterListener } from './network-adapter.ts'
 
-/** `neighbours` announces the peers that the sender can forward messages to. */
+/** `neighbours` announces the peers that the sender can forward messages to, and `requestNeighbours` asks for them. */
 const forwardingMessage = variantOf({
   neighbours: { peers: list(peer, adapterPeersMax) },
   message: { from: peer, to: peer, bytes: bytesOf(adapterMessageBytesMax) },
+  requestNeighbours: {},
 })
 type ForwardedMessage = Extract<Infer<typeof forwardingMessage>, { type: 'message' }>
 
@@ -63,6 +64,8 @@ export class MessageForwarder {
 
   addNeighbour(id: PeerId, link: NeighbourLink): void {
     this.#links.set(id, link)
+    // A neighbour that was removed because it was suspended has noticed no change, and would announce nothing.
+    if (!this.#announced.has(id)) void link.send(encodeWithSchema(forwardingMessage, { type: 'requestNeighbours' }))
     this.#neighboursChanged()
   }
 
@@ -79,12 +82,13 @@ export class MessageForwarder {
   /** To be called with what a neighbour sent; false if it is malformed. */
   receive(id: PeerId, bytes: Uint8Array): boolean {
     const message = decodeOrNull(forwardingMessage, bytes, 'forwarding')
-    if (message?.type === 'message') this.#forwardOrReceive(id, message)
-    else if (message?.type === 'neighbours' && this.#announcementRate.take(id, 1, performance.now())) {
-      this.#setAnnounced(id, message.peers)
-      this.#peersChanged()
+    if (message === null) return false
+    if (message.type === 'message') this.#forwardOrReceive(id, message)
+    else if (this.#announcementRate.take(id, 1, performance.now())) {
+      if (message.type === 'neighbours') this.#setAnnounced(id, message.peers)
+      else this.#announceTo(id)
     }
-    return message !== null
+    return true
   }
 
   #setAnnounced(id: PeerId, peers: readonly PeerId[]): void {
@@ -94,6 +98,7 @@ export class MessageForwarder {
     // A sender that never becomes a neighbour is never removed as one.
     const strangers = [...this.#announced.keys()].filter(sender => !this.#links.has(sender))
     if (strangers.length > adapterPeersMax) this.#announced.delete(strangers[0]!)
+    this.#peersChanged()
   }
 
   /** A neighbour may forward nothing to a peer that it announced: without an answer, the next one is tried. */
@@ -140,10 +145,12 @@ export class MessageForwarder {
 
   #announce(): void {
     this.#isAnnouncementDue = false
-    for (const [id, link] of this.#links) {
-      const peers = [...this.#links.keys()].filter(other => other !== id).slice(0, adapterPeersMax)
-      void link.send(encodeWithSchema(forwardingMessage, { type: 'neighbours', peers }))
-    }
+    for (const id of this.#links.keys()) this.#announceTo(id)
+  }
+
+  #announceTo(id: PeerId): void {
+    const peers = [...this.#links.keys()].filter(other => other !== id).slice(0, adapterPeersMax)
+    void this.#links.get(id)?.send(encodeWithSchema(forwardingMessage, { type: 'neighbours', peers }))
   }
 
   /** The neighbours first. They take turns at adding a peer that is not listed yet, so that none crowds out those of the others. */

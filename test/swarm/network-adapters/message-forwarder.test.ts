@@ -85,7 +85,7 @@ it('takes a limited number of new peers from a neighbour that announces and with
   for (const peer of invented.slice(0, 100)) liar.addNeighbour(peer, { send: () => undefined, forward: () => {} })
   vi.runAllTimers()
   forwarder.addNeighbour(eve, { send: () => undefined, forward: () => {} })
-  for (let round = 0; round < 50; round++) for (const at of [0, -1]) forwarder.receive(eve, announcements.at(at)!)
+  for (let round = 0; round < 50; round++) for (const at of [1, -1]) forwarder.receive(eve, announcements.at(at)!)
   expect(addedCount).toBe(Math.ceil(announcedPeerRate.capacity / 100))
 })
 

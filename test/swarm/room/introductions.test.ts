@@ -11,6 +11,7 @@ import type { NetworkAdapter } from '../../../src/swarm/network-adapters/network
 import { meetAnywhere } from '../../../src/swarm/nostr/meet-anywhere.ts'
 import { signalingProtection } from '../../../src/swarm/password/signaling-protection.ts'
 import { introductionAdapter, senderRate } from '../../../src/swarm/room/introductions.ts'
+import { pingIntervalMs, unansweredPingsMax } from '../../../src/swarm/room/membership.ts'
 import { Room } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
 
@@ -33,7 +34,10 @@ function connectedWith(adapter: NetworkAdapter, allowed: readonly PeerId[]): Net
 }
 
 function join(network: InMemoryNetwork, self: PeerId, allowed: readonly PeerId[]) {
-  const room = new Room({ adapter: connectedWith(network.adapter(self), allowed) })
+  const adapter = connectedWith(network.adapter(self), allowed)
+  const room = new Room({
+    adapter: { ...adapter, send: (to, bytes) => (member.isMuted ? undefined : adapter.send(to, bytes)) },
+  })
   rooms.push(room)
   const introductions = introductionAdapter(self)
   introductions.useConnectionsOf(room)
@@ -42,7 +46,8 @@ function join(network: InMemoryNetwork, self: PeerId, allowed: readonly PeerId[]
     receive: (from, bytes) => received.push(`${from} ${bytes.length < 100 ? bytes : 'long'}`),
     peersChanged: () => {},
   })
-  return { room, introductions, received }
+  const member = { room, introductions, received, isMuted: false }
+  return member
 }
 
 describe('a member that is connected with two others', () => {
@@ -60,6 +65,21 @@ describe('a member that is connected with two others', () => {
     expect(middle.received).toEqual([])
     await middle.room.leave()
     await eventually(() => [left.introductions.peers(), right.introductions.peers()]).toEqual([[], []])
+  })
+
+  it('introduces them again after it was suspended for so long that they reported it as having left', async () => {
+    vi.useFakeTimers()
+    const network = new InMemoryNetwork()
+    const left = join(network, ann, [host])
+    const middle = join(network, host, [ann, bob])
+    join(network, bob, [host])
+    await vi.advanceTimersByTimeAsync(1000)
+    middle.isMuted = true
+    await vi.advanceTimersByTimeAsync((unansweredPingsMax + 1) * pingIntervalMs)
+    expect(left.introductions.peers()).toEqual([])
+    middle.isMuted = false
+    await vi.advanceTimersByTimeAsync((unansweredPingsMax + 1) * pingIntervalMs)
+    expect(left.introductions.peers()).toEqual([host, bob])
   })
 
   it('is not waited for while the link is idle: a tunnel would hold back what is sent just before leaving', async () => {
