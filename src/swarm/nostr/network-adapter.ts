@@ -26,7 +26,7 @@ import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
 import { RelayPool } from './relay-pool.ts'
 import { latestPages, RemotePage } from './remote-page.ts'
-import { hostsAmong, hostsMax, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
+import { HostElection, hostsAmong, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
 const pagesMax = 2 * adapterPeersMax
 /** Of a peer, the latest. More than one: a relay can repeat the announcement of a closed page whose clock was ahead. */
@@ -72,7 +72,7 @@ class NostrSession {
   readonly #leftPages = new Set<string>()
   /** Above the numbers of all batches to evicted pages: one that is heard again ignores those that it has seen. */
   #firstBatchNumber = 0
-  #members: readonly PeerId[] = []
+  readonly #election: HostElection
   #pool: RelayPool | null = null
   #author = new EventAuthor()
   #signature: Uint8Array = new Uint8Array(0)
@@ -81,7 +81,6 @@ class NostrSession {
   #cancelAnnouncement: () => void = () => {}
   #cancelAnswer: (() => void) | null = null
   #cancelLeaving: (() => void) | null = null
-  #aloneSinceMs = performance.now()
   readonly #stopTryingHosts: () => void
   #isOpen = true
 
@@ -89,8 +88,9 @@ class NostrSession {
     this.#options = options
     this.#listener = listener
     this.#codec = new EnvelopeCodec(options.rendezvousId)
+    this.#election = new HostElection(options.self, id => [...this.#pages.values()].some(({ peer }) => peer === id))
     this.#stopTryingHosts = startInterval(hostTimeoutMs, () => {
-      if (this.#members.length === 0) listener.peersChanged(this.peers())
+      if (this.#election.isAlone) listener.peersChanged(this.peers())
     })
     void this.#openPage()
     void options.clockOffsetMs.then(offsetMs => this.#correctClock(offsetMs))
@@ -100,22 +100,17 @@ class NostrSession {
   peers(): PeerId[] {
     if (this.#pool === null) return []
     const heard = this.#heardPeers()
-    if (this.#isHost()) return heard
+    if (this.#election.isHost(heard)) return heard
     const writers = [...this.#pages.values()].filter(page => page.hasWritten).map(page => page.peer)
-    const listed = new Set([...hostsAmong(heard, this.#hostCount), ...writers])
+    const listed = new Set([...hostsAmong(heard, this.#election.hostCount), ...writers])
     return heard.filter(peer => listed.has(peer))
   }
 
   setMembers(members: readonly PeerId[]): void {
-    const wasAlone = this.#members.length === 0
-    if (!wasAlone && members.length === 0) this.#aloneSinceMs = performance.now()
-    this.#members = members
-    if (members.length === 0 || this.#isHost()) {
-      this.#cancelLeaving?.()
-      this.#cancelLeaving = null
-      this.#joinRelays()
-      if (members.length === 0 && !wasAlone) this.#announce()
-    } else this.#cancelLeaving ??= startTimeout(lingerMs, () => this.#leaveRelays())
+    const wasAlone = this.#election.isAlone
+    this.#election.setMembers(members)
+    this.#joinOrLeaveRelays()
+    if (this.#election.isAlone && !wasAlone) this.#announce()
   }
 
   send(to: PeerId, bytes: Uint8Array): undefined {
@@ -143,7 +138,7 @@ class NostrSession {
   async #openPage(): Promise<void> {
     this.#signature = await signPage(this.#pageWith(this.#author.publicKey), this.#options.privateKey)
     this.#joinRelays()
-    if (this.#isOpen) this.setMembers(this.#members) // only hosts stay
+    if (this.#isOpen) this.#joinOrLeaveRelays()
   }
 
   #closePage(): void {
@@ -153,16 +148,13 @@ class NostrSession {
     this.#pages.clear()
   }
 
-  /** Among the members, once there are any: ids that are only announced can be invented. */
-  #isHost(): boolean {
-    const { self } = this.#options
-    const others = this.#members.length > 0 ? this.#members : this.#heardPeers()
-    return hostsAmong(new Set([self, ...others]), this.#hostCount).includes(self)
-  }
-
-  get #hostCount(): number {
-    const aloneMs = this.#members.length > 0 ? 0 : performance.now() - this.#aloneSinceMs
-    return hostsMax * 2 ** Math.floor(aloneMs / hostTimeoutMs)
+  /** Only hosts stay. */
+  #joinOrLeaveRelays(): void {
+    if (this.#election.isAlone || this.#election.isHost(this.#heardPeers())) {
+      this.#cancelLeaving?.()
+      this.#cancelLeaving = null
+      this.#joinRelays()
+    } else this.#cancelLeaving ??= startTimeout(lingerMs, () => this.#leaveRelays())
   }
 
   #heardPeers(): PeerId[] {
@@ -206,12 +198,10 @@ class NostrSession {
   }
 
   #announce(): void {
-    const { self } = this.#options
     const isFirstAnnouncement = this.#announcementCount < announcementDelaysMs.length
-    const [speaker] = hostsAmong([self, ...this.#members])
-    if (isFirstAnnouncement || speaker === self) this.#publishAnnouncement(false)
+    if (isFirstAnnouncement || this.#election.isFirstOnRelays) this.#publishAnnouncement(false)
     this.#announcedMs = performance.now()
-    this.#scheduleAnnouncement(nextAnnouncementDelayMs(++this.#announcementCount, this.#members.length > 0))
+    this.#scheduleAnnouncement(nextAnnouncementDelayMs(++this.#announcementCount, !this.#election.isAlone))
     this.#listener.peersChanged(this.peers()) // some have expired, and others are tried now
   }
 
@@ -251,7 +241,7 @@ class NostrSession {
 
   #handleAnnouncement(event: NostrEvent, { from, isAnswer }: Extract<Envelope, { type: 'announcement' }>): void {
     this.#recordPage(event, from)
-    if (isAnswer || !this.#isHost()) return
+    if (isAnswer || !this.#election.isHost(this.#heardPeers())) return
     this.#cancelAnswer ??= startTimeout(answerDelayMs, () => {
       this.#cancelAnswer = null
       this.#publishAnnouncement(true)
@@ -266,8 +256,13 @@ class NostrSession {
     this.#pages.delete(publicKey)
     if (this.#pages.size === pagesMax) this.#evictPage()
     this.#pages.set(publicKey, page)
-    if (known === undefined) this.#listener.peersChanged(this.peers())
+    if (known === undefined) this.#pagesChanged()
     return page
+  }
+
+  #pagesChanged(): void {
+    this.#joinOrLeaveRelays()
+    this.#listener.peersChanged(this.peers())
   }
 
   #createPage(publicKey: string, peer: PeerId, createdAtS: number): RemotePage {
@@ -295,6 +290,6 @@ class NostrSession {
 
   #removePage(publicKey: string): void {
     this.#pages.get(publicKey)?.close()
-    if (this.#pages.delete(publicKey)) this.#listener.peersChanged(this.peers())
+    if (this.#pages.delete(publicKey)) this.#pagesChanged()
   }
 }

@@ -12,3 +12,43 @@ export const lingerMs = 20_000
 
 /** The members with the lowest ids, so that all members agree without a message. */
 export const hostsAmong = (peers: Iterable<PeerId>, count = hostsMax): PeerId[] => [...peers].sort().slice(0, count)
+
+/** What one page knows of the hosts. */
+export class HostElection {
+  readonly #self: PeerId
+  readonly #wasHeard: (peer: PeerId) => boolean
+  #members: readonly PeerId[] = []
+  #aloneSinceMs = performance.now()
+
+  /** `wasHeard` tells whether this page has seen the peer on the relays. */
+  constructor(self: PeerId, wasHeard: (peer: PeerId) => boolean) {
+    this.#self = self
+    this.#wasHeard = wasHeard
+  }
+
+  get isAlone(): boolean {
+    return this.#members.length === 0
+  }
+
+  get hostCount(): number {
+    const aloneMs = this.isAlone ? performance.now() - this.#aloneSinceMs : 0
+    return hostsMax * 2 ** Math.floor(aloneMs / hostTimeoutMs)
+  }
+
+  /** Whether no member with a lower id is known to use the relays: it may have come by an invitation, or its network may block them. */
+  get isFirstOnRelays(): boolean {
+    return !this.#members.some(member => member < this.#self && this.#wasHeard(member))
+  }
+
+  setMembers(members: readonly PeerId[]): void {
+    if (!this.isAlone && members.length === 0) this.#aloneSinceMs = performance.now()
+    this.#members = members
+  }
+
+  /** Among the members, once there are any: ids that are only announced can be invented. */
+  isHost(announced: readonly PeerId[]): boolean {
+    const others = this.isAlone ? announced : this.#members
+    const isLow = hostsAmong(new Set([this.#self, ...others]), this.hostCount).includes(this.#self)
+    return isLow || (!this.isAlone && this.isFirstOnRelays)
+  }
+}
