@@ -1,15 +1,18 @@
 // A negotiation with a peer connection that only counts what it is given.
 
 import { expect, it, vi } from 'vitest'
+import { peerId } from '../../../src/core/ids.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
+import { expandSdp } from '../../../src/swarm/webrtc/compact-sdp.ts'
 import { encodeSignedStatement } from '../../../src/swarm/webrtc/description-signature.ts'
 import { Negotiation } from '../../../src/swarm/webrtc/negotiation.ts'
+
+const fingerprint = new Uint8Array(32)
+const description = { usernameFragment: 'user', icePassword: 'password', fingerprint, setup: 'active' } as const
 
 it('takes one description, however often it is sent', async () => {
   const key = await generateKeyPair()
   const [self, peer] = [peerIdOfKey(await generateKeyPair()), peerIdOfKey(key)]
-  const fingerprint = new Uint8Array(32)
-  const description = { usernameFragment: 'user', icePassword: 'password', fingerprint, setup: 'active' } as const
   const signature = await key.sign(
     encodeSignedStatement({ role: 'answer', from: peer, to: self, session: 1, description }),
   )
@@ -27,4 +30,29 @@ it('takes one description, however often it is sent', async () => {
   })
   await Promise.all([1, 2, 3].map(() => negotiation.receive({ type: 'answer', session: 1, description, signature })))
   expect(connection.setRemoteDescription).toHaveBeenCalledOnce()
+})
+
+it('sends no active TCP candidates', async () => {
+  const connection = { addEventListener() {}, onicecandidate(_event: { candidate: Partial<RTCIceCandidate> }) {} }
+  const preparedConnection = {
+    connection,
+    channel: { addEventListener() {} },
+    offer: async () => ({ sdp: expandSdp(description) }),
+    setLocalDescription() {},
+  } as never
+  const [self, peer, send] = [peerId('ann'), peerId('bob'), vi.fn()]
+  const { signal } = new AbortController()
+  await new Negotiation({
+    self,
+    peer,
+    session: 1,
+    preparedConnection,
+    signal,
+    sign: () => new Uint8Array(64),
+    send,
+  }).offer()
+  send.mockClear()
+  for (const tcpType of [null, 'active', 'passive'] as const)
+    connection.onicecandidate({ candidate: { candidate: tcpType ?? 'udp', tcpType } })
+  expect(send.mock.calls.map(([{ candidate }]) => candidate)).toEqual(['udp', 'passive'])
 })
