@@ -52,6 +52,7 @@ export function meetAnywhere({
       introductions.useConnectionsOf(room)
       stayConnectedWithHosts(room, introductions.peers)
       for (const event of ['peer', 'left'] as const) room.on(event, () => nostr.setMembers([...room.peers.keys()]))
+      room.on('network', ({ isOnline }) => isOnline && nostr.retryNow())
     },
   }
 }

@@ -4,15 +4,13 @@ import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../core/ids.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
-import { addAsLatest } from '../limits/least-recently-used.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
 import {
-  adapterPeersMax,
   type NetworkAdapter,
   type NetworkAdapterListener,
   sessionAdapter,
 } from '../network-adapters/network-adapter.ts'
-import { announcementDelaysMs, answerDelayMs, nextAnnouncementDelayMs, peerExpiryMs } from './announcement-times.ts'
+import { announcementDelaysMs, answerDelayMs, nextAnnouncementDelayMs } from './announcement-times.ts'
 import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelope.ts'
 import { EventClock } from './event-clock.ts'
 import {
@@ -23,12 +21,12 @@ import {
   verificationRate,
 } from './event-rates.ts'
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
+import { KnownPages } from './known-pages.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
 import { RelayPool } from './relay-pool.ts'
-import { latestPages, RemotePage } from './remote-page.ts'
+import { latestPages, type MessageBatch, RemotePage } from './remote-page.ts'
 import { HostElection, hostsAmong, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
-const pagesMax = 2 * adapterPeersMax
 /** Of a peer, the latest. More than one: a relay can repeat the announcement of a closed page whose clock was ahead. */
 const addressedPagesMax = 3
 
@@ -47,6 +45,8 @@ export interface NostrAdapterOptions {
 export interface NostrAdapter extends NetworkAdapter {
   /** To be called with the other members of the room whenever they change. */
   setMembers(members: readonly PeerId[]): void
+  /** Skips the delay after which failed relays are tried again. */
+  retryNow(): void
 }
 
 export function nostrAdapter(options: NostrAdapterOptions): NostrAdapter {
@@ -55,7 +55,11 @@ export function nostrAdapter(options: NostrAdapterOptions): NostrAdapter {
     signalingMessageBytesMax,
     listener => new NostrSession(options, listener),
   )
-  return { ...adapter, setMembers: members => session()?.setMembers(members) }
+  return {
+    ...adapter,
+    setMembers: members => session()?.setMembers(members),
+    retryNow: () => session()?.retryNow(),
+  }
 }
 
 class NostrSession {
@@ -66,12 +70,7 @@ class NostrSession {
   readonly #announcementRate = perMinute(announcementsPerMinuteMax)
   readonly #messageRate = perMinute(messageEventsPerMinuteMax)
   readonly #verificationRate = new RateLimiter<string>(verificationRate)
-  /** By public key, the latest heard last. */
-  readonly #pages = new Map<string, RemotePage>()
-  /** Public keys of pages that left. Their announcements can arrive later, as relays reorder events. */
-  readonly #leftPages = new Set<string>()
-  /** Above the numbers of all batches to evicted pages: one that is heard again ignores those that it has seen. */
-  #firstBatchNumber = 0
+  readonly #pages = new KnownPages(() => this.#pagesChanged())
   readonly #election: HostElection
   #pool: RelayPool | null = null
   #author = new EventAuthor()
@@ -88,7 +87,7 @@ class NostrSession {
     this.#options = options
     this.#listener = listener
     this.#codec = new EnvelopeCodec(options.rendezvousId)
-    this.#election = new HostElection(options.self, id => [...this.#pages.values()].some(({ peer }) => peer === id))
+    this.#election = new HostElection(options.self, peer => this.#pages.hasPageOf(peer))
     this.#stopTryingHosts = startInterval(hostTimeoutMs, () => {
       if (this.#election.isAlone) listener.peersChanged(this.peers())
     })
@@ -99,9 +98,12 @@ class NostrSession {
   /** Hosts connect with everybody, others only with hosts and with those who write to them. */
   peers(): PeerId[] {
     if (this.#pool === null) return []
-    const heard = this.#heardPeers()
+    const heard = this.#pages.recentPeers()
     if (this.#election.isHost(heard)) return heard
-    const writers = [...this.#pages.values()].filter(page => page.hasWritten).map(page => page.peer)
+    const writers = this.#pages
+      .recent()
+      .filter(page => page.hasWritten)
+      .map(page => page.peer)
     const listed = new Set([...hostsAmong(heard, this.#election.hostCount), ...writers])
     return heard.filter(peer => listed.has(peer))
   }
@@ -113,8 +115,12 @@ class NostrSession {
     if (this.#election.isAlone && !wasAlone) this.#announce()
   }
 
+  retryNow(): void {
+    this.#pool?.retryNow()
+  }
+
   send(to: PeerId, bytes: Uint8Array): undefined {
-    const pages = this.#heardPages().filter(({ peer }) => peer === to)
+    const pages = this.#pages.recent().filter(({ peer }) => peer === to)
     for (const page of latestPages(pages, addressedPagesMax)) page.send(bytes)
   }
 
@@ -127,7 +133,7 @@ class NostrSession {
   #correctClock(offsetMs: number | null): void {
     if (offsetMs === null || !this.#isOpen) return
     const wasWrong = this.#clock.correct(offsetMs)
-    for (const [key, { createdAtS }] of this.#pages) if (!this.#clock.isCurrent(createdAtS)) this.#removePage(key)
+    this.#pages.removeAll(({ createdAtS }) => !this.#clock.isCurrent(createdAtS))
     if (!wasWrong || this.#announcementCount === 0) return
     // Relays that refused the wrong time are retired, and peers that received it may have forgotten this page.
     this.#closePage()
@@ -144,26 +150,16 @@ class NostrSession {
   #closePage(): void {
     this.#publish({ type: 'leaving', from: this.#options.self })
     this.#leaveRelays()
-    for (const page of this.#pages.values()) page.close()
     this.#pages.clear()
   }
 
   /** Only hosts stay. */
   #joinOrLeaveRelays(): void {
-    if (this.#election.isAlone || this.#election.isHost(this.#heardPeers())) {
+    if (this.#election.isAlone || this.#election.isHost(this.#pages.recentPeers())) {
       this.#cancelLeaving?.()
       this.#cancelLeaving = null
       this.#joinRelays()
     } else this.#cancelLeaving ??= startTimeout(lingerMs, () => this.#leaveRelays())
-  }
-
-  #heardPeers(): PeerId[] {
-    return [...new Set(this.#heardPages().map(({ peer }) => peer))]
-  }
-
-  #heardPages(): RemotePage[] {
-    const sinceMs = performance.now() - peerExpiryMs
-    return [...this.#pages.values()].filter(({ heardMs }) => heardMs >= sinceMs)
   }
 
   #joinRelays(): void {
@@ -228,9 +224,9 @@ class NostrSession {
 
   async #handle(event: NostrEvent, message: Envelope): Promise<void> {
     const { pubkey } = event
-    if (message.type === 'leaving') return this.#pageLeft(pubkey)
+    if (message.type === 'leaving') return this.#pages.recordLeaving(pubkey)
     if (!this.#pages.has(pubkey) && !(await isPageOf(message.from, this.#pageWith(pubkey), message.signature))) return
-    if (this.#pool === null || this.#leftPages.has(pubkey)) return // possibly since the signature was checked
+    if (this.#pool === null) return // possibly since the signature was checked
     if (message.type === 'announcement') this.#handleAnnouncement(event, message)
     else this.#recordPage(event, message.from)?.receive(message)
   }
@@ -240,56 +236,27 @@ class NostrSession {
   }
 
   #handleAnnouncement(event: NostrEvent, { from, isAnswer }: Extract<Envelope, { type: 'announcement' }>): void {
-    this.#recordPage(event, from)
-    if (isAnswer || !this.#election.isHost(this.#heardPeers())) return
+    if (this.#recordPage(event, from) === null || isAnswer || !this.#election.isHost(this.#pages.recentPeers())) return
     this.#cancelAnswer ??= startTimeout(answerDelayMs, () => {
       this.#cancelAnswer = null
       this.#publishAnnouncement(true)
     })
   }
 
-  #recordPage({ pubkey: publicKey, created_at }: NostrEvent, peer: PeerId): RemotePage | null {
-    const known = this.#pages.get(publicKey)
-    if (known !== undefined && known.peer !== peer) return null // a page has one id
-    const page = known ?? this.#createPage(publicKey, peer, created_at)
-    page.heardMs = performance.now()
-    this.#pages.delete(publicKey)
-    if (this.#pages.size === pagesMax) this.#evictPage()
-    this.#pages.set(publicKey, page)
-    if (known === undefined) this.#pagesChanged()
-    return page
+  #recordPage({ pubkey: page, created_at: createdAtS }: NostrEvent, peer: PeerId): RemotePage | null {
+    const from = this.#options.self
+    const publish = (batch: MessageBatch) =>
+      this.#publish({ type: 'messages', from, signature: this.#signature, page, ...batch })
+    const received = (message: Uint8Array) => this.#listener.receive(peer, message)
+    return this.#pages.record(
+      page,
+      peer,
+      firstNumber => new RemotePage({ peer, createdAtS, firstNumber, publish, received }),
+    )
   }
 
   #pagesChanged(): void {
     this.#joinOrLeaveRelays()
     this.#listener.peersChanged(this.peers())
-  }
-
-  #createPage(publicKey: string, peer: PeerId, createdAtS: number): RemotePage {
-    const { self } = this.#options
-    return new RemotePage({
-      peer,
-      createdAtS,
-      firstNumber: this.#firstBatchNumber,
-      publish: batch =>
-        this.#publish({ type: 'messages', from: self, signature: this.#signature, page: publicKey, ...batch }),
-      received: message => this.#listener.receive(peer, message),
-    })
-  }
-
-  #evictPage(): void {
-    const [publicKey, { nextNumber }] = this.#pages.entries().next().value!
-    this.#firstBatchNumber = Math.max(this.#firstBatchNumber, nextNumber)
-    this.#removePage(publicKey)
-  }
-
-  #pageLeft(publicKey: string): void {
-    addAsLatest(this.#leftPages, publicKey, pagesMax)
-    this.#removePage(publicKey)
-  }
-
-  #removePage(publicKey: string): void {
-    this.#pages.get(publicKey)?.close()
-    if (this.#pages.delete(publicKey)) this.#pagesChanged()
   }
 }

@@ -6,11 +6,14 @@ import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../message-ports/web-socket.ts'
 import { contentLengthMax, isNostrEvent, type NostrEvent, signalingKind, topicTag } from './events.ts'
 
+/** `interrupted`: the connection had worked. `refused`: by a policy of the relay, such as payment. `failed`: anything else, also its rate limit. */
+export type RelayFailure = 'interrupted' | 'refused' | 'failed'
+
 export interface RelayConnectionListener {
   opened(): void
   received(event: NostrEvent): void
   /** The connection failed or ended, or the relay refuses to serve this page. Called once. */
-  ended(reason: string): void
+  ended(reason: string, failure: RelayFailure): void
 }
 
 export interface RelayConnectionOptions {
@@ -22,6 +25,10 @@ export interface RelayConnectionOptions {
 
 /** A socket that never opens would keep its place in the pool. */
 const connectTimeoutMs = 10_000
+/** A connection that was open for this long has worked. */
+export const stableMs = 10_000
+/** Prefixes of NIP-01 and NIP-42 that name a policy. */
+const policyPattern = /^(pow|blocked|restricted|auth-required):/
 const subscription = 'room'
 /** An event with its quotation marks escaped, and the fields around its content. */
 const messageLengthMax = 2 * contentLengthMax
@@ -30,7 +37,7 @@ export class RelayConnection {
   readonly #socket: WebSocketLike | null = null
   readonly #cancelTimeout: () => void
   readonly #listener: RelayConnectionListener
-  #isOpen = false
+  #openedMs: number | null = null
   #isEnded = false
 
   constructor({ url, topic, openWebSocket, listener }: RelayConnectionOptions) {
@@ -46,17 +53,20 @@ export class RelayConnection {
     this.#socket.addEventListener('open', () => {
       if (this.#isEnded) return
       this.#cancelTimeout()
-      this.#isOpen = true
+      this.#openedMs = performance.now()
       this.#send(['REQ', subscription, { kinds: [signalingKind], [`#${topicTag}`]: [topic], limit: 0 }])
       listener.opened()
     })
     this.#socket.addEventListener('message', ({ data }) => this.#receive(data))
     this.#socket.addEventListener('error', () => {}) // a close event follows
-    this.#socket.addEventListener('close', () => this.#end('the connection was closed'))
+    this.#socket.addEventListener('close', () => {
+      const hasWorked = this.#openedMs !== null && performance.now() - this.#openedMs >= stableMs
+      this.#end('the connection was closed', hasWorked ? 'interrupted' : 'failed')
+    })
   }
 
   publish(event: NostrEvent): void {
-    if (this.#isOpen && !this.#isEnded) this.#send(['EVENT', event])
+    if (this.#openedMs !== null && !this.#isEnded) this.#send(['EVENT', event])
   }
 
   close(): void {
@@ -69,10 +79,14 @@ export class RelayConnection {
     this.#socket?.send(JSON.stringify(message))
   }
 
-  #end(reason: string): void {
+  #end(reason: string, failure: RelayFailure = 'failed'): void {
     if (this.#isEnded) return
     this.close()
-    this.#listener.ended(reason)
+    this.#listener.ended(reason, failure)
+  }
+
+  #handleRefusal(subject: string, reason: string): void {
+    this.#end(`refused ${subject}: ${reason}`, policyPattern.test(reason) ? 'refused' : 'failed')
   }
 
   #receive(data: unknown): void {
@@ -80,9 +94,9 @@ export class RelayConnection {
     if (message === null || this.#isEnded) return
     const [type, , content, reason] = message
     if (type === 'EVENT' && isNostrEvent(content)) this.#listener.received(content)
-    else if (type === 'CLOSED') this.#end(`refused the subscription: ${reasonIn(content)}`)
+    else if (type === 'CLOSED') this.#handleRefusal('the subscription', reasonIn(content))
     else if (type === 'OK' && content === false && !reasonIn(reason).startsWith('duplicate:'))
-      this.#end(`refused an event: ${reasonIn(reason)}`)
+      this.#handleRefusal('an event', reasonIn(reason))
   }
 }
 

@@ -1,16 +1,19 @@
-// Pool of connections to the first relays of a ranking. A relay that fails or refuses is replaced by the next one.
+// Pool of connections to the first relays of a ranking. A relay that fails or refuses is replaced by the next one, until it
+// works again: newcomers look for this page on the first relays.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
 import type { NostrEvent } from './events.ts'
 import { rankRelays } from './public-relays.ts'
-import { RelayConnection } from './relay-connection.ts'
+import { RelayConnection, type RelayFailure } from './relay-connection.ts'
 
 /** With fewer, two pages whose relays fail differently could miss each other. */
 export const connectedRelaysMax = 4
 /** A relay that failed or refused is left alone for this long. */
 export const retiredMs = 60_000
+/** Only this long if its connection had worked: the computer may have changed its network. */
+export const reconnectDelayMs = 5000
 /** Each relay delivers the same events. */
 export const seenEventsMax = 1024
 
@@ -28,7 +31,7 @@ export interface RelayPoolOptions {
 
 export class RelayPool {
   readonly #options: RelayPoolOptions
-  readonly #ranked: readonly string[]
+  #ranked: readonly string[]
   readonly #connections = new Map<string, RelayConnection>()
   /** Retired relays, with the cancellation of their return. */
   readonly #retired = new Map<string, () => void>()
@@ -45,33 +48,57 @@ export class RelayPool {
     for (const connection of this.#connections.values()) connection.publish(event)
   }
 
+  /** For a change of this computer's network. */
+  retryNow(): void {
+    this.#endRetirements()
+    this.#connect()
+  }
+
   close(): void {
     for (const connection of this.#connections.values()) connection.close()
-    for (const cancel of this.#retired.values()) cancel()
     this.#connections.clear()
+    this.#endRetirements()
+  }
+
+  #endRetirements(): void {
+    for (const cancel of this.#retired.values()) cancel()
+    this.#retired.clear()
+  }
+
+  #preferredUrls(): string[] {
+    return this.#ranked.filter(url => !this.#retired.has(url)).slice(0, connectedRelaysMax)
   }
 
   #connect(): void {
-    const unused = this.#ranked.filter(url => !this.#connections.has(url) && !this.#retired.has(url))
-    for (const url of unused.slice(0, connectedRelaysMax - this.#connections.size)) {
+    for (const url of this.#preferredUrls().filter(url => !this.#connections.has(url))) {
       const { topic, openWebSocket, opened, onStatus } = this.#options
       const listener = {
-        opened() {
+        opened: () => {
+          this.#closeLastSubstitute()
           onStatus(url, null)
           opened()
         },
         received: (event: NostrEvent) => this.#receive(event, url),
-        ended: (reason: string) => this.#retire(url, reason),
+        ended: (reason: string, failure: RelayFailure) => this.#retire(url, reason, failure),
       }
       this.#connections.set(url, new RelayConnection({ url, topic, openWebSocket, listener }))
     }
   }
 
-  #retire(url: string, reason: string): void {
+  #closeLastSubstitute(): void {
+    const url = this.#ranked.findLast(url => this.#connections.has(url))!
+    if (this.#preferredUrls().includes(url)) return
+    this.#connections.get(url)!.close()
     this.#connections.delete(url)
+  }
+
+  #retire(url: string, reason: string, failure: RelayFailure): void {
+    this.#connections.delete(url)
+    // It would accept the connection again, and displace a relay that works.
+    if (failure === 'refused') this.#ranked = [...this.#ranked.filter(other => other !== url), url]
     this.#retired.set(
       url,
-      startTimeout(retiredMs, () => {
+      startTimeout(failure === 'interrupted' ? reconnectDelayMs : retiredMs, () => {
         this.#retired.delete(url)
         this.#connect()
       }),

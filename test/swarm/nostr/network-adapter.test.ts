@@ -194,6 +194,8 @@ describe('the Nostr adapter', () => {
   })
 
   it('lets newcomers connect with three hosts only, and hosts with everybody', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] }) // on a busy machine, newcomers would go on to further hosts
+    undo.push(() => vi.useRealTimers())
     const relays = await start({})
     const room = newRoom()
     const members = names.slice(-12)

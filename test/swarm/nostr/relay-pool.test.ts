@@ -2,7 +2,8 @@
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { rankRelays } from '../../../src/swarm/nostr/public-relays.ts'
-import { connectedRelaysMax, RelayPool } from '../../../src/swarm/nostr/relay-pool.ts'
+import { stableMs } from '../../../src/swarm/nostr/relay-connection.ts'
+import { connectedRelaysMax, RelayPool, reconnectDelayMs, retiredMs } from '../../../src/swarm/nostr/relay-pool.ts'
 import { FakeSocket } from './fake-socket.ts'
 
 beforeEach(() => void vi.useFakeTimers())
@@ -10,18 +11,26 @@ afterEach(() => void vi.useRealTimers())
 
 const malformed = 'wss://bad host'
 const relays = (count: number) => Array.from({ length: count }, (_, number) => `ws://127.0.0.1/${number}`)
+const refusal = (reason: string) => JSON.stringify(['OK', 'id', false, reason])
 
 function start(urls: readonly string[], topic = 'topic') {
   const sockets: FakeSocket[] = []
+  const urlsOfSockets: string[] = []
   const onStatus = vi.fn()
   const openWebSocket = (url: string) => {
     if (!URL.canParse(url)) throw new SyntaxError('invalid URL')
     sockets.push(new FakeSocket())
+    urlsOfSockets.push(url)
     return sockets.at(-1)!
   }
   const pool = new RelayPool({ urls, topic, openWebSocket, onStatus, received: () => true, opened: () => {} })
   onTestFinished(() => pool.close())
-  return { pool, sockets, onStatus }
+  const openAll = () => {
+    for (const socket of sockets) socket.emit('open')
+  }
+  const ranksInUse = () =>
+    urlsOfSockets.filter((_, index) => !sockets[index]!.isClosed).map(url => rankRelays(urls, topic).indexOf(url))
+  return { pool, sockets, onStatus, openAll, ranksInUse }
 }
 
 describe('the relay pool', () => {
@@ -56,5 +65,39 @@ describe('the relay pool', () => {
     expect(sockets).toHaveLength(1)
     vi.advanceTimersByTime(1)
     expect(sockets).toHaveLength(2)
+  })
+
+  it.each([
+    { event: 'close', data: null, delayMs: reconnectDelayMs },
+    { event: 'message', data: refusal('rate-limited: slow down'), delayMs: retiredMs },
+  ] as const)('returns to the first relays, where newcomers look for it: %o', ({ event, data, delayMs }) => {
+    const { sockets, openAll, ranksInUse } = start(relays(20))
+    openAll()
+    vi.advanceTimersByTime(stableMs)
+    for (const socket of [...sockets]) socket.emit(event, data)
+    openAll()
+    vi.advanceTimersByTime(delayMs - 1)
+    expect(ranksInUse()).toEqual([4, 5, 6, 7])
+    vi.advanceTimersByTime(1)
+    for (const socket of sockets.slice(-connectedRelaysMax, -1)) socket.emit('open')
+    expect(ranksInUse()).toEqual([4, 0, 1, 2, 3]) // a substitute stays until its relay is open
+    sockets.at(-1)!.emit('open')
+    expect(ranksInUse()).toEqual([0, 1, 2, 3])
+  })
+
+  it('does not return to a relay that refuses by a policy, while others work', () => {
+    const { sockets, openAll, ranksInUse } = start(relays(20))
+    sockets[0]!.emit('message', refusal('auth-required: members only'))
+    openAll()
+    vi.advanceTimersByTime(2 * retiredMs)
+    expect(ranksInUse()).toEqual([1, 2, 3, 4])
+  })
+
+  it('tries the relays again at once when the network has returned', () => {
+    const { pool, sockets, ranksInUse } = start(relays(20))
+    for (const socket of sockets) socket.emit('close') // also those that are added meanwhile
+    expect(ranksInUse()).toEqual([])
+    pool.retryNow()
+    expect(ranksInUse()).toEqual([0, 1, 2, 3])
   })
 })

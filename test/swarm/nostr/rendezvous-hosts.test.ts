@@ -1,8 +1,9 @@
 // Which members of a connected room stay on the Nostr relays, and announce it. The relay is in memory, and time is simulated.
 
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, type Mock, onTestFinished, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../src/core/ids.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
+import { peerExpiryMs } from '../../../src/swarm/nostr/announcement-times.ts'
 import { EnvelopeCodec } from '../../../src/swarm/nostr/envelope.ts'
 import { type NostrAdapter, nostrAdapter } from '../../../src/swarm/nostr/network-adapter.ts'
 import { hostsMax, lingerMs } from '../../../src/swarm/nostr/rendezvous-hosts.ts'
@@ -12,6 +13,7 @@ interface Member {
   readonly id: PeerId
   readonly adapter: NostrAdapter
   readonly socket: FakeSocket
+  readonly peersChanged: Mock
   /** How often it has connected with the relay. */
   joinCount(): number
 }
@@ -39,6 +41,15 @@ it('one member stays on the relays although those with the lowest ids do not use
   expect([first.adapter.peers(), second.adapter.peers()]).toEqual([[second.id], []])
   second.adapter.setMembers(invited)
   expect(second.joinCount()).toBe(2)
+})
+
+it('a member that has not been heard for minutes is reported as soon as it announces itself again', async () => {
+  const [first, second] = await connectedPair()
+  await vi.advanceTimersByTimeAsync(peerExpiryMs)
+  expect(first.adapter.peers()).toEqual([])
+  first.peersChanged.mockClear()
+  second.adapter.setMembers([])
+  expect(first.peersChanged).toHaveBeenCalledWith([second.id])
 })
 
 /** They have met on a relay that others did not use. The lower id first. */
@@ -80,7 +91,8 @@ async function join(): Promise<Member> {
     clockOffsetMs: Promise.resolve(0),
     onStatus: () => {},
   })
-  onTestFinished(adapter.open({ receive: () => {}, peersChanged: () => {} }))
+  const peersChanged = vi.fn()
+  onTestFinished(adapter.open({ receive: () => {}, peersChanged }))
   await vi.waitFor(() => expect(openWebSocket).toHaveBeenCalled())
-  return { id, adapter, socket, joinCount: () => openWebSocket.mock.calls.length }
+  return { id, adapter, socket, peersChanged, joinCount: () => openWebSocket.mock.calls.length }
 }
