@@ -90,7 +90,7 @@ class OpenDocument implements SharedDocument {
     this.#awarenessSync = new AwarenessSync({
       doc,
       announce: (to, message) => channel.announce(to, message),
-      multicast: message => void this.#synchronizer.multicast(message),
+      multicast: message => void this.#synchronizer.multicast([message]),
       mayWrite: peer => this.#mayPeerWrite(peer),
       onHostilePeer,
     })
@@ -260,5 +260,6 @@ const offlineChannel: DocumentChannel = {
   broadcast: async () => {},
   announce: () => {},
   multicast: async () => {},
+  isOrdered: () => true,
   close: async () => {},
 }

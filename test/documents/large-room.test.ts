@@ -1,14 +1,19 @@
 // Documents in a room that is too large for a full mesh.
 
-import { afterEach, expect, it } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
 import { openDocument } from '../../src/documents/open-document.ts'
 import type { SharedDocument } from '../../src/documents/public-types.ts'
 import { newDocumentKeys } from '../../src/documents/write-permission.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
+import { delayed } from '../swarm/network-adapters/delayed-adapter.ts'
 import { enter, leaveLargeRooms, PartialMeshNetwork } from '../swarm/room/large-in-memory-rooms.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
 
-afterEach(leaveLargeRooms)
+afterEach(async () => {
+  vi.useRealTimers()
+  await leaveLargeRooms()
+})
 
 const count = 17
 /** Three seconds on an idle machine. */
@@ -55,3 +60,31 @@ it('an edit made just before closing does not reach the document that is opened 
   expect(textsOf(seconds)).toEqual(others.map(() => ''))
   await Promise.all([second!, ...firsts, ...seconds].map(document => document.close()))
 })
+
+it(
+  'the last edit before closing arrives over a link that is slower than the way through others',
+  longSimulation,
+  async () => {
+    vi.useFakeTimers()
+    const network = new PartialMeshNetwork()
+    const slowLink = new Set<string>()
+    const adapterOf = network.adapter.bind(network)
+    network.adapter = self => {
+      const adapter = adapterOf(self)
+      const isSlow = (to: string) => slowLink.has(self) && slowLink.has(to)
+      return { ...adapter, send: (to, bytes) => (isSlow(to) ? delayed(adapter, 200) : adapter).send(to, bytes) }
+    }
+    const rooms = (await enter(network, 14)).map(({ room }) => room)
+    await advanceTimeUntil(() => rooms.every(({ peers }) => peers.size === 13))
+    const ann = rooms[0]!
+    const bob = rooms.find(({ self }) => ann.peers.get(self)?.route === 'memory')!
+    const [ofAnn, ofBob] = [ann, bob].map(room => openDocument(room, 'notes', { storage: 'memory' }))
+    slowLink.add(ann.self).add(bob.self)
+    await vi.advanceTimersByTimeAsync(3000)
+    ofAnn!.doc.getText('text').insert(0, 'answer')
+    await advanceTimeUntilSettled(ofAnn!.close())
+    await vi.advanceTimersByTimeAsync(1000)
+    expect([ofBob!.status.sync, ofBob!.doc.getText('text').toString()]).toEqual(['alone', 'answer'])
+    await ofBob!.close()
+  },
+)

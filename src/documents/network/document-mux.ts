@@ -56,6 +56,8 @@ export interface DocumentChannel {
    * and arrive in order; each is sent when the previous one has been accepted.
    */
   multicast(ids: readonly PeerId[], messages: Iterable<DocumentMessage>): Promise<void>
+  /** False while the room has peers without a direct link: a broadcast can then overtake any message. */
+  readonly isOrdered: () => boolean
   /** Receives no more. Peers ignore what follows the message `closed`, so they get it after the last edits have left. */
   close(editsSent: Promise<void>): Promise<void>
 }
@@ -152,6 +154,7 @@ class DocumentMux {
         return this.#multicast(channel, [...this.#room.peers.keys()], [message])
       },
       multicast: (ids, messages) => this.#multicast(channel, ids, messages),
+      isOrdered: () => [...this.#room.peers.keys()].every(peer => this.#isLinked(peer)),
       close: editsSent => this.#close(channel, editsSent),
     }
   }

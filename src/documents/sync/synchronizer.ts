@@ -68,6 +68,7 @@ export class DocumentSynchronizer {
   constructor(options: DocumentSynchronizerOptions) {
     this.#options = options
     const { updates, channel, now, peers, writerOfClient, onStatusChange, onTrouble, onHostilePeer } = options
+    const { isOrdered } = channel
     this.#doc = updates.doc
     this.#encodedState = new EncodedStateCache(updates.doc, now)
     this.#incoming = new IncomingUpdates({
@@ -87,7 +88,7 @@ export class DocumentSynchronizer {
       onTrouble,
       onHostilePeer,
     })
-    this.#batcher = new UpdateBatcher({ send: update => this.#sendLocalUpdate(update), now })
+    this.#batcher = new UpdateBatcher({ send: update => this.#sendLocalUpdate(update), isOrdered, now })
     this.#quietPeriod = new QuietPeriod(now, () => this.broadcastHeartbeat(false))
     this.#catchUp = new CatchUpScheduler({
       peerStates: this.peerStates,
@@ -135,9 +136,9 @@ export class DocumentSynchronizer {
     void this.#options.channel.broadcast(this.#heartbeat(expectsReply))
   }
 
-  /** Sends a message to all peers that have the document open. */
-  multicast(message: DocumentMessage): Promise<void> {
-    return this.#multicast([message])
+  /** Sends to all peers that have the document open. */
+  multicast(messages: Iterable<DocumentMessage>): Promise<void> {
+    return this.#options.channel.multicast([...this.peerStates.keys()], messages)
   }
 
   /** Called for each peer that joins the room: it may have the document open. */
@@ -271,10 +272,6 @@ export class DocumentSynchronizer {
     }
   }
 
-  #multicast(messages: Iterable<DocumentMessage>): Promise<void> {
-    return this.#options.channel.multicast([...this.peerStates.keys()], messages)
-  }
-
   #onLocalUpdate(update: Uint8Array): void {
     this.#onUpdate(update)
     if (!this.#options.canWrite()) return this.#options.onTrouble({ is: 'unshared' })
@@ -285,7 +282,7 @@ export class DocumentSynchronizer {
   /** New edits must be of their sender. Those of an import or a restored version are not, and are sent like a response. */
   #sendLocalUpdate(update: Uint8Array): Promise<void> {
     const isOwn = [...parseUpdateMeta(update).to.keys()].every(client => client === this.#doc.clientID)
-    return this.#multicast(syncMessages(isOwn ? 'update' : 'missing', update, this.#transferCount++))
+    return this.multicast(syncMessages(isOwn ? 'update' : 'missing', update, this.#transferCount++))
   }
 
   #onUpdate(update: Uint8Array | null): void {

@@ -1,8 +1,9 @@
 // Batches the updates that are sent to peers. The first one is sent at once, with all others of the same task. Those that
 // follow within a frame are merged and sent at its end, or when the slowest peer has received the last batch.
 
-import { waitAtMost } from '../../swarm/async/sleep.ts'
+import { sleep, waitAtMost } from '../../swarm/async/sleep.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
+import { transitTimeoutMs } from '../limits.ts'
 import { updateBytesMax } from '../network/messages.ts'
 import { mergeManyUpdates } from './merge-updates.ts'
 
@@ -15,6 +16,8 @@ export const drainTimeoutMs = 10_000
 
 export interface UpdateBatcherOptions {
   readonly send: (update: Uint8Array) => Promise<void>
+  /** Whether messages arrive in the order in which they were sent. */
+  readonly isOrdered: () => boolean
   /** Monotonic time in milliseconds. */
   readonly now: () => number
 }
@@ -30,6 +33,8 @@ export class UpdateBatcher {
   readonly #chunkedBatches = new Set<Promise<void>>()
   #isClosed = false
   #lastSentMs = Number.NEGATIVE_INFINITY
+  /** When a batch has last begun or ceased to leave. */
+  #lastLeftMs = Number.NEGATIVE_INFINITY
 
   constructor(options: UpdateBatcherOptions) {
     this.#options = options
@@ -44,6 +49,9 @@ export class UpdateBatcher {
   async drain(): Promise<void> {
     this.#flush()
     await waitAtMost(drainTimeoutMs, Promise.all(this.#chunkedBatches))
+    const { isOrdered, now } = this.#options
+    const transitMs = this.#lastLeftMs + transitTimeoutMs - now()
+    if (transitMs > 0 && !isOrdered()) await sleep(Math.min(transitMs, transitTimeoutMs))
   }
 
   /** Sends the remaining updates. */
@@ -69,6 +77,7 @@ export class UpdateBatcher {
     const batch = mergeManyUpdates(this.#updates)
     this.#updates = []
     this.#lastSentMs = now()
+    this.#lastLeftMs = now()
     this.#sendingCount++
     let isLate = false
     const stopWaiting = startTimeout(slowPeerTimeoutMs, () => {
@@ -78,6 +87,7 @@ export class UpdateBatcher {
     })
     const finishSending = () => {
       stopWaiting()
+      this.#lastLeftMs = now()
       if (isLate) this.#lateCount--
       this.#sendingCount--
       this.#chunkedBatches.delete(sent)
