@@ -52,7 +52,8 @@ export class MediaConnections {
 
   /** Shows the stream to all members until the returned function is called, or all its tracks have ended. */
   share(stream: MediaStream): () => void {
-    if (!hasDistinctKinds(stream.getTracks()))
+    const tracks = stream.getTracks()
+    if (!hasDistinctKinds(tracks))
       throw new RangeError(
         'stream: expected at most one track of video and one of audio; share further ones separately',
       )
@@ -81,25 +82,24 @@ export class MediaConnections {
         else connection.close()
       }
     }
-    const connectAll = () => {
-      for (const peer of room.peers.keys()) void connect(peer)
+    // Also called periodically: `track.stop()` causes no event.
+    const update = () => {
+      if (tracks.length > 0 && tracks.every(({ readyState }) => readyState === 'ended')) stop()
+      if (isSharing) for (const peer of room.peers.keys()) void connect(peer)
     }
     const stopListening = [
       room.on('peer', ({ id }) => void connect(id)),
       room.on('left', ({ id }) => connections.get(id)?.close()),
-      startInterval(inviteIntervalMs, connectAll),
+      startInterval(inviteIntervalMs, update),
     ]
     const stop = () => {
       isSharing = false
       for (const stopOne of stopListening.splice(0)) stopOne()
       for (const connection of [...connections.values()]) connection?.close()
     }
-    for (const track of stream.getTracks())
-      track.addEventListener('ended', () => {
-        if (stream.getTracks().every(({ readyState }) => readyState === 'ended')) stop()
-      })
+    for (const track of tracks) track.addEventListener('ended', update)
     room.onLeave(stop)
-    connectAll()
+    update()
     return stop
   }
 

@@ -25,3 +25,13 @@ test('members see what one shares, also those that join or look later, until it 
   await ann.page.evaluate(() => dispatchEvent(new Event('stop sharing')))
   for (const tab of [bob, late]) await expect.poll(() => mediaShownBy(tab)).toEqual([`${ann.id} ended`])
 })
+
+test('a share ends when its tracks are stopped', async ({ context }) => {
+  const open = () => openRoomTab(context, `${pages.origin}/room.html`, { room: 'stopped tracks' })
+  const [ann, bob] = [await open(), await open()]
+  await showMedia(bob)
+  await sharePictureAndTone(ann)
+  await expect.poll(() => mediaShownBy(bob), { timeout: 30_000 }).toEqual([`${ann.id} playing`])
+  await ann.page.evaluate(() => dispatchEvent(new Event('stop tracks')))
+  await expect.poll(() => mediaShownBy(bob)).toEqual([`${ann.id} ended`])
+})

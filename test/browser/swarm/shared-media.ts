@@ -2,7 +2,7 @@
 
 import type { RoomTab } from './room-tabs.ts'
 
-/** Until the page gets the event `stop sharing`. */
+/** Until the page gets the event `stop sharing` or `stop tracks`. */
 export const sharePictureAndTone = ({ page }: RoomTab): Promise<void> =>
   page.evaluate(async () => {
     const canvas = document.createElement('canvas')
@@ -18,6 +18,7 @@ export const sharePictureAndTone = ({ page }: RoomTab): Promise<void> =>
     tone.start()
     const stream = new MediaStream([...output.stream.getTracks(), ...canvas.captureStream().getTracks()])
     addEventListener('stop sharing', await window.room.share(stream))
+    for (const track of stream.getTracks()) addEventListener('stop tracks', () => track.stop())
   })
 
 /** Each stream gets a video element, whose title tells its sender and state. It counts as playing when the tone is heard, too. */
