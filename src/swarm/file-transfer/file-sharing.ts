@@ -26,6 +26,7 @@ import {
   type FilesMessage,
   filesChannelName,
   filesMessage,
+  idOf,
   pieceAnswer,
   pieceRequest,
   piecesIn,
@@ -223,7 +224,9 @@ export class FileSharing {
     // An offer makes its sender a source, but not a reader, of a file that another member has offered privately.
     if (message.type !== 'offer' && !file.members.has(from) && !mayRead(from, file)) return
     if (message.type === 'withdraw') return this.#memberLeft(file, from)
-    if (message.type === 'offer' || !file.members.has(from)) {
+    // The offer of a whole file is broadcast, and can overtake the earlier one of its download.
+    const before = file.members.get(from)
+    if (before === undefined || (message.type === 'offer' && (message.isComplete || !before.isComplete))) {
       file.members.set(from, message.type === 'offer' ? message : { isComplete: false, isOwn: false })
       this.#updatePeers(file)
       this.#report()
@@ -295,5 +298,3 @@ export class FileSharing {
     })
   }
 }
-
-const idOf = ({ root, size }: FileKey): string => `${root} ${size}`

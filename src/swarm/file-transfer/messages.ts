@@ -70,3 +70,5 @@ export function piecesIn({
 
 export const filesChannelName = 'tabswarm files'
 export type FilesChannel = Channel<PieceRequest, PieceAnswer, FilesMessage>
+
+export const idOf = ({ root, size }: FileKey): string => `${root} ${size}`
