@@ -81,7 +81,8 @@ class UnthrottledTimers {
 
   #schedule(number: number, timer: PendingTimer): void {
     const worker = globalThis.document?.hidden ? this.#startWorker() : null
-    const ms = Math.max(0, Math.ceil(timer.dueMs - performance.now())) // `setTimeout` would round down
+    // `setTimeout` would round down, and fire at once above 31 bits.
+    const ms = Math.min(Math.max(0, Math.ceil(timer.dueMs - performance.now())), 2 ** 31 - 1)
     if (worker !== null) return worker.postMessage({ timer: number, delayMs: ms } satisfies TimerWorkerRequest)
     const pageTimer = setTimeout(() => this.#fire(number), ms)
     timer.clearPageTimer = () => clearTimeout(pageTimer)

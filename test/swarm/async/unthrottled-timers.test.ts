@@ -165,3 +165,12 @@ it('a timer does not fire before a fractional delay has passed', async () => {
   vi.advanceTimersByTime(1)
   expect(callback).toHaveBeenCalledOnce()
 })
+
+it('an infinite timeout does not fire at once', async () => {
+  const callback = vi.fn()
+  const { startTimeout } = await freshClock()
+  startTimeout(Number.POSITIVE_INFINITY, callback)
+  startTimeout(2 ** 31, callback)
+  vi.advanceTimersByTime(86_400_000)
+  expect(callback).not.toHaveBeenCalled()
+})
