@@ -6,8 +6,8 @@ import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../message-ports/web-socket.ts'
 import { contentLengthMax, isNostrEvent, type NostrEvent, signalingKind, topicTag } from './events.ts'
 
-/** `interrupted`: the connection had worked. `refused`: by a policy of the relay, such as payment. `failed`: anything else, also its rate limit. */
-export type RelayFailure = 'interrupted' | 'refused' | 'failed'
+/** An `interrupted` connection had worked. A relay has `refused` for now, as at its rate limit, or `excluded` this page by a policy. */
+export type RelayFailure = 'unreachable' | 'interrupted' | 'refused' | 'excluded'
 
 export interface RelayConnectionListener {
   opened(): void
@@ -61,7 +61,7 @@ export class RelayConnection {
     this.#socket.addEventListener('error', () => {}) // a close event follows
     this.#socket.addEventListener('close', () => {
       const hasWorked = this.#openedMs !== null && performance.now() - this.#openedMs >= stableMs
-      this.#end('the connection was closed', hasWorked ? 'interrupted' : 'failed')
+      this.#end('the connection was closed', hasWorked ? 'interrupted' : 'unreachable')
     })
   }
 
@@ -79,14 +79,14 @@ export class RelayConnection {
     this.#socket?.send(JSON.stringify(message))
   }
 
-  #end(reason: string, failure: RelayFailure = 'failed'): void {
+  #end(reason: string, failure: RelayFailure = 'unreachable'): void {
     if (this.#isEnded) return
     this.close()
     this.#listener.ended(reason, failure)
   }
 
   #handleRefusal(subject: string, reason: string): void {
-    this.#end(`refused ${subject}: ${reason}`, policyPattern.test(reason) ? 'refused' : 'failed')
+    this.#end(`refused ${subject}: ${reason}`, policyPattern.test(reason) ? 'excluded' : 'refused')
   }
 
   #receive(data: unknown): void {

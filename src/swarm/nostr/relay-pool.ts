@@ -12,7 +12,7 @@ import { RelayConnection, type RelayFailure } from './relay-connection.ts'
 export const connectedRelaysMax = 4
 /** A relay that failed or refused is left alone for this long. */
 export const retiredMs = 60_000
-/** Only this long if its connection had worked: the computer may have changed its network. */
+/** After a connection that had worked, the delay begins with this, and grows with the outage: this computer may be offline. */
 export const reconnectDelayMs = 5000
 /** Each relay delivers the same events. */
 export const seenEventsMax = 1024
@@ -35,6 +35,7 @@ export class RelayPool {
   readonly #connections = new Map<string, RelayConnection>()
   /** Retired relays, with the cancellation of their return. */
   readonly #retired = new Map<string, () => void>()
+  readonly #interruptedMs = new Map<string, number>()
   /** Ids of accepted events only, or a relay could hide an event by sending it first with a false signature. */
   readonly #seen = new Set<string>()
 
@@ -95,10 +96,13 @@ export class RelayPool {
   #retire(url: string, reason: string, failure: RelayFailure): void {
     this.#connections.delete(url)
     // It would accept the connection again, and displace a relay that works.
-    if (failure === 'refused') this.#ranked = [...this.#ranked.filter(other => other !== url), url]
+    if (failure === 'excluded') this.#ranked = [...this.#ranked.filter(other => other !== url), url]
+    if (failure === 'interrupted') this.#interruptedMs.set(url, performance.now())
+    else if (failure !== 'unreachable') this.#interruptedMs.delete(url)
+    const outageMs = performance.now() - (this.#interruptedMs.get(url) ?? Number.NEGATIVE_INFINITY)
     this.#retired.set(
       url,
-      startTimeout(failure === 'interrupted' ? reconnectDelayMs : retiredMs, () => {
+      startTimeout(Math.min(Math.max(reconnectDelayMs, outageMs / 2), retiredMs), () => {
         this.#retired.delete(url)
         this.#connect()
       }),

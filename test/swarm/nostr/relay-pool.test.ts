@@ -85,6 +85,19 @@ describe('the relay pool', () => {
     expect(ranksInUse()).toEqual([0, 1, 2, 3])
   })
 
+  it('tries a relay that has worked again after half the time of the outage', () => {
+    const { sockets, openAll } = start(relays(1))
+    openAll()
+    vi.advanceTimersByTime(stableMs)
+    const delaysS = Array.from({ length: 10 }, () => {
+      const closedMs = performance.now()
+      sockets.at(-1)!.emit('close')
+      vi.advanceTimersToNextTimer()
+      return Math.round((performance.now() - closedMs) / 1000)
+    })
+    expect(delaysS).toEqual([5, 5, 5, 8, 11, 17, 25, 38, 57, 60])
+  })
+
   it('does not return to a relay that refuses by a policy, while others work', () => {
     const { sockets, openAll, ranksInUse } = start(relays(20))
     sockets[0]!.emit('message', refusal('auth-required: members only'))
