@@ -198,12 +198,12 @@ async function openRoom({
   meeting?.start(opened)
   leaveOnPageHide(opened, adapter, identity)
   reconnectWhenOnline(opened, adapter)
-  opened.onLeave(async () => {
-    await adapter.closed
+  // Not in a handler of `onLeave`: those of the application run before, and may take long.
+  void adapter.closed.then(() => {
     closingRooms.delete(roomId)
     identity.release()
-    await node.stop()
   })
+  opened.onLeave(() => adapter.closed.then(node.stop))
   return opened
 }
 

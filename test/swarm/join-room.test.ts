@@ -1,7 +1,9 @@
 // Rooms of real libp2p nodes in one process, tunnelled over a BroadcastChannel, as between tabs without WebRTC.
 
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { memorySeedStore } from '../../src/swarm/identity/tab-identity.ts'
 import { type JoinOptions, joinRoom } from '../../src/swarm/join-room.ts'
+import { withResolvers } from '../../src/swarm/libp2p/promise-with-resolvers-polyfill.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from './eventually.ts'
 
@@ -54,6 +56,16 @@ describe('joinRoom', () => {
       [],
       ['turn:school.example'],
     ])
+  })
+  it('keeps the id of a page that joins again while a handler of its last room still runs', async () => {
+    const options = { room: 'again', storage: memorySeedStore() }
+    const first = await join(options)
+    const { promise, resolve } = withResolvers<void>()
+    first.onLeave(() => promise)
+    void first.leave()
+    const second = await join(options)
+    resolve()
+    expect(second.self).toBe(first.self)
   })
   it('connects peers that use the same room name, and separates other rooms', async () => {
     const name = crypto.randomUUID()

@@ -32,17 +32,22 @@ export function webLocks(locks: LockManager): CrossTabLocks {
 
 /** Even a hidden tab answers a message at once; a busy one may take this long. */
 export const lockReplyTimeoutMs = 150
+/** Instead, if the storage says that a tab holds the lock: it may be blocked, or the browser has crashed. */
+export const holderReplyTimeoutMs = 3000
 const lockChannelName = 'tabswarm claims'
+
+/** The token of the holder of each lock, in a storage that all tabs share. */
+export type LockHolders = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
 
 type LockMessage = { readonly type: 'want' | 'held'; readonly name: string; readonly token: string }
 
 /** Each tab requests the name, and its holder denies it; of two concurrent requests the lower token wins. */
-export function broadcastChannelLocks(token: string): CrossTabLocks {
+export function broadcastChannelLocks(token: string, holders: LockHolders | null = localStorageIfAny()): CrossTabLocks {
   return {
     async acquire(name, waitMs) {
       const giveUpMs = performance.now() + waitMs
       do {
-        const release = await requestLock(name, token)
+        const release = await requestLock(name, token, holders)
         if (release !== null) return release
       } while (performance.now() < giveUpMs)
       return null
@@ -50,16 +55,23 @@ export function broadcastChannelLocks(token: string): CrossTabLocks {
   }
 }
 
-function requestLock(name: string, tab: string): Promise<(() => void) | null> {
+function requestLock(name: string, tab: string, holders: LockHolders | null): Promise<(() => void) | null> {
   const token = `${tab} ${randomId()}`
   const channel = new BroadcastChannel(lockChannelName)
   let isHeld = false
   const post = (type: LockMessage['type']) => channel.postMessage({ type, name, token } satisfies LockMessage)
   return new Promise(resolve => {
-    const timer = setTimeout(() => {
+    const hold = () => {
       isHeld = true
-      resolve(() => channel.close())
-    }, lockReplyTimeoutMs)
+      resolve(() => {
+        channel.close()
+        if (holders?.getItem(name) === token) holders.removeItem(name)
+      })
+      try {
+        holders?.setItem(name, token)
+      } catch {} // the storage is full
+    }
+    const timer = setTimeout(hold, holders?.getItem(name) ? holderReplyTimeoutMs : lockReplyTimeoutMs)
     const yieldName = () => {
       clearTimeout(timer)
       channel.close()
@@ -72,6 +84,14 @@ function requestLock(name: string, tab: string): Promise<(() => void) | null> {
     }
     post('want')
   })
+}
+
+function localStorageIfAny(): Storage | null {
+  try {
+    return localStorage
+  } catch {
+    return null // in Node, or a sandboxed frame
+  }
 }
 
 const isLockMessage = (data: unknown): data is LockMessage => {

@@ -48,8 +48,12 @@ export async function claimIdentity(options: TabIdentityOptions): Promise<TabIde
     let release = await lock(slot === remembered ? reloadTimeoutMs : 0)
     if (release === null) continue // held by another tab
     tabStorage.setItem(storageKey, `${slot}`)
+    const seed = await loadOrCreateSeed(seeds, name).catch(error => {
+      release?.()
+      throw error
+    })
     return {
-      privateKey: await keyPairFromSeed(await loadOrCreateSeed(seeds, name)),
+      privateKey: await keyPairFromSeed(seed),
       release: () => release?.(),
       async reclaim() {
         release = await lock(reloadTimeoutMs)

@@ -1,8 +1,12 @@
 // Tab identities across reloads, duplicated and additional tabs, without Web Locks, as on plain http.
 
 import 'fake-indexeddb/auto'
-import { describe, expect, it } from 'vitest'
-import { broadcastChannelLocks } from '../../../src/swarm/identity/cross-tab-lock.ts'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import {
+  broadcastChannelLocks,
+  holderReplyTimeoutMs,
+  lockReplyTimeoutMs,
+} from '../../../src/swarm/identity/cross-tab-lock.ts'
 import { peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import {
   browserSeedStore,
@@ -10,6 +14,7 @@ import {
   memorySeedStore,
   type TabStorage,
 } from '../../../src/swarm/identity/tab-identity.ts'
+import { UnconnectedBroadcastChannel } from '../unconnected-broadcast-channel.ts'
 
 const newTab = (copied: Record<string, string> = {}): TabStorage & { kept: Record<string, string> } => {
   const kept = { ...copied }
@@ -70,6 +75,17 @@ describe('a tab identity', () => {
     expect(both[0].id).not.toBe(both[1].id)
     for (const { release } of both) release()
   })
+  it('is the same after its seed could not be loaded once', async () => {
+    const first = await claimAs(newTab(), 'failed')
+    first.release()
+    const tab = newTab()
+    await expect(
+      claimAs(tab, 'failed', { ...sharedSeeds, load: () => Promise.reject(new Error('busy')) }),
+    ).rejects.toThrow('busy')
+    const second = await claimAs(tab, 'failed')
+    expect(second.id).toBe(first.id)
+    second.release()
+  })
   it('is stored in IndexedDB', async () => {
     const first = await claimAs(newTab(), 'kept', browserSeedStore())
     first.release()
@@ -77,4 +93,30 @@ describe('a tab identity', () => {
     expect(second.id).toBe(first.id)
     second.release()
   })
+})
+
+it('a lock whose holder does not answer is taken only after a long wait, and a released one soon', async () => {
+  vi.useFakeTimers()
+  vi.stubGlobal('BroadcastChannel', UnconnectedBroadcastChannel)
+  onTestFinished(() => void vi.useRealTimers().unstubAllGlobals())
+  const tokens = new Map<string, string>()
+  const holders = {
+    getItem: (name: string) => tokens.get(name) ?? null,
+    setItem: tokens.set.bind(tokens),
+    removeItem: tokens.delete.bind(tokens),
+  }
+  const acquire = async (tab: string) => {
+    const startMs = performance.now()
+    const acquiring = broadcastChannelLocks(tab, holders).acquire('lock', 0)
+    vi.runAllTimers()
+    return { release: (await acquiring)!, waitedMs: performance.now() - startMs }
+  }
+  const [blocked, second] = [await acquire('blocked'), await acquire('second')]
+  second.release()
+  const third = await acquire('third')
+  expect([blocked, second, third].map(({ waitedMs }) => waitedMs)).toEqual([
+    lockReplyTimeoutMs,
+    holderReplyTimeoutMs,
+    lockReplyTimeoutMs,
+  ])
 })
