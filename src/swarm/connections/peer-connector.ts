@@ -91,7 +91,7 @@ export class PeerConnector {
 
   /** Dials if a better route than the current one exists. To be called whenever the routes may have changed. */
   async connect(): Promise<void> {
-    this.#backoff.shorten()
+    this.#backoff.shorten(this.#node.dialer.routesTo(this.#peer), this.#stream !== null)
     if (this.#isConnecting || this.#node.self > this.#peer) return
     this.#isConnecting = true
     for (let tries = 0; this.#isBetterRouteAvailable(); tries++) {
