@@ -1,6 +1,7 @@
 // Byte streams between two members as web streams, with credit-based flow control.
 
 import { ByteWriter } from '../../core/byte-reader-writer.ts'
+import { uint } from '../../core/schema.ts'
 import { raceWithSignal } from '../async/deadline.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
@@ -71,6 +72,7 @@ export class ByteStreams {
     const { send, concurrentStreamsMax } = this.#options
     if (this.#outgoing.size >= concurrentStreamsMax)
       throw new StreamError(`${concurrentStreamsMax} streams are open to this peer`)
+    uint.check(size ?? 0, 'size')
     const stream = this.#nextStream++
     const failure = new AbortController()
     const outgoing: OutgoingStreamState = {

@@ -9,6 +9,7 @@ import { streamCreditBytes } from '../../../src/swarm/messaging/byte-streams.ts'
 import { untypedMessage } from '../../../src/swarm/messaging/channel-registry.ts'
 import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
+import { defaultLimits } from '../../../src/swarm/room/limits.ts'
 import { pingIntervalMs, unansweredPingsMax } from '../../../src/swarm/room/membership.ts'
 import { Room, type RoomOptions } from '../../../src/swarm/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../src/swarm/room/room-network-adapter.ts'
@@ -219,6 +220,12 @@ describe('channel messages', () => {
 })
 
 describe('streams', () => {
+  it('with an invalid size are refused, and take no place', async () => {
+    const [room] = await joinPair()
+    for (let count = 0; count < defaultLimits.concurrentStreamsMax; count++)
+      expect(() => room.stream(bob, { name: 'file', size: -1 })).toThrow('size: expected')
+    await room.stream(bob, { name: 'file', size: 0 }).close()
+  })
   it('fail on both sides at a chunk that is no Uint8Array', async () => {
     const [room, other] = await joinPair()
     const read = new Promise(resolve =>
