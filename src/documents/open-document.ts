@@ -42,6 +42,9 @@ export interface OpenDocumentOptions {
   readonly permit?: WritePermit
 }
 
+/** Of documents that are still saving their last edits, by name. Loading one again must not overtake that. */
+const closingDatabases = new Map<string, Promise<void>>()
+
 /** Without a room the document is only stored, and not shared. */
 export function openDocument(
   room: DocumentRoom | null,
@@ -61,6 +64,7 @@ class OpenDocument implements SharedDocument {
   readonly #events = new EventEmitter<DocumentEvents>()
   readonly #updates = new DocumentUpdates(this.doc)
   readonly #identity: DocumentIdentity
+  readonly #databaseName: string
   readonly #self: PeerId
   readonly #channel: DocumentChannel
   readonly #synchronizer: DocumentSynchronizer
@@ -109,7 +113,8 @@ class OpenDocument implements SharedDocument {
       onTrouble,
       onHostilePeer,
     })
-    const openStore = storeOpenerFor(storage, `tabswarm document ${room?.id ?? ''} ${toHex(documentId)}`)
+    this.#databaseName = `tabswarm document ${room?.id ?? ''} ${toHex(documentId)}`
+    const openStore = storeOpenerFor(storage, this.#databaseName)
     this.#persistence = new DocumentPersistence({ updates, openStore, onStatusChange, onTrouble })
     this.#status = this.#currentStatus()
     const startSync = () => this.#synchronizer.start()
@@ -199,7 +204,11 @@ class OpenDocument implements SharedDocument {
     this.#awarenessSync.close()
     const editsSent = this.#synchronizer.sendBatchedEdits()
     this.#synchronizer.close()
-    await Promise.all([this.#channel.close(editsSent), this.#persistence.close()])
+    const saved = this.#persistence.close()
+    closingDatabases.set(this.#databaseName, saved)
+    await Promise.all([this.#channel.close(editsSent), saved]).finally(() => {
+      if (closingDatabases.get(this.#databaseName) === saved) closingDatabases.delete(this.#databaseName)
+    })
     this.#updates.close()
     this.#events.clear()
   }
@@ -249,7 +258,8 @@ function storeOpenerFor(
   name: string,
 ): (() => Promise<DocumentStore>) | null {
   if (typeof storage === 'function') return storage
-  return storage === 'browser' ? () => openIndexedDbStore(name) : null
+  const closing = closingDatabases.get(name) ?? Promise.resolve()
+  return storage === 'browser' ? () => closing.then(() => openIndexedDbStore(name)) : null
 }
 
 const noPeers = new Map<PeerId, never>()

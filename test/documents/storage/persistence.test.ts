@@ -362,3 +362,14 @@ describe('export and import', () => {
       expect(() => openDocument(null, name)).toThrow('document: expected a name of 1 to 256 characters')
   })
 })
+
+it('a document that is opened again while it closes has its last edits', async () => {
+  const first = openDocument(null, 'reopened')
+  await first.loaded
+  for (const word of ['two', 'one ']) first.doc.getText().insert(0, word)
+  void first.close()
+  const second = openDocument(null, 'reopened')
+  await second.loaded
+  expect(second.doc.getText().toString()).toBe('one two')
+  await second.close()
+})
