@@ -72,6 +72,8 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   /** Every offer stops the node: participants that decline again and again must not keep it from working. */
   readonly #declinedOffers = new Map<PeerId, DeclinedOffers>()
   #isMigrating = false
+  /** The latest migration that `balance` has started. */
+  #balancing = Promise.resolve()
   #isClosing = false
 
   constructor(options: NodeMigratorOptions<V, Node>) {
@@ -115,12 +117,13 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     if (this.#isMigrating || this.#isClosing) return
     this.participantNodes?.addOwnNode(replica)
     const move = this.#uncertainMove() ?? this.#nextMove(replica, this.#options.isObserver)
-    if (move !== null) void this.#migrateNode(replica, move)
+    if (move !== null) this.#balancing = this.#migrateNode(replica, move)
   }
 
   /** Migrates every node that can migrate to another participant, if there is one. */
   async migrateAll(): Promise<void> {
     this.#isClosing = true
+    if (this.#isMigrating) await this.#balancing // its node may be declined
     const replica = this.#options.replica()
     if (replica === null) return
     this.#declinedOffers.clear()
