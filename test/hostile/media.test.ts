@@ -49,7 +49,7 @@ function shareWithMember() {
   const questions: { type: string; resolve: (answer: Uint8Array) => void; reject: (error: Error) => void }[] = []
   const ask = (_: unknown, { type }: { type: string }) =>
     new Promise((resolve, reject) => questions.push({ type, resolve, reject }))
-  const room = { peers: new Map([[eve.id, eve]]), on, onLeave: () => {} }
+  const room = { peers: new Map([[eve.id, eve]]), on, onLeave: () => () => {} }
   return {
     stop: new MediaConnections({ room } as never, { ask } as never).share({ getTracks: () => [] } as never),
     offers: () => questions.filter(({ type }) => type === 'offer'),

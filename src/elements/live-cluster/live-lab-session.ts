@@ -36,6 +36,7 @@ export class LiveLabSession {
   readonly #lab: Lab
   readonly #configReader: LabClusterConfigReader
   readonly #events: LiveLabSessionListeners
+  readonly #removeLeaveHandler: () => void
   readonly #sameBrowserPeers: SameBrowserPeers
   #run: LiveRun
   #session: LabSession
@@ -67,7 +68,7 @@ export class LiveLabSession {
       events.changed()
     })
     cluster.on('trouble', ({ subject, reason }) => events.trouble(`${subject}: ${reason}`))
-    room.onLeave(() => this.#close())
+    this.#removeLeaveHandler = room.onLeave(() => this.#close())
     this.#moveWorkload()
   }
 
@@ -140,6 +141,7 @@ export class LiveLabSession {
   }
 
   #close(): void {
+    this.#removeLeaveHandler()
     if (this.#run.isEnded) return
     this.#stopWatching()
     this.#sameBrowserPeers.close()

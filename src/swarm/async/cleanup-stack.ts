@@ -1,13 +1,16 @@
 // Clean-up handlers that run once each, the last one added first.
 
 export class CleanupStack {
-  readonly #handlers: (() => Promise<void> | void)[] = []
+  #handlers: (() => Promise<void> | void)[] = []
   #hasRun = false
 
-  /** After `run`, the handler is called soon: it may belong to a module that was still loading. */
-  add(handler: () => Promise<void> | void): void {
+  /** After `run`, the handler is called soon: it may belong to a module that was still loading. Returns a function that removes it. */
+  add(handler: () => Promise<void> | void): () => void {
     if (this.#hasRun) queueMicrotask(() => void handler())
     else this.#handlers.push(handler)
+    return () => {
+      this.#handlers = this.#handlers.filter(other => other !== handler)
+    }
   }
 
   /** Rejects with the first error, when all handlers have run. */

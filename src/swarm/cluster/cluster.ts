@@ -103,8 +103,8 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
       room.on('left', ({ id }) => this.#removeParticipant(id, { hasClosed: false })),
       startInterval(logIntervalMs, () => this.#router.tick()),
       startInterval(statusIntervalMs, () => this.#router.status.repeat()),
+      room.onLeave(() => this.#stop()),
     ]
-    room.onLeave(() => this.#stop())
   }
 
   /** Resolves when this page participates; rejects if the room is left before. */

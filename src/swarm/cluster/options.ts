@@ -13,7 +13,7 @@ export interface ClusterRoom {
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
   on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
   channel<A, B, N>(name: string, schemas: PartialChannelSchemas<A, B, N>): Channel<A, B, N>
-  onLeave(leaveHandler: () => Promise<void> | void): void
+  onLeave(leaveHandler: () => Promise<void> | void): () => void
 }
 
 export interface RoomClusterOptions<V extends Vocabulary, Node> {

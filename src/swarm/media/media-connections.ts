@@ -98,7 +98,7 @@ export class MediaConnections {
       for (const connection of [...connections.values()]) connection?.close()
     }
     for (const track of tracks) track.addEventListener('ended', update)
-    room.onLeave(stop)
+    stopListening.push(room.onLeave(stop))
     update()
     return stop
   }

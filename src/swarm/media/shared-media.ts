@@ -30,7 +30,7 @@ export type MediaAsk = Infer<typeof mediaAsk>
 export interface MediaRoom {
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
   on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
-  onLeave(handler: () => void): void
+  onLeave(handler: () => void): () => void
   channel(name: string, schemas: { ask: Schema<MediaAsk>; answer: Schema<Uint8Array> }): Channel<MediaAsk, Uint8Array>
 }
 

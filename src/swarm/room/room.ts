@@ -229,10 +229,10 @@ export class Room {
 
   /**
    * Adds a handler that is called when the room is left, or soon if it has been. The last one added is called first. If one
-   * throws, the others still run.
+   * throws, the others still run. Returns a function that removes it.
    */
-  onLeave(handler: () => Promise<void> | void): void {
-    this.#leaveHandlers.add(handler)
+  onLeave(handler: () => Promise<void> | void): () => void {
+    return this.#leaveHandlers.add(handler)
   }
 
   leave(): Promise<void> {

@@ -6,6 +6,7 @@ import raftLab from '../../../src/protocols/raft/lab.ts'
 import { sleep } from '../../../src/swarm/async/sleep.ts'
 import { memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { clusterAnswer, clusterAsk } from '../../../src/swarm/cluster/messages.ts'
+import { collectGarbage } from '../../collect-garbage.ts'
 import { advanceTimeUntilSettled as settled } from '../simulated-time.ts'
 import { type ClusterPage, InMemoryPages, lateLog, nodePlacementOf } from './in-memory-pages.ts'
 
@@ -45,6 +46,30 @@ it('two pages that close together give all their nodes to the third', async () =
   await vi.advanceTimersByTimeAsync(5000)
   expect(nodePlacementOf(ann)).toBe('n1@ann n2@ann n3@ann n4@ann n5@ann')
   expect(ann.cluster.livenessCore).toHaveLength(5)
+})
+
+it('a node whose receiver closes during the offer goes to a third page, although its own page closes, too', async () => {
+  const [ann, cyd] = [await open('ann'), await open('cyd')]
+  const store = memoryClusterStore()
+  const saveDisk = vi.fn<typeof store.saveDisk>((...disk) => sleep(30).then(() => void store.saveDisk(...disk)))
+  const bob = await settled(pages.open('bob', { ...raft, store: { ...store, saveDisk } }))
+  while (saveDisk.mock.calls.length === 0) await vi.advanceTimersByTimeAsync(1)
+  await settled(Promise.all([ann, bob].map(({ cluster }) => cluster.close())))
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(nodePlacementOf(cyd)).toBe('n1@cyd n2@cyd n3@cyd n4@cyd n5@cyd')
+})
+
+it('a closed cluster is not kept in memory by its room', async () => {
+  const room = pages.join('ann')
+  const closedCluster = async () => {
+    const cluster = await settled(room.cluster(raftLab.protocol({})))
+    await settled(cluster.close())
+    return new WeakRef(cluster)
+  }
+  const reference = await closedCluster()
+  await vi.advanceTimersByTimeAsync(60_000)
+  collectGarbage()
+  expect(reference.deref()).toBeUndefined()
 })
 
 it.each([{ type: 'crash', node: n5, disk: 'synced' } as const, { type: 'pause', node: n5 } as const])(
