@@ -4,10 +4,17 @@ import { toHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Schema } from '../../core/schema.ts'
 import { Semaphore } from '../../swarm/async/semaphore.ts'
+import { waitAtMost } from '../../swarm/async/sleep.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
-import { announcementRate, heartbeatRate, reservedHeartbeatRate, totalAnnouncementRate } from '../limits.ts'
+import {
+  announcementRate,
+  heartbeatRate,
+  reservedHeartbeatRate,
+  syncTransferTimeoutMs,
+  totalAnnouncementRate,
+} from '../limits.ts'
 import { BroadcastChannelTransport } from './broadcast-channel-transport.ts'
 import { type DocumentMessage, type MuxedMessage, muxedMessage } from './messages.ts'
 
@@ -78,6 +85,8 @@ interface OpenChannel {
   readonly reservedHeartbeats: RateLimiter<PeerId>
   /** Those that will be broadcast soon, by type. */
   readonly announcements: Map<string, DocumentMessage>
+  /** By peer: the latest edit that is sent in chunks, or waits for one that is. */
+  readonly queuedEdits: Map<PeerId, Promise<void>>
 }
 
 /**
@@ -143,6 +152,7 @@ class DocumentMux {
       listener,
       reservedHeartbeats: new RateLimiter(reservedHeartbeatRate),
       announcements: new Map(),
+      queuedEdits: new Map(),
     }
     this.#openChannels.set(toHex(id), channel)
     return {
@@ -201,7 +211,18 @@ class DocumentMux {
     const linked = roomPeers.filter(id => this.#isLinked(id))
     const [first] = messages
     if (linked.length < roomPeers.length && first!.type !== 'chunk') return await this.#broadcast(channel, first!)
-    await Promise.all(linked.map(id => this.#send(channel, id, messages)))
+    await Promise.all(linked.map(id => this.#sendAfterChunks(channel, id, messages)))
+  }
+
+  /** An edit must not overtake the chunks of an earlier one: its receiver would drop it after some seconds. */
+  #sendAfterChunks(channel: OpenChannel, to: PeerId, messages: readonly DocumentMessage[]): Promise<void> {
+    const [{ queuedEdits }, { type }] = [channel, messages[0]!]
+    const send = () => this.#send(channel, to, messages)
+    const earlier = queuedEdits.get(to)
+    if (type !== 'chunk' && (type !== 'sync' || earlier === undefined)) return send()
+    const sent = earlier === undefined ? send() : waitAtMost(syncTransferTimeoutMs, earlier).then(send)
+    queuedEdits.set(to, sent)
+    return sent.finally(() => queuedEdits.get(to) === sent && queuedEdits.delete(to))
   }
 
   async #send(channel: OpenChannel, to: PeerId, messages: Iterable<DocumentMessage>): Promise<void> {

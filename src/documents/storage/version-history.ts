@@ -1,9 +1,10 @@
 // Named versions of a document, stored as complete copies. A version is restored by an edit that reverts later changes, so that
 // concurrent edits are preserved.
 
-import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateVectorFromUpdate, UndoManager } from 'yjs'
+import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateVector, UndoManager } from 'yjs'
 import type { DocumentVersion, VersionHistory } from '../public-types.ts'
 import { withoutFormatCleanup } from '../sync/format-cleanup.ts'
+import { editedInCopy } from '../sync/update-origins.ts'
 import type { DocumentStore } from './document-store.ts'
 
 /** When the limit is reached, the oldest `replaced` version is removed. Saved ones are never removed automatically. */
@@ -56,7 +57,8 @@ export class StoredVersionHistory implements VersionHistory {
     const [version, versions] = await Promise.all([this.read(id), this.list()])
     const replaced = encodeStateAsUpdate(doc)
     await this.#add({ name: versions.find(other => other.id === id)!.name, kind: 'replaced', update: replaced })
-    applyUpdate(doc, revertingUpdate(version, replaced), this) // edits made since `replaced` was encoded are preserved
+    applyUpdate(doc, encodeStateAsUpdate(version, encodeStateVector(doc)), this) // another tab may have saved the version
+    applyUpdate(doc, revertingUpdate(version, replaced), editedInCopy) // edits made since `replaced` was encoded are preserved
   }
 
   async remove(id: number): Promise<void> {
@@ -79,13 +81,11 @@ export class StoredVersionHistory implements VersionHistory {
   }
 }
 
-/**
- * Applies all later changes to the version and undoes them: the undo operations are the update that reverts the document. It also has
- * the edits of the version that the document lacks, as another tab may have saved it.
- */
+/** Applies all later changes to the version and undoes them: the undo operations are the update that reverts the document. */
 function revertingUpdate(version: Doc, later: Uint8Array): Uint8Array {
   const undoManager = new UndoManager(version, { trackedOrigins: new Set(['later']) })
   applyUpdate(version, later, 'later')
+  const stateVector = encodeStateVector(version)
   undoManager.undo()
-  return encodeStateAsUpdate(version, encodeStateVectorFromUpdate(later))
+  return encodeStateAsUpdate(version, stateVector)
 }

@@ -12,6 +12,9 @@ import { structCountOf } from './document-size.ts'
 import type { EncodedStateCache } from './encoded-state-cache.ts'
 import type { PeerSyncState } from './peer-state.ts'
 
+/** Such a response does not wait for the large ones of other documents. Those of all documents have 2 MB. */
+const unqueuedBytesMax = 16_384
+
 export interface SyncResponderOptions {
   readonly doc: Doc
   readonly now: () => number
@@ -73,10 +76,10 @@ export class SyncResponder {
 
   async #send(peerState: PeerSyncState, missing: Uint8Array): Promise<void> {
     const { channel, messagesFor } = this.#options
-    const release = await channel.acquireResponsePermit(peerState.id)
+    const release = missing.length > unqueuedBytesMax ? await channel.acquireResponsePermit(peerState.id) : null
     await channel.send(peerState.id, messagesFor(peerState, missing)).finally(() => {
       this.#unread.delete(peerState.id)
-      release()
+      release?.()
     })
   }
 

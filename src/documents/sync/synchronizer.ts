@@ -5,6 +5,7 @@ import { type Doc, encodeStateVector, parseUpdateMeta } from 'yjs'
 import { toHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
+import { randomInteger } from '../../swarm/identity/random-id.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
   documentHeartbeatIntervalMs,
@@ -25,7 +26,7 @@ import { limitUnfinishedTransfers, PeerSyncState } from './peer-state.ts'
 import { QuietPeriod } from './quiet-period.ts'
 import { SyncResponder } from './sync-responder.ts'
 import { UpdateBatcher } from './update-batcher.ts'
-import type { DocumentUpdates } from './update-origins.ts'
+import { type DocumentUpdates, editedInCopy } from './update-origins.ts'
 
 export interface DocumentSynchronizerOptions {
   readonly updates: DocumentUpdates
@@ -61,14 +62,13 @@ export class DocumentSynchronizer {
   readonly #incoming: IncomingUpdates
   readonly #quietPeriod: QuietPeriod
   readonly #unsubscribes: (() => void)[] = []
-  #transferCount = 0
+  #nextTransfer = randomInteger(32) // chunks from before a reopening may still be sent
   #isWaitingForStorage = true
   #isClosed = false
 
   constructor(options: DocumentSynchronizerOptions) {
     this.#options = options
     const { updates, channel, now, peers, writerOfClient, onStatusChange, onTrouble, onHostilePeer } = options
-    const { isOrdered } = channel
     this.#doc = updates.doc
     this.#encodedState = new EncodedStateCache(updates.doc, now)
     this.#incoming = new IncomingUpdates({
@@ -84,11 +84,15 @@ export class DocumentSynchronizer {
       now,
       encodedState: this.#encodedState,
       channel,
-      messagesFor: (to, missing) => this.#whileConnected(to, syncMessages('missing', missing, this.#transferCount++)),
+      messagesFor: (to, missing) => this.#whileConnected(to, syncMessages('missing', missing, this.#nextTransfer++)),
       onTrouble,
       onHostilePeer,
     })
-    this.#batcher = new UpdateBatcher({ send: update => this.#sendLocalUpdate(update), isOrdered, now })
+    this.#batcher = new UpdateBatcher({
+      send: update => this.multicast(syncMessages('update', update, this.#nextTransfer++)),
+      isOrdered: channel.isOrdered,
+      now,
+    })
     this.#quietPeriod = new QuietPeriod(now, () => this.broadcastHeartbeat(false))
     this.#catchUp = new CatchUpScheduler({
       peerStates: this.peerStates,
@@ -98,14 +102,14 @@ export class DocumentSynchronizer {
       requestSync: peer =>
         void channel.send(peer, [
           this.#heartbeat(false), // an earlier one may still be on its way over other peers
-          ...syncMessages('stateVector', encodeStateVector(this.#doc), this.#transferCount++),
+          ...syncMessages('stateVector', encodeStateVector(this.#doc), this.#nextTransfer++),
         ]),
       onStatusChange,
       now,
     })
     this.#unsubscribes.push(
       updates.listen({
-        onLocalUpdate: update => this.#onLocalUpdate(update),
+        onLocalUpdate: (update, origin) => this.#onLocalUpdate(update, origin),
         onIncomingUpdate: update => {
           this.#onUpdate(update)
           this.#incoming.applyWaiting()
@@ -272,17 +276,13 @@ export class DocumentSynchronizer {
     }
   }
 
-  #onLocalUpdate(update: Uint8Array): void {
+  #onLocalUpdate(update: Uint8Array, origin: unknown): void {
     this.#onUpdate(update)
     if (!this.#options.canWrite()) return this.#options.onTrouble({ is: 'unshared' })
     if (isTooLargeToShare(update)) this.#options.onTrouble({ is: 'editTooLarge' })
-    this.#batcher.push(update)
-  }
-
-  /** New edits must be of their sender. Those of an import or a restored version are not, and are sent like a response. */
-  #sendLocalUpdate(update: Uint8Array): Promise<void> {
+    // Peers request imported edits of others after the next heartbeat: new edits must be of their sender.
     const isOwn = [...parseUpdateMeta(update).to.keys()].every(client => client === this.#doc.clientID)
-    return this.multicast(syncMessages(isOwn ? 'update' : 'missing', update, this.#transferCount++))
+    if (isOwn || origin === editedInCopy) this.#batcher.push(update)
   }
 
   #onUpdate(update: Uint8Array | null): void {

@@ -29,8 +29,8 @@ export class UpdateBatcher {
   /** Batches that not all peers have received yet, and how many of them for too long. */
   #sendingCount = 0
   #lateCount = 0
-  /** Those that are sent in chunks, one after another: a later message would overtake them. */
-  readonly #chunkedBatches = new Set<Promise<void>>()
+  /** Those that are sent in chunks, one after another, or wait for such: a later message would overtake them. */
+  readonly #queuedBatches = new Set<Promise<void>>()
   #isClosed = false
   #lastSentMs = Number.NEGATIVE_INFINITY
   /** When a batch has last begun or ceased to leave. */
@@ -48,7 +48,7 @@ export class UpdateBatcher {
   /** Sends the waiting updates at once, and resolves when no later message can overtake any. */
   async drain(): Promise<void> {
     this.#flush()
-    await waitAtMost(drainTimeoutMs, Promise.all(this.#chunkedBatches))
+    await waitAtMost(drainTimeoutMs, Promise.all(this.#queuedBatches))
     const { isOrdered, now } = this.#options
     const transitMs = this.#lastLeftMs + transitTimeoutMs - now()
     if (transitMs > 0 && !isOrdered()) await sleep(Math.min(transitMs, transitTimeoutMs))
@@ -90,10 +90,10 @@ export class UpdateBatcher {
       this.#lastLeftMs = now()
       if (isLate) this.#lateCount--
       this.#sendingCount--
-      this.#chunkedBatches.delete(sent)
+      this.#queuedBatches.delete(sent)
       this.#schedule()
     }
     const sent = send(batch).then(finishSending, finishSending)
-    if (batch.length > updateBytesMax) this.#chunkedBatches.add(sent)
+    if (batch.length > updateBytesMax || this.#queuedBatches.size > 0) this.#queuedBatches.add(sent)
   }
 }

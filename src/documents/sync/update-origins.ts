@@ -17,8 +17,11 @@ export class IncomingOrigin {
   }
 }
 
+/** The origin of an edit that this page has made in a copy of the document, and so under a new client id. */
+export const editedInCopy = Symbol('edited in a copy')
+
 export interface UpdateListener {
-  onLocalUpdate(update: Uint8Array): void
+  onLocalUpdate(update: Uint8Array, origin: unknown): void
   onIncomingUpdate(update: Uint8Array, from: PeerId | null): void
   /** yjs did not finish a transaction: the document may have changed in any way, without an update. */
   onUnreportedChange?(): void
@@ -110,7 +113,7 @@ export class DocumentUpdates {
 
   readonly #onUpdate = (update: Uint8Array, origin: unknown): void => {
     if (origin instanceof IncomingOrigin) this.#applied = [update]
-    else for (const { onLocalUpdate } of [...this.#listeners]) onLocalUpdate(update)
+    else for (const { onLocalUpdate } of [...this.#listeners]) onLocalUpdate(update, origin)
   }
 
   /**

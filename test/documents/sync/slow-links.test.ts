@@ -2,7 +2,6 @@
 // with slow links, in simulated time.
 
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { Doc, encodeStateAsUpdate } from 'yjs'
 import { updateBytesMax } from '../../../src/documents/network/messages.ts'
 import { drainTimeoutMs } from '../../../src/documents/sync/update-batcher.ts'
 import { newDocumentKeys } from '../../../src/documents/write-permission.ts'
@@ -73,6 +72,17 @@ it('a newcomer that opens many large documents at once gets them without being t
   expect(unsent.bytesMax).toBeLessThan(peerUnsentBytesMax / 2)
 })
 
+it('a small document does not wait for large ones', async () => {
+  const { rooms } = roomsWithLinksOf(500)
+  const [ann, bob] = [rooms.room('ann'), rooms.room('bob')]
+  const texts = [...Array.from({ length: 8 }, () => largeText), 'small']
+  for (const [index, text] of texts.entries()) insertText(rooms.open(ann, {}, `${index}`), text)
+  await vi.advanceTimersByTimeAsync(2000)
+  const documents = texts.map((_, index) => rooms.open(bob, {}, `${index}`))
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(textOf(documents.at(-1)!)).toBe('small')
+})
+
 describe('the last edit of a writer arrives', () => {
   it('if it is sent in chunks, and the document is closed at once', async () => {
     const { ann, bob } = await writerAndReader()
@@ -99,14 +109,15 @@ describe('the last edit of a writer arrives', () => {
     await vi.advanceTimersByTimeAsync(100)
     expect(textOf(bob)).toBe('original')
   })
-  it('if it imports a file, and the document is closed at once', async () => {
-    const { ann, bob } = await writerAndReader()
-    const exported = new Doc()
-    exported.getText('text').insert(0, 'imported')
-    ann.document.import(encodeStateAsUpdate(exported))
+  it('if it follows a large one that takes longer than an edit may wait for another', async () => {
+    const { ann, bob } = await writerAndReader(200)
+    for (const text of [largeText, 'end']) {
+      insertText(ann, text)
+      await vi.advanceTimersByTimeAsync(100)
+    }
     await advanceTimeUntilSettled(ann.document.close())
     await vi.advanceTimersByTimeAsync(100)
-    expect(textOf(bob)).toBe('imported')
+    expect(textOf(bob).length).toBe(largeText.length + 3)
   })
 })
 
