@@ -9,13 +9,12 @@ import {
   acceptElection,
   committeeMax,
   createVoter,
-  optionBytesMax,
-  optionsMax,
   questionBytesMax,
   votersMax,
 } from '../../src/swarm/voting/election.ts'
 import { VoteMessageLimiter } from '../../src/swarm/voting/message-limiter.ts'
 import { answerBytesMax, voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
+import { optionBytesMax, optionsMax } from '../../src/swarm/voting/option-limits.ts'
 import { type CertifiedState, certifiedBytesMax, certifiedState } from '../../src/swarm/voting/result-certificate.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil } from '../swarm/simulated-time.ts'

@@ -2,13 +2,14 @@
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { cache } from 'lit/directives/cache.js'
-import { repeat } from 'lit/directives/repeat.js'
+import { utf8Length } from '../../core/bytes.ts'
 import { peerId } from '../../core/ids.ts'
 import { en } from '../../locales/vote/en.ts'
 import { loadVoteTexts } from '../../locales/vote/load-texts.ts'
 import type { VoteTexts } from '../../locales/vote/texts.ts'
-import type { Room, RoomPeer } from '../../swarm/room/room.ts'
+import type { Room } from '../../swarm/room/room.ts'
 import type { CurrentVote } from '../../swarm/voting/current-vote.ts'
+import { optionBytesMax, optionsMax } from '../../swarm/voting/option-limits.ts'
 import type { VoteSession } from '../../swarm/voting/vote-session.ts'
 import { baseStyles } from '../base-styles.ts'
 import { cardStyles } from '../card-styles.ts'
@@ -22,11 +23,10 @@ import { acquireRoom, type CountedReference } from '../room/reference-counted-ro
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { textAttribute } from '../text-attribute.ts'
 import { renderCurrentVote, renderPreviousVote } from './current-vote-view.ts'
+import { type NamedMember, renderDraft } from './draft-view.ts'
 import { ResultFileCheck } from './result-file-check.ts'
 import { voteStyles } from './styles.ts'
 import { voteOptions } from './vote-options.ts'
-
-type NamedMember = Pick<RoomPeer, 'id' | 'name'>
 
 export class SwarmVote extends LitElement {
   static override readonly styles = [baseStyles, cardStyles, voteStyles]
@@ -88,6 +88,10 @@ export class SwarmVote extends LitElement {
   }
   override disconnectedCallback(): void {
     super.disconnectedCallback()
+    this.#leave()
+  }
+
+  #leave(): void {
     this.#closeSession()
     this.ownRoom?.release()
     this.ownRoom = null
@@ -98,7 +102,9 @@ export class SwarmVote extends LitElement {
   }
 
   protected override willUpdate(changes: PropertyValues): void {
-    if (['joinedRoom', 'ownRoom', 'question'].some(name => changes.has(name))) void this.#openSession()
+    if (changes.has('room') || changes.has('password')) this.#leave()
+    if (['room', 'password', 'joinedRoom', 'ownRoom', 'question'].some(name => changes.has(name)))
+      void this.#openSession()
   }
 
   /** Somebody else may begin a vote while this element is outside the window, or shows a draft. */
@@ -113,12 +119,19 @@ export class SwarmVote extends LitElement {
 
   async #openSession(): Promise<void> {
     this.#closeSession()
+    this.errorText = null
     const room = this.currentRoom
     if (room === null) return
     const { VoteSession } = await import('../../swarm/voting/vote-session.ts')
     if (room !== this.currentRoom || this.#session !== null || !this.isConnected) return
     const update = () => this.requestUpdate()
-    this.#session = new VoteSession(room, { question: this.question, changed: update })
+    try {
+      this.#session = new VoteSession(room, { question: this.question, changed: update })
+    } catch (error) {
+      console.warn(error) // its channel is taken
+      this.errorText = texts => texts.duplicate
+      return
+    }
     this.#stopListening = [room.on('peer', update), room.on('left', update), room.on('changed', update)]
     update()
   }
@@ -174,8 +187,9 @@ export class SwarmVote extends LitElement {
       ${this.errorText === null ? nothing : html`<p class="warning" role="alert">${this.errorText(texts)}</p>`}`
   }
 
-  #renderJoinForm(): TemplateResult {
+  #renderJoinForm(): TemplateResult | typeof nothing {
     const { texts } = this.#language
+    if (this.currentRoom !== null) return nothing
     if (this.room === '') return html`<p class="quiet">${texts.noRoom}</p>`
     const isJoining = this.progress === 'joining'
     return html`<form @submit=${this.#join}>
@@ -186,44 +200,16 @@ export class SwarmVote extends LitElement {
   }
 
   #renderDraft({ traitorsMax }: VoteSession): TemplateResult {
-    const { texts } = this.#language
-    const members = this.#members()
-    const others = members.slice(1)
-    const isStarting = this.progress === 'starting'
-    return html`<form @submit=${this.#start}>
-      ${
-        this.question === ''
-          ? html`<div class="fields">
-              <label>${texts.question}<input name="question" required maxlength="120" autocomplete="off" /></label>
-              <label>${texts.options}<input name="options" maxlength="300" autocomplete="off" aria-describedby="options-hint" />
-                <small id="options-hint">${texts.optionsHint}</small></label>
-            </div>`
-          : nothing
-      }
-      <div><label class="check"><input type="checkbox" name="secret" aria-describedby="secret-hint" /> ${texts.isSecret}</label>
-        <p id="secret-hint" class="quiet small">${texts.secretHint}</p></div>
-      ${
-        others.length === 0
-          ? html`<p>${texts.alone}</p>`
-          : html`<fieldset @change=${this.#toggleVoter}><legend>${texts.voters}</legend>
-              ${this.#renderMembers('voter', others, id => !this.#excludedVoters.has(id))}
-              <p class="quiet small">${texts.tolerance(traitorsMax)}</p></fieldset>
-            <details><summary>${texts.practice}</summary><fieldset aria-label=${texts.practice} aria-describedby="practice-hint">
-              <p id="practice-hint" class="quiet small">${texts.practiceHint}</p>
-              ${this.#renderMembers('traitor', members, () => false)}</fieldset></details>`
-      }
-      <button class="primary" part="button" ?disabled=${isStarting || others.length === 0}>
-        ${isStarting ? texts.starting : texts.start}</button>
-    </form>`
-  }
-
-  #renderMembers(field: string, members: readonly NamedMember[], isChecked: (id: string) => boolean): TemplateResult {
-    return html`<div class="row">${repeat(
-      members,
-      ({ id }) => id,
-      ({ id, name }) =>
-        html`<label class="check"><input type="checkbox" name=${field} value=${id} ?checked=${isChecked(id)} /> ${name}</label>`,
-    )}</div>`
+    return renderDraft({
+      texts: this.#language.texts,
+      hasQuestion: this.question !== '',
+      members: this.#members(),
+      excludedVoters: this.#excludedVoters,
+      traitorsMax,
+      isStarting: this.progress === 'starting',
+      toggleVoter: this.#toggleVoter,
+      start: this.#start,
+    })
   }
 
   readonly #toggleVoter = ({ target }: Event): void => {
@@ -252,7 +238,7 @@ export class SwarmVote extends LitElement {
       const relays = parseRelaysAttribute(this.relays)
       const joined = await acquireRoom({ room, name, password, relays, meet })
       joined.value.setName(name) // another element may have joined before
-      if (this.isConnected) this.ownRoom = joined
+      if (this.isConnected && room === this.room && password === this.password) this.ownRoom = joined
       else joined.release()
     } catch (error) {
       console.warn(error)
@@ -269,8 +255,12 @@ export class SwarmVote extends LitElement {
     const fields = new FormData(form)
     const question = this.question || String(fields.get('question'))
     const options = voteOptions(this.options || String(fields.get('options') ?? ''), question)
-    this.progress = 'starting'
+    const tooLong = options.find(option => utf8Length(option) > optionBytesMax)
     this.errorText = null
+    if (options.length > optionsMax) this.errorText = texts => texts.tooManyOptions(optionsMax)
+    else if (tooLong !== undefined) this.errorText = texts => texts.optionTooLong(tooLong)
+    if (this.errorText !== null) return
+    this.progress = 'starting'
     const chosen = (field: string) => fields.getAll(field).map(id => peerId(String(id)))
     const draft = {
       question,

@@ -35,6 +35,9 @@ export const en: VoteTexts = {
   start: 'Start the vote',
   starting: 'Waiting for the others…',
   notStarted: 'The vote did not start. Somebody else is starting one, or still votes. Try again.',
+  tooManyOptions: max => `A vote can have ${max} options at most.`,
+  optionTooLong: option => `Shorten this option: “${option}”`,
+  duplicate: 'This page already shows this vote elsewhere.',
   busy: names =>
     `The vote did not start. Busy with another vote, or invited too often: ${names}. Try again in a minute, or uncheck these names to start without them.`,
   vote: 'Vote',

@@ -35,6 +35,9 @@ export const es: VoteTexts = {
   start: 'Empezar la votación',
   starting: 'Esperando a los demás…',
   notStarted: 'La votación no empezó. Otra persona está empezando una, o todavía vota. Inténtalo de nuevo.',
+  tooManyOptions: max => `Una votación puede tener ${max} opciones como máximo.`,
+  optionTooLong: option => `Acorta esta opción: «${option}»`,
+  duplicate: 'Esta página ya muestra esta votación en otro lugar.',
   busy: names =>
     `La votación no empezó. En otra votación, o con demasiadas invitaciones: ${names}. Inténtalo de nuevo en un minuto, o desmarca esos nombres para empezar sin ellos.`,
   vote: 'Votar',

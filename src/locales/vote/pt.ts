@@ -35,6 +35,9 @@ export const pt: VoteTexts = {
   start: 'Começar a votação',
   starting: 'Esperando os outros…',
   notStarted: 'A votação não começou. Outra pessoa está começando uma, ou ainda vota. Tente de novo.',
+  tooManyOptions: max => `Uma votação pode ter no máximo ${max} opções.`,
+  optionTooLong: option => `Encurte esta opção: “${option}”`,
+  duplicate: 'Esta página já mostra esta votação em outro lugar.',
   busy: names =>
     `A votação não começou. Em outra votação, ou com convites demais: ${names}. Tente de novo em um minuto, ou desmarque esses nomes para começar sem eles.`,
   vote: 'Votar',

@@ -27,6 +27,10 @@ export interface VoteTexts {
   readonly start: string
   readonly starting: string
   readonly notStarted: string
+  readonly tooManyOptions: (max: number) => string
+  readonly optionTooLong: (option: string) => string
+  /** Of a second element with the same room and question. */
+  readonly duplicate: string
   readonly busy: (names: string) => string
   readonly vote: string
   readonly sending: string

@@ -17,13 +17,13 @@ import {
   electionIdOf,
   hash,
   isVoterOf,
-  optionsMax,
   type SignedElection,
   signStatement,
   type Voter,
   voter,
   votersMax,
 } from './election.ts'
+import { optionsMax } from './option-limits.ts'
 
 const signature = bytesOf(signatureBytes)
 

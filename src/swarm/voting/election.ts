@@ -16,13 +16,12 @@ import { bool, bytesOf, type Infer, intBetween, list, peer, record, textOf } fro
 import { controlCharacters } from '../encoding/control-characters.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
 import { truncateText } from '../messaging/messages.ts'
+import { optionBytesMax, optionsMax } from './option-limits.ts'
 
 export const votersMax = 30
-export const optionsMax = 10
 /** With more voters, so many are drawn by lot to agree on the ballots. Seven tolerate two traitors. */
 export const committeeMax = 7
 export const questionBytesMax = 256
-export const optionBytesMax = 64
 export const voterNameBytesMax = 64
 const drawBytes = 16
 /** ECMA-262 §21.4.1.1. */

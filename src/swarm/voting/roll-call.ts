@@ -17,14 +17,13 @@ import {
   isAcceptedBy,
   isPossibleElection,
   type OwnVoter,
-  optionBytesMax,
-  optionsMax,
   questionBytesMax,
   type SignedElection,
   type Voter,
   votersMax,
 } from './election.ts'
 import { answerBytesMax, type VoteAnswerMessage, type VoteChannel, type VoteQuestion } from './messages.ts'
+import { optionBytesMax, optionsMax } from './option-limits.ts'
 
 /** A laptop that does not answer within this time is left out. */
 const answerTimeoutMs = 5_000

@@ -3,6 +3,7 @@
 
 import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Locator, type Page, test } from '@playwright/test'
+import type { SwarmVote } from '../../../src/elements/vote/swarm-vote.ts'
 import { en } from '../../../src/locales/vote/en.ts'
 import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
@@ -200,4 +201,36 @@ test('the focus does not pass from the button that admits one latecomer to that 
   await admit('Dan').press('Enter')
   await expect(admit('Dan')).toHaveCount(0)
   await impatientExpect(admit('Eve')).not.toBeFocused()
+})
+
+test('options that do not fit on a ballot are refused, and so is a second element for the same vote', async ({
+  context,
+}) => {
+  const [ann] = (await joinAll(context, 'options', ['Ann', 'Ben'])) as [Page, Page]
+  for (const [options, alert] of [
+    [[...'abcdefghijk'].join(), 'A vote can have 10 options at most.'],
+    [`yes, ${'ñ'.repeat(33)}`, 'Shorten this option'],
+  ] as const) {
+    await voteOn(ann).getByLabel('Options').fill(options)
+    await start(ann, 1)
+    await expect(voteOn(ann).getByRole('alert')).toContainText(alert)
+  }
+  await voteOn(ann).evaluate((first: SwarmVote) =>
+    first.after(Object.assign(document.createElement('swarm-vote'), { joinedRoom: first.joinedRoom })),
+  )
+  await expect(voteOn(ann).last().getByRole('alert')).toHaveText('This page already shows this vote elsewhere.')
+})
+
+test('an element leaves its own room when its page names another password', async ({ context }) => {
+  const [ann] = (await joinAll(context, 'lobby', ['Ann'])) as [Page]
+  const ben = await openWindow(context)
+  await ben.goto(`${pages.origin}demo/room.html`)
+  await ben
+    .locator('main')
+    .evaluate(main => void (main.innerHTML = '<swarm-vote room="lobby" name="Ben"></swarm-vote>'))
+  await ben.getByRole('button', { name: 'Take part' }).press('Enter')
+  await expect(voteOn(ann).getByRole('checkbox', { name: 'Ben' })).toBeVisible()
+  await voteOn(ben).evaluate(element => element.setAttribute('password', 'several secret words'))
+  await expect(ben.getByRole('button', { name: 'Take part' })).toBeVisible()
+  await expect(voteOn(ann).getByRole('checkbox', { name: 'Ben' })).toBeHidden()
 })
