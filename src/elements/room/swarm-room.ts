@@ -1,7 +1,6 @@
 // The element <swarm-room>: join a room, see its peers and how they are connected, chat, and invite others.
 
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
-import { repeat } from 'lit/directives/repeat.js'
 import { en } from '../../locales/room/en.ts'
 import { loadRoomTexts } from '../../locales/room/load-texts.ts'
 import type { RoomTexts } from '../../locales/room/texts.ts'
@@ -10,13 +9,8 @@ import type { Room, RoomPeer } from '../../swarm/room/room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { textAttribute } from '../text-attribute.ts'
-import {
-  ChatHistory,
-  type ChatMessage,
-  chatChannelOf,
-  chatMessageBytesMax,
-  chatMessageLengthMax,
-} from './chat-history.ts'
+import { ChatHistory, type ChatMessage, chatChannelOf, chatMessageBytesMax } from './chat-history.ts'
+import { renderChat } from './chat-view.ts'
 import { connectionStatusOf } from './connection-status.ts'
 import { connectivitySteps, type RelayState, stepOfPeerConnection } from './connectivity-steps.ts'
 import { announceLeaving, dispatchRoomEvent } from './events.ts'
@@ -30,7 +24,7 @@ import { roomStyles } from './styles.ts'
 type JoinState =
   | { readonly type: 'outside'; readonly error: Error | null }
   | { readonly type: 'joining' }
-  | { readonly type: 'inside'; readonly room: Room; readonly hasPassword: boolean }
+  | { readonly type: 'inside'; readonly room: Room; readonly roomName: string; readonly password: string }
 
 export class SwarmRoom extends LitElement {
   static override readonly styles = [baseStyles, roomStyles]
@@ -108,7 +102,7 @@ export class SwarmRoom extends LitElement {
       const joined = await joinRoomOfElement(attributes)
       if (!this.isConnected) return void joined.leave() // removed from the page while joining
       this.#subscribe(joined)
-      this.joinState = { type: 'inside', room: joined, hasPassword: password !== '' }
+      this.joinState = { type: 'inside', room: joined, roomName: room, password }
       dispatchRoomEvent(this, 'swarm-joined', { room: joined })
       await this.#offerInvitationFromUrl()
     } catch (error) {
@@ -159,7 +153,7 @@ export class SwarmRoom extends LitElement {
   #leave(): void {
     if (this.joinState.type === 'inside') {
       void this.joinState.room.leave()
-      dispatchRoomEvent(this, 'swarm-left', { name: this.room })
+      dispatchRoomEvent(this, 'swarm-left', { name: this.joinState.roomName })
     }
     this.joinState = { type: 'outside', error: null }
     this.peers = []
@@ -181,6 +175,12 @@ export class SwarmRoom extends LitElement {
 
   #nameOf(peer: RoomPeer): string {
     return peer.name.trim() || `${this.texts.unnamed} ${peer.id.slice(-4)}`
+  }
+
+  /** The page may name another room, which the visitor has not joined. */
+  protected override willUpdate(): void {
+    const { joinState: state } = this
+    if (state.type === 'inside' && (state.roomName !== this.room || state.password !== this.password)) this.#leave()
   }
 
   protected override updated(changed: PropertyValues): void {
@@ -219,8 +219,8 @@ export class SwarmRoom extends LitElement {
     </form>`
   }
 
-  #renderRoom({ room, hasPassword }: Extract<JoinState, { type: 'inside' }>): TemplateResult {
-    const { texts } = this
+  #renderRoom({ room, password }: Extract<JoinState, { type: 'inside' }>): TemplateResult {
+    const [{ texts }, hasPassword] = [this, password !== '']
     return html`<header>
         <div><h2>${this.room}</h2>
           <p class="quiet-text">${hasPassword ? texts.withPassword : texts.withoutPassword}<br />${texts.otherCount(this.peers.length)}</p></div>
@@ -229,7 +229,7 @@ export class SwarmRoom extends LitElement {
       <div class="columns">
         <div class="column">
           <div>${this.#renderPeers(room)}</div>
-          <div class="talk">${this.#renderChat(room)}</div>
+          <div class="talk">${renderChat(this.chatMessages, texts, event => this.#sendChatMessage(event, room))}</div>
         </div>
         <div class="column">
           <div>${this.#renderConnectivity(room)}</div>
@@ -279,19 +279,5 @@ export class SwarmRoom extends LitElement {
             <p class="quiet-text">${explanation}</p></li>`,
         )}
       </ol>`
-  }
-
-  #renderChat(room: Room): TemplateResult {
-    const { texts } = this
-    const renderMessage = ({ sender, text }: ChatMessage) =>
-      html`<li class=${sender === null ? 'own' : ''}><strong>${sender ?? texts.you}</strong> ${text}</li>`
-    return html`<h3>${texts.chat}</h3>
-      <ol aria-label=${texts.chatMessages} aria-live="polite" tabindex="0" ?hidden=${this.chatMessages.length === 0}>
-        ${repeat(this.chatMessages, message => message, renderMessage)}
-      </ol>
-      <form @submit=${(event: SubmitEvent) => this.#sendChatMessage(event, room)}>
-        <input name="line" aria-label=${texts.chat} maxlength=${chatMessageLengthMax} autocomplete="off" />
-        <button part="button">${texts.send}</button>
-      </form>`
   }
 }

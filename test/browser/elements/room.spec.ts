@@ -264,3 +264,11 @@ test.describe('through a relay', () => {
     await expect(ann.locator('.ladder li').nth(3)).toContainText('directly to 1 peer')
   })
 })
+
+test('an element whose page names another room leaves the one that it has joined', async ({ context }) => {
+  const [ann, bob] = [await joinAs(context, origin, 'Ann'), await joinAs(context, origin, 'Bob')]
+  await expect(peersIn(bob)).toHaveCount(2)
+  await ann.locator('swarm-room').evaluate(element => element.setAttribute('room', 'staff'))
+  await expect(ann.locator('swarm-room input[name=room]')).toHaveValue('staff')
+  await expect(peersIn(bob)).toHaveCount(1)
+})
