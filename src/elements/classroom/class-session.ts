@@ -90,6 +90,10 @@ export class ClassSession {
       this.#channel.answer((question, { from }) => this.#answer(from, question)),
       // Others are asked over the members in between.
       room.on('peer', ({ id, route }) => void (route !== viaOtherPeers && this.#fetchLesson(id))),
+      // A new tab of the lecturer can have the same id, but no predictions.
+      room.on('peer', ({ id }) => {
+        if (this.#own?.receiver === id) this.#own.receiver = null
+      }),
       ...(['peer', 'left', 'changed'] as const).map(event => room.on(event, changed)),
       startInterval(repeatIntervalMs, () => this.#repeat()),
       startInterval(keepAliveIntervalMs, () => this.#keepLecturerConnected()),
@@ -206,8 +210,9 @@ export class ClassSession {
 
   async #sendPrediction(): Promise<void> {
     const own = this.#own
-    const { lecturer } = this
+    const [{ lecturer }, question] = [this, currentQuestionOf(this.#lesson)]
     if (own === null || lecturer === null || own.receiver === lecturer) return
+    if (question?.id !== own.question || question.phase !== 'open') return // it would be refused
     const asked = this.#channel.ask(lecturer, { type: 'predict', question: own.question, option: own.option })
     if ((await asked.catch(() => null)) !== null) own.receiver = lecturer
   }

@@ -115,6 +115,7 @@ export class LabSynchronizer {
 
   async close(): Promise<void> {
     this.#published.clear()
+    this.#following.abort()
     await this.#run?.close()
   }
 

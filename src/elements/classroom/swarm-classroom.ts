@@ -20,13 +20,13 @@ import { joinErrorText } from '../room/join-error.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
-import { classCodeOf, keysFromRecoveryCode, newRecoveryCode, parseKeyHash } from './class-keys.ts'
+import { classCodeOf, keysFromRecoveryCode, newRecoveryCode } from './class-keys.ts'
 import { type FirstLab, renderClassLab, renderSharedRun } from './class-lab-view.ts'
 import { type ClassRecords, loadRecords, storeRecords } from './class-records.ts'
 import { ClassSession } from './class-session.ts'
 import { ClassJoinedEvent } from './events.ts'
 import { generatedName } from './generated-name.ts'
-import { classCodeInUrl } from './join-link.ts'
+import { initialClass } from './initial-class.ts'
 import { LabChoice } from './lab-choice.ts'
 import { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLecturerView } from './lecturer-view.ts'
@@ -37,7 +37,7 @@ import { mayMine, mayUseLab } from './signed-lesson.ts'
 import { renderEntrance } from './start-or-join-view.ts'
 import { renderStudentView } from './student-view.ts'
 import { classroomStyles } from './styles.ts'
-import { remember, remembered } from './tab-storage.ts'
+import { remember } from './tab-storage.ts'
 
 interface JoinedClass {
   readonly classCode: string
@@ -104,6 +104,7 @@ export class SwarmClassroom extends LitElement {
   #firstLab: FirstLab | null = null
   /** A lecturer who follows the link of another lesson plan returns to the class that is going on. */
   #isNamedLabOffered = true
+  #joinCount = 0
 
   constructor() {
     super()
@@ -116,17 +117,14 @@ export class SwarmClassroom extends LitElement {
   override connectedCallback(): void {
     super.connectedCallback()
     addEventListener('pagehide', this.#storeRecords)
-    const recoveryCode = remembered('recovery code')
-    const attended = recoveryCode === null ? remembered('class code') : null // a lecturer returns to their own class
-    const keyHash = parseKeyHash(this.code || classCodeInUrl() || (attended ?? ''))
-    const isLecturer = recoveryCode !== null && keysFromRecoveryCode(recoveryCode).keyHash.startsWith(keyHash ?? '')
-    if (isLecturer) void this.#lead(recoveryCode)
-    else if (keyHash !== null) void this.#join(keyHash, null)
+    const initial = initialClass(this.code)
+    if (initial !== null) void this.#join(initial.keyHash, initial.recoveryCode)
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
     removeEventListener('pagehide', this.#storeRecords)
+    this.#storeRecords()
     void this.#leave()
   }
 
@@ -141,7 +139,7 @@ export class SwarmClassroom extends LitElement {
   }
 
   async #join(keyHash: string, recoveryCode: string | null): Promise<void> {
-    const classCode = classCodeOf(keyHash)
+    const [classCode, attempt] = [classCodeOf(keyHash), ++this.#joinCount]
     this.errorText = null
     this.isJoining = true
     remember('class code', keyHash)
@@ -152,7 +150,7 @@ export class SwarmClassroom extends LitElement {
       const relays = parseRelaysAttribute(this.relays)
       const attributes = { room: `class ${classCode}`, name, password: '', relays, meet: this.meet }
       const [room] = await Promise.all([joinRoomOfElement(attributes), loadElement('swarm-lab')])
-      if (!this.isConnected) return void room.leave() // removed from the page while joining
+      if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
       this.joined = this.#openClass(room, keyHash, recoveryCode)
       this.dispatchEvent(new ClassJoinedEvent(classCode, recoveryCode !== null))
     } catch (error) {

@@ -259,3 +259,21 @@ test('a lecturer who reloads after all have left saves the predictions, and wait
   expect(await readFile(await (await download).path(), 'utf8')).toContain('"Yes, or no?",No,1')
   expect(await lecturer.locator('.shown > *').count()).toBe(0)
 })
+
+test('an element that is removed and moved keeps the records of its lecturer, and joins once', async ({ context }) => {
+  const { lecturer, student } = await startClass(context)
+  const moveTwice = (page: Page) =>
+    page.locator('swarm-classroom').evaluate(element => {
+      for (const _ of [1, 2]) element.parentNode!.append(element)
+    })
+  await expect(lecturer.locator('.seat.here')).toHaveCount(1)
+  await moveTwice(student)
+  await student.getByRole('button', { name: 'Leave', exact: true }).press('Enter')
+  await expect(lecturer.locator('.seat.here')).toHaveCount(0)
+  const seats = lecturer.locator('.seat.left')
+  const seatCount = await seats.count()
+  await moveTwice(lecturer)
+  await expect(lecturer.getByLabel('Question')).toBeVisible()
+  expect(seatCount).toBeGreaterThan(0)
+  await expect(seats).toHaveCount(seatCount)
+})

@@ -146,3 +146,17 @@ test('a lesson of an earlier day, sent again by a student, does not replace that
   expect(ann.session.lesson.shown).toEqual(shown)
   await room.leave()
 })
+
+test('a prediction is sent again to a new tab of the lecturer that has the same id', async () => {
+  const hub = new InMemoryNetwork()
+  const [first, ann] = [join(hub, 'lecturer', secretKey), join(hub, 'ann')]
+  first.session.change({ questions: [question] })
+  await eventually(() => ann.session.lesson.questions.length).toBe(1)
+  ann.session.predict(1)
+  await eventually(() => first.session.predictions.size).toBe(1)
+  first.session.close()
+  await first.room.leave()
+  await eventually(() => ann.session.lecturer).toBeNull()
+  const second = join(hub, 'lecturer', secretKey)
+  await eventually(() => Object.fromEntries(second.session.predictions)).toEqual({ ann: 1 })
+})

@@ -1,0 +1,15 @@
+// The class that a page enters without a click: that of its attribute or URL, or the one in which its tab has been.
+
+import { keysFromRecoveryCode, parseKeyHash } from './class-keys.ts'
+import { classCodeInUrl } from './join-link.ts'
+import { remembered } from './tab-storage.ts'
+
+/** With the recovery code if this tab leads that class. */
+export function initialClass(code: string): { readonly keyHash: string; readonly recoveryCode: string | null } | null {
+  const recoveryCode = remembered('recovery code')
+  const attended = recoveryCode === null ? remembered('class code') : null // a lecturer returns to their own class
+  const keyHash = parseKeyHash(code || classCodeInUrl() || (attended ?? ''))
+  const ownKeyHash = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).keyHash
+  if (ownKeyHash?.startsWith(keyHash ?? '')) return { keyHash: ownKeyHash, recoveryCode }
+  return keyHash === null ? null : { keyHash, recoveryCode: null }
+}
