@@ -209,9 +209,12 @@ class DocumentMux {
     if (tabPeers.length > 0)
       for (const message of messages) this.#tabTransport?.send(tabPeers, { document: channel.id, message })
     const linked = roomPeers.filter(id => this.#isLinked(id))
-    const [first] = messages
-    if (linked.length < roomPeers.length && first!.type !== 'chunk') return await this.#broadcast(channel, first!)
-    await Promise.all(linked.map(id => this.#sendAfterChunks(channel, id, messages)))
+    const first = messages[0]!
+    const isBroadcast = linked.length < roomPeers.length && first.type !== 'chunk'
+    // Who is still sent chunks gets a broadcast edit too early, and again after them.
+    const receivers = isBroadcast ? linked.filter(id => first.type === 'sync' && channel.queuedEdits.has(id)) : linked
+    const sent = receivers.map(id => this.#sendAfterChunks(channel, id, messages))
+    await Promise.all(isBroadcast ? [...sent, this.#broadcast(channel, first)] : sent)
   }
 
   /** An edit must not overtake the chunks of an earlier one: its receiver would drop it after some seconds. */

@@ -7,6 +7,7 @@ import { drainTimeoutMs } from '../../../src/documents/sync/update-batcher.ts'
 import { newDocumentKeys } from '../../../src/documents/write-permission.ts'
 import { sleep } from '../../../src/swarm/async/sleep.ts'
 import { peerUnsentBytesMax } from '../../../src/swarm/connections/peer-stream.ts'
+import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { advanceTimeUntilSettled } from '../../swarm/simulated-time.ts'
 import { InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
 
@@ -41,7 +42,7 @@ async function writerAndReader(bytesPerMs = 1000) {
   const options = { owner, permit: { secretKey } }
   const [ann, bob] = [rooms.join('ann', options), rooms.join('bob', { owner })]
   await vi.advanceTimersByTimeAsync(2000)
-  return { ann, bob, reopen: () => rooms.open(ann.room, options) }
+  return { ann, bob, join: (name: string) => rooms.join(name, { owner }), reopen: () => rooms.open(ann.room, options) }
 }
 
 it('a reader gets an edit that was made during a download of more than half a minute', async () => {
@@ -109,16 +110,23 @@ describe('the last edit of a writer arrives', () => {
     await vi.advanceTimersByTimeAsync(100)
     expect(textOf(bob)).toBe('original')
   })
-  it('if it follows a large one that takes longer than an edit may wait for another', async () => {
-    const { ann, bob } = await writerAndReader(200)
-    for (const text of [largeText, 'end']) {
-      insertText(ann, text)
+  it.each(['link', viaOtherPeers])(
+    'if it follows a large one that takes seconds, and another reader has the route %s',
+    async route => {
+      const { ann, bob, join } = await writerAndReader(500)
+      const { self: cyd } = join('cyd').room
+      await vi.advanceTimersByTimeAsync(2000)
+      const peers = new Map(ann.room.peers)
+      Object.defineProperty(ann.room, 'peers', { value: peers.set(cyd, { ...peers.get(cyd)!, route }) })
+      for (const text of [largeText + largeText, 'end']) {
+        insertText(ann, text)
+        await vi.advanceTimersByTimeAsync(100)
+      }
+      await advanceTimeUntilSettled(ann.document.close())
       await vi.advanceTimersByTimeAsync(100)
-    }
-    await advanceTimeUntilSettled(ann.document.close())
-    await vi.advanceTimersByTimeAsync(100)
-    expect(textOf(bob).length).toBe(largeText.length + 3)
-  })
+      expect(textOf(bob).length).toBe(2 * largeText.length + 3)
+    },
+  )
 })
 
 it('a document that is opened again while its last edit is being sent stays open for the others', async () => {
