@@ -60,8 +60,8 @@ export class ChannelRegistry {
     return this.#askHandlers.get(channel)
   }
 
-  deliver(from: PeerId, channel: string, message: Uint8Array): void {
-    this.#messageListeners.emit(channel, [from, message])
+  deliver(from: PeerId, channel: string, message: Uint8Array, isBroadcast: boolean): void {
+    this.#messageListeners.emit(channel, [from, message, isBroadcast])
   }
 
   #setAskHandler(channel: string, handler: PeerAskHandler): () => void {

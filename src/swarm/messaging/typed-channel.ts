@@ -23,7 +23,7 @@ export interface ChannelSchemas<Ask, Answer, Message> {
 }
 
 export type PeerAskHandler = (from: PeerId, question: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>
-export type PeerMessageListener = (from: PeerId, message: Uint8Array) => void
+export type PeerMessageListener = (from: PeerId, message: Uint8Array, isBroadcast: boolean) => void
 
 export interface AskContext {
   readonly from: PeerId
@@ -92,10 +92,10 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
    * Receives messages and broadcasts until the returned function is called. Those of one sender arrive in order, except for
    * broadcasts while it has no connection with some member, as in a room of more than 13.
    */
-  onMessage(listener: (from: PeerId, message: Message) => void): () => void {
-    return this.#transport.addMessageListener((from, bytes) => {
+  onMessage(listener: (from: PeerId, message: Message, isBroadcast: boolean) => void): () => void {
+    return this.#transport.addMessageListener((from, bytes, isBroadcast) => {
       const message = decodeIfValid(this.#schemas.message, bytes, 'message')
-      if (message !== null) listener(from, message.value) // else its page uses other schemas
+      if (message !== null) listener(from, message.value, isBroadcast) // else its page uses other schemas
     })
   }
 }

@@ -60,7 +60,9 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
     },
     useConnectionsOf(room) {
       const channel = room.channel(channelName, { message: bytesOf(introductionBytesMax) })
-      channel.onMessage((from, bytes) => void forwarder?.receive(from, bytes))
+      channel.onMessage((from, bytes, isBroadcast) => {
+        if (!isBroadcast) forwarder?.receive(from, bytes) // or each neighbour of its receiver would forward a copy
+      })
       const update = () => {
         // A tunnel cannot carry itself.
         const connected = [...room.peers.values()]

@@ -287,7 +287,7 @@ export class Room {
     if (!('channel' in message)) return
     const { type, channel, bytes } = message
     if (copies !== undefined) this.#events.emit('delivery', { ...copies, author: from, channel })
-    this.#channels.deliver(from, channel, bytes)
+    this.#channels.deliver(from, channel, bytes, type === 'broadcast')
     if (channel !== defaultChannelName || !this.#events.has(type)) return
     const decoded = decodeIfValid(untypedMessage, bytes, type)
     if (decoded !== null) this.#events.emit(type, { from, message: decoded.value })

@@ -2,6 +2,7 @@
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../src/core/ids.ts'
+import { bytesOf } from '../../../src/core/schema.ts'
 import { libp2pNetworkAdapter } from '../../../src/swarm/connections/libp2p-network-adapter.ts'
 import type { RoomFile } from '../../../src/swarm/file-transfer/room-files.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
@@ -80,6 +81,19 @@ describe('a member that is connected with two others', () => {
     middle.isMuted = false
     await vi.advanceTimersByTimeAsync((unansweredPingsMax + 1) * pingIntervalMs)
     expect(left.introductions.peers()).toEqual([host, bob])
+  })
+
+  it('forwards no broadcast, of which its receiver would get a copy from each neighbour', async () => {
+    const network = new InMemoryNetwork()
+    const middle = join(network, host, [ann, bob])
+    const [left, right] = [join(network, ann, [host]), join(network, bob, [host])]
+    await eventually(() => right.introductions.peers()).toContain(ann)
+    const channelOf = ({ room }: typeof left) => room.channel('tabswarm introductions', { message: bytesOf(1000) })
+    const forwarded = new Promise<Uint8Array>(resolve => channelOf(middle).onMessage((_, bytes) => resolve(bytes)))
+    left.introductions.send(bob, Uint8Array.of(1))
+    await channelOf(left).broadcast(await forwarded)
+    left.introductions.send(bob, Uint8Array.of(2))
+    await eventually(() => right.received).toEqual(['ann 1', 'ann 2'])
   })
 
   it('is not waited for while the link is idle: a tunnel would hold back what is sent just before leaving', async () => {
