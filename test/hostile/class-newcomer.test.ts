@@ -37,10 +37,10 @@ const lateAnn =
       const channel = room.channel(name, schemas)
       const [onMessage, ask] = [channel.onMessage.bind(channel), channel.ask.bind(channel)]
       channel.onMessage = listener =>
-        onMessage((from, message) =>
+        onMessage((from, message, isBroadcast) =>
           from === 'ann' && isLate(message as ClusterMessage)
-            ? void setTimeout(() => listener(from, message), 500)
-            : listener(from, message),
+            ? void setTimeout(() => listener(from, message, isBroadcast), 500)
+            : listener(from, message, isBroadcast),
         )
       channel.ask = async (to, ...question) => {
         if (to === 'ann') await sleep(500)
