@@ -33,7 +33,7 @@ export const voteStyles = css`
   label.check [type='checkbox'] { position: relative; inset-block-start: 0.15em; }
   .row { display: flex; flex-wrap: wrap; gap: var(--space-2); }
   .small { font-size: var(--small); }
-  .warning { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-2); }
+  .warning { overflow-wrap: anywhere; border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-2); }
   .genuine { border-inline-start: 4px solid var(--green); padding-inline-start: var(--space-2); }
   .winner { font-size: var(--large); font-weight: 700; overflow-wrap: anywhere; }
   .counts { display: grid; grid-template-columns: fit-content(40%) minmax(0, 1fr) auto; gap: var(--space-2) var(--space-3); align-items: center; inline-size: 100%; }
