@@ -87,7 +87,7 @@ class NostrSession {
     this.#options = options
     this.#listener = listener
     this.#codec = new EnvelopeCodec(options.rendezvousId)
-    this.#election = new HostElection(options.self, peer => this.#pages.hasPageOf(peer))
+    this.#election = new HostElection(options.self, this.#pages)
     this.#stopTryingHosts = startInterval(hostTimeoutMs, () => {
       if (this.#election.isAlone) listener.peersChanged(this.peers())
     })
@@ -99,7 +99,7 @@ class NostrSession {
   peers(): PeerId[] {
     if (this.#pool === null) return []
     const heard = this.#pages.recentPeers()
-    if (this.#election.isHost(heard)) return heard
+    if (this.#election.isHost) return heard
     const writers = this.#pages
       .recent()
       .filter(page => page.hasWritten)
@@ -155,7 +155,7 @@ class NostrSession {
 
   /** Only hosts stay. */
   #joinOrLeaveRelays(): void {
-    if (this.#election.isAlone || this.#election.isHost(this.#pages.recentPeers())) {
+    if (this.#election.isAlone || this.#election.isHost) {
       this.#cancelLeaving?.()
       this.#cancelLeaving = null
       this.#joinRelays()
@@ -236,7 +236,7 @@ class NostrSession {
   }
 
   #handleAnnouncement(event: NostrEvent, { from, isAnswer }: Extract<Envelope, { type: 'announcement' }>): void {
-    if (this.#recordPage(event, from) === null || isAnswer || !this.#election.isHost(this.#pages.recentPeers())) return
+    if (this.#recordPage(event, from) === null || isAnswer || !this.#election.isHost) return
     this.#cancelAnswer ??= startTimeout(answerDelayMs, () => {
       this.#cancelAnswer = null
       this.#publishAnnouncement(true)

@@ -2,6 +2,7 @@
 // relays once they are connected, so that a class sends few events.
 
 import type { PeerId } from '../../core/ids.ts'
+import type { KnownPages } from './known-pages.ts'
 
 /** One may leave and one may be slow. */
 export const hostsMax = 3
@@ -16,14 +17,13 @@ export const hostsAmong = (peers: Iterable<PeerId>, count = hostsMax): PeerId[] 
 /** What one page knows of the hosts. */
 export class HostElection {
   readonly #self: PeerId
-  readonly #wasHeard: (peer: PeerId) => boolean
+  readonly #pages: KnownPages
   #members: readonly PeerId[] = []
   #aloneSinceMs = performance.now()
 
-  /** `wasHeard` tells whether this page has seen the peer on the relays. */
-  constructor(self: PeerId, wasHeard: (peer: PeerId) => boolean) {
+  constructor(self: PeerId, pages: KnownPages) {
     this.#self = self
-    this.#wasHeard = wasHeard
+    this.#pages = pages
   }
 
   get isAlone(): boolean {
@@ -37,7 +37,7 @@ export class HostElection {
 
   /** Whether no member with a lower id is known to use the relays: it may have come by an invitation, or its network may block them. */
   get isFirstOnRelays(): boolean {
-    return !this.#members.some(member => member < this.#self && this.#wasHeard(member))
+    return !this.#members.some(member => member < this.#self && this.#pages.hasPageOf(member))
   }
 
   setMembers(members: readonly PeerId[]): void {
@@ -46,8 +46,8 @@ export class HostElection {
   }
 
   /** Among the members, once there are any: ids that are only announced can be invented. */
-  isHost(announced: readonly PeerId[]): boolean {
-    const others = this.isAlone ? announced : this.#members
+  get isHost(): boolean {
+    const others = this.isAlone ? this.#pages.recentPeers() : this.#members
     const isLow = hostsAmong(new Set([this.#self, ...others]), this.hostCount).includes(this.#self)
     return isLow || (!this.isAlone && this.isFirstOnRelays)
   }
