@@ -14,6 +14,8 @@ interface Member {
   readonly adapter: NostrAdapter
   readonly socket: FakeSocket
   readonly peersChanged: Mock
+  /** The times of its announcements, except for answers. */
+  readonly announcedMs: number[]
   /** How often it has connected with the relay. */
   joinCount(): number
 }
@@ -30,6 +32,7 @@ it('one member of each connected group announces it after five minutes, so that 
   expect(publishers).toEqual([])
   vi.advanceTimersByTime(10_000)
   expect(publishers).toEqual([left[0].id, right[0].id])
+  for (const [{ announcedMs }] of [left, right]) expect(announcedMs.at(-1)! - announcedMs.at(-2)!).toBe(300_000)
   await vi.waitFor(() => expect(left[0].adapter.peers()).toContain(right[0].id))
   await vi.waitFor(() => expect(right[0].adapter.peers()).toContain(left[0].id))
 })
@@ -67,12 +70,15 @@ async function connectedPair(otherMembers: readonly PeerId[] = []): Promise<read
 /** Returns the list to which the author of each further announcement is added, except for answers. */
 function shareRelay(members: readonly Member[]): PeerId[] {
   const publishers: PeerId[] = []
-  for (const { id, socket } of members)
+  for (const { id, socket, announcedMs } of members)
     socket.send = message => {
       const [type, event] = JSON.parse(`${message}`)
       if (type !== 'EVENT') return
       const envelope = new EnvelopeCodec(rendezvousId).decode(event)
-      if (envelope?.type === 'announcement' && !envelope.isAnswer) publishers.push(id)
+      if (envelope?.type === 'announcement' && !envelope.isAnswer) {
+        publishers.push(id)
+        announcedMs.push(performance.now())
+      }
       for (const member of members) member.socket.emit('message', JSON.stringify(['EVENT', 'room', event]))
     }
   return publishers
@@ -94,5 +100,5 @@ async function join(): Promise<Member> {
   const peersChanged = vi.fn()
   onTestFinished(adapter.open({ receive: () => {}, peersChanged }))
   await vi.waitFor(() => expect(openWebSocket).toHaveBeenCalled())
-  return { id, adapter, socket, peersChanged, joinCount: () => openWebSocket.mock.calls.length }
+  return { id, adapter, socket, peersChanged, announcedMs: [], joinCount: () => openWebSocket.mock.calls.length }
 }
