@@ -2,7 +2,7 @@
 // are in.
 
 import { html, nothing, type TemplateResult } from 'lit'
-import { ellipsize } from '../../core/ellipsize.ts'
+import { utf8Length } from '../../core/bytes.ts'
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
 import { randomId } from '../../swarm/identity/random-id.ts'
 import { barOf } from '../vote/result-view.ts'
@@ -19,7 +19,7 @@ import {
 } from './signed-lesson.ts'
 
 /** A character has up to four bytes. */
-const [questionLengthMax, optionLengthMax] = [Math.floor(questionBytesMax / 4), Math.floor(optionBytesMax / 4)]
+const questionLengthMax = Math.floor(questionBytesMax / 4)
 
 /** For the lecturer. */
 export function renderPredictions(session: ClassSession, studentCount: number, texts: ClassroomTexts): TemplateResult {
@@ -48,20 +48,32 @@ function renderQuestionForm(session: ClassSession, texts: ClassroomTexts): Templ
     event.preventDefault()
     const form = event.target as HTMLFormElement
     const field = (name: string) => String(new FormData(form).get(name) ?? '').trim()
-    const named = voteOptions(field('options'), field('question')).map(option => ellipsize(option, optionLengthMax))
-    const options = named.length < 2 ? [texts.yes, texts.no] : named.slice(0, optionsMax)
+    const named = voteOptions(field('options'), field('question'))
+    optionsFieldOf(form).setCustomValidity(optionsError(named, texts))
+    if (!form.reportValidity()) return
+    const options = named.length < 2 ? [texts.yes, texts.no] : named
     changeQuestion(session, {
       ...{ id: randomId(), text: field('question'), options },
       ...{ phase: 'open', counts: [], outcome: null },
     })
     form.reset()
   }
-  return html`<form @submit=${ask}>
+  const clearError = (event: Event) => optionsFieldOf(event.currentTarget as HTMLFormElement).setCustomValidity('')
+  return html`<form @submit=${ask} @input=${clearError}>
     <label>${texts.question}<input name="question" required maxlength=${questionLengthMax} autocomplete="off" /></label>
     <label>${texts.options}<input name="options" autocomplete="off" aria-describedby="options-hint" /></label>
     <p class="quiet small" id="options-hint">${texts.optionsHint}</p>
     <button>${texts.ask}</button>
   </form>`
+}
+
+const optionsFieldOf = (form: HTMLFormElement) => form.elements.namedItem('options') as HTMLInputElement
+
+/** Empty if the options fit on a ballot. */
+function optionsError(options: readonly string[], texts: ClassroomTexts): string {
+  if (options.length > optionsMax) return texts.tooManyOptions(optionsMax)
+  const tooLong = options.find(option => utf8Length(option) > optionBytesMax)
+  return tooLong === undefined ? '' : texts.optionTooLong(tooLong)
 }
 
 /** Replaces the question, or adds a new one. */

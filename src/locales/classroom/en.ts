@@ -98,6 +98,8 @@ export const en: ClassroomTexts = {
   question: 'Question',
   options: 'Options',
   optionsHint: 'Separated by commas. Without any: yes or no.',
+  tooManyOptions: max => `A question can have ${max} options at most.`,
+  optionTooLong: option => `Shorten this option: “${option}”`,
   yes: 'Yes',
   no: 'No',
   ask: 'Ask the class',

@@ -102,6 +102,8 @@ export const es: ClassroomTexts = {
   question: 'Pregunta',
   options: 'Opciones',
   optionsHint: 'Separadas por comas. Sin ninguna: sí o no.',
+  tooManyOptions: max => `Una pregunta puede tener ${max} opciones como máximo.`,
+  optionTooLong: option => `Acorta esta opción: «${option}»`,
   yes: 'Sí',
   no: 'No',
   ask: 'Preguntar a la clase',

@@ -101,6 +101,8 @@ export const pt: ClassroomTexts = {
   question: 'Pergunta',
   options: 'Opções',
   optionsHint: 'Separadas por vírgulas. Sem nenhuma: sim ou não.',
+  tooManyOptions: max => `Uma pergunta pode ter no máximo ${max} opções.`,
+  optionTooLong: option => `Encurte esta opção: “${option}”`,
   yes: 'Sim',
   no: 'Não',
   ask: 'Perguntar à turma',

@@ -71,6 +71,8 @@ export interface ClassroomTexts {
   readonly question: string
   readonly options: string
   readonly optionsHint: string
+  readonly tooManyOptions: (max: number) => string
+  readonly optionTooLong: (option: string) => string
   readonly yes: string
   readonly no: string
   readonly ask: string

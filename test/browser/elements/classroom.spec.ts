@@ -156,9 +156,19 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
   const url = lecturer.url()
   const code = (await lecturer.locator('.class-code').textContent())!
   const stored = () => lecturer.evaluate(() => sessionStorage.getItem('tabswarm records'))
-  await lecturer.getByLabel('Question').fill(`${'👍'.repeat(13)}, or no?`) // the limit of an option is within an emoji
-  await lecturer.getByLabel('Question').press('Enter')
-  await expect(student.locator('.choices')).toContainText(`${'👍'.repeat(12)}…`)
+  const options = lecturer.getByLabel('Options')
+  await lecturer.getByLabel('Question').fill('Who leads next?')
+  for (const [typed, error] of [
+    ['1,2,3,4,5,6,7,8,9', 'A question can have 8 options at most.'],
+    [`${'👍'.repeat(26)}, No`, `Shorten this option: “${'👍'.repeat(26)}”`],
+  ] as const) {
+    await options.fill(typed)
+    await options.press('Enter')
+    await expect(options).toHaveJSProperty('validationMessage', error)
+  }
+  await options.fill(`${'👍'.repeat(25)}, No`)
+  await options.press('Enter')
+  await expect(student.locator('.choices').getByRole('button')).toHaveText(['👍'.repeat(25), 'No'])
   await student.locator('.choices').getByRole('button', { name: 'No' }).press('Enter')
   await expect(lecturer.getByText('1 of 1 ')).toBeVisible()
   await student.close() // or it could repeat its prediction
