@@ -115,6 +115,7 @@ export abstract class DocumentElement extends LitElement implements DocumentConn
     if (this.connection.handle !== null) return
     this.panel = 'none'
     this.isNameFormOpen = false
+    this.#invitationPanel.reset()
   }
 
   protected override render(): TemplateResult {

@@ -39,6 +39,11 @@ export class InvitationPanel {
     this.#host.requestUpdate()
   }
 
+  /** Its invitation or answer is of one room only. */
+  reset(): void {
+    this.#invitation.reset()
+  }
+
   /** Shows an invitation from the URL, for the user to accept. */
   async offer(language: string, handed: string): Promise<void> {
     await this.#loadTexts(language)

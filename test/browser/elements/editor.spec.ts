@@ -172,6 +172,22 @@ test('two browsers with no server between them meet over a document by what is h
   await other.close()
 })
 
+test('an editor that moves to another room no longer shows its invitation to the former one', async ({ context }) => {
+  const ann = await openAs(context, 'Ann')
+  const openDialog = async () => {
+    await tool(ann, 'Invite').click()
+    await ann.getByRole('button', { name: 'Invite without a server' }).click()
+    await expect(ann.getByRole('dialog')).toBeVisible()
+  }
+  await openDialog()
+  await ann.getByRole('button', { name: 'Create an invitation' }).click()
+  await expect(ann.getByLabel('Invitation', { exact: true })).toHaveValue(/^swarm1\./)
+  await editorIn(ann).evaluate(editor => editor.setAttribute('room', 'cs102'))
+  await expect(ann.getByRole('dialog')).toHaveCount(0)
+  await openDialog()
+  await expect(ann.getByLabel('Invitation', { exact: true })).toHaveCount(0)
+})
+
 test('where the browser keeps nothing, the editor says so and goes on', async ({ context }) => {
   await context.addInitScript(() => {
     indexedDB.open = () => {
