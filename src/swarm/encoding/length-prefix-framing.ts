@@ -35,13 +35,19 @@ export class LengthPrefixDecoder {
     const chunk = arrived.subarray()
     this.bufferedBytes += chunk.length
     const isComplete = this.bufferedBytes >= this.#neededBytes
-    this.#chunks.push(isComplete || chunk.length > copiedChunkBytesMax ? chunk : new Uint8Array(chunk))
+    this.#chunks.push(isComplete ? chunk : compacted(chunk))
     // A chunk of one byte occupies two hundred.
     if (this.#chunks.length > chunksMax) this.#chunks = [concatBytes(...this.#chunks)]
   }
 
   /** The next message; null if it is incomplete. */
   take(): Uint8Array | null {
+    const message = this.#takeComplete()
+    if (message === null && this.bufferedBytes > 0) this.#chunks[0] = compacted(this.#chunks[0]!)
+    return message
+  }
+
+  #takeComplete(): Uint8Array | null {
     if (this.bufferedBytes < this.#neededBytes) return null
     if (this.#chunks.length > 1) this.#chunks = [concatBytes(...this.#chunks)]
     const bytes = this.#chunks[0]!
@@ -59,8 +65,10 @@ export class LengthPrefixDecoder {
 
 const lengthPrefixBytes = 4
 const chunksMax = 256
-/** A view retains the whole buffer in which it arrived, which can have 64 kB. */
-const copiedChunkBytesMax = 16_384
+
+/** A view retains its whole buffer, which `bufferedBytes` does not count: so it is copied if it is less than half of that. */
+const compacted = (view: Uint8Array): Uint8Array =>
+  2 * view.length < view.buffer.byteLength ? new Uint8Array(view) : view
 
 /** Computed with shifts: a `DataView` on so small a buffer costs more than the rest of the function. */
 const lengthPrefixOf = ({ length }: Uint8Array): Uint8Array =>

@@ -1,6 +1,7 @@
 // Length-prefix framing over a stream that is split at arbitrary positions.
 
 import { expect, it } from 'vitest'
+import { concatBytes } from '../../../src/core/bytes.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../../../src/swarm/encoding/length-prefix-framing.ts'
 import { collectGarbage } from '../../collect-garbage.ts'
@@ -47,4 +48,13 @@ it('an unfinished message does not retain the large buffers in which its bytes a
     return decoder.push(buffer.subarray(0, 1))
   })
   expect(messages).toEqual([Uint8Array.of(1, 2, 3)])
+})
+
+it.each([1, 5])('nor does it retain the large message that its first %i bytes have followed', count => {
+  const decoder = new LengthPrefixDecoder(65_536)
+  const next = withLengthPrefix(Uint8Array.of(1, 2, 3))
+  const buffer = concatBytes(withLengthPrefix(new Uint8Array(65_536)), next.subarray(0, count))
+  expect(decoder.push(buffer)).toHaveLength(1)
+  buffer.fill(9)
+  expect(decoder.push(next.subarray(count))).toEqual([Uint8Array.of(1, 2, 3)])
 })
