@@ -1,8 +1,10 @@
 // The epochs whose disks a page has stored: its latest one, and earlier ones whose participants it did not find.
 
 import { decodeOwnDisk, schemasOf } from '../../../core/codec.ts'
+import { estimatedBytes } from '../../../core/estimated-bytes.ts'
 import type { StoredCluster } from '../hosting/durable-store.ts'
 import { compareEpochs } from '../messages.ts'
+import { hostedBytesMax } from '../node-memory.ts'
 import type { RoomClusterOptions } from '../options.ts'
 import { mayJoinEpoch } from '../permissions.ts'
 
@@ -71,12 +73,16 @@ export class StoredEpochs {
     return `${this.#options.name} (earlier epoch ${slot})`
   }
 
-  /** An earlier version of the protocol may have saved what this one cannot read: then the page starts without it. */
+  /** The page starts without disks that an earlier version of the protocol has saved in another form, or that are too large to run. */
   #readable(stored: StoredCluster | null): StoredCluster | null {
     if (stored === null || !mayJoinEpoch(this.#options.permissions, stored.epoch)) return null
     try {
       const { durable } = schemasOf(this.#options.protocol(stored.config).vocabulary)
-      for (const disk of stored.disks.values()) if (disk !== null) decodeOwnDisk(durable, disk, 'disk')
+      let bytes = 0
+      for (const disk of stored.disks.values()) {
+        if (disk !== null) bytes += estimatedBytes(decodeOwnDisk(durable, disk, 'disk'))
+        if (bytes > hostedBytesMax) throw new RangeError(`disks: expected at most ${hostedBytesMax / 2 ** 20} MB`)
+      }
       return stored
     } catch (error) {
       this.#reportProblem('stored nodes', (error as Error).message)

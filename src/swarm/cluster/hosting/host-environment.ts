@@ -59,12 +59,12 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   readonly hosts = new Map<PeerId, LiveHost<V, Node>>()
   readonly tickets: PendingRequests
   readonly network: FaultyNetwork<V>
+  readonly nodeMemory = new NodeMemory()
   readonly #options: LiveHostEnvironmentOptions<V>
   readonly #faultInjector = new FaultInjector()
   /** By link, where messages keep their order. */
   readonly #messagesInOrder = new Map<string, FifoQueue<() => void>>()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
-  readonly #nodeMemory = new NodeMemory()
   #nextLogIndex = 0
 
   constructor(
@@ -91,8 +91,8 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     const state = step(protocol, node, input, context)
     const { hostedBytesMax } = this.#options
     if (hostedBytesMax === undefined) return state
-    this.#nodeMemory.update(context.self, state, input)
-    if (this.#nodeMemory.bytes <= hostedBytesMax) return state
+    this.nodeMemory.update(context.self, state, input)
+    if (this.nodeMemory.bytes <= hostedBytesMax) return state
     throw new RangeError(`the nodes on this page take more than ${hostedBytesMax / 2 ** 20} MB`)
   }
 
@@ -128,7 +128,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     const host = this.hosts.get(node)
     if (host === undefined) return
     this.hosts.delete(node) // first, because a client that learns its outcome may let the node join again
-    this.#nodeMemory.delete(node)
+    this.nodeMemory.delete(node)
     host.crash('synced')
     abandonJobs(host)
   }

@@ -233,7 +233,12 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       if (!(error instanceof MalformedError)) throw error
       return false
     }
-    const arrival = this.#startMovedNode(replica, request, durable).finally(() => this.#arrivals.delete(node))
+    const { nodeMemory, hosts } = replica.environment
+    if (!nodeMemory.reserve(node, durable)) return false
+    const arrival = this.#startMovedNode(replica, request, durable).finally(() => {
+      this.#arrivals.delete(node)
+      if (!hosts.has(node)) nodeMemory.delete(node)
+    })
     this.#arrivals.set(node, arrival)
     return arrival
   }
