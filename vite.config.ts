@@ -92,6 +92,7 @@ const nodeTests = {
   include: ['test/**/*.test.ts'],
   testTimeout: 30_000, // a busy machine is slow, not wrong
   tags: [{ name: 'soak', skip: !isSoak }],
+  execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=64'], // fewer garbage collections save a tenth of the time
 }
 
 export default defineConfig({
@@ -127,7 +128,7 @@ export default defineConfig({
           exclude: ['test/**/*.browser.test.ts', networkTests],
           isolate: false, // one module graph for all files of a worker: loaded and optimized once
           // Node loads what needs no bundler itself: Vitest reads each import through a getter, which slows simulations by a fifth.
-          execArgv: ['--import', 'tsx'],
+          execArgv: [...nodeTests.execArgv, '--import', 'tsx'],
           server: { deps: { external: [modulesWithoutBundler] } },
         },
       },
