@@ -122,6 +122,16 @@ describe('a dialer', () => {
     expect(routes).toEqual(['relay'])
   })
 
+  it('asks for a dial over the relay, too, although a member claims to pass messages on', async () => {
+    const { dialer, networks } = openDialer()
+    const requestedOver: string[] = []
+    for (const [route, network] of Object.entries(networks))
+      network.adapter(host).open({ ...ignoring, receive: () => requestedOver.push(route) })
+    dialer.requestDial(host)
+    await vi.advanceTimersByTimeAsync(1)
+    expect(requestedOver).toEqual(['others', 'relay'])
+  })
+
   it('accepts a peer over the relay, although tunnels were opened in its name through members', async () => {
     const { routes, sendAsBob } = openDialer()
     for (let session = 0; session < sessionsPerPeerMax; session++) sendAsBob('others', { type: 'openTunnel', session })

@@ -151,9 +151,11 @@ export class Dialer {
     return port
   }
 
-  /** Asks a peer to dial this one. */
+  /** Asks a peer to dial this one: also on each route of a tunnel, as whoever passes on the best one can drop the request. */
   requestDial(peer: PeerId): void {
-    this.#adaptersReaching(peer)[0]?.adapter.send(peer, encodeWithSchema(signalingMessage, { type: 'dialRequest' }))
+    for (const [rank, signaling] of this.#adaptersReaching(peer).entries())
+      if (rank === 0 || carriesTunnels(signaling))
+        signaling.adapter.send(peer, encodeWithSchema(signalingMessage, { type: 'dialRequest' }))
   }
 
   #peersChanged(adapter: NetworkAdapter, peers: readonly PeerId[]): void {
