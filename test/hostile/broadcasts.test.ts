@@ -19,6 +19,7 @@ import { untypedMessage } from '../../src/swarm/messaging/channel-registry.ts'
 import { nameBytesMax, payloadBytesMax, type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { adapterMessageBytesMax, adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
+import { unheardCheckIntervalMs } from '../../src/swarm/room/eclipse-protection.ts'
 import { type RoomLimits, reloadRate } from '../../src/swarm/room/limits.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
@@ -33,8 +34,9 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
   let listener!: GossipListener
   const published: Uint8Array[] = []
   const network = new InMemoryNetwork()
+  const keepConnected = vi.fn((_peer: PeerId) => true)
   const room = join(network, ann, {
-    adapter: { ...network.adapter(ann), unconnectedPeers: () => others },
+    adapter: { ...network.adapter(ann), unconnectedPeers: () => others, keepConnected },
     limits,
     async openGossip(opened) {
       listener = opened
@@ -65,8 +67,20 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
     await vi.advanceTimersByTimeAsync(heartbeatIntervalMs)
     return decodeOrNull(roomMessage, published.at(-1)!, 'heartbeat') as BroadcastMessage
   }
-  return { room, network, hear, forward, nextHeartbeat, listener }
+  return { room, network, hear, forward, nextHeartbeat, listener, keepConnected }
 }
+
+it('a newcomer connects with a member from whose heartbeats others have displaced its session', async () => {
+  const { room, hear, listener, keepConnected } = await joinLargeRoom([bob, eve])
+  for (let number = 0; number * heartbeatIntervalMs < 2 * unheardCheckIntervalMs; number++) {
+    hear(eve, number, heartbeat)
+    const bytes = encodeWithSchema(roomMessage, { ...heartbeat, session: 1, number, name: '', heard: [] })
+    listener.received(bob, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
+    await vi.advanceTimersByTimeAsync(heartbeatIntervalMs)
+  }
+  expect(room.peers.has(bob)).toBe(true)
+  expect(keepConnected.mock.calls).toEqual([[bob]])
+})
 
 it('broadcasts that somebody repeats do not count against the rate of their author', async () => {
   const { room, hear } = await joinLargeRoom([bob], { messageBurstMax: 100 })

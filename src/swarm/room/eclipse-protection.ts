@@ -12,6 +12,7 @@ export const extraConnectionsMax = 3
 export interface EclipseProtectionOptions {
   /** Discovered, but not connected. */
   readonly unconnectedPeers: () => readonly PeerId[]
+  /** Its heartbeats arrive, and show that they are new: otherwise its other broadcasts are dropped. */
   readonly isHeard: (peer: PeerId) => boolean
   /** Opens the connection, or keeps it open for a minute. False where that is impossible. */
   readonly keepConnected: (peer: PeerId) => boolean

@@ -86,7 +86,7 @@ export class RoomMembership {
     })
     const eclipseProtection = new EclipseProtection({
       unconnectedPeers: () => adapter.unconnectedPeers?.() ?? [],
-      isHeard: peer => Boolean(this.#members.get(peer)?.peer),
+      isHeard: peer => Boolean(this.#members.get(peer)?.peer) && this.#broadcaster.currentSessionOf(peer) !== undefined,
       keepConnected: peer => {
         if (this.#members.get(peer)?.isConnected) void this.#members.get(peer)!.send({ type: 'keepAlive' })
         return adapter.keepConnected?.(peer) ?? false
