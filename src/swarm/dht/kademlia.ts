@@ -237,8 +237,10 @@ export class RoomKademlia {
   }
 }
 
+/** A copy is recognized by its shorter lifetime, also if its value has been renewed within the same millisecond. */
+const lifetimeOfCopy = (leftMs: number, lifetimeMs: number): number => Math.min(leftMs, lifetimeMs - 1)
 /** A lookup for each lost contact would find nobody new, and its own timeouts would cause further ones. */
-const inner = kademlia({ ...options, knowsAllMembers: true })
+const inner = kademlia({ ...options, knowsAllMembers: true }, { ...kademliaDecisions, lifetimeOfCopy })
 const protocol: Protocol<Kademlia, KademliaNode> = {
   ...inner,
   onTimer: {
