@@ -1,9 +1,10 @@
 // Serves the built pages; the head of each names the relay that serves it.
 
-import { readdir, readFile } from 'node:fs/promises'
+import { open, readdir } from 'node:fs/promises'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { join, posix, relative, sep } from 'node:path'
 import type { Readable } from 'node:stream'
+import { pipeline } from 'node:stream/promises'
 import sirv from 'sirv'
 import { relayMetaName } from '../swarm/join-room.ts'
 import { siteMetaName } from '../swarm/room/site.ts'
@@ -75,19 +76,24 @@ interface ServedPage {
   readonly sharedAddress: string | null
 }
 
+/** As a stream: each client that does not read would otherwise keep a copy of the whole page in memory. */
 async function servePage({ folder, page, site, sharedAddress }: ServedPage, response: ServerResponse): Promise<void> {
-  try {
-    const html = await readFile(join(folder, page), 'utf8')
-    response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-cache' })
-    response.end(
-      html.replace(
-        /<head[^>]*>/i,
-        head =>
-          `${head}${relayMetaTag(page)}<meta name="${siteMetaName}" content="${site}">${sharedAddressMetaTag(sharedAddress, page)}`,
-      ),
-    )
-  } catch {
-    sendNotFound(response) // deleted since the start
+  const file = await open(join(folder, page)).catch(() => null)
+  if (file === null) return sendNotFound(response) // deleted since the start
+  response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-cache' })
+  const tags = `${relayMetaTag(page)}<meta name="${siteMetaName}" content="${site}">${sharedAddressMetaTag(sharedAddress, page)}`
+  if (response.req.method === 'HEAD') response.end()
+  else await pipeline(withTagsInHead(file.createReadStream(), tags), response).catch(() => response.destroy())
+  await file.close()
+}
+
+/** The start tag of the head has to be in the first chunk, of 64 kB. */
+async function* withTagsInHead(chunks: AsyncIterable<Buffer>, tags: string): AsyncGenerator<Uint8Array> {
+  let isFirst = true
+  for await (const chunk of chunks) {
+    const at = isFirst ? /^.*?<head[^>]*>/is.exec(chunk.toString('latin1'))?.[0].length : undefined
+    isFirst = false
+    yield at === undefined ? chunk : Buffer.concat([chunk.subarray(0, at), Buffer.from(tags), chunk.subarray(at)])
   }
 }
 

@@ -23,6 +23,7 @@ const statusLines: string[] = []
 beforeAll(async () => {
   pagesFolder = await mkdtemp(join(tmpdir(), 'tabswarm-site-'))
   await writeFile(join(pagesFolder, 'large.js'), ' '.repeat(32_000_000)) // more than the buffers of a connection
+  await writeFile(join(pagesFolder, 'large.html'), `<head>${' '.repeat(32_000_000)}`)
 })
 afterEach(async () => {
   for (const client of clients.splice(0)) client.destroy()
@@ -145,6 +146,28 @@ it('closes the files of downloads that were aborted', async () => {
   await start()
   const before = descriptorCount()
   for (let number = 0; number < 20; number++) (await request(download)).destroy()
+  await eventually(descriptorCount).toBeLessThan(before + 5)
+})
+
+const pageRequest = download.replace('.js', '.html')
+
+it('keeps no copy of a page for each client that does not read it', async () => {
+  await start()
+  const before = process.memoryUsage.rss()
+  for (let number = 0; number < 20; number++) await request(pageRequest)
+  expect(new Set(statusLines)).toEqual(new Set(['HTTP/1.1 200 OK']))
+  expect(process.memoryUsage.rss() - before).toBeLessThan(10 * 32_000_000)
+})
+
+it('closes the files of pages that were aborted, also before they were open', async () => {
+  await start()
+  const before = descriptorCount()
+  for (let number = 0; number < 20; number++) (await request(pageRequest)).destroy()
+  const abort = vi.fn((message: unknown) => (message as { socket: Socket }).socket.destroy())
+  subscribe('http.server.request.start', abort)
+  onTestFinished(() => void unsubscribe('http.server.request.start', abort))
+  for (let number = 0; number < 20; number++) await request(pageRequest)
+  expect(abort).toHaveBeenCalledTimes(20)
   await eventually(descriptorCount).toBeLessThan(before + 5)
 })
 
