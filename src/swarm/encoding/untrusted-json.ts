@@ -4,8 +4,14 @@
 
 import { setField } from '../../core/sparse-record.ts'
 
-/** Digits are hashed by their value, and the other collisions need characters outside of ASCII. A tilde begins a placeholder. */
-const needsPlaceholder = /[\x80-\uffff]|\\u|"\d{2,10}"|"~/
+/** The hash of a longer string is its length. */
+export const hashedLengthMax = 16_383
+const longKeysMax = 16
+/**
+ * Digits are hashed by their value, and the other collisions need characters outside of ASCII, or long strings, whose length escaped
+ * quotes could hide. A tilde begins a placeholder.
+ */
+const needsPlaceholder = /[\x80-\uffff]|\\["u]|"(?:\d{2,10}"|~|[^"]{16384})/
 /** Also one that is not terminated, or the search would begin again at each of its escaped quotes. */
 const stringLiteral = /".*?(?:(?<!\\)(?:\\\\)*"|$)/gs
 /** A value of more than ten characters is not interned. */
@@ -33,6 +39,7 @@ const parseWithoutInterning = (literal: string): string =>
 
 function restoreStrings(parsed: unknown, strings: readonly string[], limitMs: number): unknown {
   let keysMs = 0
+  let longKeyCount = 0
   const originalOf = (text: string) => (isPlaceholder(text) ? strings[Number(text.slice(1))]! : text)
 
   function restore(value: any): unknown {
@@ -50,7 +57,8 @@ function restoreStrings(parsed: unknown, strings: readonly string[], limitMs: nu
       const startMs = performance.now()
       setField(restored, originalOf(key), value)
       if (isPlaceholder(key)) keysMs += Math.min(performance.now() - startMs, keyMsMax)
-      if (keysMs > limitMs) throw new RangeError('JSON: its keys collide')
+      if (originalOf(key).length > hashedLengthMax) longKeyCount++
+      if (keysMs > limitMs || longKeyCount > longKeysMax) throw new RangeError('JSON: its keys collide')
     }
     return restored
   }

@@ -1,22 +1,24 @@
 // Log merger: what it does with entries behind a gap, which may never be merged.
 
-import { beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { LogMerger, unmergedLengthMax } from '../../../src/swarm/cluster/log/log-merger.ts'
 import { writersMax } from '../../../src/swarm/cluster/messages.ts'
 import { collectGarbage } from '../../collect-garbage.ts'
 
 let present: string[]
 let faults: unknown[]
+let rejected: string[]
 let merger: LogMerger
 
 beforeEach(() => {
   present = ['ann', 'eve']
   faults = []
+  rejected = []
   merger = new LogMerger({
     nowMs: () => 0,
     otherWriters: () => present,
     faultReceived: (_, fault) => faults.push(fault),
-    writerRejected: () => {},
+    writerRejected: writer => rejected.push(writer),
   })
 })
 
@@ -31,6 +33,22 @@ it('keeps only the text of an entry that waits', () => {
   const before = usedBytes()
   for (let index = 1; index <= 10; index++) merger.add('eve', index, text, null)
   expect(usedBytes() - before).toBeLessThan(4_000_000) // parsed, they take 13 MB
+})
+
+it('rejects the writer of a set with texts that are too long to be hashed', () => {
+  merger.add('eve', 0, entry({ padding: { $set: ['a', 'b'].map(letter => letter.repeat(16_384)) } }), null)
+  expect(rejected).toEqual(['eve'])
+})
+
+it('rejects the writer of an entry whose keys are too slow only when it is merged, and goes on with others', () => {
+  const keys = Array.from({ length: 100 }, (_, index) => [`ñ${index}`, 0])
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
+  onTestFinished(() => now.mockRestore())
+  merger.add('eve', 0, entry(Object.fromEntries(keys)), null)
+  merger.add('ann', 0, entry({ atMs: 1, type: 'later' }), null)
+  now.mockImplementation(() => now.mock.calls.length)
+  expect([...merger.takeReady(true)].map(({ entry }) => entry.event.type)).toEqual(['oversized', 'later'])
+  expect(rejected).toEqual(['eve'])
 })
 
 it('drops the entries behind a gap when their writer has left, and no others', () => {

@@ -3,7 +3,7 @@
 
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
-import { parseUntrustedJson } from '../../../src/swarm/encoding/untrusted-json.ts'
+import { hashedLengthMax, parseUntrustedJson } from '../../../src/swarm/encoding/untrusted-json.ts'
 
 const contents = ['1', '23', '45678', '~', '\\u0039', '\\u007E', '\\"', '\\\\', 'a', 'ñ', '\u2028', ':', ',']
 
@@ -50,6 +50,15 @@ test('many slow keys are refused, but a few long pauses are no reason', () => {
   expect(parseUntrustedJson(text)).toEqual(JSON.parse(text))
   now.mockImplementation(() => now.mock.calls.length)
   expect(() => parseUntrustedJson(text)).toThrow('keys collide')
+})
+
+test.each(['a', '"'])('many keys of %s that are too long to be hashed are refused', character => {
+  const textOf = (count: number) => {
+    const keys = Array.from({ length: count }, (_, index) => character.repeat(hashedLengthMax) + index)
+    return JSON.stringify(keys.map(key => ({ [key]: key })))
+  }
+  expect(parseUntrustedJson(textOf(3))).toEqual(JSON.parse(textOf(3)))
+  expect(() => parseUntrustedJson(textOf(20))).toThrow('keys collide')
 })
 
 test('a megabyte of escaped quotes in a string without an end is searched once', () => {

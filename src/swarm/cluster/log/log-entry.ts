@@ -12,7 +12,7 @@ import { digest } from '../../../core/state-digest.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
 import { fromJson, jsonDepthMax, toJson } from '../../../trace/extended-json.ts'
 import { timestampMs } from '../../../trace/timestamp-schema.ts'
-import { parseUntrustedJson } from '../../encoding/untrusted-json.ts'
+import { hashedLengthMax, parseUntrustedJson } from '../../encoding/untrusted-json.ts'
 import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.ts'
 
 /**
@@ -69,7 +69,7 @@ export function decodeLogEntry(source: string): ClusterLogEntry {
   if (hasTooManyTokens(source)) throw new MalformedError(`entry: expected at most ${entryTokensMax} tokens`)
   const json = parseJson(source)
   if (hasTooManyKeys(source, json))
-    throw new MalformedError(`entry: expected at most ${numericKeysMax} numbers as keys`)
+    throw new MalformedError(`entry: expected at most ${numericKeysMax} numbers as keys, and no long texts`)
   const value = fromJson(json)
   if (!isRecord(value)) return failCheck('entry', 'record', value)
   const { atMs, cause, effects, offeredTo, ...event } = value
@@ -130,6 +130,7 @@ function numericKeyCountOf(json: unknown, depth = 3 * jsonDepthMax): number {
   const { $set, $map, $record } = json as Record<string, unknown>
   const items = $set ?? $map ?? $record
   const keys: unknown[] = Array.isArray(items) ? items.map(item => (Array.isArray(item) ? item[0] : item)) : []
+  if (keys.some(key => typeof key === 'string' && key.length > hashedLengthMax)) return Infinity // no schema allows it
   const { length } = keys.filter(key => typeof key === 'number' || (typeof key === 'string' && /^\d+$/.test(key)))
   return Object.values(json).reduce<number>((count, part) => count + numericKeyCountOf(part, depth - 1), length)
 }

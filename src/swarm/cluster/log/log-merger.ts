@@ -7,7 +7,7 @@ import type { PeerId } from '../../../core/ids.ts'
 import type { Fault } from '../../../faults/fault.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
 import { type ClusterLogPosition, logEntryBytesMax, participantOfWriter, writersMax } from '../messages.ts'
-import { type ClusterLogEntry, decodeLogEntry, hostedNodeOf } from './log-entry.ts'
+import { type ClusterLogEntry, decodeLogEntry, hostedNodeOf, placeholderEntry } from './log-entry.ts'
 import { MergeQueue, mergeTimeoutMs } from './merge-queue.ts'
 import {
   emptyWriterLog,
@@ -262,10 +262,17 @@ export class LogMerger {
     return log
   }
 
-  #take({ log, unmerged: { text, own } }: LogHead): ReadyLogEntry {
-    const index = log.nextIndex++
-    this.#remove(log, index)
-    return { writer: log.writer, index, text, entry: decodeLogEntry(text), own }
+  /** A text that was accepted can be refused now: the limit for colliding keys is one of time. */
+  #take({ log, unmerged: { text, atMs, own } }: LogHead): ReadyLogEntry {
+    const position = { writer: log.writer, index: log.nextIndex++ }
+    this.#remove(log, position.index)
+    try {
+      return { ...position, text, entry: decodeLogEntry(text), own }
+    } catch (error) {
+      if (!(error instanceof MalformedError)) throw error
+      this.rejectWriter(log.writer, error.message)
+      return { ...position, text: placeholderEntry(atMs), entry: decodeLogEntry(placeholderEntry(atMs)), own: null }
+    }
   }
 
   #heads(): LogHead[] {
