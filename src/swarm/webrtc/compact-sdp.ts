@@ -16,7 +16,11 @@ export type SessionDescription = Infer<typeof sessionDescription>
 
 /** RFC 8839 §5.4 allows up to 256 of these characters. Any other could inject a line into the SDP. */
 const iceCredentialPattern = /^[A-Za-z0-9+/]{4,256}$/
-const candidatePattern = /^candidate:[\x20-\x7e]{1,250}$/
+/**
+ * Only UDP, which includes TURN over TCP. The browser would connect to the port of a TCP candidate and read whatever is sent: a megabyte of
+ * tiny packets a second stalls the network of all tabs of Chromium, and takes gigabytes.
+ */
+const candidatePattern = /^candidate:[\x21-\x7e]{1,32} \d udp [\x20-\x7e]{1,210}$/i
 
 export const isValidSessionDescription = ({
   usernameFragment,

@@ -161,10 +161,8 @@ export class Negotiation {
       return
     }
     if (this.#isDeclinedByPeer) return this.fail('the other side gave up', 'declined')
-    if (this.#localCandidateCount === negotiatedCandidatesMax) return
+    if (this.#localCandidateCount === negotiatedCandidatesMax || !isValidCandidate(candidate.candidate)) return
     this.#localCandidateCount++
-    // It has no port to connect to (RFC 6544 §4.5). Half of Chromium's are such, and took a tenth of the time for a mesh of six.
-    if (candidate.tcpType === 'active') return
     if (this.#isDescriptionSent) this.#sendCandidate(candidate.candidate)
     else this.#unsentLocalCandidates.push(candidate.candidate)
   }

@@ -29,8 +29,9 @@ describe('a session description', () => {
     expect(isValidSessionDescription({ ...honest, fingerprint: new Uint8Array(31) })).toBe(false)
   })
   it('has candidates of one printable line only', () => {
-    expect(isValidCandidate('candidate:1 1 udp 2113937151 192.0.2.1 54400 typ host')).toBe(true)
-    for (const text of ['', 'candidate:', 'candidate:1\r\na=x', `candidate:${'1'.repeat(300)}`, 'a=candidate:1 1']) {
+    const valid = 'candidate:1 1 udp 2113937151 192.0.2.1 54400 typ host'
+    expect(isValidCandidate(valid)).toBe(true)
+    for (const text of ['', 'candidate:', `${valid}\r\na=x`, `${valid}${'1'.repeat(300)}`, `a=${valid}`]) {
       expect(isValidCandidate(text), JSON.stringify(text)).toBe(false)
     }
   })

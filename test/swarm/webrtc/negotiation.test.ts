@@ -32,17 +32,19 @@ it('takes one description, however often it is sent', async () => {
   expect(connection.setRemoteDescription).toHaveBeenCalledOnce()
 })
 
-it('sends no active TCP candidates', async () => {
+it('sends and uses only UDP candidates: over TCP, a peer could flood the browser from any network', async () => {
   const connection = { addEventListener() {}, onicecandidate(_event: { candidate: Partial<RTCIceCandidate> }) {} }
+  const addRemoteCandidate = vi.fn()
   const preparedConnection = {
     connection,
     channel: { addEventListener() {} },
     offer: async () => ({ sdp: expandSdp(description) }),
     setLocalDescription() {},
+    addRemoteCandidate,
   } as never
   const [self, peer, send] = [peerId('ann'), peerId('bob'), vi.fn()]
   const { signal } = new AbortController()
-  await new Negotiation({
+  const negotiation = new Negotiation({
     self,
     peer,
     session: 1,
@@ -50,9 +52,14 @@ it('sends no active TCP candidates', async () => {
     signal,
     sign: () => new Uint8Array(64),
     send,
-  }).offer()
+  })
+  await negotiation.offer()
   send.mockClear()
-  for (const tcpType of [null, 'active', 'passive'] as const)
-    connection.onicecandidate({ candidate: { candidate: tcpType ?? 'udp', tcpType } })
-  expect(send.mock.calls.map(([{ candidate }]) => candidate)).toEqual(['udp', 'passive'])
+  const candidates = ['udp', 'UDP', 'tcp', 'ssltcp'].map(name => `candidate:udp 1 ${name} 9 192.0.2.1 443 typ host`)
+  for (const candidate of candidates) {
+    connection.onicecandidate({ candidate: { candidate } })
+    await negotiation.receive({ type: 'candidate', session: 1, candidate })
+  }
+  expect(send.mock.calls.map(([{ candidate }]) => candidate)).toEqual(candidates.slice(0, 2))
+  expect(addRemoteCandidate.mock.calls.flat()).toEqual(candidates.slice(0, 2))
 })
