@@ -3,7 +3,7 @@
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { textOf } from '../../src/core/schema.ts'
-import { decodeLogEntry, numericKeysMax, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
+import { decodeLogEntry, keyCostMax, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
 import { json } from '../../src/swarm/encoding/value-schemas.ts'
 import { openJsonRpc } from '../../src/swarm/messaging/json-rpc-endpoint.ts'
@@ -55,11 +55,20 @@ it.each([
 ])('the numeric keys of each %s in a log entry count towards one limit', (tag, itemOf) => {
   const entryWith = (...counts: number[]) =>
     entryOf({ parts: counts.map(length => ({ [tag]: Array.from({ length }, (_, key) => itemOf(key)) })) })
-  expect(decodeLogEntry(entryWith(numericKeysMax - 1, 1)).event.parts).toHaveLength(2)
-  expect(() => decodeLogEntry(entryWith(numericKeysMax, 1))).toThrow('numbers as keys')
+  expect(decodeLogEntry(entryWith(keyCostMax - 1, 1)).event.parts).toHaveLength(2)
+  expect(() => decodeLogEntry(entryWith(keyCostMax, 1))).toThrow('keys may collide')
 })
 
 it('a page that is handed a disk with too many keys writes a placeholder, for which nobody rejects its log', () => {
-  const start = entryOf({ durable: toJson(new Set(Array(numericKeysMax + 1).keys())) })
+  const start = entryOf({ durable: toJson(new Set(Array(keyCostMax + 1).keys())) })
   expect(decodeLogEntry(sendableEntry(start, 0)).event).toEqual({ type: 'oversized' })
+})
+
+it.each(['$set', '$map', '$record'])('a %s is refused with more than 2,000 keys outside of ASCII', tag => {
+  const entryWith = (length: number) => {
+    const keys = Array.from({ length }, (_, index) => `\x93\x4b\xb8\x8b${String(index).padStart(8)}\xc9\xac\x2e\x96`)
+    return entryOf({ padding: { [tag]: tag === '$set' ? keys : keys.map(key => [key, 0]) } })
+  }
+  expect(decodeLogEntry(entryWith(2000)).event).toHaveProperty('padding')
+  expect(() => decodeLogEntry(entryWith(2001))).toThrow('keys may collide')
 })

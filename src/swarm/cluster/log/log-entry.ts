@@ -16,10 +16,10 @@ import { hashedLengthMax, parseUntrustedJson } from '../../encoding/untrusted-js
 import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.ts'
 
 /**
- * In all maps and sets of an entry. Numbers and strings of digits can be chosen to collide in the hash tables of V8: so many
- * take a second.
+ * In all maps and sets of an entry, of the keys that can be chosen to collide in the hash tables of V8. So many numbers take
+ * a second; other keys count as several.
  */
-export const numericKeysMax = 20_000
+export const keyCostMax = 20_000
 
 /**
  * Strings, commas and opening brackets of an entry, on which the time and memory for parsing depend: so many take up to half a
@@ -68,8 +68,7 @@ export function startsWithInvalidDisk(event: TraceEvent, { durable }: Vocabulary
 export function decodeLogEntry(source: string): ClusterLogEntry {
   if (hasTooManyTokens(source)) throw new MalformedError(`entry: expected at most ${entryTokensMax} tokens`)
   const json = parseJson(source)
-  if (hasTooManyKeys(source, json))
-    throw new MalformedError(`entry: expected at most ${numericKeysMax} numbers as keys, and no long texts`)
+  if (hasTooManyKeys(source, json)) throw new MalformedError('entry: too many of its keys may collide')
   const value = fromJson(json)
   if (!isRecord(value)) return failCheck('entry', 'record', value)
   const { atMs, cause, effects, offeredTo, ...event } = value
@@ -122,15 +121,22 @@ function hasTooManyTokens(source: string): boolean {
 }
 
 const hasTooManyKeys = (source: string, json?: unknown): boolean =>
-  source.length > numericKeysMax && numericKeyCountOf(json ?? parseJson(source)) > numericKeysMax
+  source.length > keyCostMax && keyCostOf(json ?? parseJson(source)) > keyCostMax
 
 /** Of extended JSON. `fromJson` refuses what is nested deeper. */
-function numericKeyCountOf(json: unknown, depth = 3 * jsonDepthMax): number {
+function keyCostOf(json: unknown, depth = 3 * jsonDepthMax): number {
   if (typeof json !== 'object' || json === null || depth === 0) return 0
   const { $set, $map, $record } = json as Record<string, unknown>
   const items = $set ?? $map ?? $record
   const keys: unknown[] = Array.isArray(items) ? items.map(item => (Array.isArray(item) ? item[0] : item)) : []
-  if (keys.some(key => typeof key === 'string' && key.length > hashedLengthMax)) return Infinity // no schema allows it
-  const { length } = keys.filter(key => typeof key === 'number' || (typeof key === 'string' && /^\d+$/.test(key)))
-  return Object.values(json).reduce<number>((count, part) => count + numericKeyCountOf(part, depth - 1), length)
+  const cost = keys.reduce<number>((sum, key) => sum + collisionCostOf(key), 0)
+  return Object.values(json).reduce<number>((sum, part) => sum + keyCostOf(part, depth - 1), cost)
+}
+
+/** See `untrusted-json.ts`, whose time limit is only for the keys of objects. */
+function collisionCostOf(key: unknown): number {
+  if (typeof key !== 'string') return typeof key === 'number' ? 1 : 0
+  if (key.length > hashedLengthMax) return Infinity // no schema allows it
+  if (/[\x80-\uffff]/.test(key)) return 10
+  return /^\d+$/.test(key) ? 1 : 0
 }
