@@ -72,3 +72,14 @@ it.each(['$set', '$map', '$record'])('a %s is refused with more than 2,000 keys 
   expect(decodeLogEntry(entryWith(2000)).event).toHaveProperty('padding')
   expect(() => decodeLogEntry(entryWith(2001))).toThrow('keys may collide')
 })
+
+it.each([
+  ['set', (keys: string[]) => ({ $set: keys })],
+  ['object', (keys: string[]) => Object.fromEntries(keys.map(key => [key, 0]))],
+])('long keys of each %s count by their length, for the page that writes them as for others', (_, collectionOf) => {
+  const entry = entryOf({
+    padding: collectionOf(Array.from({ length: 200 }, (_, key) => `${key}`.padStart(4000, 'ñ'))),
+  })
+  expect(() => decodeLogEntry(entry)).toThrow('entry: ')
+  expect(decodeLogEntry(sendableEntry(entry, 0)).event).toEqual({ type: 'oversized' })
+})

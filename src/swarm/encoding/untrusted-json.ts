@@ -6,7 +6,9 @@ import { setField } from '../../core/sparse-record.ts'
 
 /** The hash of a longer string is its length. */
 export const hashedLengthMax = 16_383
-const longKeysMax = 16
+/** Longer keys are slow to compare when they collide, and slow to parse, which would raise their own time limit. */
+export const shortKeyLengthMax = 256
+const longKeysLengthMax = 1024 * shortKeyLengthMax
 /**
  * Digits are hashed by their value, and the other collisions need characters outside of ASCII, or long strings, whose length escaped
  * quotes could hide. A tilde begins a placeholder.
@@ -39,7 +41,7 @@ const parseWithoutInterning = (literal: string): string =>
 
 function restoreStrings(parsed: unknown, strings: readonly string[], limitMs: number): unknown {
   let keysMs = 0
-  let longKeyCount = 0
+  let longKeysLength = 0
   const originalOf = (text: string) => (isPlaceholder(text) ? strings[Number(text.slice(1))]! : text)
 
   function restore(value: any): unknown {
@@ -54,11 +56,11 @@ function restoreStrings(parsed: unknown, strings: readonly string[], limitMs: nu
   function restoreKeys(object: object): object {
     const restored = {}
     for (const [key, value] of Object.entries(object)) {
-      const startMs = performance.now()
-      setField(restored, originalOf(key), value)
+      const [original, startMs] = [originalOf(key), performance.now()]
+      setField(restored, original, value)
       if (isPlaceholder(key)) keysMs += Math.min(performance.now() - startMs, keyMsMax)
-      if (originalOf(key).length > hashedLengthMax) longKeyCount++
-      if (keysMs > limitMs || longKeyCount > longKeysMax) throw new RangeError('JSON: its keys collide')
+      if (original.length > shortKeyLengthMax && isPlaceholder(key)) longKeysLength += original.length
+      if (keysMs > limitMs || longKeysLength > longKeysLengthMax) throw new RangeError('JSON: its keys collide')
     }
     return restored
   }

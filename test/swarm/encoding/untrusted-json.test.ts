@@ -61,6 +61,13 @@ test.each(['a', '"'])('many keys of %s that are too long to be hashed are refuse
   expect(() => parseUntrustedJson(textOf(20))).toThrow('keys collide')
 })
 
+test('long keys outside of ASCII are refused above 256 kB', () => {
+  const textOf = (length: number) =>
+    `{${Array.from({ length }, (_, index) => `"${`${index}`.padStart(8192, 'ñ')}":0`)}}`
+  expect(parseUntrustedJson(textOf(32))).toEqual(JSON.parse(textOf(32)))
+  expect(() => parseUntrustedJson(textOf(33))).toThrow('keys collide')
+})
+
 test('a megabyte of escaped quotes in a string without an end is searched once', () => {
   expect(() => parseUntrustedJson(`"ñ${'\\"'.repeat(500_000)}`)).toThrow(SyntaxError)
 })

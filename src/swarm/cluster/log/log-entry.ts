@@ -12,7 +12,7 @@ import { digest } from '../../../core/state-digest.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
 import { fromJson, jsonDepthMax, toJson } from '../../../trace/extended-json.ts'
 import { timestampMs } from '../../../trace/timestamp-schema.ts'
-import { hashedLengthMax, parseUntrustedJson } from '../../encoding/untrusted-json.ts'
+import { hashedLengthMax, parseUntrustedJson, shortKeyLengthMax } from '../../encoding/untrusted-json.ts'
 import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.ts'
 
 /**
@@ -120,8 +120,13 @@ function hasTooManyTokens(source: string): boolean {
   return count > entryTokensMax
 }
 
-const hasTooManyKeys = (source: string, json?: unknown): boolean =>
-  source.length > keyCostMax && keyCostOf(json ?? parseJson(source)) > keyCostMax
+function hasTooManyKeys(source: string, json?: unknown): boolean {
+  try {
+    return source.length > keyCostMax && keyCostOf(json ?? parseUntrustedJson(source)) > keyCostMax
+  } catch {
+    return true // those of its objects
+  }
+}
 
 /** Of extended JSON. `fromJson` refuses what is nested deeper. */
 function keyCostOf(json: unknown, depth = 3 * jsonDepthMax): number {
@@ -137,6 +142,6 @@ function keyCostOf(json: unknown, depth = 3 * jsonDepthMax): number {
 function collisionCostOf(key: unknown): number {
   if (typeof key !== 'string') return typeof key === 'number' ? 1 : 0
   if (key.length > hashedLengthMax) return Infinity // no schema allows it
-  if (/[\x80-\uffff]/.test(key)) return 10
+  if (/[\x80-\uffff]/.test(key)) return 10 * Math.ceil(key.length / shortKeyLengthMax)
   return /^\d+$/.test(key) ? 1 : 0
 }
