@@ -29,9 +29,12 @@ export function parseUntrustedJson(text: string): unknown {
   if (!needsPlaceholder.test(text)) return JSON.parse(text)
   const startMs = performance.now()
   const strings: string[] = []
-  const withPlaceholders = text.replace(stringLiteral, literal =>
-    needsPlaceholder.test(literal) ? `"~${strings.push(parseWithoutInterning(literal)) - 1}"` : literal,
-  )
+  const withPlaceholders = text.replace(stringLiteral, literal => {
+    if (!needsPlaceholder.test(literal)) return literal
+    const string = parseWithoutInterning(literal)
+    const canonical = JSON.stringify(string) // of duplicate keys, the last one counts, however each is spelled
+    return needsPlaceholder.test(canonical) ? `"~${strings.push(string) - 1}"` : canonical
+  })
   const parsed: unknown = JSON.parse(withPlaceholders)
   return restoreStrings(parsed, strings, keysMsMax(performance.now() - startMs))
 }

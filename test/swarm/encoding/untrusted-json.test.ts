@@ -34,6 +34,10 @@ test('valid and damaged texts have the same outcome as with JSON.parse', () => {
   }
 })
 
+test('of duplicate keys the last one counts, also if another is spelled with an escape', () => {
+  expect(parseUntrustedJson('{"method":"read","\\u006dethod":"erase","method":"read"}')).toEqual({ method: 'read' })
+})
+
 test('JSON.parse interns no string of digits or with characters outside of ASCII, however it is written', () => {
   const parse = vi.spyOn(JSON, 'parse')
   onTestFinished(() => parse.mockRestore())
