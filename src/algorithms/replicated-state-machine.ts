@@ -12,7 +12,7 @@ export interface ReplicatedStateMachine<
   /** Validated before a command is appended to the log. */
   readonly command: Schema<Command>
   readonly answer: Schema<Answer>
-  /** The schema of a snapshot. `apply` must keep the state within the limits of a `wireValue`, such as 64 KiB in all. */
+  /** The schema of a snapshot. `apply` must keep the state within the limits of a `wireValue`, such as 64 KiB in all, and fields named in ASCII. */
   readonly state: Schema<State>
   readonly initialState: State
   /** Pure: returns a new state and leaves the old one unchanged, so that a snapshot is a reference. */

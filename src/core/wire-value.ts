@@ -1,7 +1,6 @@
 // A self-describing encoding, for commands and answers whose schema the protocol that carries them does not know.
 
 import { type ByteReader, ByteWriter } from './byte-reader-writer.ts'
-import { compareBytes, utf8Encode } from './bytes.ts'
 import { failCheck } from './failed-check.ts'
 import { bool, bytes, int, isRecord, listLengthMax, type Schema, text } from './schema.ts'
 import type { Random } from './seeded-random.ts'
@@ -19,7 +18,13 @@ export type WireValue =
 export const wireValueDepthMax = 16
 export const wireValueBytesMax = 65_536
 
-/** Null, booleans, integers, strings, bytes, and lists and objects of these. */
+/**
+ * Other names can be chosen to collide in the string table of V8, whatever its seed: the ten thousand that fit into one message block
+ * a page for ten seconds. Keys that users choose belong in a list of pairs.
+ */
+const isAscii = (field: string): boolean => !/[\x80-\uffff]/.test(field)
+
+/** Null, booleans, integers, strings, bytes, and lists and objects of these, whose fields have names in ASCII. */
 export const wireValue: Schema<WireValue> = {
   name: 'plain data',
   check(value, path) {
@@ -47,6 +52,7 @@ function check(value: unknown, path: string, depth: number): WireValue {
   if (!isBare) return failCheck(path, 'plain data', value)
   const entries = Object.entries(value)
   if (entries.length > listLengthMax) return failCheck(path, `at most ${listLengthMax} fields`, value)
+  for (const [field] of entries) if (!isAscii(field)) failCheck(`${path} field`, 'a name in ASCII', field)
   return recordFrom(
     entries.map(([field, part]) => [text.check(field, `${path} field`), check(part, `${path}.${field}`, depth - 1)]),
   )
@@ -76,8 +82,7 @@ function write(value: WireValue, to: ByteWriter): void {
     to.varUint(value.length)
     for (const item of value) write(item, to)
   } else {
-    const fields = Object.keys(value)
-    fields.sort((left, right) => compareBytes(utf8Encode(left), utf8Encode(right)))
+    const fields = Object.keys(value).sort()
     to.byte(typeTags.record)
     to.varUint(fields.length)
     for (const field of fields) {
@@ -121,9 +126,9 @@ function readRecord(from: ByteReader, readPart: () => WireValue): WireValue {
   const entries: [string, WireValue][] = []
   for (let rest = readLength(from); rest > 0; rest--) {
     const field = text.read(from)
+    if (!isAscii(field)) from.fail('expected fields with names in ASCII')
     const before = entries.at(-1)
-    if (before !== undefined && compareBytes(utf8Encode(before[0]), utf8Encode(field)) >= 0)
-      from.fail('fields must rise')
+    if (before !== undefined && before[0] >= field) from.fail('fields must rise')
     entries.push([field, readPart()])
   }
   return recordFrom(entries)

@@ -2,7 +2,9 @@
 // ones collide depends on the engine, so these tests check that `JSON.parse` gets no string of digits, and that keys are limited.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { decode, encode } from '../../src/core/codec.ts'
 import { textOf } from '../../src/core/schema.ts'
+import { wireValue } from '../../src/core/wire-value.ts'
 import { decodeLogEntry, keyCostMax, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
 import { json } from '../../src/swarm/encoding/value-schemas.ts'
@@ -82,4 +84,10 @@ it.each([
   })
   expect(() => decodeLogEntry(entry)).toThrow('entry: ')
   expect(decodeLogEntry(sendableEntry(entry, 0)).event).toEqual({ type: 'oversized' })
+})
+
+it('plain data has no fields with names outside of ASCII, in any form of a message', () => {
+  const value = { list: [{ '\u4b93\u8bb8 1 \uacc9\u962e': null }] }
+  expect(() => wireValue.check(value, 'command')).toThrow('command.list.0 field: expected a name in ASCII')
+  expect(() => decode(wireValue, encode(wireValue, value), 'command')).toThrow('names in ASCII')
 })
