@@ -276,7 +276,7 @@ export class VoteSession {
         this.#options.changed()
         return { type: 'done' }
       case 'execute':
-        if (vote?.isAcceptable(question.command) !== true || this.#replica === null)
+        if (!vote?.committee.includes(this.#room.self) || !vote.isAcceptable(question.command) || !this.#replica)
           throw new AskError('refused', 'the vote does not allow it')
         await this.#replica.execute(question.command)
         return { type: 'done' }

@@ -102,6 +102,20 @@ it('a voter that only says that it has passed on the ballot of a latecomer canno
   await eventually(() => pages.map(countsOn)).toEqual(pages.map(() => [0, 1]))
 })
 
+it('a voter outside the committee makes no requests for others, behind which a primary could hold ballots back', async () => {
+  const { pages } = await openPages('ann', 'ben', 'cleo', 'dan', 'eli', 'fay', 'gus', 'hal')
+  const [ann] = pages as [(typeof pages)[0]]
+  expect(await ann.session.start(zooOrSea, [...ann.room.peers.keys()])).toBe(true)
+  await eventually(() => pages.map(phaseOn)).toEqual(pages.map(() => 'voting'))
+  const { committee, signed, ownVoter } = ann.session.vote!
+  const outsider = pages.find(({ room }) => !committee.includes(room.self))!
+  const sender = pages.find(page => page !== outsider)!
+  const command = new VoterCommands(new BallotBox(signed), ann.room.self, ownVoter!.secretKey).vote(0)
+  const channel: VoteChannel = sender.room.channel(voteChannelName(''), voteChannelSchemas)
+  expect(outsider.session.vote!.isAcceptable(command)).toBe(true)
+  await expect(channel.ask(outsider.room.self, { type: 'execute', command })).rejects.toThrow('does not allow')
+})
+
 it('nobody outside of the roll can end a vote, replace it, or vote in it', async () => {
   const { network, pages } = await openPages('ann', 'ben', 'cleo', 'dan')
   const [ann] = pages as [(typeof pages)[0]]
