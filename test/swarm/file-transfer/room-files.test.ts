@@ -190,6 +190,7 @@ it.each([
   ['.bashrc', '_bashrc'],
   ['a\u0000b\n', 'a_b'],
   ['a.pdf\u3164\u2800.exe', 'a.pdf__.exe'],
+  [`a.pdf${' \u00a0\u3000'.repeat(20)}.exe`, 'a.pdf .exe'],
   ['con. ', 'con_'],
   ['  ', 'file'],
   ['', 'file'],
