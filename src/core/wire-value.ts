@@ -18,12 +18,6 @@ export type WireValue =
 export const wireValueDepthMax = 16
 export const wireValueBytesMax = 65_536
 
-/**
- * Other names can be chosen to collide in the string table of V8, whatever its seed: the ten thousand that fit into one message block
- * a page for ten seconds. Keys that users choose belong in a list of pairs.
- */
-const isAscii = (field: string): boolean => !/[\x80-\uffff]/.test(field)
-
 /** Null, booleans, integers, strings, bytes, and lists and objects of these, whose fields have names in ASCII. */
 export const wireValue: Schema<WireValue> = {
   name: 'plain data',
@@ -52,11 +46,17 @@ function check(value: unknown, path: string, depth: number): WireValue {
   if (!isBare) return failCheck(path, 'plain data', value)
   const entries = Object.entries(value)
   if (entries.length > listLengthMax) return failCheck(path, `at most ${listLengthMax} fields`, value)
-  for (const [field] of entries) if (!isAscii(field)) failCheck(`${path} field`, 'a name in ASCII', field)
   return recordFrom(
-    entries.map(([field, part]) => [text.check(field, `${path} field`), check(part, `${path}.${field}`, depth - 1)]),
+    entries.map(([field, part]) => [checkField(field, `${path} field`), check(part, `${path}.${field}`, depth - 1)]),
   )
 }
+
+/**
+ * Other names can be chosen to collide in the string table of V8, whatever its seed: the ten thousand that fit into one message block
+ * a page for ten seconds. Keys that users choose belong in a list of pairs.
+ */
+const checkField = (field: string, path: string): string =>
+  /[\x80-\uffff]/.test(field) ? failCheck(path, 'ASCII', field) : text.check(field, path)
 
 /** The first byte of each type. Part of the encoding: only add at the end. */
 const typeTags = { null: 0, flag: 1, int: 2, text: 3, bytes: 4, list: 5, record: 6 } as const
@@ -123,15 +123,10 @@ function readTagged(from: ByteReader, readPart: () => WireValue): WireValue {
 }
 
 function readRecord(from: ByteReader, readPart: () => WireValue): WireValue {
-  const entries: [string, WireValue][] = []
-  for (let rest = readLength(from); rest > 0; rest--) {
-    const field = text.read(from)
-    if (!isAscii(field)) from.fail('expected fields with names in ASCII')
-    const before = entries.at(-1)
-    if (before !== undefined && before[0] >= field) from.fail('fields must rise')
-    entries.push([field, readPart()])
-  }
-  return recordFrom(entries)
+  const readEntry = () => [checkField(text.read(from), 'field'), readPart()] as const
+  const entries = Array.from({ length: readLength(from) }, readEntry)
+  const isSorted = entries.every(([field], index) => index === 0 || entries[index - 1]![0] < field)
+  return isSorted ? recordFrom(entries) : from.fail('fields must rise')
 }
 
 function readLength(from: ByteReader): number {

@@ -88,6 +88,6 @@ it.each([
 
 it('plain data has no fields with names outside of ASCII, in any form of a message', () => {
   const value = { list: [{ '\u4b93\u8bb8 1 \uacc9\u962e': null }] }
-  expect(() => wireValue.check(value, 'command')).toThrow('command.list.0 field: expected a name in ASCII')
-  expect(() => decode(wireValue, encode(wireValue, value), 'command')).toThrow('names in ASCII')
+  expect(() => wireValue.check(value, 'command')).toThrow('command.list.0 field: expected ASCII')
+  expect(() => decode(wireValue, encode(wireValue, value), 'command')).toThrow('field: expected ASCII')
 })
