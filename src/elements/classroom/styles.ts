@@ -75,7 +75,7 @@ export const classroomStyles = css`
   .ballot h3, .question { font-size: var(--large); font-weight: 600; line-height: 1.3; overflow-wrap: anywhere; }
   .options { font-size: var(--large); list-style: disc inside; overflow-wrap: anywhere; }
   .choices { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 9rem), 1fr)); gap: var(--space-2); }
-  .choices button { min-block-size: 3rem; text-align: start; overflow-wrap: anywhere; }
+  .choices button { min-block-size: 3rem; padding-block: var(--space-2); text-align: start; overflow-wrap: anywhere; }
   .choices [aria-pressed='true'] { border-color: var(--accent); box-shadow: inset 0 0 0 1px var(--accent); font-weight: 600; }
   .counts { display: grid; grid-template-columns: fit-content(45%) minmax(0, 1fr) auto; gap: var(--space-2) var(--space-3); align-items: center; }
   .counts dt { overflow-wrap: anywhere; }
