@@ -33,8 +33,9 @@ async function loadMs(page: Page, protocol: string): Promise<number> {
     const look = () => {
       const lab = document.querySelector('swarm-lab')?.shadowRoot
       const node = lab?.querySelector('swarm-picture')?.shadowRoot?.querySelector('.node')
-      if (node && lab?.querySelector('.player')) watched.stoodMs = performance.now()
-      else requestAnimationFrame(look)
+      if (!node || !lab?.querySelector('.player')) return void requestAnimationFrame(look)
+      watched.stoodMs = performance.now()
+      console.timeStamp('usable') // makes Chromium report its metrics
     }
     requestAnimationFrame(look)
   })
@@ -98,9 +99,14 @@ test('a lab needs less than 400 ms of the main thread until it can be used', asy
     const page = await context.newPage()
     const client = await context.newCDPSession(page)
     await client.send('Performance.enable', { timeDomain: 'threadTicks' }) // independent of other processes
+    // Asked for afterwards, they would include a varying part of what the page loads later.
+    const taskSeconds = new Promise<number>(resolve =>
+      client.once('Performance.metrics', ({ metrics }) =>
+        resolve(metrics.find(({ name }) => name === 'TaskDuration')!.value),
+      ),
+    )
     await loadMs(page, 'raft')
-    const { metrics } = await client.send('Performance.getMetrics')
-    times.push(metrics.find(({ name }) => name === 'TaskDuration')!.value * 1000)
+    times.push(1000 * (await taskSeconds))
     await context.close()
   }
   console.log(`the main thread worked for ${times.map(Math.round).join(', ')} ms`)
