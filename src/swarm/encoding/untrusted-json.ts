@@ -59,10 +59,12 @@ function restoreStrings(parsed: unknown, strings: readonly string[], limitMs: nu
   function restoreKeys(object: object): object {
     const restored = {}
     for (const [key, value] of Object.entries(object)) {
-      const [original, startMs] = [originalOf(key), performance.now()]
+      const original = originalOf(key)
+      const startMs = performance.now()
       setField(restored, original, value)
-      if (isPlaceholder(key)) keysMs += Math.min(performance.now() - startMs, keyMsMax)
-      if (original.length > shortKeyLengthMax && isPlaceholder(key)) longKeysLength += original.length
+      if (!isPlaceholder(key)) continue
+      keysMs += Math.min(performance.now() - startMs, keyMsMax)
+      if (original.length > shortKeyLengthMax) longKeysLength += original.length
       if (keysMs > limitMs || longKeysLength > longKeysLengthMax) throw new RangeError('JSON: its keys collide')
     }
     return restored

@@ -271,7 +271,8 @@ export class LogMerger {
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
       this.rejectWriter(log.writer, error.message)
-      return { ...position, text: placeholderEntry(atMs), entry: decodeLogEntry(placeholderEntry(atMs)), own: null }
+      const placeholder = placeholderEntry(atMs)
+      return { ...position, text: placeholder, entry: decodeLogEntry(placeholder), own: null }
     }
   }
 
