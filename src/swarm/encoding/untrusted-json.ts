@@ -14,8 +14,11 @@ const longKeysLengthMax = 1024 * shortKeyLengthMax
  * quotes could hide. A tilde begins a placeholder.
  */
 const needsPlaceholder = /[\x80-\uffff]|\\["u]|"(?:\d{2,10}"|~|[^"]{16384})/
-/** Also one that is not terminated, or the search would begin again at each of its escaped quotes. */
-const stringLiteral = /".*?(?:(?<!\\)(?:\\\\)*"|$)/gs
+/**
+ * Also one that is not terminated, or the search would begin again at each of its escaped quotes. The part without escapes is only
+ * a shortcut, seven times as fast; repeating it after each escape would overflow the stack.
+ */
+const stringLiteral = /"[^"\\]*.*?(?:(?<!\\)(?:\\\\)*"|$)/gs
 /** A value of more than ten characters is not interned. */
 const padding = ' '.repeat(11)
 
@@ -32,7 +35,8 @@ export function parseUntrustedJson(text: string): unknown {
   const withPlaceholders = text.replace(stringLiteral, literal => {
     if (!needsPlaceholder.test(literal)) return literal
     const string = parseWithoutInterning(literal)
-    const canonical = JSON.stringify(string) // of duplicate keys, the last one counts, however each is spelled
+    // Of duplicate keys, the last one counts, however each is spelled.
+    const canonical = literal.includes('\\') ? JSON.stringify(string) : literal
     return needsPlaceholder.test(canonical) ? `"~${strings.push(string) - 1}"` : canonical
   })
   const parsed: unknown = JSON.parse(withPlaceholders)
