@@ -261,21 +261,26 @@ it('a participant that is nearest, and always claims another state, does not hid
 
 it('a participant that changes a large document, and asks for its state each time, does not keep pages busy', async () => {
   const { member, send } = await joinMaliciousPeer()
+  const { doc } = member.document
+  async function cpuUsOfEditsIn(map: string): Promise<number> {
+    const edits = Array.from({ length: 400 }, (_, number) => updateOf(doc => doc.getMap(map).set('a', number)))
+    const cpuBefore = process.cpuUsage()
+    for (const edit of edits) {
+      await send(update(edit))
+      await send({ ...heartbeat, expectsReply: true })
+    }
+    await eventually(() => doc.getMap(map).size).toBe(1)
+    return process.cpuUsage(cpuBefore).user
+  }
+  const whileSmallUs = await cpuUsOfEditsIn('before')
   const large = updateOf(doc =>
     doc.transact(() => {
       for (let number = 0; number < 100_000; number++) doc.getArray('a').insert(0, [number])
     }),
   )
   for (const chunk of syncMessages('update', large, 1)) await send(chunk)
-  await eventually(() => member.document.doc.getArray('a').length).toBe(100_000)
-  const edits = Array.from({ length: 400 }, (_, number) => updateOf(doc => doc.getMap('m').set('a', number)))
-  const cpuBefore = process.cpuUsage()
-  for (const edit of edits) {
-    await send(update(edit))
-    await send({ ...heartbeat, expectsReply: true })
-  }
-  await eventually(() => member.document.doc.getMap('m').size).toBe(1)
-  expect(process.cpuUsage(cpuBefore).user / 1000).toBeLessThan(1000)
+  await eventually(() => doc.getArray('a').length).toBe(100_000)
+  expect((await cpuUsOfEditsIn('after')) / whileSmallUs).toBeLessThan(2.5) // 5 with a digest for each edit
 })
 
 function presenceOf(client: number, clock: number, name: string): DocumentMessage {

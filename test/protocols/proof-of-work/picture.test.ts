@@ -88,7 +88,7 @@ test('a tree of 10,000 blocks is drawn within a frame', () => {
   const nodes = ['n1', 'n2', 'n3', 'n4', 'n5'].map(id => ({ id, state, previousState: state }))
   const moment = { nodes, memory: { name: null }, options: lab.defaultOptions, text: (name: string) => name }
   const draw = () => lab.picture!.draw(moment as never).cluster!([])
-  draw()
+  const frameCount = 60 // the first ten include the time of the compiler's threads
   const frameMs = 16
-  expect(median(Array.from({ length: 9 }, () => processorTime(draw)))).toBeLessThan(frameMs)
+  expect(median(Array.from({ length: frameCount }, () => processorTime(draw)))).toBeLessThan(frameMs)
 })
