@@ -101,9 +101,10 @@ test('a lab needs less than 400 ms of the main thread until it can be used', asy
     await client.send('Performance.enable', { timeDomain: 'threadTicks' }) // independent of other processes
     // Asked for afterwards, they would include a varying part of what the page loads later.
     const taskSeconds = new Promise<number>(resolve =>
-      client.once('Performance.metrics', ({ metrics }) =>
-        resolve(metrics.find(({ name }) => name === 'TaskDuration')!.value),
-      ),
+      client.once('Performance.metrics', ({ metrics }) => {
+        const secondsOf = (metric: string) => metrics.find(({ name }) => name === metric)!.value
+        resolve(secondsOf('TaskDuration') - secondsOf('DevToolsCommandDuration')) // without the scripts of Playwright
+      }),
     )
     await loadMs(page, 'raft')
     times.push(1000 * (await taskSeconds))
