@@ -16,7 +16,7 @@ export function sanitizeFileName(name: string): string {
   const plain = truncateText(name, fileNameBytesMax)
     .trim()
     .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\u115f\u1160\u2800\u3164\uffa0\ufffd\\/:*?"<>|]/gu, '_')
-    .replace(/\s{2,}/g, ' ') // or a list of downloads would not show the extension
+    .replace(/(?:\s[\p{M}\p{DI}]*){2,}/gu, ' ') // or a list of downloads would not show the extension
     .replace(/^\.+|[. ]+$/g, '_')
   return plain === '' ? 'file' : plain
 }
