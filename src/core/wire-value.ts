@@ -53,7 +53,7 @@ function check(value: unknown, path: string, depth: number): WireValue {
 
 /**
  * Other names can be chosen to collide in the string table of V8, whatever its seed: the ten thousand that fit into one message block
- * a page for ten seconds. Keys that users choose belong in a list of pairs.
+ * a page for ten seconds. Those in ASCII can collide too, but only for one seed. Keys that users choose belong in a list of pairs.
  */
 const checkField = (field: string, path: string): string =>
   /[\x80-\uffff]/.test(field) ? failCheck(path, 'ASCII', field) : text.check(field, path)

@@ -1,6 +1,7 @@
 // Strings that collide in the string table of Chromium do not block the parser for the JSON of peers.
 
 import { expect, it } from 'vitest'
+import { decodeLogEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import { parseUntrustedJson } from '../../src/swarm/encoding/untrusted-json.ts'
 
 /** About a megabyte: `JSON.parse` takes several hundred times as long as for other strings. */
@@ -50,3 +51,22 @@ it.each(Object.entries(collidingStrings))(
     expect(parseKeys(keyOf).elapsedMs).toBeLessThan(5000 + 20 * other.elapsedMs)
   },
 )
+
+it('a set of colliding strings in a log entry takes limited time, and another is accepted', () => {
+  const entryOf = (itemOf: (index: number) => string) =>
+    JSON.stringify({
+      atMs: 0,
+      cause: null,
+      items: { $set: Array.from({ length: count }, (_, index) => itemOf(index)) },
+    })
+  const [other, colliding] = [entryOf(index => `año ${index}`), entryOf(collidingStrings['Latin-1'])]
+  const startMs = performance.now()
+  expect(decodeLogEntry(other).event.items).toHaveProperty('size', count)
+  const otherMs = performance.now() - startMs
+  try {
+    decodeLogEntry(colliding)
+  } catch (error) {
+    expect(error).toHaveProperty('message', 'entry: its keys collide')
+  }
+  expect(performance.now() - startMs).toBeLessThan(5000 + 20 * otherMs)
+})

@@ -1,28 +1,30 @@
 // Goal: a member cannot freeze a page with JSON whose strings or numbers collide in the hash tables of the browser. Method: which
-// ones collide depends on the engine, so these tests check that `JSON.parse` gets no string of digits, and that keys are limited.
+// ones collide depends on the engine, so these tests check that `JSON.parse` interns no strings, and that slow keys are refused.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { decode, encode } from '../../src/core/codec.ts'
 import { textOf } from '../../src/core/schema.ts'
 import { wireValue } from '../../src/core/wire-value.ts'
-import { decodeLogEntry, keyCostMax, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
+import { decodeLogEntry, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
+import { nativeStringsMax } from '../../src/swarm/encoding/untrusted-json.ts'
 import { json } from '../../src/swarm/encoding/value-schemas.ts'
 import { openJsonRpc } from '../../src/swarm/messaging/json-rpc-endpoint.ts'
 import { checkResultFile } from '../../src/swarm/voting/vote-result.ts'
 import { toJson } from '../../src/trace/extended-json.ts'
+import { slowDownKeys } from '../swarm/encoding/slow-keys.ts'
 import { joinPair, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 import { entryOf } from './class-pages.ts'
 import { attackStoredDocument, bytesOf } from './malicious-document-peer.ts'
 
-const text = entryOf({ type: 'oversized', digits: '4711' })
+const text = entryOf({ type: 'oversized', word: 'flood', others: Array(nativeStringsMax).fill('') })
 
 async function sendPresence(): Promise<void> {
   onTestFinished(() => void vi.useRealTimers())
   const { member, post } = await attackStoredDocument()
   await post({ type: 'awareness', bytes: bytesOf(1, 7, 1, text) })
   await vi.advanceTimersByTimeAsync(100)
-  expect(member.document.awareness.getStates().get(7)).toMatchObject({ digits: '4711' })
+  expect(member.document.awareness.getStates().get(7)).toMatchObject({ word: 'flood' })
 }
 
 async function sendJsonRpc(type: 'request' | 'response'): Promise<void> {
@@ -42,37 +44,32 @@ it.each([
   ['a JSON-RPC response', () => sendJsonRpc('response')],
   ['a result file', () => checkResultFile(text)],
   ['the presence in a document', sendPresence],
-])('the strings of digits in %s reach JSON.parse only padded', async (_, receive) => {
+])('many strings in %s reach JSON.parse only padded', async (_, receive) => {
   const parse = vi.spyOn(JSON, 'parse')
   onTestFinished(() => parse.mockRestore())
   await receive()
-  const parsed = parse.mock.calls.map(([source]) => source).filter(source => source.includes('4711'))
-  expect(parsed).toEqual([`"${' '.repeat(11)}4711"`])
+  const parsed = parse.mock.calls.map(([source]) => source).filter(source => source.includes('flood'))
+  expect(parsed).toEqual([`"${' '.repeat(11)}flood"`])
 })
 
 it.each([
   ['$set', (key: number) => key],
-  ['$map', (key: number) => [`${key}`, null]],
-  ['$record', (key: number) => [`${key}`, null]],
-])('the numeric keys of each %s in a log entry count towards one limit', (tag, itemOf) => {
-  const entryWith = (...counts: number[]) =>
-    entryOf({ parts: counts.map(length => ({ [tag]: Array.from({ length }, (_, key) => itemOf(key)) })) })
-  expect(decodeLogEntry(entryWith(keyCostMax - 1, 1)).event.parts).toHaveLength(2)
-  expect(() => decodeLogEntry(entryWith(keyCostMax, 1))).toThrow('keys may collide')
+  ['$set', (key: number) => `key ${key}`],
+  ['$map', (key: number) => [`key ${key}`, null]],
+  ['$record', (key: number) => [`key ${key}`, null]],
+])('the keys of each %s in a log entry count towards one time limit', (tag, itemOf) => {
+  const part = { [tag]: Array.from({ length: 20 }, (_, key) => itemOf(key)) }
+  const entry = entryOf({ parts: Array(10).fill(part), padding: ' '.repeat(5000) })
+  expect(decodeLogEntry(entry).event.parts).toHaveLength(10)
+  slowDownKeys()
+  expect(() => decodeLogEntry(entry)).toThrow('entry: its keys collide')
 })
 
-it('a page that is handed a disk with too many keys writes a placeholder, for which nobody rejects its log', () => {
-  const start = entryOf({ durable: toJson(new Set(Array(keyCostMax + 1).keys())) })
+it('a page that is handed a disk with colliding keys writes a placeholder, for which nobody rejects its log', () => {
+  const start = entryOf({ durable: toJson(new Set(Array(2000).keys())) })
+  expect(sendableEntry(start, 0)).toBe(start)
+  slowDownKeys()
   expect(decodeLogEntry(sendableEntry(start, 0)).event).toEqual({ type: 'oversized' })
-})
-
-it.each(['$set', '$map', '$record'])('a %s is refused with more than 2,000 keys outside of ASCII', tag => {
-  const entryWith = (length: number) => {
-    const keys = Array.from({ length }, (_, index) => `\x93\x4b\xb8\x8b${String(index).padStart(8)}\xc9\xac\x2e\x96`)
-    return entryOf({ padding: { [tag]: tag === '$set' ? keys : keys.map(key => [key, 0]) } })
-  }
-  expect(decodeLogEntry(entryWith(2000)).event).toHaveProperty('padding')
-  expect(() => decodeLogEntry(entryWith(2001))).toThrow('keys may collide')
 })
 
 it.each([

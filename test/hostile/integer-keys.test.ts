@@ -4,11 +4,12 @@ import { expect, it } from 'vitest'
 import { decode, encode } from '../../src/core/codec.ts'
 import { deepClone } from '../../src/core/state-value.ts'
 import { wireValue } from '../../src/core/wire-value.ts'
-import { parseUntrustedJson } from '../../src/swarm/encoding/untrusted-json.ts'
+import { nativeStringsMax, parseUntrustedJson } from '../../src/swarm/encoding/untrusted-json.ts'
 import { fromJson, toJson } from '../../src/trace/extended-json.ts'
 import { collectGarbage } from '../collect-garbage.ts'
 
 const text = '{"1023":0,"2575":0,"__proto__":0}'
+const withManyStrings = `[${text}${',""'.repeat(nativeStringsMax)}]`
 const record = JSON.parse(text)
 const count = 2000
 
@@ -19,6 +20,7 @@ function heapBytes(): number {
 
 it.each([
   ['parsed', () => parseUntrustedJson(text)],
+  ['parsed token by token', () => (parseUntrustedJson(withManyStrings) as unknown[])[0]],
   ['read as extended JSON', () => fromJson(record)],
   ['read from pairs', () => fromJson({ $record: Object.entries(record) })],
   ['written as extended JSON', () => toJson(record)],

@@ -8,24 +8,22 @@ import { failCheck } from '../../../core/failed-check.ts'
 import type { Digest, PeerId } from '../../../core/ids.ts'
 import type { Vocabulary } from '../../../core/protocol.ts'
 import { isRecord, text, uint } from '../../../core/schema.ts'
+import { setField } from '../../../core/sparse-record.ts'
 import { digest } from '../../../core/state-digest.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
 import { fromJson, jsonDepthMax, toJson } from '../../../trace/extended-json.ts'
 import { timestampMs } from '../../../trace/timestamp-schema.ts'
-import { hashedLengthMax, parseUntrustedJson, shortKeyLengthMax } from '../../encoding/untrusted-json.ts'
+import { CollisionGuard } from '../../encoding/collision-guard.ts'
+import { parseUntrustedJson } from '../../encoding/untrusted-json.ts'
 import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.ts'
-
-/**
- * In all maps and sets of an entry, of the keys that can be chosen to collide in the hash tables of V8. So many numbers take
- * a second; other keys count as several.
- */
-export const keyCostMax = 20_000
 
 /**
  * Strings, commas and opening brackets of an entry, on which the time and memory for parsing depend: so many take up to half a
  * second. The largest disk of the labs, a blockchain, grows by less than 120,000 in an hour; all others have less than 1,500.
  */
 const entryTokensMax = 300_000
+/** A shorter entry has too few keys to be slow. */
+const uncheckedLengthMax = 4096
 
 export interface ClusterLogEntry {
   readonly atMs: number
@@ -52,7 +50,7 @@ export function encodeLogEntry(
 
 /** A placeholder for an entry that is too large for the others, so that later ones keep their index. */
 export function sendableEntry(text: string, atMs: number): string {
-  const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyTokens(text) || hasTooManyKeys(text)
+  const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyTokens(text) || hasCollidingKeys(text)
   return isOversized ? placeholderEntry(atMs) : text
 }
 
@@ -68,7 +66,7 @@ export function startsWithInvalidDisk(event: TraceEvent, { durable }: Vocabulary
 export function decodeLogEntry(source: string): ClusterLogEntry {
   if (hasTooManyTokens(source)) throw new MalformedError(`entry: expected at most ${entryTokensMax} tokens`)
   const json = parseJson(source)
-  if (hasTooManyKeys(source, json)) throw new MalformedError('entry: too many of its keys may collide')
+  if (hasCollidingKeys(source, json)) throw new MalformedError('entry: its keys collide')
   const value = fromJson(json)
   if (!isRecord(value)) return failCheck('entry', 'record', value)
   const { atMs, cause, effects, offeredTo, ...event } = value
@@ -120,28 +118,28 @@ function hasTooManyTokens(source: string): boolean {
   return count > entryTokensMax
 }
 
-function hasTooManyKeys(source: string, json?: unknown): boolean {
+/** Also true if the keys of its objects collide. */
+function hasCollidingKeys(source: string, json?: unknown): boolean {
+  if (source.length <= uncheckedLengthMax) return false
   try {
-    return source.length > keyCostMax && keyCostOf(json ?? parseUntrustedJson(source)) > keyCostMax
+    insertKeys(json ?? parseUntrustedJson(source), new CollisionGuard())
+    return false
   } catch {
-    return true // those of its objects
+    return true
   }
 }
 
-/** Of extended JSON. `fromJson` refuses what is nested deeper. */
-function keyCostOf(json: unknown, depth = 3 * jsonDepthMax): number {
-  if (typeof json !== 'object' || json === null || depth === 0) return 0
+/** Tries what `fromJson` does with the keys of maps, sets and records, where nothing limits the time. It refuses what is nested deeper. */
+function insertKeys(json: unknown, guard: CollisionGuard, depth = 3 * jsonDepthMax): void {
+  if (typeof json !== 'object' || json === null || depth === 0) return
   const { $set, $map, $record } = json as Record<string, unknown>
   const items = $set ?? $map ?? $record
-  const keys: unknown[] = Array.isArray(items) ? items.map(item => (Array.isArray(item) ? item[0] : item)) : []
-  const cost = keys.reduce<number>((sum, key) => sum + collisionCostOf(key), 0)
-  return Object.values(json).reduce<number>((sum, part) => sum + keyCostOf(part, depth - 1), cost)
-}
-
-/** See `untrusted-json.ts`, whose time limit is only for the keys of objects. */
-function collisionCostOf(key: unknown): number {
-  if (typeof key !== 'string') return typeof key === 'number' ? 1 : 0
-  if (key.length > hashedLengthMax) return Infinity // no schema allows it
-  if (/[\x80-\uffff]/.test(key)) return 10 * Math.ceil(key.length / shortKeyLengthMax)
-  return /^\d+$/.test(key) ? 1 : 0
+  if (Array.isArray(items)) {
+    const [keys, record] = [new Set(), {}]
+    for (const key of items.map(item => (Array.isArray(item) ? item[0] : item))) {
+      guard.time(key, () => keys.add(key))
+      if (items === $record && typeof key === 'string') guard.time(key, () => setField(record, key, null))
+    }
+  }
+  for (const part of Object.values(json)) insertKeys(part, guard, depth - 1)
 }

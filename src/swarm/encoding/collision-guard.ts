@@ -1,0 +1,29 @@
+// Time limit for inserting the keys of one message into hash tables, against hash flooding (CVE-2025-27209). No kind of key is safe:
+// Chromium has the same seed on all computers, so anybody can compute strings and numbers that collide.
+
+/** Longer keys are slow to compare when they collide, and slow to parse, which would raise their own time limit. */
+const shortKeyLengthMax = 256
+const longKeysLengthMax = 1024 * shortKeyLengthMax
+
+/** Keys that do not collide take about as long as the rest of the work, on any computer. */
+const keysMsMax = (restMs: number): number => 50 + 4 * restMs
+/** What one key counts at most: garbage collection or a busy computer can pause any of them. */
+const keyMsMax = 5
+
+export class CollisionGuard {
+  readonly #startMs = performance.now()
+  #keysMs = 0
+  #longKeysLength = 0
+
+  /** Calls `insert`. Throws a `RangeError` once the keys have taken too long. */
+  time(key: unknown, insert: () => void): void {
+    const beforeMs = performance.now()
+    insert()
+    const afterMs = performance.now()
+    this.#keysMs += Math.min(afterMs - beforeMs, keyMsMax)
+    if (typeof key === 'string' && key.length > shortKeyLengthMax) this.#longKeysLength += key.length
+    const restMs = afterMs - this.#startMs - this.#keysMs
+    if (this.#keysMs > keysMsMax(restMs) || this.#longKeysLength > longKeysLengthMax)
+      throw new RangeError('the keys collide')
+  }
+}
