@@ -192,7 +192,8 @@ export function search(given: Partial<SearchOptions> = {}, decisions = searchDec
 
   function askNeighbours(node: SearchNode, query: Query, from: PeerId, ctx: Context<Search>): void {
     if (query.hopsLeft === 0) return
-    const message = { ...query, type: 'query', hopsLeft: decisions.nextHopsLeft(query.hopsLeft) } as const
+    const hopsLeft = decisions.nextHopsLeft(Math.min(query.hopsLeft, hopLimit))
+    const message = { ...query, type: 'query', hopsLeft } as const
     const others = [...node.neighbours].filter(neighbour => neighbour !== from && neighbour !== query.searcher)
     if (method === 'random-walks') {
       if (others.length > 0) ctx.send(ctx.random.pick(others), message)

@@ -27,6 +27,12 @@ test('with flooding, a question goes to all neighbours but those that know it, o
   expect(node.calls).toEqual([])
 })
 
+test('a question that claims more hops than the limit goes no farther than others', () => {
+  const node = nodeWith({ method: 'random-walks', hopLimit: 5 })
+  node.receiveMessage(n2, { ...question, hopsLeft: 100 })
+  expect(node.calls).toEqual([{ type: 'send', to: n3, message: { ...question, hopsLeft: 4 } }])
+})
+
 test('several random walks begin at once, and each goes to one neighbour at a time', () => {
   const node = nodeWith({ method: 'random-walks', walkerCount: 3 })
   node.ask({ type: 'get', key: 'Rosa' })
