@@ -7,12 +7,14 @@ const longKeysLengthMax = 1024 * shortKeyLengthMax
 
 /** Keys that do not collide take about as long as the rest of the work, on any computer. */
 const keysMsMax = (restMs: number): number => 50 + 4 * restMs
-/** What one key counts at most: garbage collection or a busy computer can pause any of them. */
-const keyMsMax = 5
+/** Garbage collection or a busy computer can pause any key: the first ones that take longer than this count only so much. */
+const pauseMs = 5
+const pausesMax = 32
 
 export class CollisionGuard {
   readonly #startMs = performance.now()
   #keysMs = 0
+  #pauseCount = 0
   #longKeysLength = 0
 
   /** Calls `insert`. Throws a `RangeError` once the keys have taken too long. */
@@ -20,7 +22,8 @@ export class CollisionGuard {
     const beforeMs = performance.now()
     insert()
     const afterMs = performance.now()
-    this.#keysMs += Math.min(afterMs - beforeMs, keyMsMax)
+    const keyMs = afterMs - beforeMs
+    this.#keysMs += keyMs > pauseMs && this.#pauseCount++ < pausesMax ? pauseMs : keyMs
     if (typeof key === 'string' && key.length > shortKeyLengthMax) this.#longKeysLength += key.length
     const restMs = afterMs - this.#startMs - this.#keysMs
     if (this.#keysMs > keysMsMax(restMs) || this.#longKeysLength > longKeysLengthMax)

@@ -3,15 +3,15 @@
 import { onTestFinished, vi } from 'vitest'
 import { CollisionGuard } from '../../../src/swarm/encoding/collision-guard.ts'
 
-/** Until the test ends, each timed insertion takes a millisecond, and all other work none. */
-export function slowDownKeys(): void {
+/** Until the test ends, each timed insertion takes so long, and all other work none. */
+export function slowDownKeys(keyMs = 1): void {
   let nowMs = 0
   const { time } = CollisionGuard.prototype
   vi.spyOn(performance, 'now').mockImplementation(() => nowMs)
   vi.spyOn(CollisionGuard.prototype, 'time').mockImplementation(function (this: CollisionGuard, key, insert) {
     time.call(this, key, () => {
       insert()
-      nowMs++
+      nowMs += keyMs
     })
   })
   onTestFinished(() => void vi.restoreAllMocks())

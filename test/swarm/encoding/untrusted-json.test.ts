@@ -58,13 +58,13 @@ test('JSON.parse gets a text with few strings as it is, and interns none of a te
   expect(isInterned).toEqual(Array(nativeStringsMax + 1).fill(false))
 })
 
-test('many slow keys are refused, but a few long pauses are no reason', () => {
-  const text = `{${Array.from({ length: 200 }, (_, index) => `"key ${index}":0`)}}`
+test.each([1, 30])('many keys that take %d ms are refused, but a few long pauses are no reason', keyMs => {
+  const text = `{${Array.from({ length: 500 }, (_, index) => `"key ${index}":0`)}}`
   const now = vi.spyOn(performance, 'now')
   onTestFinished(() => now.mockRestore())
   now.mockImplementation(() => 60_000 * Math.floor(now.mock.calls.length / 51))
   expect(parseUntrustedJson(text)).toEqual(JSON.parse(text))
-  slowDownKeys()
+  slowDownKeys(keyMs)
   expect(() => parseUntrustedJson(text)).toThrow('keys collide')
 })
 
