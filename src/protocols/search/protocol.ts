@@ -195,14 +195,21 @@ export function search(given: Partial<SearchOptions> = {}, decisions = searchDec
     const hopsLeft = decisions.nextHopsLeft(Math.min(query.hopsLeft, hopLimit))
     const message = { ...query, type: 'query', hopsLeft } as const
     const others = [...node.neighbours].filter(neighbour => neighbour !== from && neighbour !== query.searcher)
-    if (method === 'random-walks') {
-      if (others.length > 0) ctx.send(ctx.random.pick(others), message)
+    const name = `${query.searcher} ${query.searchId}`
+    if (method !== 'random-walks') {
+      if (markAsSeen(node, name)) for (const neighbour of others) ctx.send(neighbour, message)
       return
     }
-    const name = `${query.searcher} ${query.searchId}`
-    if (!decisions.isNewQuery(node.seenQueries, name)) return
-    for (const seen of node.seenQueries) if (node.seenQueries.size >= seenQueriesMax) node.seenQueries.delete(seen)
-    node.seenQueries.add(name)
-    for (const neighbour of others) ctx.send(neighbour, message)
+    // No more walks can meet at one hop than have begun. Further ones are duplicates, which would double with each hop.
+    const walks = Array.from({ length: walkerCount }, (_, walker) => `${name} ${hopsLeft} ${walker}`)
+    if (others.length > 0 && walks.some(walk => markAsSeen(node, walk))) ctx.send(ctx.random.pick(others), message)
+  }
+
+  /** Returns whether it was new. */
+  function markAsSeen({ seenQueries }: SearchNode, name: string): boolean {
+    if (!decisions.isNewQuery(seenQueries, name)) return false
+    for (const seen of seenQueries) if (seenQueries.size >= seenQueriesMax) seenQueries.delete(seen)
+    seenQueries.add(name)
+    return true
   }
 }

@@ -41,6 +41,15 @@ test('several random walks begin at once, and each goes to one neighbour at a ti
   expect(receivers(node)).toEqual([n3])
 })
 
+test('a node passes on as many walks of one hop as have begun, so that duplicates do not multiply without end', () => {
+  const node = nodeWith({ method: 'random-walks', walkerCount: 3 })
+  const sentCounts = [2, 2, 2, 2, 1].map(hopsLeft => {
+    node.receiveMessage(n2, { ...question, hopsLeft })
+    return node.calls.length
+  })
+  expect(sentCounts).toEqual([1, 1, 1, 0, 1])
+})
+
 test('the index passes a question on to the node that has announced the value', () => {
   const node = nodeWith({ method: 'central-index' })
   node.receiveMessage(n3, { type: 'announce', key: 'Rosa' })

@@ -24,9 +24,6 @@ import { NodeMemory } from '../node-memory.ts'
 import { InboxLimit } from './inbox-limit.ts'
 import { abandonJobs, runInWorkers } from './job-workers.ts'
 
-/** With so many messages in transit, none is duplicated: those that nodes pass on would otherwise double with each hop. */
-export const duplicationLimit = 200
-
 export type CancelTimeout = () => void
 export type LiveHost<V extends Vocabulary, Node> = Host<V, Node, CancelTimeout>
 
@@ -69,7 +66,6 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   readonly #messagesInOrder = new Map<string, FifoQueue<() => void>>()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
   #nextLogIndex = 0
-  #inTransitCount = 0
 
   constructor(
     protocol: Protocol<V, Node>,
@@ -205,9 +201,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     if (plan.type === 'lost')
       return this.#recordLostMessage({ from: from.peer, to, message, reason: plan.reason, cause })
     const deliver = () => this.#deliverOrForward(from.peer, to, message, cause)
-    const copyDelaysUs = this.#inTransitCount < duplicationLimit ? plan.copyDelaysUs : plan.copyDelaysUs.slice(0, 1)
-    this.#inTransitCount += copyDelaysUs.length
-    for (const copyUs of copyDelaysUs)
+    for (const copyUs of plan.copyDelaysUs)
       if (this.network.conditions.isFifo) this.#callInOrder(linkKey(from.peer, to), copyUs, from, deliver)
       else if (copyUs === 0 && !this.hosts.has(to)) deliver()
       else this.#callLater(copyUs, from, deliver)
@@ -253,7 +247,6 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   }
 
   #deliverOrForward(from: PeerId, to: PeerId, message: Message<V>, cause: number): void {
-    this.#inTransitCount--
     if (this.hosts.has(to)) return this.deliverMessage(from, to, message, cause)
     const result = this.#options.forwardMessage(from, to, message, cause)
     if (result !== 'sent') this.#recordLostMessage({ from, to, message, reason: result, cause })
