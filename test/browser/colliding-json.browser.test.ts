@@ -66,7 +66,7 @@ it('a set of colliding strings in a log entry takes limited time, and another is
   try {
     decodeLogEntry(colliding)
   } catch (error) {
-    expect(error).toHaveProperty('message', 'entry: its keys collide')
+    expect((error as Error).message).toContain('entry: its keys collide')
   }
   expect(performance.now() - startMs).toBeLessThan(5000 + 20 * otherMs)
 })

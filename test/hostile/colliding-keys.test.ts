@@ -6,6 +6,7 @@ import { decode, encode } from '../../src/core/codec.ts'
 import { textOf } from '../../src/core/schema.ts'
 import { wireValue } from '../../src/core/wire-value.ts'
 import { decodeLogEntry, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
+import { CollisionError, CollisionGuard } from '../../src/swarm/encoding/collision-guard.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
 import { nativeStringsMax } from '../../src/swarm/encoding/untrusted-json.ts'
 import { json } from '../../src/swarm/encoding/value-schemas.ts'
@@ -63,6 +64,28 @@ it.each([
   expect(decodeLogEntry(entry).event.parts).toHaveLength(10)
   slowDownKeys()
   expect(() => decodeLogEntry(entry)).toThrow('entry: its keys collide')
+})
+
+it('a log entry whose fields are slow is refused for that, and not as invalid JSON', () => {
+  const manyFields = Object.fromEntries(Array.from({ length: 200 }, (_, key) => [`key ${key}`, 0]))
+  slowDownKeys()
+  expect(() => decodeLogEntry(entryOf(manyFields))).toThrow('entry: its keys collide')
+})
+
+it('presence with slow keys is dropped without a ban, as another member may have made them slow', async () => {
+  onTestFinished(() => void vi.useRealTimers())
+  const { member, post } = await attackStoredDocument()
+  const slowKeys = vi.spyOn(CollisionGuard.prototype, 'time').mockImplementation(() => {
+    throw new CollisionError()
+  })
+  onTestFinished(() => slowKeys.mockRestore())
+  await post({ type: 'awareness', bytes: bytesOf(1, 7, 1, text) })
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(member.document.awareness.getStates().has(7)).toBe(false)
+  slowKeys.mockRestore()
+  await post({ type: 'awareness', bytes: bytesOf(1, 7, 2, text) })
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(member.document.awareness.getStates().has(7)).toBe(true)
 })
 
 it('a page that is handed a disk with colliding keys writes a placeholder, for which nobody rejects its log', () => {

@@ -7,6 +7,7 @@ import { ByteReader } from '../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { callIsolated } from '../../swarm/async/throw-later.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
+import { CollisionError } from '../../swarm/encoding/collision-guard.ts'
 import { parseUntrustedJson } from '../../swarm/encoding/untrusted-json.ts'
 import { Throttle } from '../../swarm/limits/throttle.ts'
 import { nestingDepthMax, presenceBytesPerMs, presenceIntervalMs } from '../limits.ts'
@@ -87,6 +88,7 @@ export class AwarenessSync {
     try {
       update = readAwarenessUpdate(bytes)
     } catch (error) {
+      if (error instanceof CollisionError) return
       return this.#options.onHostilePeer(from, `awareness: ${(error as Error).message}`)
     }
     const { client } = update

@@ -11,13 +11,16 @@ const keysMsMax = (restMs: number): number => 50 + 4 * restMs
 const pauseMs = 5
 const pausesMax = 32
 
+/** No proof that the sender is hostile: the keys may collide with those that somebody else has sent to this page. */
+export class CollisionError extends RangeError {}
+
 export class CollisionGuard {
   readonly #startMs = performance.now()
   #keysMs = 0
   #pauseCount = 0
   #longKeysLength = 0
 
-  /** Calls `insert`. Throws a `RangeError` once the keys have taken too long. */
+  /** Calls `insert`. Throws a `CollisionError` once the keys have taken too long. */
   time(key: unknown, insert: () => void): void {
     const beforeMs = performance.now()
     insert()
@@ -27,6 +30,6 @@ export class CollisionGuard {
     if (typeof key === 'string' && key.length > shortKeyLengthMax) this.#longKeysLength += key.length
     const restMs = afterMs - this.#startMs - this.#keysMs
     if (this.#keysMs > keysMsMax(restMs) || this.#longKeysLength > longKeysLengthMax)
-      throw new RangeError('the keys collide')
+      throw new CollisionError('the keys collide')
   }
 }

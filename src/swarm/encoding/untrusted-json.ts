@@ -7,7 +7,7 @@ import { CollisionGuard } from './collision-guard.ts'
 /** So few strings are harmless, and most texts have no more. */
 export const nativeStringsMax = 128
 
-/** The same result as `JSON.parse`, but colliding keys throw a `RangeError`, as deep nesting may. */
+/** The same result as `JSON.parse`, but colliding keys throw a `CollisionError`, and deep nesting may overflow the stack. */
 export function parseUntrustedJson(text: string): unknown {
   let position = -1
   for (let quoteCount = 0; quoteCount <= 2 * nativeStringsMax; quoteCount++) {

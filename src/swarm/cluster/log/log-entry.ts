@@ -13,7 +13,7 @@ import { digest } from '../../../core/state-digest.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
 import { fromJson, jsonDepthMax, toJson } from '../../../trace/extended-json.ts'
 import { timestampMs } from '../../../trace/timestamp-schema.ts'
-import { CollisionGuard } from '../../encoding/collision-guard.ts'
+import { CollisionError, CollisionGuard } from '../../encoding/collision-guard.ts'
 import { parseUntrustedJson } from '../../encoding/untrusted-json.ts'
 import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.ts'
 
@@ -24,6 +24,7 @@ import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.
 const entryTokensMax = 300_000
 /** A shorter entry has too few keys to be slow. */
 const uncheckedLengthMax = 4096
+const collisionReason = 'entry: its keys collide, perhaps with those of another participant'
 
 export interface ClusterLogEntry {
   readonly atMs: number
@@ -66,7 +67,7 @@ export function startsWithInvalidDisk(event: TraceEvent, { durable }: Vocabulary
 export function decodeLogEntry(source: string): ClusterLogEntry {
   if (hasTooManyTokens(source)) throw new MalformedError(`entry: expected at most ${entryTokensMax} tokens`)
   const json = parseJson(source)
-  if (hasCollidingKeys(source, json)) throw new MalformedError('entry: its keys collide')
+  if (hasCollidingKeys(source, json)) throw new MalformedError(collisionReason)
   const value = fromJson(json)
   if (!isRecord(value)) return failCheck('entry', 'record', value)
   const { atMs, cause, effects, offeredTo, ...event } = value
@@ -100,8 +101,8 @@ function decodeCause(value: unknown): ClusterLogCause {
 function parseJson(source: string): unknown {
   try {
     return parseUntrustedJson(source)
-  } catch {
-    throw new MalformedError('entry: expected JSON')
+  } catch (error) {
+    throw new MalformedError(error instanceof CollisionError ? collisionReason : 'entry: expected JSON')
   }
 }
 
