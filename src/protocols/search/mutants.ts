@@ -23,7 +23,7 @@ export const mutants: readonly Mutant<SearchOptions, SearchDecisions>[] = [
     description: 'Passes on each question as often as it arrives.',
     breaks: 'R3',
     demonstration: { scenario: 'phone-book' },
-    decisions: { isNewQuery: () => true },
+    decisions: { mayPassOn: () => true },
   },
   {
     name: 'announcesNothing',

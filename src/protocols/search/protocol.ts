@@ -16,8 +16,8 @@ export interface SearchNode {
   /** Those of own clients, by id. */
   readonly searches: Map<number, { readonly key: string; readonly ticket: Ticket<'get'> }>
   nextSearchId: number
-  /** Queries that the node has passed on, the oldest first. */
-  readonly seenQueries: Set<string>
+  /** How often the node has passed on each query, the oldest first. */
+  readonly seenQueries: Map<string, number>
 }
 
 export const options = protocolOptions({
@@ -42,7 +42,7 @@ export const searchDecisions = {
   nextHopsLeft: (hopsLeft: number): number => hopsLeft - 1,
 
   /** In a network with cycles the same question comes back. */
-  isNewQuery: (seenQueries: ReadonlySet<string>, query: string): boolean => !seenQueries.has(query),
+  mayPassOn: (passCount: number, passesMax: number): boolean => passCount < passesMax,
 
   /** Questions to it would be lost. */
   hasLeft: (neighbour: PeerId, peers: Peers): boolean => !peers.includes(neighbour),
@@ -81,7 +81,7 @@ export function search(given: Partial<SearchOptions> = {}, decisions = searchDec
         index: new Map(),
         searches: new Map(),
         nextSearchId: ctx.random.between(0, firstSearchIdMax),
-        seenQueries: new Set(),
+        seenQueries: new Map(),
       }
       refresh(node, {}, ctx)
       return node
@@ -195,21 +195,19 @@ export function search(given: Partial<SearchOptions> = {}, decisions = searchDec
     const hopsLeft = decisions.nextHopsLeft(Math.min(query.hopsLeft, hopLimit))
     const message = { ...query, type: 'query', hopsLeft } as const
     const others = [...node.neighbours].filter(neighbour => neighbour !== from && neighbour !== query.searcher)
-    const name = `${query.searcher} ${query.searchId}`
-    if (method !== 'random-walks') {
-      if (markAsSeen(node, name)) for (const neighbour of others) ctx.send(neighbour, message)
-      return
-    }
-    // No more walks can meet at one hop than have begun. Further ones are duplicates, which would double with each hop.
-    const walks = Array.from({ length: walkerCount }, (_, walker) => `${name} ${hopsLeft} ${walker}`)
-    if (others.length > 0 && walks.some(walk => markAsSeen(node, walk))) ctx.send(ctx.random.pick(others), message)
+    const isWalk = method === 'random-walks'
+    // Walks may return, but only duplicates more often than all walks have hops. Those would double with each hop.
+    if (!countPass(node, query, isWalk ? walkerCount * hopLimit : 1) || others.length === 0) return
+    for (const neighbour of isWalk ? [ctx.random.pick(others)] : others) ctx.send(neighbour, message)
   }
 
-  /** Returns whether it was new. */
-  function markAsSeen({ seenQueries }: SearchNode, name: string): boolean {
-    if (!decisions.isNewQuery(seenQueries, name)) return false
-    for (const seen of seenQueries) if (seenQueries.size >= seenQueriesMax) seenQueries.delete(seen)
-    seenQueries.add(name)
+  /** False if the node has passed the query on often enough. */
+  function countPass({ seenQueries }: SearchNode, { searcher, searchId }: Query, passesMax: number): boolean {
+    const name = `${searcher} ${searchId}`
+    const passCount = seenQueries.get(name) ?? 0
+    if (!decisions.mayPassOn(passCount, passesMax)) return false
+    seenQueries.set(name, passCount + 1)
+    for (const [oldest] of seenQueries) if (seenQueries.size > seenQueriesMax) seenQueries.delete(oldest)
     return true
   }
 }

@@ -41,13 +41,16 @@ test('several random walks begin at once, and each goes to one neighbour at a ti
   expect(receivers(node)).toEqual([n3])
 })
 
-test('a node passes on as many walks of one hop as have begun, so that duplicates do not multiply without end', () => {
-  const node = nodeWith({ method: 'random-walks', walkerCount: 3 })
-  const sentCounts = [2, 2, 2, 2, 1].map(hopsLeft => {
-    node.receiveMessage(n2, { ...question, hopsLeft })
-    return node.calls.length
-  })
-  expect(sentCounts).toEqual([1, 1, 1, 0, 1])
+test('duplicates do not multiply without end: walks are passed on as often as they have hops, also among many searches', () => {
+  const node = nodeWith({ method: 'random-walks', walkerCount: 3, hopLimit: 10 })
+  const searchCount = 100
+  let sentCount = 0
+  for (let copy = 0; copy < 40; copy++)
+    for (let searchId = 0; searchId < searchCount; searchId++) {
+      node.receiveMessage(n2, { ...question, searchId })
+      sentCount += node.calls.length
+    }
+  expect(sentCount).toBe(searchCount * 3 * 10)
 })
 
 test('the index passes a question on to the node that has announced the value', () => {
