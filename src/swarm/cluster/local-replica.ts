@@ -2,15 +2,7 @@
 
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import type { MemberList } from '../../core/cluster-members.ts'
-import {
-  decode,
-  decodeOwnDisk,
-  durableBytesMax,
-  encode,
-  encodedLength,
-  messageBytesMax,
-  schemasOf,
-} from '../../core/codec.ts'
+import { decodeOwnDisk, durableBytesMax, encode, encodedLength, messageBytesMax, schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Durable, Message, Vocabulary } from '../../core/protocol.ts'
 import { type Fault, fault as faultSchema } from '../../faults/fault.ts'
@@ -23,6 +15,7 @@ import { type ForwardingResult, LiveHostEnvironment } from './hosting/host-envir
 import { type LiveMemberChange, LiveMembers } from './hosting/live-members.ts'
 import { PausedNodes } from './hosting/paused-nodes.ts'
 import type { LocalReplicaOptions } from './local-replica-options.ts'
+import { decodeInput } from './log/colliding-keys.ts'
 import { encodeLogEntry, placeholderEntry, sendableEntry, startsWithInvalidDisk } from './log/log-entry.ts'
 import { exceedsNetworkLimits } from './log/log-limits.ts'
 import { liveNetworkConditions } from './log/logged-network.ts'
@@ -191,7 +184,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   receiveMessage(from: PeerId, to: PeerId, bytes: Uint8Array, cause: ClusterLogCause): void {
     if (!this.#latestStartIndexes.has(to)) return // its loss would fill this log, and not be merged
     try {
-      const message = decode(schemasOf(this.options.protocol.vocabulary).message, bytes, 'message')
+      const message = decodeInput(schemasOf(this.options.protocol.vocabulary).message, bytes, 'message')
       this.environment.deliverMessage(from, to, message, this.#causeNumbers.addMessage(cause))
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
@@ -242,7 +235,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const offeredTo = isCrash ? this.mergedLog.writers.offers.receiverAt(event.fault.node, position) : null
     const encoded = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber), offeredTo)
     const isInvalid = startsWithInvalidDisk(event, this.options.protocol.vocabulary)
-    const text = isInvalid ? placeholderEntry(event.atMs) : sendableEntry(encoded, event.atMs)
+    const node = event.type === 'step' ? event.node : undefined
+    const text = isInvalid ? placeholderEntry(event.atMs) : sendableEntry(encoded, event.atMs, node)
     this.ownLog.append(text)
     this.mergedLog.appendOwn(this.writer, event.index, text, event)
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)

@@ -8,22 +8,20 @@ import { failCheck } from '../../../core/failed-check.ts'
 import type { Digest, PeerId } from '../../../core/ids.ts'
 import type { Vocabulary } from '../../../core/protocol.ts'
 import { isRecord, text, uint } from '../../../core/schema.ts'
-import { setField } from '../../../core/sparse-record.ts'
 import { digest } from '../../../core/state-digest.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
-import { fromJson, jsonDepthMax, toJson } from '../../../trace/extended-json.ts'
+import { fromJson, toJson } from '../../../trace/extended-json.ts'
 import { timestampMs } from '../../../trace/timestamp-schema.ts'
-import { CollisionError, CollisionGuard } from '../../encoding/collision-guard.ts'
+import { CollisionError } from '../../encoding/collision-guard.ts'
 import { parseUntrustedJson } from '../../encoding/untrusted-json.ts'
 import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.ts'
+import { keysCollide, uncheckedLengthMax } from './colliding-keys.ts'
 
 /**
  * Strings, commas and opening brackets of an entry, on which the time and memory for parsing depend: so many take up to half a
  * second. The largest disk of the labs, a blockchain, grows by less than 120,000 in an hour; all others have less than 1,500.
  */
 const entryTokensMax = 300_000
-/** A shorter entry has too few keys to be slow. */
-const uncheckedLengthMax = 4096
 const collisionReason = 'entry: its keys collide, perhaps with those of another participant'
 
 export interface ClusterLogEntry {
@@ -49,13 +47,14 @@ export function encodeLogEntry(
   return JSON.stringify(toJson({ ...entry, ...offer, cause: cause === null ? null : encodeCause(causeOf(cause)) }))
 }
 
-/** A placeholder for an entry that is too large for the others, so that later ones keep their index. */
-export function sendableEntry(text: string, atMs: number): string {
+/** A placeholder for an entry that is too large for the others, so that later ones keep their index. `node` is that of a step. */
+export function sendableEntry(text: string, atMs: number, node?: PeerId): string {
   const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyTokens(text) || hasCollidingKeys(text)
-  return isOversized ? placeholderEntry(atMs) : text
+  return isOversized ? placeholderEntry(atMs, node) : text
 }
 
-export const placeholderEntry = (atMs: number): string => JSON.stringify({ atMs, cause: null, type: 'oversized' })
+export const placeholderEntry = (atMs: number, node?: PeerId): string =>
+  JSON.stringify({ atMs, cause: null, type: 'oversized', node })
 
 /** The messages of others can make a disk exceed its schema. Other pages would reject the whole log for a start with it. */
 export function startsWithInvalidDisk(event: TraceEvent, { durable }: Vocabulary): boolean {
@@ -120,27 +119,5 @@ function hasTooManyTokens(source: string): boolean {
 }
 
 /** Also true if the keys of its objects collide. */
-function hasCollidingKeys(source: string, json?: unknown): boolean {
-  if (source.length <= uncheckedLengthMax) return false
-  try {
-    insertKeys(json ?? parseUntrustedJson(source), new CollisionGuard())
-    return false
-  } catch {
-    return true
-  }
-}
-
-/** Tries what `fromJson` does with the keys of maps, sets and records, where nothing limits the time. It refuses what is nested deeper. */
-function insertKeys(json: unknown, guard: CollisionGuard, depth = 3 * jsonDepthMax): void {
-  if (typeof json !== 'object' || json === null || depth === 0) return
-  const { $set, $map, $record } = json as Record<string, unknown>
-  const items = $set ?? $map ?? $record
-  if (Array.isArray(items)) {
-    const [keys, record] = [new Set(), {}]
-    for (const key of items.map(item => (Array.isArray(item) ? item[0] : item))) {
-      guard.time(key, () => keys.add(key))
-      if (items === $record && typeof key === 'string') guard.time(key, () => setField(record, key, null))
-    }
-  }
-  for (const part of Object.values(json)) insertKeys(part, guard, depth - 1)
-}
+const hasCollidingKeys = (source: string, json?: unknown): boolean =>
+  source.length > uncheckedLengthMax && keysCollide(() => json ?? parseUntrustedJson(source))

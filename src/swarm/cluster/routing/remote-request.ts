@@ -7,6 +7,7 @@ import type { Request, Vocabulary } from '../../../core/protocol.ts'
 import { type Outcome, refused, unknownOutcome } from '../../../core/request-outcome.ts'
 import { AskError } from '../../messaging/request-response.ts'
 import type { LocalReplica } from '../local-replica.ts'
+import { decodeInput } from '../log/colliding-keys.ts'
 import type { ClusterChannel, ClusterEpoch } from '../messages.ts'
 
 /** Then the outcome is unknown. */
@@ -53,7 +54,7 @@ export async function answerRemoteRequest<V extends Vocabulary>(
   const none = new Uint8Array(0)
   let request: Request<V>
   try {
-    request = decode(schemasOf(vocabulary).request, bytes, 'request')
+    request = decodeInput(schemasOf(vocabulary).request, bytes, 'request')
   } catch (error) {
     if (error instanceof MalformedError) return { outcome: refused(error.message), bytes: none }
     throw error
