@@ -1,8 +1,13 @@
 // Strings that collide in the string table of Chromium do not block the parser for the JSON of peers.
 
 import { expect, it } from 'vitest'
-import { decodeLogEntry } from '../../src/swarm/cluster/log/log-entry.ts'
+import { encode } from '../../src/core/codec.ts'
+import { mapOf } from '../../src/core/map-and-set-schemas.ts'
+import { textOf, uint } from '../../src/core/schema.ts'
+import { decodeInput } from '../../src/swarm/cluster/log/colliding-keys.ts'
+import { decodeLogEntry, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import { parseUntrustedJson } from '../../src/swarm/encoding/untrusted-json.ts'
+import { toJson } from '../../src/trace/extended-json.ts'
 
 /** About a megabyte: `JSON.parse` takes several hundred times as long as for other strings. */
 const count = 60_000
@@ -69,4 +74,16 @@ it('a set of colliding strings in a log entry takes limited time, and another is
     expect((error as Error).message).toContain('entry: its keys collide')
   }
   expect(performance.now() - startMs).toBeLessThan(5000 + 20 * otherMs)
+})
+
+// Only far above the limit: near it, a pause of the computer can decide.
+it('a request with too many colliding keys to be recorded is refused, and another is accepted', () => {
+  const schema = mapOf(textOf(32), uint)
+  const requestOf = (keyOf: (index: number) => string) =>
+    new Map(Array.from({ length: 3000 }, (_, index) => [keyOf(index), 1]))
+  const receive = (request: Map<string, number>) => decodeInput(schema, encode(schema, request), 'request')
+  const [other, colliding] = [requestOf(index => `año ${index}`), requestOf(collidingStrings['UTF-16'])]
+  expect(receive(other)).toEqual(other)
+  const entry = JSON.stringify(toJson({ atMs: 0, cause: null, colliding }))
+  if (sendableEntry(entry, 0) !== entry) expect(() => receive(colliding)).toThrow('request: its keys collide')
 })

@@ -22,15 +22,16 @@ afterEach(async () => {
 const protocol = (quorumStore as Lab).protocol({})
 const largeContext = new Map(Array.from({ length: 500 }, (_, index) => [`colliding ${index}`, 1]))
 
-/** The first checks of the keys pass, as they can near the time limit. */
-async function attack(passingCheckCount: number) {
+/** The first check of the keys may pass, as its limit is one of time. */
+async function attack(passesFirstCheck: boolean) {
   const open = (name: string) => openWithProtocol(pages, name, protocol, 3)
   const [lecturer, ann, bob] = [await open('lecturer'), await open('ann'), await open('bob')]
   await vi.advanceTimersByTimeAsync(12_000)
-  let checkCount = 0
-  vi.spyOn(CollisionGuard.prototype, 'time').mockImplementation((key, insert) => {
-    if (key === 'colliding 0' && checkCount++ >= passingCheckCount) throw new CollisionError()
-    insert()
+  let firstGuard: CollisionGuard | undefined
+  vi.spyOn(CollisionGuard.prototype, 'time').mockImplementation(function (this: CollisionGuard, key, insert) {
+    if (key !== 'colliding 0') return insert()
+    firstGuard ??= this
+    if (!passesFirstCheck || this !== firstGuard) throw new CollisionError()
   })
   const { channel } = await joinEve(pages)
   const node = lecturer.nodeOf('ann')
@@ -51,14 +52,14 @@ async function attack(passingCheckCount: number) {
 }
 
 it('the request is refused, and the recording goes on', async () => {
-  const { reply, hasLaterSteps, troubles } = await attack(0)
+  const { reply, hasLaterSteps, troubles } = await attack(false)
   expect(reply).toMatchObject({ reason: 'request: its keys collide' })
   expect(hasLaterSteps).toBe(true)
   expect(troubles).toEqual([])
 })
 
 it('a request that is noticed only in the log ends the recording of its node, and other pages drop its copies', async () => {
-  const { hasLaterSteps, troubles } = await attack(1)
+  const { hasLaterSteps, troubles } = await attack(true)
   expect(hasLaterSteps).toBe(false)
   expect(troubles).not.toEqual([])
   for (const trouble of troubles) expect(trouble).toContain('message: its keys collide')

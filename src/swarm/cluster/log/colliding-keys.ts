@@ -6,6 +6,7 @@ import type { Schema } from '../../../core/schema.ts'
 import { setField } from '../../../core/sparse-record.ts'
 import { jsonDepthMax, toJson } from '../../../trace/extended-json.ts'
 import { CollisionGuard } from '../../encoding/collision-guard.ts'
+import { parseUntrustedJson } from '../../encoding/untrusted-json.ts'
 
 /** A shorter entry or input has too few keys to be slow. */
 export const uncheckedLengthMax = 4096
@@ -13,8 +14,10 @@ export const uncheckedLengthMax = 4096
 /** A message or request of another page. Throws `MalformedError`, also if its step could not be recorded for its keys. */
 export function decodeInput<Value>(schema: Schema<Value>, bytes: Uint8Array, path: string): Value {
   const input = decode(schema, bytes, path)
-  const isSlow = bytes.length > uncheckedLengthMax && keysCollide(() => toJson(input))
-  if (isSlow) throw new MalformedError(`${path}: its keys collide`)
+  // Parsed strings are slower to compare. Repeated, so that what passes here is usually well below the limit for the entry.
+  const readAsInLog = () => Array(4).fill(parseUntrustedJson(JSON.stringify(toJson(input))))
+  if (bytes.length > uncheckedLengthMax && keysCollide(readAsInLog))
+    throw new MalformedError(`${path}: its keys collide`)
   return input
 }
 
