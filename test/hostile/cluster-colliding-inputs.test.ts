@@ -9,7 +9,7 @@ import quorumStore from '../../src/protocols/quorum-store/lab.ts'
 import { CollisionError, CollisionGuard } from '../../src/swarm/encoding/collision-guard.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
-import { epoch, joinEve, openWithProtocol } from './class-pages.ts'
+import { clusterOptionsOf, epoch, joinEve, openWithProtocol } from './class-pages.ts'
 
 const pages = new InMemoryPages()
 beforeEach(() => void vi.useFakeTimers())
@@ -41,14 +41,20 @@ async function attack(passesFirstCheck: boolean) {
     return settled(channel.ask(peerId('ann'), { type: 'request', epoch, node, bytes }))
   }
   const reply = await put(largeContext)
+  const { workload } = quorumStore.scenarios.find(({ name }) => name === quorumStore.baseScenario)!
+  ann.cluster.startLoad(workload!) // the copy for a newcomer then has later entries of her log
   await vi.advanceTimersByTimeAsync(3000)
+  const newcomer = await settled(
+    pages.open('cat', { ...clusterOptionsOf('cat', { nodes: 3 }), protocol: () => protocol, isObserver: true }),
+  )
   const before = lecturer.cluster.events.length
   await put(new Map())
   await vi.advanceTimersByTimeAsync(5000)
   const hasLaterSteps = lecturer.cluster.events
     .slice(before)
     .some(event => event.type === 'step' && event.node === node)
-  return { reply, hasLaterSteps, troubles: [lecturer, ann, bob].flatMap(({ troubles }) => troubles) }
+  const runsOn = [lecturer, newcomer].map(({ cluster }) => cluster.livenessCore.includes(node))
+  return { reply, hasLaterSteps, runsOn, troubles: [lecturer, ann, bob, newcomer].flatMap(({ troubles }) => troubles) }
 }
 
 it('the request is refused, and the recording goes on', async () => {
@@ -58,8 +64,9 @@ it('the request is refused, and the recording goes on', async () => {
   expect(troubles).toEqual([])
 })
 
-it('a request that is noticed only in the log ends the recording of its node, and other pages drop its copies', async () => {
-  const { hasLaterSteps, troubles } = await attack(true)
+it('a request that is noticed only in the log ends the recording of its node, also for newcomers, and other pages drop its copies', async () => {
+  const { hasLaterSteps, runsOn, troubles } = await attack(true)
+  expect(runsOn).toEqual([false, false])
   expect(hasLaterSteps).toBe(false)
   expect(troubles).not.toEqual([])
   for (const trouble of troubles) expect(trouble).toContain('message: its keys collide')

@@ -235,8 +235,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const offeredTo = isCrash ? this.mergedLog.writers.offers.receiverAt(event.fault.node, position) : null
     const encoded = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber), offeredTo)
     const isInvalid = startsWithInvalidDisk(event, this.options.protocol.vocabulary)
-    const node = event.type === 'step' ? event.node : undefined
-    const text = isInvalid ? placeholderEntry(event.atMs) : sendableEntry(encoded, event.atMs, node)
+    const runningNode = event.type === 'step' && event.input.type !== 'start' ? event.node : null
+    const text = isInvalid ? placeholderEntry(event.atMs) : sendableEntry(encoded, event.atMs, runningNode)
     this.ownLog.append(text)
     this.mergedLog.appendOwn(this.writer, event.index, text, event)
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)

@@ -47,14 +47,23 @@ export function encodeLogEntry(
   return JSON.stringify(toJson({ ...entry, ...offer, cause: cause === null ? null : encodeCause(causeOf(cause)) }))
 }
 
-/** A placeholder for an entry that is too large for the others, so that later ones keep their index. `node` is that of a step. */
-export function sendableEntry(text: string, atMs: number, node?: PeerId): string {
+/**
+ * Replaces an entry that is too large for the others, so that later ones keep their index. The step of a `runningNode` becomes
+ * its crash, as the steps that follow cannot be replayed.
+ */
+export function sendableEntry(text: string, atMs: number, runningNode: PeerId | null = null): string {
   const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyTokens(text) || hasCollidingKeys(text)
-  return isOversized ? placeholderEntry(atMs, node) : text
+  if (!isOversized) return text
+  if (runningNode === null) return placeholderEntry(atMs)
+  return JSON.stringify({
+    atMs,
+    cause: null,
+    type: 'fault',
+    fault: { type: 'crash', node: runningNode, disk: 'synced' },
+  })
 }
 
-export const placeholderEntry = (atMs: number, node?: PeerId): string =>
-  JSON.stringify({ atMs, cause: null, type: 'oversized', node })
+export const placeholderEntry = (atMs: number): string => JSON.stringify({ atMs, cause: null, type: 'oversized' })
 
 /** The messages of others can make a disk exceed its schema. Other pages would reject the whole log for a start with it. */
 export function startsWithInvalidDisk(event: TraceEvent, { durable }: Vocabulary): boolean {

@@ -180,10 +180,7 @@ export class MergedLog<V extends Vocabulary, Node> {
     const cause = entry.cause === null ? null : (this.#mergedIndexOf(entry.cause) ?? null)
     const atMs = Math.max(this.#events.at(-1)?.atMs ?? 0, Math.min(entry.atMs, this.#options.nowMs() + clockSkewMsMax))
     const { event: loggedEvent } = entry
-    if (loggedEvent.type === 'oversized') {
-      this.writers.missedStep(loggedEvent.node as PeerId, writer)
-      return null
-    }
+    if (loggedEvent.type === 'oversized') return null // placeholder of an entry that was too large to send
     const isStep = loggedEvent.type === 'step'
     const clockMs = isStep ? ((loggedEvent.clockMs as number | undefined) ?? Math.floor(entry.atMs)) : undefined
     const clock = clockMs === undefined || clockMs === Math.floor(atMs) ? {} : { clockMs }

@@ -118,11 +118,6 @@ export class NodeWriters {
     latest.offeredTo = offeredTo ?? latest.offeredTo
   }
 
-  /** The step was too large to be recorded, so the later ones cannot be replayed. */
-  missedStep(node: PeerId, writer: string): void {
-    if (this.runningOf(node) === writer) this.stopped(node, null)
-  }
-
   setAway(node: PeerId, isAway: boolean): void {
     const latest = this.#byNode.get(node)
     if (latest !== undefined) latest.isAway = isAway
