@@ -57,6 +57,34 @@ it.each([
   },
 )
 
+it('a request of a page that exceeds its schema is refused, also by its own node', async () => {
+  const { lecturer, ann, nodeOf } = await openClass()
+  const onOutcome = vi.fn()
+  const request = { type: 'put', client: 'a', key: 'k', consistency: 'some', value: 'v', context: new Map() }
+  ann.cluster.ask(nodeOf('ann'), request, onOutcome)
+  await vi.advanceTimersByTimeAsync(2000)
+  expect(onOutcome.mock.lastCall?.[0]).toEqual({ type: 'refused', reason: expect.stringContaining('consistency') })
+  expect(lecturer.troubles).toEqual([])
+})
+
+it('a client that cannot read an answer records its outcome as unknown, and goes on', async () => {
+  const { lecturer, ann } = await openClass()
+  const stop = ann.cluster.startLoad({
+    clientCount: 1,
+    thinkTimeMs: [100, 100],
+    attemptTimeoutMs: 1000,
+    initialMemory: () => null,
+    nextOperation: () => ({ f: 'put', key: 'k', value: 'v' }),
+    requestFor: () => ({ type: 'put', client: 'a', key: 'k', consistency: 'one', value: 'v', context: new Map() }),
+    completeOrRetry: (_memory, _operation, outcome: any) => outcome.answer.missing.field,
+  })
+  await vi.advanceTimersByTimeAsync(3000)
+  stop()
+  const outcomes = lecturer.cluster.events.flatMap(event => (event.type === 'completed' ? event.outcome : []))
+  expect(outcomes.slice(0, 3)).toEqual(Array(3).fill({ type: 'unknown', reason: 'the answer has an unexpected form' }))
+  expect(ann.troubles).toEqual([])
+})
+
 it('a message for a node that a page has never hosted takes no place in its log', async () => {
   const { channelOfEve, nodeOf } = await openClass()
   const append = vi.spyOn(OwnLog.prototype, 'append')

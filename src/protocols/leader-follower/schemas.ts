@@ -32,7 +32,7 @@ export const vocabulary = {
   },
   requests: {
     /** Answered with the number of the essay once it is saved. */
-    handIn: { ask: { author, isImportant: bool }, answer: uint },
+    handIn: { ask: { author, isImportant: bool }, answer: position },
     /** Answered with the authors of at least so many essays. */
     read: { ask: { reader: author, atLeast: position }, answer: list(author, essaysMax) },
     /** Makes this server the leader, whatever the others do. */

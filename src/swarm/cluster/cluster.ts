@@ -3,7 +3,7 @@
 
 import type { PeerId, Ticket } from '../../core/ids.ts'
 import type { Request, Vocabulary } from '../../core/protocol.ts'
-import type { Outcome } from '../../core/request-outcome.ts'
+import { type Outcome, unknownOutcome } from '../../core/request-outcome.ts'
 import type { Fault } from '../../faults/fault.ts'
 import { largestConnectedGroup } from '../../faults/network-conditions.ts'
 import { startLoad } from '../../host/load-generator.ts'
@@ -193,7 +193,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
     let isStopped = false
     const isOver = () => isStopped || this.#replica !== replica || this.#stopFunctions.length === 0
     startLoad(
-      workload,
+      toleratingFalseAnswers(workload),
       {
         seed: replica.environment.seed,
         get members() {
@@ -261,3 +261,16 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
     this.#listeners.clear()
   }
 }
+
+/** Plain data can have any form, and the host of a node can answer what it likes. */
+const toleratingFalseAnswers = <V extends Vocabulary>(workload: Workload<V>): Workload<V> => ({
+  ...workload,
+  completeOrRetry(memory, operation, outcome) {
+    try {
+      return workload.completeOrRetry?.(memory, operation, outcome) ?? outcome
+    } catch (error) {
+      if (outcome.type !== 'answered') throw error
+      return unknownOutcome('the answer has an unexpected form')
+    }
+  },
+})

@@ -27,7 +27,7 @@ import type { ParticipantNodes } from '../placement/participant-nodes.ts'
 import { faultTargetOf } from './fault-target.ts'
 import { LogTransfer } from './log-transfer.ts'
 import { nodeMessageRate, RateLimitedSender } from './rate-limited-sender.ts'
-import { answerRemoteRequest, askRemoteNode } from './remote-request.ts'
+import { answerRemoteRequest, askRemoteNode, requestErrorOf } from './remote-request.ts'
 import { StatusSender } from './status-sender.ts'
 
 /** In messages: a request can be a step of each node, and a restarted node takes some milliseconds. */
@@ -210,14 +210,17 @@ export class MessageRouter<V extends Vocabulary, Node> {
     settled: OnOutcome,
     cause: number | null = null,
   ): Ticket {
-    if (replica.environment.hosts.has(node)) return replica.environment.ask(node, request, settled, cause)
-    const { tickets } = replica.environment
+    const { environment, options } = replica
+    const error = requestErrorOf(options.protocol.vocabulary, request)
+    if (error === null && environment.hosts.has(node)) return environment.ask(node, request, settled, cause)
+    const { tickets } = environment
     const ticket = tickets.open(settled)
     const participant = this.#placement.participantHosting(node)
-    if (participant === undefined) startTimeout(0, () => tickets.settle(ticket, refused(`no known page hosts ${node}`)))
+    if (error !== null || participant === undefined)
+      startTimeout(0, () => tickets.settle(ticket, refused(error ?? `no known page hosts ${node}`)))
     else {
       this.sendLogEarly(replica)
-      const [{ channel }, { epoch, protocol }] = [this.#options, replica.options]
+      const [{ channel }, { epoch, protocol }] = [this.#options, options]
       const remoteRequest = { channel, epoch, vocabulary: protocol.vocabulary, participant, node, request }
       void askRemoteNode(remoteRequest).then(outcome => tickets.settle(ticket, outcome))
     }
