@@ -30,27 +30,24 @@ async function openClass() {
 }
 
 it.each([
-  { actorCount: listLengthMax, nameLength: 0, putCount: 1, reason: 'at most 4096 entries' },
-  { actorCount: 250, nameLength: 150, putCount: 2, reason: 'at most 65536 bytes' },
+  { actorCount: listLengthMax, nameLength: 0, storeCount: 1, reason: 'at most 4096 entries' },
+  { actorCount: 250, nameLength: 150, storeCount: 2, reason: 'at most 65536 bytes' },
 ])(
   'a page drops a message of its node, of which others expect $reason',
-  async ({ actorCount, nameLength, putCount, reason }) => {
+  async ({ actorCount, nameLength, storeCount, reason }) => {
     const { lecturer, ann, channelOfEve, nodeOf } = await openClass()
-    for (let put = 0; put < putCount; put++) {
+    const [from, to] = [nodeOf('eve'), nodeOf('ann')]
+    for (let callId = 0; callId < storeCount; callId++) {
       const context = new Map(
-        Array.from({ length: actorCount }, (_, index) => [`${put}a${index}`.padEnd(nameLength), 1]),
+        Array.from({ length: actorCount }, (_, index) => [`${callId}a${index}`.padEnd(nameLength), 1]),
       )
-      const bytes = encode(schemas.request, {
-        type: 'put',
-        client: 'e',
-        key: 'k',
-        consistency: 'one',
-        value: 'v',
-        context,
-      })
-      const answer = channelOfEve.ask('ann', { type: 'request', epoch, node: nodeOf('ann'), bytes })
-      await settled(Promise.allSettled([answer])) // it can be too large as well
+      const store = { type: 'store', callId, key: 'k', owner: to, content: { siblings: [], context } }
+      const bytes = encode(schemas.message, store)
+      channelOfEve.send('ann', { type: 'message', from, to, index: 0, writtenUpTo: 0, bytes })
     }
+    const put = { type: 'put', client: 'e', key: 'k', consistency: 'one', value: 'v', context: new Map() }
+    const answer = channelOfEve.ask('ann', { type: 'request', epoch, node: to, bytes: encode(schemas.request, put) })
+    await settled(Promise.allSettled([answer])) // it can be too large as well
     await vi.advanceTimersByTimeAsync(1000)
     expect(lecturer.troubles).toEqual([])
     expect(ann.troubles.join()).toContain(reason)

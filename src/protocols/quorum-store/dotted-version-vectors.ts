@@ -17,6 +17,8 @@ import { type Infer, int, list, nullable, record, textOf } from '../../core/sche
 /** Null is a tombstone: the value was deleted. */
 export const value = nullable(textOf(40))
 const siblingsMax = 12
+/** In a context, beyond which a client can add only members to it. */
+const actorsMax = 32
 
 export const content = record({
   siblings: list(record({ value, dot, atMs: int }), siblingsMax),
@@ -66,6 +68,16 @@ export function writeVersion(
 /** Each replica keeps to its share of the siblings, so that no merge has to drop a version that was confirmed. */
 export const hasTooManySiblings = ({ siblings }: Content, writer: ActorId, replicas: number): boolean =>
   siblings.filter(({ dot }) => dot.actor === writer).length > Math.max(1, siblingsMax / replicas)
+
+/** A client may have read versions of servers that have left. But it can also invent servers, which a context would keep for ever. */
+export function hasTooManyUnknownActors(
+  { context }: Content,
+  read: VersionVector,
+  members: readonly ActorId[],
+): boolean {
+  const unknown = [...read.keys()].filter(actor => !context.has(actor) && !members.includes(actor))
+  return unknown.length > 0 && context.size + unknown.length > actorsMax
+}
 
 /** Without tombstones, and each value once. */
 export const valuesOf = ({ siblings }: Content): readonly string[] => [

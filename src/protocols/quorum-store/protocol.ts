@@ -8,7 +8,13 @@ import type { PeerId } from '../../core/ids.ts'
 import type { Protocol } from '../../core/protocol.ts'
 import { deepEqual } from '../../core/state-value.ts'
 import { quorumStoreDecisions } from './decision-functions.ts'
-import { type Content, emptyContent, hasTooManySiblings, writeVersion } from './dotted-version-vectors.ts'
+import {
+  type Content,
+  emptyContent,
+  hasTooManySiblings,
+  hasTooManyUnknownActors,
+  writeVersion,
+} from './dotted-version-vectors.ts'
 import type { Read, StoreOperations, StoreTicket, Write } from './open-requests.ts'
 import { options, type QuorumStoreOptions } from './options.ts'
 import { hashOfLeaves, preferenceList, sharedLeaves } from './placement.ts'
@@ -156,7 +162,7 @@ export function quorumStore(
     return saved !== null
   }
 
-  /** The content of a replica with one more version; null if the client has to replace some siblings first. */
+  /** The content of a replica with one more version; null if it would have too many siblings or actors. */
   function nextContent(
     node: QuorumStoreNode,
     key: string,
@@ -165,6 +171,7 @@ export function quorumStore(
     ctx: StoreContext,
   ): Content | null {
     const held = contentOf(node.saved, key)
+    if (hasTooManyUnknownActors(held, read, [ctx.self, ...ctx.peers])) return null
     const latest = decisions.latestNumber(node.saved.versionCount, held.context.get(ctx.self) ?? 0)
     const dot = { actor: ctx.self, count: Math.min(latest + 1, dotCountMax) }
     const replaced = decisions.versionsToReplace(read, held.context)

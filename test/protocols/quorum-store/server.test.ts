@@ -157,3 +157,16 @@ test('[R1] a replica refuses a sibling that a later merge might have no room for
   put(server, '5')
   expect([server.refusal, server.isSaving, server.calls]).toEqual(['too many versions', false, []])
 })
+
+test('a client can add only a few invented servers to a context, and then still those that exist', () => {
+  const server = serverWith({ conflictResolution: 'siblings' })
+  const refusalAfterReading = (actors: readonly string[]) => {
+    const context = new Map(actors.map(actor => [actor, 1]))
+    server.ask({ type: 'put', client: 'Otto', key, value: '9', context, consistency: 'one' })
+    return server.refusal
+  }
+  const invented = Array.from({ length: 31 }, (_, index) => `invented ${index}`)
+  expect(refusalAfterReading(invented)).toBeUndefined()
+  expect(refusalAfterReading(['one more'])).toBe('too many versions')
+  expect(refusalAfterReading([...invented, second, third])).toBeUndefined()
+})
