@@ -76,6 +76,11 @@ export const displayNames: DisplayNames = {
     'ya no se conoce su respuesta',
     'sua resposta não é mais conhecida',
   ],
+  'reason.the value is too large': [
+    'the value is too large',
+    'el valor es demasiado grande',
+    'o valor é grande demais',
+  ],
   'reason.too many are waiting': ['too many are waiting', 'esperan demasiados', 'há gente demais esperando'],
   // The key-value store
   bytes: ['content', 'contenido', 'conteúdo'],

@@ -1,13 +1,16 @@
 // A proposer: first asks whether something may be chosen already, and only then proposes a value.
 
+import { encodedLength } from '../../core/codec.ts'
 import type { Context, Message } from '../../core/protocol.ts'
 import type { HandlersOfRole } from '../../core/roles.ts'
-import type { WireValue } from '../../core/wire-value.ts'
+import { type WireValue, wireValue } from '../../core/wire-value.ts'
 import { learn, sendChosen } from './learner.ts'
 import { isAcceptor, nextBallot, type PaxosDecisions, type PaxosOptions, type Proposer } from './node-state.ts'
 import type { Paxos } from './schemas.ts'
 
 const waitingMax = 20
+/** Each value is in many messages, and stays on the disks. */
+const valueBytesMax = 256
 
 export function proposer(
   { backoffMs, timeoutMs, insists }: PaxosOptions,
@@ -22,6 +25,7 @@ export function proposer(
     onRequest: {
       propose(node, { slot, value }, ticket, ctx) {
         if (node.chosen.has(slot)) return ctx.answer(ticket, node.chosen.get(slot)!)
+        if (encodedLength(wireValue, value) > valueBytesMax) return ctx.refuse(ticket, 'the value is too large')
         if (node.waiting.length === waitingMax) return ctx.refuse(ticket, 'too many are waiting')
         node.waiting.push({ slot, value, ticket })
         if (node.waiting.length === 1) prepare(node, ctx)

@@ -36,6 +36,12 @@ test('an acceptor keeps its promise after a restart, and tells what it has accep
   }
 })
 
+test('a proposer refuses a large value, which every acceptor would keep', () => {
+  const node = nodeOf(n4)
+  node.ask({ ...proposeBeach, value: 'beach'.repeat(60) })
+  expect([node.refusal, messagesOf(node)]).toEqual(['the value is too large', []])
+})
+
 test('a proposer proposes the value with the highest number that a majority tells, else its own (P2c)', () => {
   const valueAfter = (...told: readonly Parameters<typeof promise>[1][]) => {
     const node = nodeOf(n4)
