@@ -43,7 +43,7 @@ it('a page declines nodes before they take the memory that its own need, also wh
   const answers = await settled(Promise.all(offers))
   expect(answers.filter(answer => answer.type === 'nodeAccepted' && answer.isTaken)).toHaveLength(3)
   expect((await ann.store.load('test'))!.disks.size).toBe(1 + 3)
-  expect(ann.troubles).toEqual([])
+  expect(ann.troubles).toEqual(Array(3).fill(expect.stringContaining('too large to be recorded'))) // their starts
 })
 
 it('a page starts without stored disks that are too large to run', async () => {

@@ -74,5 +74,6 @@ it('the message is dropped and reported, and the recording goes on', async () =>
 })
 
 it('a request that is noticed only in the log ends the recording of its node, also for newcomers', async () => {
-  expect(await attack('request', true)).toMatchObject({ hasLaterSteps: false, runsOn: [false, false], troubles: [] })
+  const troubles = [expect.stringContaining('an event is too large to be recorded')]
+  expect(await attack('request', true)).toMatchObject({ hasLaterSteps: false, runsOn: [false, false], troubles })
 })
