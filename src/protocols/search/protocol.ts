@@ -207,7 +207,7 @@ export function search(given: Partial<SearchOptions> = {}, decisions = searchDec
     const passCount = seenQueries.get(name) ?? 0
     if (!decisions.mayPassOn(passCount, passesMax)) return false
     seenQueries.set(name, passCount + 1)
-    for (const [oldest] of seenQueries) if (seenQueries.size > seenQueriesMax) seenQueries.delete(oldest)
+    if (seenQueries.size > seenQueriesMax) seenQueries.delete(seenQueries.keys().next().value!)
     return true
   }
 }
