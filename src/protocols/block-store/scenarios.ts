@@ -1,5 +1,6 @@
 // Scenarios of a block store: a film of the class trip, and what happens to the laptops that keep it.
 
+import { pickMember } from '../../algorithms/pick-member.ts'
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario } from '../../lab/scenario.ts'
@@ -50,7 +51,7 @@ const users: Workload<BlockStore, { readonly client: string; count: number }> = 
       : f === 'read'
         ? { type: 'read', name: key as string }
         : { type: 'scratch' },
-  chooseNode: (_memory, members, _attempt, random) => random.pick(members.filter(member => member !== nameNode)),
+  chooseNode: (_memory, members, _attempt, random) => pickMember(members, member => member !== nameNode, random),
 }
 
 export const scenarios: readonly Scenario<BlockStore, BlockStoreOptions>[] = [

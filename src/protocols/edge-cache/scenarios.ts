@@ -1,5 +1,6 @@
 // Scenarios of edge caches: a menu that changes, with three ways to get rid of the old one, and a rush when a copy expires.
 
+import { pickMember } from '../../algorithms/pick-member.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
 import { linkKey, networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario } from '../../lab/scenario.ts'
@@ -47,7 +48,7 @@ const visitors: Workload<EdgeCache, { left: number; isPublishing: boolean }> = {
   requestFor: (_memory, { f, key, value }) =>
     f === 'publish' ? { type: 'publish', page: `${key}`, text: value as string } : { type: 'read', page: `${key}` },
   chooseNode: ({ isPublishing }, members, _attempt, random) =>
-    isPublishing || members.length === 1 ? origin : random.pick(members.filter(member => member !== origin)),
+    isPublishing || members.length === 1 ? origin : pickMember(members, member => member !== origin, random),
 }
 
 export const scenarios: readonly Scenario<EdgeCache, EdgeCacheOptions>[] = [

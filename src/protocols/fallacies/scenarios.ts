@@ -1,5 +1,6 @@
 // Scenarios of the photo wall: each believes one of the eight fallacies, without and with the fault that makes it wrong.
 
+import { pickMember } from '../../algorithms/pick-member.ts'
 import { peerId } from '../../core/ids.ts'
 import { networkLatency } from '../../faults/network-conditions.ts'
 import type { Scenario } from '../../lab/scenario.ts'
@@ -59,7 +60,7 @@ const visitors: Workload<PhotoWall, { next: Operation }> = {
   requestFor: ({ next }, { value }) =>
     next === 'takePhoto' ? { type: next, subject: value as Subject } : { type: next },
   chooseNode: ({ next }, members, _attempt, random) =>
-    next === 'look' ? wall : random.pick(members.filter(member => member !== wall)),
+    next === 'look' ? wall : pickMember(members, member => member !== wall, random),
 }
 
 type WallScenario = Scenario<PhotoWall, PhotoWallOptions>

@@ -1,5 +1,6 @@
 // Scenarios of load balancing: a lunch break with each way to choose a queue, a till that closes, and a busy lunch.
 
+import { pickMember } from '../../algorithms/pick-member.ts'
 import { peerId } from '../../core/ids.ts'
 import type { Scenario } from '../../lab/scenario.ts'
 import type { ScriptLine } from '../../trace/script-line.ts'
@@ -34,7 +35,7 @@ const busyGuests: Workload<LoadBalancing, { factor: number | null }> = {
   requestFor: ({ factor }, { value }) =>
     factor === null ? { type: 'eat', guest: value as number } : { type: 'slowDown', factor },
   chooseNode: ({ factor }, members, _attempt, random) =>
-    factor === null ? balancer : random.pick(members.filter(member => member !== balancer)),
+    factor === null ? balancer : pickMember(members, member => member !== balancer, random),
 }
 
 export const scenarios: readonly Scenario<LoadBalancing, LoadBalancingOptions>[] = [

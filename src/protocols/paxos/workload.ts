@@ -1,5 +1,6 @@
 // Simulated clients: classmates who decide where to go, and people who buy seats.
 
+import { pickMember } from '../../algorithms/pick-member.ts'
 import { retryingClients } from '../../protocol-families/replicated-logs/workload.ts'
 import type { Workload } from '../../trace/workload.ts'
 import { isProposer } from './node-state.ts'
@@ -17,7 +18,7 @@ export const classmates: Workload<Paxos, { slot: number }> = {
   nextOperation: (memory, random) =>
     ++memory.slot > daysMax ? null : { f: 'propose', key: `${memory.slot}`, value: random.pick(places) },
   requestFor: ({ slot }, { value }) => ({ type: 'propose', slot, value: value as string }),
-  chooseNode: (_memory, members, _attempt, random) => random.pick(members.filter(isProposer)),
+  chooseNode: (_memory, members, _attempt, random) => pickMember(members, isProposer, random),
 }
 
 export const boxOfficeClients = retryingClients<Paxos>(
