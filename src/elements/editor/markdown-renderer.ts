@@ -2,6 +2,7 @@
 // markup.
 
 import type { Token } from 'markdown-it'
+import { splitLongWords } from './long-words.ts'
 import { parseMarkdownBlocks } from './markdown-blocks.ts'
 
 /** Rendering this much ordinary text takes 50 ms; the rest is omitted. */
@@ -40,8 +41,18 @@ export function renderMarkdown(page: Element, source: string, before: RenderedMa
     fresh,
     blocks.slice(start, blocks.length - end).flatMap(({ tokens }) => tokens),
   )
+  breakLongWords(fresh)
   page.insertBefore(fresh, page.children[start] ?? null)
   return drawn
+}
+
+function breakLongWords(root: Node): void {
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
+  const nodes: Text[] = []
+  while (walker.nextNode()) nodes.push(walker.currentNode as Text)
+  for (const [index, [first, ...rest]] of splitLongWords(nodes.map(({ data }) => data)).entries())
+    if (rest.length > 0)
+      nodes[index]!.replaceWith(first!, ...rest.flatMap(part => [document.createElement('wbr'), part]))
 }
 
 function appendTokens(parent: ParentNode & Node, tokens: readonly Token[]): void {

@@ -50,6 +50,7 @@ export class PreviewController implements ReactiveController {
     const beganMs = performance.now()
     const before = this.#shown?.page === page ? this.#shown.drawn : null
     const drawn = renderMarkdown(page, text.sliceString(0, previewLengthMax), before)
+    page.getBoundingClientRect() // the layout can take much longer than the rest
     this.#costMs = performance.now() - beganMs
     this.#shown = { text, page, drawn }
     this.isTruncated = drawn.isTruncated || text.length > previewLengthMax

@@ -16,6 +16,7 @@ import { LocalizeController } from '../localize-controller.ts'
 import type { Tool } from '../roving-tabindex-toolbar.ts'
 import type { CodeMirrorEditor } from './codemirror-editor.ts'
 import { type DiffHunk, diffLines, shownTextsOf } from './line-diff.ts'
+import { splitLongWords } from './long-words.ts'
 import type { MarkdownFormat } from './markdown-formatting-commands.ts'
 import { PreviewController } from './preview-controller.ts'
 import { editorStyles } from './styles.ts'
@@ -130,8 +131,9 @@ export class SwarmEditor extends DocumentElement {
     return html`${isSame ? html`<p class="quiet">${texts.sameAsCurrent}</p>` : nothing}${shownTextsOf(hunks).map((text, index) => this.#renderHunk(hunks[index]!, text))}`
   }
 
-  #renderHunk({ type }: DiffHunk, text: string): TemplateResult {
+  #renderHunk({ type }: DiffHunk, shown: string): TemplateResult {
     const { texts } = this.language
+    const text = splitLongWords([shown])[0]!.map((part, index) => (index === 0 ? part : html`<wbr />${part}`))
     if (type === 'same') return html`<pre>${text}</pre>`
     if (type === 'older') return html`<pre class="then"><ins title=${texts.deletedSince}>${text}</ins></pre>`
     return html`<pre class="since"><del title=${texts.addedSince}>${text}</del></pre>`
