@@ -1,9 +1,10 @@
 // Log merger: what it does with entries behind a gap, which may never be merged.
 
-import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { LogMerger, unmergedLengthMax } from '../../../src/swarm/cluster/log/log-merger.ts'
 import { writersMax } from '../../../src/swarm/cluster/messages.ts'
 import { collectGarbage } from '../../collect-garbage.ts'
+import { slowDownKeys } from '../encoding/slow-keys.ts'
 
 let present: string[]
 let faults: unknown[]
@@ -35,18 +36,21 @@ it('keeps only the text of an entry that waits', () => {
   expect(usedBytes() - before).toBeLessThan(4_000_000) // parsed, they take 13 MB
 })
 
-it('rejects the writer of a set with texts that are too long to be hashed', () => {
-  merger.add('eve', 0, entry({ padding: { $set: ['a', 'b'].map(letter => letter.repeat(16_384)) } }), null)
+it('rejects the writer of a set with many texts that are too long to be hashed', () => {
+  merger.add(
+    'eve',
+    0,
+    entry({ padding: { $set: [...'abcdefghijklmnopq'].map(letter => letter.repeat(16_384)) } }),
+    null,
+  )
   expect(rejected).toEqual(['eve'])
 })
 
 it('rejects the writer of an entry whose keys are too slow only when it is merged, and goes on with others', () => {
-  const keys = Array.from({ length: 100 }, (_, index) => [`ñ${index}`, 0])
-  const now = vi.spyOn(performance, 'now').mockReturnValue(0)
-  onTestFinished(() => now.mockRestore())
+  const keys = Array.from({ length: 200 }, (_, index) => [`key ${index}`, 0])
   merger.add('eve', 0, entry(Object.fromEntries(keys)), null)
   merger.add('ann', 0, entry({ atMs: 1, type: 'later' }), null)
-  now.mockImplementation(() => now.mock.calls.length)
+  slowDownKeys()
   expect([...merger.takeReady(true)].map(({ entry }) => entry.event.type)).toEqual(['oversized', 'later'])
   expect(rejected).toEqual(['eve'])
 })

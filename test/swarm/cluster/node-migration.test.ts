@@ -141,7 +141,8 @@ describe('a node whose disk exceeds one message', () => {
     const bob = await pages.open('bob', larger)
     expect(bob.cluster.epoch).toEqual(ann.cluster.epoch)
     await eventually(() => bob.cluster.events).toEqual(ann.cluster.events)
-    expect([ann, bob].flatMap(({ troubles }) => troubles)).toEqual([])
+    expect(ann.troubles).toEqual([expect.stringContaining('too large to be recorded')])
+    expect(bob.troubles).toEqual([])
   })
 
   it('is seen by all pages after it restarts, also by one that joins later', async () => {
