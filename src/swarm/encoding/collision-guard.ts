@@ -1,5 +1,5 @@
 // Time limit for inserting the keys of one message into hash tables, against hash flooding (CVE-2025-27209). No kind of key is safe:
-// Chromium has the same seed on all computers, so anybody can compute strings and numbers that collide.
+// a build of Chromium has the same seed at every launch, so anybody can compute strings and numbers that collide.
 
 /** Longer keys are slow to compare when they collide, and slow to parse, which would raise their own time limit. */
 const shortKeyLengthMax = 256

@@ -18,7 +18,7 @@ import { type ClusterLogCause, logEntryBytesMax, writerName } from '../messages.
 import { keysCollide, uncheckedLengthMax } from './colliding-keys.ts'
 
 /**
- * Strings, commas and opening brackets of an entry, on which the time and memory for parsing depend: so many take up to half a
+ * Strings, commas and opening brackets of an entry, on which the time and memory for parsing depend: so many take about a
  * second. The largest disk of the labs, a blockchain, grows by less than 120,000 in an hour; all others have less than 1,500.
  */
 const entryTokensMax = 300_000
