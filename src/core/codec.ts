@@ -43,20 +43,22 @@ function requestVariants(questions: { readonly [name: string]: { readonly ask: F
   return Object.fromEntries(Object.entries(questions).map(([name, { ask }]) => [name, ask]))
 }
 
-export const accepts = (schema: Schema<unknown>, value: unknown): boolean => isValid(() => schema.check(value, 'value'))
+export const accepts = (schema: Schema<unknown>, value: unknown): boolean =>
+  validationError(() => schema.check(value, 'value')) === null
 
 /** Real peers reject a message that does not have the form of the vocabulary, or is too large. */
 export function isWellFormed<V extends Vocabulary>(vocabulary: V, message: Message<V>): boolean {
   const schema = schemasOf(vocabulary).message
-  return isValid(() => decode(schema, encode(schema, schema.check(message, 'message')), 'message'))
+  return validationError(() => decode(schema, encode(schema, schema.check(message, 'message')), 'message')) === null
 }
 
-function isValid(validate: () => void): boolean {
+/** The message of the `MalformedError` that `validate` throws, or null. */
+export function validationError(validate: () => void): string | null {
   try {
     validate()
-    return true
+    return null
   } catch (error) {
-    if (error instanceof MalformedError) return false
+    if (error instanceof MalformedError) return error.message
     throw error
   }
 }

@@ -193,7 +193,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
     let isStopped = false
     const isOver = () => isStopped || this.#replica !== replica || this.#stopFunctions.length === 0
     startLoad(
-      toleratingFalseAnswers(workload),
+      toleratingMalformedAnswers(workload),
       {
         seed: replica.environment.seed,
         get members() {
@@ -263,7 +263,7 @@ export class RoomCluster<V extends Vocabulary = any, Node = any> implements Clus
 }
 
 /** Plain data can have any form, and the host of a node can answer what it likes. */
-const toleratingFalseAnswers = <V extends Vocabulary>(workload: Workload<V>): Workload<V> => ({
+const toleratingMalformedAnswers = <V extends Vocabulary>(workload: Workload<V>): Workload<V> => ({
   ...workload,
   completeOrRetry(memory, operation, outcome) {
     try {

@@ -1,5 +1,6 @@
 // Message routing of a cluster: exchanges messages between nodes, log entries, requests and status with other pages.
 
+import { schemasOf, validationError } from '../../../core/codec.ts'
 import type { PeerId, Ticket } from '../../../core/ids.ts'
 import type { Request, Vocabulary } from '../../../core/protocol.ts'
 import { refused } from '../../../core/request-outcome.ts'
@@ -27,7 +28,7 @@ import type { ParticipantNodes } from '../placement/participant-nodes.ts'
 import { faultTargetOf } from './fault-target.ts'
 import { LogTransfer } from './log-transfer.ts'
 import { nodeMessageRate, RateLimitedSender } from './rate-limited-sender.ts'
-import { answerRemoteRequest, askRemoteNode, requestErrorOf } from './remote-request.ts'
+import { answerRemoteRequest, askRemoteNode } from './remote-request.ts'
 import { StatusSender } from './status-sender.ts'
 
 /** In messages: a request can be a step of each node, and a restarted node takes some milliseconds. */
@@ -210,8 +211,10 @@ export class MessageRouter<V extends Vocabulary, Node> {
     settled: OnOutcome,
     cause: number | null = null,
   ): Ticket {
-    const { environment, options } = replica
-    const error = requestErrorOf(options.protocol.vocabulary, request)
+    const { environment } = replica
+    const { epoch, protocol } = replica.options
+    // A client can build an invalid request from a forged answer, and other pages would reject the log with its step.
+    const error = validationError(() => schemasOf(protocol.vocabulary).request.check(request, 'request'))
     if (error === null && environment.hosts.has(node)) return environment.ask(node, request, settled, cause)
     const { tickets } = environment
     const ticket = tickets.open(settled)
@@ -220,7 +223,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
       startTimeout(0, () => tickets.settle(ticket, refused(error ?? `no known page hosts ${node}`)))
     else {
       this.sendLogEarly(replica)
-      const [{ channel }, { epoch, protocol }] = [this.#options, options]
+      const { channel } = this.#options
       const remoteRequest = { channel, epoch, vocabulary: protocol.vocabulary, participant, node, request }
       void askRemoteNode(remoteRequest).then(outcome => tickets.settle(ticket, outcome))
     }

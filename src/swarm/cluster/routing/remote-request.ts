@@ -44,17 +44,6 @@ export async function askRemoteNode<V extends Vocabulary>(remoteRequest: RemoteR
   }
 }
 
-/** Null if it is valid. A client can build an invalid one from a false answer, and other pages would reject the log with its step. */
-export function requestErrorOf<V extends Vocabulary>(vocabulary: V, request: Request<V>): string | null {
-  try {
-    schemasOf(vocabulary).request.check(request, 'request')
-    return null
-  } catch (error) {
-    if (error instanceof MalformedError) return error.message
-    throw error
-  }
-}
-
 /** Processes a request of another page and returns the answer in the protocol's encoding. */
 export async function answerRemoteRequest<V extends Vocabulary>(
   replica: LocalReplica<V, any>,
