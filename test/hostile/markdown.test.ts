@@ -2,8 +2,9 @@
 // page. What they have parsed stands for their time.
 
 import { describe, expect, it } from 'vitest'
-import { addressLengthMax, parseMarkdownBlocks } from '../../src/elements/editor/markdown-blocks.ts'
+import { addressLengthMax, imagesMax, parseMarkdownBlocks } from '../../src/elements/editor/markdown-blocks.ts'
 import { blockLengthMax, markdownSupport } from '../../src/elements/editor/markdown-support.ts'
+import { paragraphLengthMax, splitLongParagraph } from '../../src/elements/editor/split-long-text.ts'
 
 describe('the editor', () => {
   const { parser } = markdownSupport().language
@@ -58,6 +59,21 @@ describe('the preview', () => {
         .blocks.flatMap(({ tokens }) => tokens.flatMap(({ children }) => children ?? []))
         .filter(({ type }) => type === 'link_open').length
     expect([linkCount(addressLengthMax), linkCount(addressLengthMax + 1)]).toEqual([2, 0])
+  })
+
+  it('ends before thousands of images, which would each show the address of their reference', () => {
+    const { blocks, isTruncated } = parseMarkdownBlocks(
+      `[a]: https://example.org\n\n${'![a]\n\n'.repeat(2 * imagesMax)}`,
+    )
+    expect([blocks.length, isTruncated]).toEqual([imagesMax, true])
+  })
+
+  it.each([
+    ['line', 'a b\n', `c ${'d'.repeat(paragraphLengthMax - 2)}`],
+    ['word', 'a b ', 'c'.repeat(paragraphLengthMax)],
+    ['character', 'a'.repeat(paragraphLengthMax - 1), '🐝'],
+  ])('splits a long paragraph after a %s', (_unit, ...parts) => {
+    expect(splitLongParagraph(parts.join(''))).toEqual(parts)
   })
 
   it('knows the source of blocks after carriage returns, and so notices their changes', () => {

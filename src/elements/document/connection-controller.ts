@@ -50,6 +50,10 @@ export interface DocumentConnectionHost extends LitElement {
   unbindDocument(): void
 }
 
+/** Of the page's time, for updates that readers can cause. Their layout takes about as long again. */
+const updateTimeShareMax = 1 / 20
+const updateIntervalMsMax = 1000
+
 export class DocumentConnectionController implements ReactiveController {
   readonly notice: ConnectionNotice
   readonly #host: DocumentConnectionHost
@@ -64,6 +68,7 @@ export class DocumentConnectionController implements ReactiveController {
   #attempt = 0
   #collaboratorsById: ReadonlyMap<number, Collaborator> = new Map()
   #requestedFrame: number | null = null
+  #nextUpdateMs = 0
   /** Text of the live region for screen readers. */
   announcement = ''
   /** Progress of a large update, in percent. */
@@ -174,7 +179,7 @@ export class DocumentConnectionController implements ReactiveController {
 
   #start(opened: OpenedDocument): void {
     const { document, room } = opened
-    const collaborators = new Collaborators(document, () => this.#updateInNextFrame())
+    const collaborators = new Collaborators(document, () => this.#updateThrottled())
     const handle = { ...opened, collaborators }
     const network = () => this.#host.requestUpdate()
     addEventListener('online', network)
@@ -183,10 +188,10 @@ export class DocumentConnectionController implements ReactiveController {
       document.on('status', status => this.#statusChanged(status)),
       document.on('progress', ({ bytes, size }) => {
         this.receivedPercent = bytes < size ? Math.floor((100 * bytes) / size) : null
-        this.#updateInNextFrame()
+        this.#updateThrottled()
       }),
       document.on('trouble', trouble => {
-        this.#updateInNextFrame()
+        this.#updateThrottled()
         dispatchDocumentEvent(this.#host, 'swarm-document-trouble', trouble)
       }),
       onDisplayNameChange(() => collaborators.publishDisplayName(savedDisplayName())),
@@ -225,7 +230,7 @@ export class DocumentConnectionController implements ReactiveController {
 
   #statusChanged(status: DocumentStatus): void {
     if (status.sync !== 'syncing') this.receivedPercent = null
-    this.#updateInNextFrame()
+    this.#updateThrottled()
     dispatchDocumentEvent(this.#host, 'swarm-document-status', status)
   }
 
@@ -245,11 +250,15 @@ export class DocumentConnectionController implements ReactiveController {
   }
 
   /** For changes that any reader can cause hundreds of times a second: an update may render the whole document. */
-  #updateInNextFrame(): void {
-    this.#requestedFrame ??= requestAnimationFrame(() => {
+  #updateThrottled(): void {
+    this.#requestedFrame ??= requestAnimationFrame(async () => {
       this.#requestedFrame = null
+      const startMs = performance.now()
+      if (startMs < this.#nextUpdateMs) return this.#updateThrottled()
       this.#announceCollaborators()
       this.#host.requestUpdate()
+      await this.#host.updateComplete
+      this.#nextUpdateMs = startMs + Math.min((performance.now() - startMs) / updateTimeShareMax, updateIntervalMsMax)
     })
   }
 

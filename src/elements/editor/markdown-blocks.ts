@@ -6,6 +6,8 @@ import MarkdownIt, { type Env, type Token } from 'markdown-it'
 export const blockTokensMax = 100_000
 /** A reference repeats its address in each link that uses it. */
 export const addressLengthMax = 2000
+/** One without a description shows its address, which can be many times as long as its source. */
+export const imagesMax = 1000
 /** Each quote can search all further lines for its end: a minute for 100 kB. In other texts, a line is searched once. */
 const searchedLinesMax = 200_000
 
@@ -45,14 +47,17 @@ export function parseMarkdownBlocks(source: string): MarkdownBlocks {
   const tokens = parser.parse(source, env)
   const lines = source.split(/\r\n?|\n/) // as the parser counts them
   const blocks: MarkdownBlock[] = []
-  let first = 0
-  for (const [index, { level, nesting }] of tokens.slice(0, blockTokensMax).entries()) {
+  let [first, imageCount] = [0, 0]
+  for (const [index, { level, nesting, children }] of tokens.slice(0, blockTokensMax).entries()) {
+    imageCount += children?.filter(({ type }) => type === 'image').length ?? 0
+    if (imageCount > imagesMax) break
     if (level > 0 || nesting === 1) continue // inside a block, or its start
     const [from, to] = tokens[first]!.map!
     blocks.push({ source: lines.slice(from, to).join('\n'), tokens: tokens.slice(first, index + 1) })
     first = index + 1
   }
-  return { blocks, references: JSON.stringify(env.references ?? {}), isTruncated: exceedsLimits(tokens, env) }
+  const isTruncated = imageCount > imagesMax || exceedsLimits(tokens, env)
+  return { blocks, references: JSON.stringify(env.references ?? {}), isTruncated }
 }
 
 const exceedsLimits = (tokens: readonly Token[], { searchedLineCount }: ParserEnv): boolean =>

@@ -2,8 +2,8 @@
 // markup.
 
 import type { Token } from 'markdown-it'
-import { splitLongWords } from './long-words.ts'
 import { parseMarkdownBlocks } from './markdown-blocks.ts'
+import { paragraphLengthMax, splitLongParagraph, splitLongWords } from './split-long-text.ts'
 
 /** Rendering this much ordinary text takes 50 ms; the rest is omitted. */
 export const previewLengthMax = 100_000
@@ -78,16 +78,23 @@ function createElementFor(token: Token): HTMLElement {
 }
 
 function appendLeafToken(container: ParentNode & Node, { type, tag, content, children, attrs }: Token): void {
-  if (type === 'inline') appendTokens(container, children ?? [])
+  if (type === 'inline' && content.length > paragraphLengthMax) appendPlainText(container, content)
+  else if (type === 'inline') appendTokens(container, children ?? [])
   else if (type === 'text') container.appendChild(document.createTextNode(content))
   else if (type === 'softbreak') container.appendChild(document.createTextNode('\n'))
   else if (type === 'hardbreak' || type === 'hr') container.appendChild(document.createElement(tag))
   else if (type === 'code_inline') container.appendChild(document.createElement('code')).textContent = content
   else if (type === 'fence' || type === 'code_block')
-    container.appendChild(document.createElement('pre')).appendChild(document.createElement('code')).textContent =
-      content
+    appendPlainText(
+      container.appendChild(document.createElement('pre')).appendChild(document.createElement('code')),
+      content,
+    )
   else if (type === 'image') container.appendChild(createImageLink(content, attrs))
   else container.appendChild(document.createTextNode(content))
+}
+
+function appendPlainText(container: Node, text: string): void {
+  for (const part of splitLongParagraph(text)) container.appendChild(document.createElement('div')).textContent = part
 }
 
 /** Images are rendered as links, because loading them would reveal the reader's IP address. */

@@ -16,9 +16,9 @@ import { LocalizeController } from '../localize-controller.ts'
 import type { Tool } from '../roving-tabindex-toolbar.ts'
 import type { CodeMirrorEditor } from './codemirror-editor.ts'
 import { type DiffHunk, diffLines, shownTextsOf } from './line-diff.ts'
-import { splitLongWords } from './long-words.ts'
 import type { MarkdownFormat } from './markdown-formatting-commands.ts'
 import { PreviewController } from './preview-controller.ts'
+import { splitLongParagraph, splitLongWords } from './split-long-text.ts'
 import { editorStyles } from './styles.ts'
 
 const codeMirrorEditor = new Lazy(() => import('./codemirror-editor.ts'))
@@ -128,7 +128,10 @@ export class SwarmEditor extends DocumentElement {
     const hunks = diffLines(doc.getText('text').toString(), `${this.#editor?.content ?? ''}`)
     const isSame = hunks.every(({ type }) => type === 'same')
     const { texts } = this.language
-    return html`${isSame ? html`<p class="quiet">${texts.sameAsCurrent}</p>` : nothing}${shownTextsOf(hunks).map((text, index) => this.#renderHunk(hunks[index]!, text))}`
+    const parts = shownTextsOf(hunks).flatMap((text, index) =>
+      splitLongParagraph(text).map(part => this.#renderHunk(hunks[index]!, part)),
+    )
+    return html`${isSame ? html`<p class="quiet">${texts.sameAsCurrent}</p>` : nothing}${parts}`
   }
 
   #renderHunk({ type }: DiffHunk, shown: string): TemplateResult {

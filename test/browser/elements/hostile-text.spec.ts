@@ -1,7 +1,8 @@
-// The element <swarm-editor> with a text that a malicious peer has written: the page of another stays usable.
+// The element <swarm-editor> with the text and presence of a malicious peer: the page of another stays usable.
 
 import { expect, type Page } from '@playwright/test'
-import { wordLengthMax } from '../../../src/elements/editor/long-words.ts'
+import { paragraphLengthMax, wordLengthMax } from '../../../src/elements/editor/split-long-text.ts'
+import type { SwarmEditor } from '../../../src/elements/editor/swarm-editor.ts'
 import { documentOf, test } from './documents-page-fixture.ts'
 
 const textIn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })
@@ -50,4 +51,55 @@ test('a very long word can be broken in the preview, also if it spans elements, 
     [4, wordLength],
     [0, 2399],
   ])
+})
+
+test('a very long paragraph or code block is laid out in parts, in the preview and in a comparison', async ({
+  context,
+  documents,
+}) => {
+  const ann = await documents.open(context, 'Ann', '')
+  await expect(textIn(ann)).toBeVisible()
+  const shared = await documentOf(ann)
+  await shared.evaluate(({ versions }) => versions.save('Empty'))
+  const lines = `${'aא'.repeat(30)}\n`.repeat(200)
+  const markdown = `${lines}\n~~~\n${lines}${'x'.repeat(wordLengthMax + 1)}`
+  await shared.evaluate(({ doc }, markdown) => doc.getText('text').insert(0, markdown), markdown)
+  const editor = ann.locator('swarm-editor')
+  await editor.getByRole('button', { name: 'Versions' }).click()
+  await editor.getByRole('slider', { name: 'Versions' }).press('Home')
+  for (const blocks of [editor.locator('.preview-page div'), editor.locator('.older pre')]) {
+    await expect(blocks.locator('wbr')).toHaveCount(1)
+    const parts = await blocks.allTextContents()
+    expect(parts.join('').match(/א/g)).toHaveLength(2 * 200 * 30)
+    expect(Math.max(...parts.map(({ length }) => length))).toBeLessThanOrEqual(paragraphLengthMax)
+  }
+})
+
+test('presence that changes in each frame takes little of the time of an element that is slow to render', async ({
+  context,
+  documents,
+}) => {
+  const ann = await documents.open(context, 'Ann', '')
+  await expect(textIn(ann)).toBeVisible()
+  const editor = ann.locator('swarm-editor')
+  const renderingShare = await editor.evaluate(
+    async (element: SwarmEditor, { awareness }) => {
+      const [startMs, renderMs] = [performance.now(), 20]
+      let renderCount = 0
+      element.addController({
+        hostUpdate() {
+          renderCount++
+          for (const endMs = performance.now() + renderMs; performance.now() < endMs; );
+        },
+      })
+      for (let frame = 1; frame <= 60; frame++) {
+        awareness.setLocalStateField('user', { name: `Ann ${frame}` })
+        await new Promise(requestAnimationFrame)
+      }
+      return (renderCount * renderMs) / (performance.now() - startMs)
+    },
+    await documentOf(ann),
+  )
+  expect(renderingShare).toBeLessThan(0.25)
+  await expect(editor.getByRole('button', { name: 'Ann 60' })).toBeVisible()
 })

@@ -1,0 +1,37 @@
+// Splits long paragraphs and words, whose layout can take quadratic time. Chromium needs up to a minute for one word of 100,000
+// combining marks, or for one paragraph that changes the direction of writing as often.
+
+/** Two pages of text. */
+export const paragraphLengthMax = 5000
+export const wordLengthMax = 500
+
+/** Each part ends after a line if possible, or else after a word. */
+export function splitLongParagraph(text: string): string[] {
+  const parts: string[] = []
+  let rest = text
+  while (rest.length > paragraphLengthMax) {
+    const head = rest.slice(0, paragraphLengthMax).replace(/[\ud800-\udbff]$/, '') // not half of a surrogate pair
+    const length = head.lastIndexOf('\n') + 1 || head.lastIndexOf(' ') + 1 || head.length
+    parts.push(rest.slice(0, length))
+    rest = rest.slice(length)
+  }
+  return [...parts, rest]
+}
+
+/** The texts follow each other, so a word can begin in one and end in another. Returns the parts of each. */
+export function splitLongWords(texts: readonly string[]): string[][] {
+  let wordLength = 0
+  return texts.map(text => {
+    const parts: string[] = []
+    let [start, index] = [0, 0]
+    for (const character of text) {
+      wordLength = character === ' ' || character === '\n' ? 0 : wordLength + 1
+      if (wordLength > wordLengthMax) {
+        parts.push(text.slice(start, index))
+        ;[start, wordLength] = [index, 1]
+      }
+      index += character.length
+    }
+    return [...parts, text.slice(start)]
+  })
+}
