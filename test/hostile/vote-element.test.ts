@@ -7,8 +7,8 @@ import { eventually } from '../swarm/eventually.ts'
 import { countsOn, openPages, phaseOn, type VotingPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
 
 const view = { texts: en, language: 'en', join() {}, save() {}, repeat() {}, leave() {}, isPresent: () => true }
-const currentVoteOn = ({ session }: VotingPage): string =>
-  JSON.stringify(renderCurrentVote({ ...view, vote: session.vote!, latecomers: [], isImpersonated: false }))
+const currentVoteOn = ({ session }: VotingPage, isPresent = view.isPresent): string =>
+  JSON.stringify(renderCurrentVote({ ...view, isPresent, vote: session.vote!, latecomers: [], isImpersonated: false }))
 
 it('a vote whose chair stays and never ends it can be left, and followed by another', async () => {
   const { pages } = await openPages('ann', 'ben', 'eve')
@@ -34,6 +34,16 @@ it('a closed vote can be left for one that began before it, and its result stays
   await eve.room.leave()
   await eventually(() => [ben.session.vote?.election.chair, countsOn(ben)]).toEqual(['ann', [0, 0]])
   expect(JSON.stringify(renderPreviousVote({ ...view, vote: ben.session.previousVote! }))).toContain(en.traitors('eve'))
+})
+
+it('a latecomer is told that the chair is away, instead of being offered to ask it', async () => {
+  const { pages } = await openPages('ann', 'eve')
+  const [ann, eve] = pages as [VotingPage, VotingPage]
+  await eve.session.start(zooOrSea, [])
+  await eventually(() => currentVoteOn(ann)).toContain(en.askToVote)
+  const withoutChair = currentVoteOn(ann, () => false)
+  expect(withoutChair).toContain(en.chairIsAway('eve'))
+  expect(withoutChair).not.toContain(en.askToVote)
 })
 
 it('a latecomer whose ballot no replica confirms is told so', async () => {

@@ -100,9 +100,10 @@ function renderOpen(options: CurrentVoteViewOptions, names: (ids: readonly PeerI
     <div><button type="button" part="button" @click=${leave}>${texts.leave}</button></div>`
 }
 
-function renderBallot({ vote, texts, join }: CurrentVoteViewOptions): TemplateResult {
+function renderBallot({ vote, texts, isPresent, join }: CurrentVoteViewOptions): TemplateResult {
   const { election, ownChoice, isVoter, isLatecomer, isSending } = vote
   const chair = nameOf(vote, election.chair)
+  if (!isVoter && !isPresent(election.chair)) return html`<p>${texts.startedBefore} ${texts.chairIsAway(chair)}</p>`
   if (!isVoter)
     return html`<p>${texts.startedBefore} ${texts.asked(chair)}</p>
       <button type="button" class="primary" part="button" ?disabled=${isLatecomer} @click=${join}>${texts.askToVote}</button>`

@@ -54,6 +54,7 @@ export const en: VoteTexts = {
   startedBefore: 'This vote began before you came.',
   askToVote: 'Ask to vote',
   asked: chair => `${chair} started the vote, and can admit you.`,
+  chairIsAway: chair => `Only ${chair} can admit you, and is not here now.`,
   admit: name => `Let ${name} vote`,
   wins: (option, votes, all) => `${option}, with ${votes} of ${all} votes`,
   tie: options => `A tie between ${options}`,

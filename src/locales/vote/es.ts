@@ -56,6 +56,7 @@ export const es: VoteTexts = {
   startedBefore: 'Esta votación empezó antes de que llegaras.',
   askToVote: 'Pedir votar',
   asked: chair => `${chair} empezó la votación y puede admitirte.`,
+  chairIsAway: chair => `Solo ${chair} puede admitirte, y ahora no está aquí.`,
   admit: name => `Dejar votar a ${name}`,
   wins: (option, votes, all) => `${option}, con ${votes} de ${all} votos`,
   tie: options => `Empate entre ${options}`,

@@ -56,6 +56,7 @@ export const pt: VoteTexts = {
   startedBefore: 'Esta votação começou antes de você chegar.',
   askToVote: 'Pedir para votar',
   asked: chair => `${chair} começou a votação e pode admitir você.`,
+  chairIsAway: chair => `Só ${chair} pode admitir você, e não está aqui agora.`,
   admit: name => `Deixar ${name} votar`,
   wins: (option, votes, all) => `${option}, com ${votes} de ${all} votos`,
   tie: options => `Empate entre ${options}`,

@@ -45,6 +45,7 @@ export interface VoteTexts {
   readonly startedBefore: string
   readonly askToVote: string
   readonly asked: (chair: string) => string
+  readonly chairIsAway: (chair: string) => string
   readonly admit: (name: string) => string
   readonly wins: (option: string, votes: number, all: number) => string
   readonly tie: (options: string) => string

@@ -25,15 +25,11 @@ export class Latecomers {
     this.#isPresent = isPresent
   }
 
-  /** Returns whether there is a place. Those who have left make room. */
-  add(latecomer: Voter): boolean {
-    if (this.#asking.size >= votersMax) {
-      const left = [...this.#asking.keys()].find(id => !this.#isPresent(id))
-      if (left === undefined) return false
-      this.#asking.delete(left)
-    }
+  /** Each present member has a place: somebody with many ids could take all of any smaller number. */
+  add(latecomer: Voter): void {
+    const absent = [...this.#asking.keys()].filter(id => !this.#isPresent(id))
+    for (const id of absent.slice(0, -votersMax)) this.#asking.delete(id)
     this.#asking.set(latecomer.id, latecomer)
-    return true
   }
 
   notAmong(voters: readonly Voter[]): readonly Voter[] {

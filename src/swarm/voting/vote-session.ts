@@ -271,8 +271,9 @@ export class VoteSession {
       case 'join':
         // Anybody can show a latecomer another vote that names this page as its chair.
         if (vote?.id !== question.electionId) throw new AskError('refused', 'this page follows another vote')
-        if (!vote.isChair || !isJoinQuestionOf(question, from) || !this.#latecomers.add(question.voter))
+        if (!vote.isChair || !isJoinQuestionOf(question, from))
           throw new AskError('refused', 'this page cannot admit anybody')
+        this.#latecomers.add(question.voter)
         this.#options.changed()
         return { type: 'done' }
       case 'execute':

@@ -4,8 +4,8 @@ import { expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import type { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { BallotBox, emptyBallotBox, VoterCommands } from '../../../src/swarm/voting/ballot-box.ts'
-import { acceptElection, createVoter, type Election } from '../../../src/swarm/voting/election.ts'
-import { createJoinQuestion } from '../../../src/swarm/voting/latecomers.ts'
+import { acceptElection, createVoter, type Election, votersMax } from '../../../src/swarm/voting/election.ts'
+import { createJoinQuestion, Latecomers } from '../../../src/swarm/voting/latecomers.ts'
 import {
   type VoteAnswerMessage,
   type VoteChannel,
@@ -67,6 +67,18 @@ it('a member cannot ask for admission with the key of a latecomer, which would l
   for (const question of [own, dans])
     await expect(channel.ask(room.self, { ...question, voter })).rejects.toThrow('cannot admit')
   expect(session.latecomers).toEqual([hers.voter])
+})
+
+it.each([
+  { others: 'stay', isPresent: true, keptCount: 2 * votersMax },
+  { others: 'leave', isPresent: false, keptCount: votersMax },
+])('a latecomer can ask for admission after many ids that $others', ({ isPresent, keptCount }) => {
+  const latecomers = new Latecomers(() => isPresent)
+  for (let number = 0; number < 2 * votersMax; number++)
+    latecomers.add({ ...hers.voter, id: peerId(`mallory ${number}`) })
+  const { voter: dan } = createVoter(peerId('dan'), 'Dan')
+  latecomers.add(dan)
+  expect(latecomers.notAmong([]).slice(keptCount)).toEqual([dan])
 })
 
 it('a page signs only a roll with the key that it has sent to this chair', async () => {
