@@ -36,6 +36,8 @@ export class RelayPool {
   /** Retired relays, with the cancellation of their return. */
   readonly #retired = new Map<string, () => void>()
   readonly #interruptedMs = new Map<string, number>()
+  /** Relays that have delivered an event. Newcomers can use them, even if they block this page, as after a flood that it has answered. */
+  readonly #proven = new Set<string>()
   /** Ids of accepted events only, or a relay could hide an event by sending it first with a false signature. */
   readonly #seen = new Set<string>()
 
@@ -96,7 +98,8 @@ export class RelayPool {
   #retire(url: string, reason: string, failure: RelayFailure): void {
     this.#connections.delete(url)
     // It would accept the connection again, and displace a relay that works.
-    if (failure === 'excluded') this.#ranked = [...this.#ranked.filter(other => other !== url), url]
+    if (failure === 'excluded' && !this.#proven.has(url))
+      this.#ranked = [...this.#ranked.filter(other => other !== url), url]
     if (failure === 'interrupted') this.#interruptedMs.set(url, performance.now())
     else if (failure !== 'unreachable') this.#interruptedMs.delete(url)
     const outageMs = performance.now() - (this.#interruptedMs.get(url) ?? Number.NEGATIVE_INFINITY)
@@ -112,6 +115,7 @@ export class RelayPool {
   }
 
   #receive(event: NostrEvent, url: string): void {
+    this.#proven.add(url)
     if (this.#seen.has(event.id)) return
     if (this.#options.received(event, url)) addAsLatest(this.#seen, event.id, seenEventsMax)
   }

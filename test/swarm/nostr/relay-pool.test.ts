@@ -1,6 +1,7 @@
 // Relay pool: which relays count as failed, and when they are replaced and tried again.
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { eventIdOf } from '../../../src/swarm/nostr/events.ts'
 import { rankRelays } from '../../../src/swarm/nostr/public-relays.ts'
 import { stableMs } from '../../../src/swarm/nostr/relay-connection.ts'
 import { connectedRelaysMax, RelayPool, reconnectDelayMs, retiredMs } from '../../../src/swarm/nostr/relay-pool.ts'
@@ -98,12 +99,27 @@ describe('the relay pool', () => {
     expect(delaysS).toEqual([5, 5, 5, 8, 11, 17, 25, 38, 57, 60])
   })
 
-  it('does not return to a relay that refuses by a policy, while others work', () => {
+  it.each(['pow', 'blocked', 'restricted', 'auth-required'])('does not return to a relay that says "%s"', policy => {
     const { sockets, openAll, ranksInUse } = start(relays(20))
-    sockets[0]!.emit('message', refusal('auth-required: members only'))
+    sockets[0]!.emit('message', refusal(`${policy}: members only`))
     openAll()
     vi.advanceTimersByTime(2 * retiredMs)
     expect(ranksInUse()).toEqual([1, 2, 3, 4])
+  })
+
+  it('returns to relays that have worked, also if a flood has made them block this page more than once', () => {
+    const { sockets, openAll, ranksInUse } = start(relays(20))
+    const event = { pubkey: '', created_at: 0, kind: 0, tags: [], content: '', sig: '' }
+    openAll()
+    for (const socket of sockets)
+      socket.emit('message', JSON.stringify(['EVENT', 'room', { ...event, id: eventIdOf(event) }]))
+    for (let round = 0; round < 2; round++) {
+      for (const socket of [...sockets]) socket.emit('message', refusal('blocked: too many events'))
+      openAll()
+      vi.advanceTimersByTime(retiredMs)
+      openAll()
+      expect(ranksInUse()).toEqual([0, 1, 2, 3])
+    }
   })
 
   it('tries the relays again at once when the network has returned', () => {
