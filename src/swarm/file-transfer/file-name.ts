@@ -6,10 +6,18 @@ export const fileNameBytesMax = 200
 export const fileTypeBytesMax = 100
 
 /** A page that opens a blob of another type, such as HTML or SVG, could run scripts of the sender. */
-export const safeFileType = (type: string): string =>
-  type.match(
-    /^((image|audio|video|font)\/[\w.-]+|text\/(plain|csv|markdown)|application\/(pdf|json|zip))(?=;|$)/,
-  )?.[0] ?? ''
+const safeTypes = [
+  /^(image|audio|video|font)\/[\w.-]+$/,
+  /^text\/(plain|csv|markdown)$/,
+  /^application\/(pdf|json|zip|gzip)$/,
+  /^application\/vnd\.(oasis\.opendocument|openxmlformats-officedocument)\.[a-z.]+$/,
+]
+
+/** Without its parameters; empty if it is not safe. */
+export function safeFileType(type: string): string {
+  const essence = type.split(';')[0]!
+  return safeTypes.some(pattern => pattern.test(essence)) ? essence : ''
+}
 
 /** Removes folders, invisible and bidirectional control characters; never returns an empty name. */
 export function sanitizeFileName(name: string): string {

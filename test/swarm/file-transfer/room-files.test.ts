@@ -35,6 +35,8 @@ describe('a shared file', () => {
   it.each([
     ['image/png', 'image/png'],
     ['text/plain;charset=utf-8', 'text/plain'],
+    ['application/vnd.oasis.opendocument.text', 'application/vnd.oasis.opendocument.text'],
+    ['application/vnd.openxmlformats-officedocument.theme+xml', ''],
     ['text/html', ''],
     ['image/svg+xml', ''],
   ])('of the type %s arrives as one of the type "%s", so that no script of the sender runs', async (type, received) => {
