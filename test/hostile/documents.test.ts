@@ -132,6 +132,16 @@ describe('a malicious peer', () => {
     await eventually(() => member.document.doc.store.pendingStructs?.update.length ?? 0).toBeLessThan(5_000_000)
     expect(member.document.export().length).toBeLessThan(5_000_000)
   })
+  it('cannot use up the clock of a third member with a new edit in its name', async () => {
+    const { member, rooms, send } = await joinMaliciousPeer(fromHex(emptyStateDigest))
+    const bob = rooms.join('bob')
+    const { clientID } = bob.document.doc
+    await eventually(() => [textOf(bob), member.document.mayWrite(clientID)]).toEqual(['precious', true])
+    const forged = updateOf(doc => Object.assign(doc, { clientID }).getText('text').insert(0, 'x'.repeat(1000)))
+    await send(update(forged))
+    insertText(bob, 'still ')
+    await eventually(() => textOf(member)).toBe('still precious')
+  })
   it('cannot have others disconnected by claiming their clients, and their edits arrive', async () => {
     const { member, rooms, send } = await joinMaliciousPeer(fromHex(emptyStateDigest)) // nobody asks her for edits
     const bob = rooms.join('bob')

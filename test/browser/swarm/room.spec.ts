@@ -86,18 +86,8 @@ test('a byte stream that began in a tunnel continues on the direct connection', 
 })
 
 test('without ICE candidates the BroadcastChannel tunnels the data, and the room reports it', async ({ context }) => {
-  await context.addInitScript(() => {
-    const Real = window.RTCPeerConnection
-    window.RTCPeerConnection = class extends Real {
-      constructor() {
-        super({ iceTransportPolicy: 'relay' })
-      }
-    }
-  })
-  const [left, right] = [
-    await openRoomTab(context, url, { room: 'plane' }),
-    await openRoomTab(context, url, { room: 'plane' }),
-  ]
+  const options = { room: 'plane', iceTransportPolicy: 'relay' } as const // without a TURN server
+  const [left, right] = [await openRoomTab(context, url, options), await openRoomTab(context, url, options)]
   await expectPeers(left, [right], 'tabs')
   const { digest, answer } = await left.page.evaluate(id => window.sendStream(id, 3_000_000), right.id)
   expect(answer).toBe(digest)

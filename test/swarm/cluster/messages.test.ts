@@ -15,6 +15,11 @@ it.each([0, 7, 2 ** 31 - 1, 2 ** 31, 2 ** 32 - 1])(
   },
 )
 
+it.each([2 ** 32, Number.MAX_SAFE_INTEGER])('generation %s, which has no successor, is not accepted', generation => {
+  const bytes = encodeWithSchema(clusterEpoch, { generation, startedMs: 0, id: 'claimed' })
+  expect(decodeOrNull(clusterEpoch, bytes, 'epoch')).toBeNull()
+})
+
 it('of two generations that are half of all numbers apart, only one wins', () => {
   const [low, high] = [7, 7 + 2 ** 31].map(generation => ({ generation, startedMs: 0, id: 'run' }))
   expect(Math.sign(compareEpochs(low!, high!))).toBe(-Math.sign(compareEpochs(high!, low!)))
