@@ -27,7 +27,7 @@ export class DialBackoff {
 
   /** Not while a tunnel works and the routes are the same: a large room checks its connections every few seconds. */
   shorten(routes: readonly PeerRoute[], isConnected: boolean): void {
-    if (!isConnected || `${routes}` !== this.#routes) this.#delay.abort()
+    if (!isConnected || `${routes}` !== this.#routes) this.#delay.abort('shortened') // the default reason collects a stack trace
     this.#routes = `${routes}`
   }
 

@@ -2,7 +2,7 @@
 // takes eighty in a freshly loaded page.
 
 import { generateKeyPairFromSeed, privateKeyFromRaw } from '@libp2p/crypto/keys'
-import type { PrivateKey } from '@libp2p/interface'
+import type { Ed25519PeerId, PrivateKey } from '@libp2p/interface'
 import { peerIdFromPrivateKey, peerIdFromPublicKey, peerIdFromString } from '@libp2p/peer-id'
 import { concatBytes } from '../../core/bytes.ts'
 import { fromHex } from '../../core/from-hex.ts'
@@ -24,13 +24,14 @@ export async function keyPairFromSeed(seed: Uint8Array): Promise<PrivateKey> {
 
 export const peerIdOfKey = (privateKey: PrivateKey): PeerId => peerId(peerIdFromPrivateKey(privateKey).toString())
 
-/** Whether `peerIdOfKey` can return this id. Libp2p also parses other spellings of it, and ids that contain no key. */
-export function isCanonicalPeerId(peer: PeerId): boolean {
+/** Null unless `peerIdOfKey` can return this id. Libp2p also parses other spellings of it, and ids that contain no key. */
+export function parseCanonicalPeerId(peer: PeerId): Ed25519PeerId | null {
   try {
     const { publicKey } = peerIdFromString(peer)
-    return publicKey?.type === 'Ed25519' && peerIdFromPublicKey(publicKey).toString() === peer
+    const parsed = publicKey?.type === 'Ed25519' ? peerIdFromPublicKey(publicKey) : null
+    return parsed?.toString() === peer ? parsed : null
   } catch {
-    return false
+    return null
   }
 }
 

@@ -5,17 +5,17 @@ import {
   type ComponentLogger,
   type Connection,
   type DialTransportOptions,
+  type Ed25519PeerId,
   type Listener,
   type MessageStreamDirection,
   type Transport,
   transportSymbol,
   type Upgrader,
 } from '@libp2p/interface'
-import { peerIdFromString } from '@libp2p/peer-id'
 import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../../core/assert.ts'
 import { type PeerId, peerId } from '../../core/ids.ts'
-import { isCanonicalPeerId } from '../identity/ed25519-key-pair.ts'
+import { parseCanonicalPeerId } from '../identity/ed25519-key-pair.ts'
 import type { Port } from '../message-ports/message-port.ts'
 import { directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
 import type { Dialer } from '../webrtc/dialer.ts'
@@ -61,9 +61,10 @@ export class DialerTransport implements Transport {
   /** Bypasses libp2p's dial queue, which would delay a second route to a peer until the first has failed. */
   async dialRoute(peer: PeerId, route: PeerRoute, signal: AbortSignal): Promise<Connection> {
     // Whoever announces an alias of a member could pass the tunnel on to that member, where it would replace the real connection.
-    if (!isCanonicalPeerId(peer)) throw new Error('its id is not that of an Ed25519 key')
+    const remotePeer = parseCanonicalPeerId(peer)
+    if (remotePeer === null) throw new Error('its id is not that of an Ed25519 key')
     const port = await this.#dialer.dial(peer, route, signal)
-    const [connection, options] = this.#createConnection(peer, route, port, 'outbound')
+    const [connection, options] = this.#createConnection(remotePeer, route, port, 'outbound')
     return await upgradeWithTimeout(connection, signal, upgradeOptions =>
       this.#components.upgrader.upgradeOutbound(connection, { ...options, ...upgradeOptions }),
     )
@@ -71,9 +72,10 @@ export class DialerTransport implements Transport {
 
   /** Upgrades an incoming port to a connection, or closes it: then the dialling peer sees its port close. */
   async accept(peer: PeerId, route: PeerRoute, port: Port): Promise<void> {
-    if (!isCanonicalPeerId(peer)) return port.close()
+    const remotePeer = parseCanonicalPeerId(peer)
+    if (remotePeer === null) return port.close()
     const signal = AbortSignal.timeout(upgradeTimeoutMs)
-    const [connection, options] = this.#createConnection(peer, route, port, 'inbound')
+    const [connection, options] = this.#createConnection(remotePeer, route, port, 'inbound')
     await upgradeWithTimeout(connection, signal, upgradeOptions =>
       this.#components.upgrader.upgradeInbound(connection, { ...options, ...upgradeOptions }),
     ).catch(() => {}) // the timeout has closed it
@@ -91,13 +93,12 @@ export class DialerTransport implements Transport {
     return addresses.filter(isPeerAddress)
   }
 
-  #createConnection(peer: PeerId, route: PeerRoute, port: Port, direction: MessageStreamDirection) {
+  #createConnection(remotePeer: Ed25519PeerId, route: PeerRoute, port: Port, direction: MessageStreamDirection) {
     const log = this.#components.logger.forComponent('tabswarm:dialer')
-    const init = { port, remoteAddr: multiaddrOf(peer, route), direction, log }
+    const init = { port, remoteAddr: multiaddrOf(peerId(remotePeer.toString()), route), direction, log }
     if (route !== directRoute) return [new PortMultiaddrConnection(init), {}] as const
     const connection = new DataChannelMultiaddrConnection(init)
     const muxerFactory = dataChannelMuxer(connection)
-    const remotePeer = peerIdFromString(peer)
     return [connection, { remotePeer, skipEncryption: true, skipProtection: true, muxerFactory }] as const
   }
 }

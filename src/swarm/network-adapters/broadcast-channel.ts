@@ -2,9 +2,8 @@
 // scripts of one page; peers are authenticated one layer up, by the transport.
 
 import type { PeerId } from '../../core/ids.ts'
-import { bytesOf, type Infer, nullable, peer, variantOf } from '../../core/schema.ts'
+import { isRecord } from '../../core/schema.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
-import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import {
   adapterMessageBytesMax,
@@ -30,13 +29,11 @@ export const unansweredRoundsMax = 2
  * `hello` requests a `here` on the same channel. `here.to` names the requesting tab if the sender listens on the
  * channel of the pair. `bye` announces that a tab closes.
  */
-const tabMessage = variantOf({
-  hello: { from: peer },
-  here: { from: peer, to: nullable(peer) },
-  bye: { from: peer },
-  message: { from: peer, bytes: bytesOf(adapterMessageBytesMax) },
-})
-type TabMessage = Infer<typeof tabMessage>
+type TabMessage = { readonly from: PeerId } & (
+  | { readonly type: 'hello' | 'bye' }
+  | { readonly type: 'here'; readonly to: PeerId | null }
+  | { readonly type: 'message'; readonly bytes: Uint8Array }
+)
 
 export interface BroadcastChannelAdapterOptions {
   /** Tabs that use the same channel name are connected. */
@@ -82,7 +79,9 @@ class BroadcastChannelSession {
 
   send(to: PeerId, bytes: Uint8Array): undefined {
     const other = this.#otherTabs.get(to)
-    if (other?.isReachable) this.#post(other.pairChannel, { type: 'message', from: this.#self, bytes })
+    // A view would be cloned with its whole buffer.
+    if (other?.isReachable)
+      this.#post(other.pairChannel, { type: 'message', from: this.#self, bytes: new Uint8Array(bytes) })
   }
 
   readonly close = (): void => {
@@ -97,10 +96,9 @@ class BroadcastChannelSession {
 
   #openChannel(name: string, onMessage: (message: TabMessage) => void): BroadcastChannel {
     const channel = new BroadcastChannel(name)
-    channel.onmessage = ({ data: posted }) => {
+    channel.onmessage = ({ data: message }) => {
       if (!this.#isOpen) return // posted before the channel closed
-      const message = posted instanceof Uint8Array ? decodeOrNull(tabMessage, posted, 'tab') : null
-      if (message === null || message.from === this.#self) return // from another script, or a duplicate of our id
+      if (!isTabMessage(message) || message.from === this.#self) return // from another script, or a duplicate of our id
       onMessage(message)
       if (message.type !== 'hello' || !this.#isOpen) return
       this.#post(channel, {
@@ -113,7 +111,7 @@ class BroadcastChannelSession {
   }
 
   #post(channel: BroadcastChannel, message: TabMessage): void {
-    if (this.#isOpen) channel.postMessage(encodeWithSchema(tabMessage, message))
+    if (this.#isOpen) channel.postMessage(message)
   }
 
   #handleSharedMessage(message: TabMessage): void {
@@ -179,4 +177,10 @@ class BroadcastChannelSession {
     for (const [peer, other] of this.#otherTabs)
       if (other.unansweredRounds++ >= unansweredRoundsMax) this.#removeTab(peer)
   }
+}
+
+function isTabMessage(value: unknown): value is TabMessage {
+  if (!isRecord(value) || typeof value.from !== 'string') return false
+  const { type, bytes } = value
+  return type === 'message' ? bytes instanceof Uint8Array : type === 'hello' || type === 'here' || type === 'bye'
 }
