@@ -14,6 +14,9 @@ import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { type PeerRoute, viaOtherPeers } from '../network-adapters/network-adapter.ts'
 import type { RoomLimits } from './limits.ts'
 
+/** While a member pings this peer, only the round-trip time needs pings in the other direction. */
+export const roundTripAgeMsMax = 10_000
+
 export interface MemberSessionOptions {
   readonly id: PeerId
   /** What this peer sends in its hello. */
@@ -40,12 +43,15 @@ export class MemberSession {
   isConnected = false
   /** Over the current connection. */
   hasReceivedHello = false
-  /** Pings since the last message of the member: any message shows that it is present, also a late answer. */
-  unansweredPingCount = 0
+  /** Ping intervals since the last message of the member: any message shows that it is present, also a late answer. */
+  silentIntervalCount = 0
   readonly #options: MemberSessionOptions
   readonly #outbox: Outbox
   #lastPingNumber = 0
   #pingedMs: number | null = null
+  /** Not of the first ping, whose round trip includes the set-up of the connection. */
+  #periodicPingMs = Number.NEGATIVE_INFINITY
+  #wasPinged = false
   #presence = ''
 
   constructor(options: MemberSessionOptions) {
@@ -85,7 +91,7 @@ export class MemberSession {
   disconnected(reason: string): void {
     this.isConnected = false
     this.hasReceivedHello = false
-    this.unansweredPingCount = 0
+    this.silentIntervalCount = 0
     this.close(reason)
     if (this.peer !== null) this.peer = { ...this.peer, route: viaOtherPeers, roundTripMs: null }
   }
@@ -99,7 +105,7 @@ export class MemberSession {
     if (isReconnection) this.close('the other side reconnected')
     const isFirst = !this.hasReceivedHello
     this.hasReceivedHello = true
-    if (isFirst) this.ping()
+    if (isFirst) this.#ping()
     if (expectsReply) this.#sendNow({ type: 'hello', ...this.#options.ownHello(), expectsReply: false })
     return isReconnection || isFirst
   }
@@ -128,7 +134,7 @@ export class MemberSession {
 
   /** Returns whether the message changed what is known of the peer. */
   receive(message: RoomMessage): boolean {
-    if (message.type === 'ping') this.#sendNow({ type: 'pong', number: message.number })
+    if (message.type === 'ping') this.#handlePing(message.number)
     else if (message.type === 'pong') return this.#handlePong(message.number)
     else {
       this.#options.keepConnected() // traffic keeps the connection
@@ -138,8 +144,19 @@ export class MemberSession {
     return false
   }
 
-  ping(): void {
-    this.unansweredPingCount++
+  /** Called periodically. Where both sides pinged, an idle connection would carry twice as many messages. */
+  checkLiveness(): void {
+    const nowMs = this.#options.now()
+    if (this.#wasPinged && nowMs - this.#periodicPingMs < roundTripAgeMsMax) this.silentIntervalCount++
+    else {
+      this.#periodicPingMs = nowMs
+      this.#ping()
+    }
+    this.#wasPinged = false
+  }
+
+  #ping(): void {
+    this.silentIntervalCount++
     this.#pingedMs = this.#options.now()
     this.#sendNow({ type: 'ping', number: ++this.#lastPingNumber })
   }
@@ -168,6 +185,11 @@ export class MemberSession {
 
   #sendNow(message: RoomMessage): void {
     void this.#options.send(encodeWithSchema(roomMessage, message))
+  }
+
+  #handlePing(number: number): void {
+    this.#wasPinged = true
+    this.#sendNow({ type: 'pong', number })
   }
 
   #handlePong(number: number): boolean {

@@ -204,7 +204,7 @@ export class RoomMembership {
   #handleMessage(from: PeerId, member: MemberSession, message: RoomMessage): void {
     if (message.type === 'hello') return this.#handleHello(from, member, message)
     if (!member.hasReceivedHello) return // only a hello may come first
-    member.unansweredPingCount = 0
+    member.silentIntervalCount = 0
     if (isBroadcastMessage(message)) this.#broadcaster.receiveBroadcast(from, message)
     else if (message.type === 'gossip') this.#broadcaster.receiveGossip(from, message)
     else if (member.receive(message)) this.#options.changed(member.peer!)
@@ -275,8 +275,8 @@ export class RoomMembership {
     this.#bufferLimit.enforce(this.#members.values(), this.#options.limits.bufferedBytesMax)
     for (const [id, member] of this.#members) {
       if (!member.isConnected) continue
-      if (member.unansweredPingCount === unansweredPingsMax - 1) this.#broadcaster.suspect(id)
-      if (member.unansweredPingCount < unansweredPingsMax) member.ping()
+      if (member.silentIntervalCount === unansweredPingsMax - 1) this.#broadcaster.suspect(id)
+      if (member.silentIntervalCount < unansweredPingsMax) member.checkLiveness()
       else if (member.peer !== null) {
         this.#removeMember(id, `it did not answer ${unansweredPingsMax} pings`)
         this.#addMember(id).connected() // still connected: the peer may only be suspended

@@ -3,13 +3,14 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { record, uint } from '../../../src/core/schema.ts'
-import { encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../src/swarm/encoding/schema-codec.ts'
 import { float } from '../../../src/swarm/encoding/value-schemas.ts'
 import { streamCreditBytes } from '../../../src/swarm/messaging/byte-streams.ts'
 import { untypedMessage } from '../../../src/swarm/messaging/channel-registry.ts'
 import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { defaultLimits } from '../../../src/swarm/room/limits.ts'
+import { roundTripAgeMsMax } from '../../../src/swarm/room/member-session.ts'
 import { pingIntervalMs, unansweredPingsMax } from '../../../src/swarm/room/membership.ts'
 import { Room, type RoomOptions } from '../../../src/swarm/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../src/swarm/room/room-network-adapter.ts'
@@ -76,6 +77,22 @@ describe('membership', () => {
     isAsleep = false
     await vi.advanceTimersByTimeAsync(pingIntervalMs * (unansweredPingsMax + 1))
     expect(room.peers.size).toBe(1)
+  })
+  it('of two idle peers, one pings in each interval, and both keep measuring the round trip', async () => {
+    vi.useFakeTimers()
+    const network = new InMemoryNetwork()
+    const adapters = [ann, bob].map(id => network.adapter(id))
+    for (const adapter of adapters) {
+      join(network, adapter.self, { adapter })
+      await vi.advanceTimersByTimeAsync(1.5 * pingIntervalMs)
+    }
+    const sends = adapters.map(adapter => vi.spyOn(adapter, 'send'))
+    await vi.advanceTimersByTimeAsync(6 * roundTripAgeMsMax)
+    const [ofAnn, ofBob] = sends.map(
+      ({ mock }) => mock.calls.filter(([, bytes]) => decodeOrNull(roomMessage, bytes, 'room')?.type === 'ping').length,
+    )
+    expect(Math.min(ofAnn!, ofBob!)).toBeGreaterThanOrEqual(6)
+    expect(ofAnn! + ofBob!).toBeLessThanOrEqual((6 * roundTripAgeMsMax) / pingIntervalMs + 6)
   })
   it('a peer whose answers arrive later than the next ping stays present', async () => {
     vi.useFakeTimers()
