@@ -80,3 +80,12 @@ it('a chair that hands a voter many admissions leaves a place for its ballot', l
   await advanceTimeUntil(() => session.vote!.ownChoice !== null)
   expect(session.vote!.result.counts).toEqual([0, 1])
 })
+
+it('a primary cannot make a replica request the ballots that it holds back', longSimulation, async () => {
+  const { channel, pages } = await startVote(() => {})
+  const { signed, ownVoter } = pages[1]!.session.vote!
+  const command = new VoterCommands(new BallotBox(signed), ownVoter!.voter.id, ownVoter!.secretKey).vote(0)
+  const asked = channel.ask(pages[0]!.room.self, { type: 'execute', command })
+  await advanceTimeUntilSettled(Promise.allSettled([asked]))
+  await expect(asked).rejects.toThrow('another voter')
+})

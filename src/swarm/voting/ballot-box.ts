@@ -50,6 +50,11 @@ export const voteCommand = variantOf({
 })
 export type VoteCommand = Infer<typeof voteCommand>
 
+export function authorOf(command: VoteCommand, { chair }: { readonly chair: PeerId }): PeerId {
+  if (command.type === 'admit') return chair
+  return command.type === 'end' ? command.by : command.voter
+}
+
 const answer = enumOf('accepted', 'repeated', 'tooLate', 'invalid')
 export type VoteAnswer = Infer<typeof answer>
 

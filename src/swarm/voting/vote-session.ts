@@ -10,6 +10,7 @@ import { startInterval } from '../async/unthrottled-timers.ts'
 import { browserClusterStore, type ClusterStore, memoryClusterStore } from '../cluster/hosting/durable-store.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { Room } from '../room/room.ts'
+import { authorOf } from './ballot-box.ts'
 import { createReplica } from './create-replica.ts'
 import { CurrentVote } from './current-vote.ts'
 import {
@@ -23,7 +24,6 @@ import {
   questionBytesMax,
   type SignedElection,
   type Voter,
-  visibleText,
 } from './election.ts'
 import { createJoinQuestion, executeAsLatecomer, isJoinQuestionOf, Latecomers } from './latecomers.ts'
 import { VoteMessageLimiter } from './message-limiter.ts'
@@ -41,6 +41,7 @@ import { type LoadedVote, SavedVote } from './saved-vote.ts'
 import { TwoFacedReplica } from './two-faced-replica.ts'
 import { VoteFollower } from './vote-follower.ts'
 import type { Replica } from './vote-replica.ts'
+import { voterNameIn } from './voter-name.ts'
 
 const followIntervalMs = 1_000
 /** Nobody who only watches follows a vote that begins later, or it would hide all votes until then. */
@@ -87,7 +88,7 @@ export class VoteSession {
     this.#rollCall = new RollCall({
       self,
       channel: this.#channel,
-      name: () => this.#ownName(),
+      name: () => voterNameIn(room),
       nowMs: () => performance.now(),
       isFree: chair => this.#isFree(chair),
       isAcceptable: this.#isAcceptable,
@@ -139,7 +140,7 @@ export class VoteSession {
   async join(): Promise<void> {
     const vote = this.#vote
     if (vote === null) return
-    const latecomer = vote.ownVoter ?? createVoter(this.#room.self, this.#ownName())
+    const latecomer = vote.ownVoter ?? createVoter(this.#room.self, voterNameIn(this.#room))
     const save = async (own: OwnVoter | null) => {
       if (vote !== this.#vote || this.#isClosed) return
       await this.#saved.save({ signed: vote.signed, own, accepted: vote.accepted }, this.previousVote).catch(() => {}) // as in `abandon`
@@ -168,14 +169,6 @@ export class VoteSession {
     this.#isClosed = true
     for (const stop of this.#stopListening) stop()
     this.#replica?.close()
-  }
-
-  /** Of two members with one name, each adds a part of its id. */
-  #ownName(): string {
-    const { self, name, peers } = this.#room
-    const visible = visibleText(name)
-    const isUnique = visible !== '' && [...peers.values()].every(peer => visibleText(peer.name) !== visible)
-    return isUnique ? name : `${name} ${self.slice(-4)}`
   }
 
   /** The chair of a vote can replace it by another one, unless it is secret: the others need this page to count their ballots. */
@@ -279,6 +272,9 @@ export class VoteSession {
       case 'execute':
         if (!vote?.committee.includes(this.#room.self) || !vote.isAcceptable(question.command) || !this.#replica)
           throw new AskError('refused', 'the vote does not allow it')
+        // Behind each request that it can cause, a primary can hold the ballot of this page back.
+        if (from !== authorOf(question.command, vote.election))
+          throw new AskError('refused', 'it is that of another voter')
         await this.#replica.execute(question.command)
         return { type: 'done' }
       default:
