@@ -6,7 +6,7 @@ import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import type { GossipListener } from '../../src/swarm/gossip/gossipsub.ts'
 import { type IncomingStream, unreadStreamsFactor } from '../../src/swarm/messaging/byte-streams.ts'
-import { type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
+import { introductionsChannelName, type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
 import { pingIntervalMs } from '../../src/swarm/room/membership.ts'
@@ -33,10 +33,10 @@ async function attack(options: Partial<RoomOptions> = {}, discovered: readonly P
   return { ann, network, adapter, send, leave }
 }
 
-it('a neighbour is banned for its own messages, not for the gossip that it forwards', async () => {
+it('a neighbour is banned for its own messages, not for the gossip and the signaling that it forwards', async () => {
   const { ann, send } = await attack({ limits: { byteBurstMax: 5000, bytesPerSecondMax: 100 } })
   const bytes = new Uint8Array(6000)
-  await send({ type: 'gossip', isFirst: false, bytes })
+  await send({ type: 'gossip', isFirst: false, bytes }, { type: 'message', channel: introductionsChannelName, bytes })
   expect(ann.peers.size).toBe(1)
   await send({ type: 'message', channel: '', bytes })
   expect(ann.peers.size).toBe(0)

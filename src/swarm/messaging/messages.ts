@@ -26,6 +26,9 @@ export const presenceBytesMax = 1024
 /** Small enough to interleave with other messages, large enough that the overhead does not matter. */
 export const streamChunkBytesMax = 64_512
 
+/** It carries the signaling and the tunnels that members forward for each other. */
+export const introductionsChannelName = 'tabswarm introductions'
+
 const payload = bytesOf(payloadBytesMax)
 /** What a member tells about itself: JSON, or nothing. */
 const presence = textOf(presenceBytesMax)

@@ -8,6 +8,7 @@ import { sleep } from '../async/sleep.ts'
 import { ForwardingLimit } from '../limits/forwarding-limit.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
 import { bufferedBytesHighWaterMark } from '../message-ports/message-port.ts'
+import { introductionsChannelName } from '../messaging/messages.ts'
 import { MessageForwarder, type NeighbourLink } from '../network-adapters/message-forwarder.ts'
 import {
   assertMessageFits,
@@ -24,10 +25,9 @@ export interface IntroductionAdapter extends NetworkAdapter {
   useConnectionsOf(room: Room): void
 }
 
-const channelName = 'tabswarm introductions'
 /** A room message contains at most 255 kB, including the ids of both peers. */
 const introductionBytesMax = 131_072
-/** The receiver counts forwarded messages as those of this peer, and a flood would delay its own: they get half of its limits. */
+/** The receiver reads this peer more slowly when it forwards more than the default limits. Gossip needs the other half. */
 const linkRate = { perSecond: defaultLimits.messagesPerSecondMax / 2, capacity: defaultLimits.messageBurstMax / 2 }
 /** Of one member, so that two leave some of a link's rate to others. */
 export const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
@@ -59,7 +59,7 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
       }
     },
     useConnectionsOf(room) {
-      const channel = room.channel(channelName, { message: bytesOf(introductionBytesMax) })
+      const channel = room.channel(introductionsChannelName, { message: bytesOf(introductionBytesMax) })
       channel.onMessage((from, bytes, isBroadcast) => {
         if (!isBroadcast) forwarder?.receive(from, bytes) // or each neighbour of its receiver would forward a copy
       })

@@ -3,7 +3,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import type { BroadcastPath } from '../gossip/session-proofs.ts'
 import { RateLimiter } from '../limits/rate-limiter.ts'
-import type { RoomMessage } from '../messaging/messages.ts'
+import { introductionsChannelName, type RoomMessage } from '../messaging/messages.ts'
 
 export const defaultLimits = {
   /** Editing a document together takes a hundred messages per second, a file transfer at full speed five hundred. */
@@ -36,8 +36,8 @@ export const exceededRates = ({ messagesPerSecondMax, bytesPerSecondMax }: RoomL
 /** Counts the messages of each member, also across its connections. */
 export class MemberRates {
   readonly #messages: TrafficLimiter
-  /** A neighbour forwards the broadcasts of all members, so rates that were lowered for one member do not apply to its gossip. */
-  readonly #gossip: TrafficLimiter
+  /** A neighbour forwards the broadcasts and the signaling of all members, so rates that were lowered for one member do not apply. */
+  readonly #forwarded: TrafficLimiter
   /** By author. */
   readonly #broadcasts: Readonly<Record<BroadcastPath, TrafficLimiter>>
   readonly #malformed: RateLimiter<PeerId>
@@ -46,14 +46,14 @@ export class MemberRates {
   constructor(limits: RoomLimits) {
     const limiter = () => trafficLimiter(name => limits[name])
     this.#messages = limiter()
-    this.#gossip = trafficLimiter(name => Math.max(limits[name], defaultLimits[name]))
+    this.#forwarded = trafficLimiter(name => Math.max(limits[name], defaultLimits[name]))
     this.#broadcasts = { direct: limiter(), forwarded: limiter(), repeated: limiter() }
     this.#malformed = new RateLimiter({ perSecond: 0, capacity: limits.malformedMax })
   }
 
   /** Counts what a connection has delivered, null if it is malformed. Returns how long its next message has to wait. */
   countMessage(from: PeerId, message: RoomMessage | null, length: number, nowMs: number): number {
-    const { messages, bytes } = message?.type === 'gossip' && !message.isFirst ? this.#gossip : this.#messages
+    const { messages, bytes } = isForwarded(message) ? this.#forwarded : this.#messages
     return Math.max(messages.overdraw(from, messageCountOf(message), nowMs), bytes.overdraw(from, length, nowMs))
   }
 
@@ -79,6 +79,11 @@ const trafficLimiter = (limit: (name: keyof RoomLimits) => number): TrafficLimit
   messages: new RateLimiter({ perSecond: limit('messagesPerSecondMax'), capacity: limit('messageBurstMax') }),
   bytes: new RateLimiter({ perSecond: limit('bytesPerSecondMax'), capacity: limit('byteBurstMax') }),
 })
+
+const isForwarded = (message: RoomMessage | null): boolean =>
+  message?.type === 'gossip'
+    ? !message.isFirst
+    : message?.type === 'message' && message.channel === introductionsChannelName
 
 /** As how many messages it counts: a hello, or a new stream of gossip, makes this page connect the member with gossipsub anew. */
 const messageCountOf = (message: RoomMessage | null): number =>
