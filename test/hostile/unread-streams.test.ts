@@ -8,7 +8,7 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it, vi } from 'vitest'
 import { concatBytes } from '../../src/core/bytes.ts'
 import { peerId } from '../../src/core/ids.ts'
-import { PeerStream, peerUnsentBytesMax } from '../../src/swarm/connections/peer-stream.ts'
+import { PeerStream, peerUnsentBytesMax, writeBufferBytesMax } from '../../src/swarm/connections/peer-stream.ts'
 import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { messagesPerCompaction } from '../../src/swarm/libp2p/buffer-compaction.ts'
@@ -17,6 +17,7 @@ import { dataChannelMuxer, portBufferedBytesMax } from '../../src/swarm/libp2p/d
 import { type DataChannelStream, flowControlWindowBytes } from '../../src/swarm/libp2p/data-channel-stream.ts'
 import { frameHeaderBytes, writeFrameHeader } from '../../src/swarm/libp2p/muxer-frames.ts'
 import { noopLogger } from '../../src/swarm/libp2p/noop-logger.ts'
+import { forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
 import { relayAdapter } from '../../src/swarm/network-adapters/relay.ts'
 import { relayServerMessage } from '../../src/swarm/network-adapters/relay-protocol.ts'
@@ -101,9 +102,16 @@ it('a peer that returns the window for data that has not left is disconnected', 
   expect(port.bufferedBytes).toBeLessThan(portBufferedBytesMax + flowControlWindowBytes)
 })
 
+it('a slow peer stays connected while others fill the shares of both gossip and signaling', async () => {
+  const { stream, peerStream } = await connect()
+  stream.send(new Uint8Array(peerUnsentBytesMax + forwardedBytesMax))
+  void peerStream.send(Uint8Array.of(1))
+  expect(peerStream.isOpen).toBe(true)
+})
+
 it('a peer that is disconnected by an answer leaves only after its message is handled, which could list it again for good', async () => {
   const { stream, peerStream, listener } = await connect()
-  stream.send(new Uint8Array(flowControlWindowBytes + peerUnsentBytesMax + 1))
+  stream.send(new Uint8Array(flowControlWindowBytes + writeBufferBytesMax + 1))
   void peerStream.send(Uint8Array.of(1))
   expect(peerStream.isOpen).toBe(false)
   expect(listener.closed).not.toHaveBeenCalled()

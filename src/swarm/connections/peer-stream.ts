@@ -13,10 +13,12 @@ import { sendWithBackpressure } from '../libp2p/when-writable.ts'
 import { adapterMessageBytesMax, type PeerRoute } from '../network-adapters/network-adapter.ts'
 
 /**
- * A peer with more unsent bytes than this is disconnected: it does not read. In a large room, the eight neighbours of a member can
+ * Of the own messages and the gossip that may wait for a peer. In a large room, the eight neighbours of a member can
  * hand over a flow control window each, which it forwards in one turn.
  */
 export const peerUnsentBytesMax = 8 * flowControlWindowBytes
+/** With more, the peer is disconnected: it does not read. It leaves room for the `forwardedBytesMax` of signaling, which others can fill. */
+export const writeBufferBytesMax = 12 * flowControlWindowBytes
 /** When the messages of a peer have taken so long, the page does other work, and reads those of others. A window can hold 100,000. */
 export const timeSliceMs = 25
 /** A slice also ends after so many, so that readers of byte streams can run: two messages make one, and 1,024 may be unread. */
@@ -66,8 +68,8 @@ export class PeerStream {
   }
 
   send(bytes: Uint8Array): Promise<void> | undefined {
-    if (this.#stream.writeBufferLength > peerUnsentBytesMax)
-      return void this.abort(`${this.connection.remotePeer} does not read: ${peerUnsentBytesMax} bytes are unsent`)
+    if (this.#stream.writeBufferLength > writeBufferBytesMax)
+      return void this.abort(`${this.connection.remotePeer} does not read: ${writeBufferBytesMax} bytes are unsent`)
     return sendWithBackpressure(this.#stream, withLengthPrefix(bytes))
   }
 

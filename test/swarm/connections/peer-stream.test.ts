@@ -13,13 +13,13 @@ class UnreadStream extends StreamAdapter {
   }
 }
 
-it('may have 8 MB of unsent messages, and is disconnected with more', () => {
+it('may have 12 MB of unsent messages, and is disconnected with more', () => {
   const abort = vi.fn()
   const connection = { remoteAddr: multiaddr('/webrtc'), remotePeer: 'eve', abort } as unknown as Connection
   const stream = new UnreadStream({ protocol: '/test/1', write: () => {}, maxMessageSize: 1, maxReadBufferLength: 1 })
   const peerStream = new PeerStream(stream, connection, { received() {}, closed() {} })
   const message = new Uint8Array(200_000)
-  for (let count = 0; count < 40; count++) void peerStream.send(message)
+  for (let count = 0; count < 60; count++) void peerStream.send(message)
   expect(abort).not.toHaveBeenCalled()
   for (let count = 0; count < 10; count++) void peerStream.send(message)
   expect(abort).toHaveBeenCalled()
