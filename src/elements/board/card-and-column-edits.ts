@@ -14,7 +14,14 @@ import {
 } from 'yjs'
 import { toHex } from '../../core/bytes.ts'
 import { deletePlainText, plainTextOf } from '../document/plain-text.ts'
-import { type Card, cardsMapName, columnsMapName, readBoard } from './document-reader.ts'
+import {
+  type Card,
+  type Column,
+  cardsMapName,
+  columnsMapName,
+  readBoard,
+  readStoredColumns,
+} from './document-reader.ts'
 import { evenFractionalIndices, fractionalIndexBetween } from './fractional-index.ts'
 import { cardLengthMax, columnsMax, columnTitleLengthMax } from './limits.ts'
 import { changeBetween, mergeTexts } from './text-change.ts'
@@ -89,24 +96,27 @@ export class BoardEdits {
   addColumn(title: string): void {
     this.#transactColumns(() => {
       const { columns } = readBoard(this.#doc)
+      if (columns.length === columnsMax) return
+      const added = { id: newId(), title: title.slice(0, columnTitleLengthMax) }
       const order = fractionalIndexBetween(columns.at(-1)!.order, null)
-      if (columns.length < columnsMax && order !== null)
-        this.#columns.set(newId(), { title: title.slice(0, columnTitleLengthMax), order })
+      if (order !== null) return this.#writeColumn({ ...added, order })
+      const orders = evenFractionalIndices(columns.length + 1)
+      for (const [index, column] of [...columns, added].entries())
+        this.#writeColumn({ ...column, order: orders[index]! })
     })
   }
 
   renameColumn(id: string, title: string): void {
     this.#transactColumns(() => {
       const column = readBoard(this.#doc).columns.find(column => column.id === id)
-      if (column !== undefined)
-        this.#columns.set(id, { title: title.slice(0, columnTitleLengthMax), order: column.order })
+      if (column !== undefined) this.#writeColumn({ ...column, title: title.slice(0, columnTitleLengthMax) })
     })
   }
 
   /** Cards of a removed column are shown in the first one. */
   removeColumn(id: string): void {
     this.#transactColumns(() => {
-      if (this.#columns.size > 1) this.#columns.delete(id)
+      if (readStoredColumns(this.#doc).length > 1) this.#columns.delete(id)
     })
   }
 
@@ -130,10 +140,14 @@ export class BoardEdits {
   /** The default columns have fixed ids, so that two peers who write them concurrently do not duplicate them. */
   #transactColumns(run: () => void): void {
     this.#transact(() => {
-      const { columns } = readBoard(this.#doc)
-      if (this.#columns.size === 0) for (const { id, title, order } of columns) this.#columns.set(id, { title, order })
+      if (readStoredColumns(this.#doc).length === 0)
+        for (const column of readBoard(this.#doc).columns) this.#writeColumn(column)
       run()
     })
+  }
+
+  #writeColumn({ id, title, order }: Omit<Column, 'cards'>): void {
+    this.#columns.set(id, { title, order })
   }
 
   #placeCard(id: string, { column, index }: CardPosition): void {

@@ -33,7 +33,9 @@ export interface Board {
 
 /** Cards of a missing column are shown in the first one, so that concurrent edits lose no card. */
 export function readBoard(doc: Doc): Board {
-  const columns = readColumns(doc)
+  const stored = readStoredColumns(doc)
+  const columns =
+    stored.length > 0 ? stored : defaultColumns.map((id, index) => ({ id, title: '', order: `${index + 1}` }))
   const cards = readCards(doc)
   const known = new Set(columns.map(({ id }) => id))
   const columnOf = ({ column }: PlacedCard) => (known.has(column) ? column : columns[0]!.id)
@@ -64,15 +66,15 @@ function readCards(doc: Doc): PlacedCard[] {
   return cards.sort(byOrder)
 }
 
-function readColumns(doc: Doc): Omit<Column, 'cards'>[] {
+/** Only the valid ones. */
+export function readStoredColumns(doc: Doc): Omit<Column, 'cards'>[] {
   const columns: Omit<Column, 'cards'>[] = []
   doc.getMap(columnsMapName).forEach((column, id) => {
     const { title, order } = fieldsOf(column)
     if (!isId(id) || typeof title !== 'string') return
     columns.push({ id, title: title.slice(0, columnTitleLengthMax), order: isFractionalIndex(order) ? order : '' })
   })
-  if (columns.length > 0) return columns.sort(byOrder).slice(0, columnsMax)
-  return defaultColumns.map((id, index) => ({ id, title: '', order: `${index + 1}` }))
+  return columns.sort(byOrder).slice(0, columnsMax)
 }
 
 const isId = (id: string): boolean => id !== '' && id.length <= idLengthMax

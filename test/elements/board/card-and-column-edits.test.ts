@@ -151,6 +151,16 @@ test('columns renamed and added concurrently are all kept, without duplicates', 
   expect(titles).toContain('Later')
 })
 
+test.each([
+  { written: 'an invalid column', column: 0, before: defaultColumns },
+  { written: 'the last possible order', column: { title: '', order: 'z'.repeat(100) }, before: ['todo'] },
+])('a column is added after the others although a peer has written $written', ({ column, before }) => {
+  const { doc, edits } = replicas(1)[0]!
+  doc.getMap('columns').set('todo', column)
+  edits.addColumn('Later')
+  expect(readBoard(doc).columns.map(({ id, title }) => title || id)).toEqual([...before, 'Later'])
+})
+
 test('a card moved into a concurrently deleted column is not lost', () => {
   const [ann, bob] = replicas(2)
   const id = ann!.edits.addCard('milk', { column: 'todo', index: 0 })
