@@ -23,7 +23,7 @@ export function safeFileType(type: string): string {
 export function sanitizeFileName(name: string): string {
   const plain = truncateText(name, fileNameBytesMax)
     .trim()
-    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\u115f\u1160\u2800\u3164\uffa0\ufffd\\/:*?"<>|]/gu, '_')
+    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\u115f\u1160\u2800\u3164\uffa0\ufffc\ufffd\u{1d159}\\/:*?"<>|]/gu, '_')
     .replace(/(?:\s[\p{M}\p{DI}]*){2,}/gu, ' ') // or a list of downloads would not show the extension
     .replace(/^\.+|[. ]+$/g, '_')
   return plain === '' ? 'file' : plain

@@ -191,6 +191,7 @@ it.each([
   ['\u202egpj.exe', '_gpj.exe'],
   ['.bashrc', '_bashrc'],
   ['a\u0000b\n', 'a_b'],
+  ['a.pdf\ufffc\u{1d159}.exe', 'a.pdf__.exe'],
   ['a.pdf\u3164\u2800.exe', 'a.pdf__.exe'],
   [`a.pdf${' \u00a0\u3000'.repeat(20)}.exe`, 'a.pdf .exe'],
   [`a.pdf${'\u2003\u034f \ufe0f \u2065'.repeat(10)}.exe`, 'a.pdf .exe'],
