@@ -90,7 +90,8 @@ async function counted(program: string, words: readonly string[], limitMs: numbe
   try {
     const endedWell = await runChildProcess(process.execPath, [program, ...words], {
       limitMs,
-      environment: { [resultsFileVariable]: file },
+      // No test uses TLS with another host, and each of hundreds of processes would take a tenth of a second to read extra certificates.
+      environment: { [resultsFileVariable]: file, NODE_EXTRA_CA_CERTS: '' },
     })
     return resultsOfRunner(readResultsFile(file), endedWell)
   } finally {

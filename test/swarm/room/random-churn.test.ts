@@ -1,13 +1,22 @@
 // Goal: whatever honest members have been through, their room works after a quiet minute. Method: joins, reloads, departures, crashes
 // and outages are drawn from a seed, for pages with the whole network stack. For more seeds, set `TABSWARM_SEEDS=20`.
 
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { openDocument } from '../../../src/documents/open-document.ts'
 import type { SharedDocument } from '../../../src/documents/public-types.ts'
 import { isSoak } from '../../soak.ts'
 import { historySeeds } from '../cluster/random-history.ts'
 import { type MeetingPoint, SimulatedClass, type SimulatedPage } from './simulated-class.ts'
+
+// At its real cost, stretching the password for each join takes half of the time.
+vi.mock('@noble/hashes/scrypt.js', async original => {
+  const { scrypt } = await original<typeof import('@noble/hashes/scrypt.js')>()
+  return {
+    scryptAsync: async (...[password, salt, cost]: Parameters<typeof scrypt>) =>
+      scrypt(password, salt, { ...cost, N: 2 }),
+  }
+})
 
 const stepCount = 10
 const quietMs = 60_000
