@@ -4,15 +4,17 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { build, type Rolldown } from 'vite'
 import { expect, it } from 'vitest'
+import { trimLibp2pPlugin } from '../package/trim-libp2p-plugin.ts'
 
 const root = join(import.meta.dirname, '../..')
-const firstLoadBytesMax = 150_000
+const firstLoadBytesMax = 130_000
 
-it('joinRoom and its static imports are smaller than 150 kB gzipped', { timeout: 60_000 }, async () => {
+it('joinRoom and its static imports are smaller than 130 kB gzipped', { timeout: 60_000 }, async () => {
   const built = (await build({
     root,
     configFile: false,
     logLevel: 'error',
+    plugins: [trimLibp2pPlugin], // as in the package and the pages
     build: {
       write: false,
       modulePreload: false,
