@@ -140,7 +140,7 @@ export const mutants: readonly Mutant<PbftOptions, PbftDecisions>[] = [
     description: 'A replica that is behind lets a new leader give a used number to another request.',
     breaks: 'R16',
     options: { viewChangeTimeoutMs: 50, checkpointInterval: 1 },
-    demonstration: { scenario: 'busy', seed: 419, hasRandomFaults: true },
+    demonstration: { scenario: 'busy', seed: 97, hasRandomFaults: true },
     decisions: { fitsViewStart: () => true },
   },
   {

@@ -123,6 +123,7 @@ function createNode(
     viewStart: { low: 0, digests: [] },
     stable: { checkpoint: { sequenceNumber: 0, digest: '' }, endorsements: [] },
     state: { machine: initialState, clients: [] },
+    lastSignedCheckpoint: 0,
     log: [],
   }
   const { stable, state, log, view, viewStart } = durable

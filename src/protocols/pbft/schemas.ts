@@ -111,6 +111,8 @@ export const vocabulary = {
     viewStart,
     stable: stableCheckpoint,
     state: replicatedState,
+    /** It may be stable elsewhere, and then no view orders the requests before it again: its signers have to supply the state. */
+    lastSignedCheckpoint: uint,
     log: list(logSlot, logSlotsMax),
   }),
 } as const satisfies Vocabulary

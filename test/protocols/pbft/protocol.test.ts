@@ -177,6 +177,19 @@ describe('a backup in the normal case (§4.2)', () => {
     expect(node.state.durable.log[0]).toMatchObject({ accepted: { request: cleo }, prepared: { request: cleo } })
   })
 
+  test('has the state of a checkpoint that it has signed again after a crash, as a new view may begin after it', () => {
+    node = start(n3, { checkpointInterval: 1 })
+    prePrepare(cleo)
+    prepare(n2, cleo)
+    for (const from of [n1, n2]) commit(from, cleo)
+    prePrepare(emil, 2)
+    prepare(n2, emil, 2) // not committed
+    const { own } = node.state.checkpoints.get(1)!
+    node.restart()
+    node.reachTimer({ type: 'status' })
+    expect([node.state.lastExecuted, node.state.checkpoints.get(1)?.own]).toEqual([1, own])
+  })
+
   test('answers a request that it has already executed, and does not execute it again (§4.1)', () => {
     prePrepare(cleo)
     for (const from of [n2, n4]) prepare(from, cleo)

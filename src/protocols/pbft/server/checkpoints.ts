@@ -42,6 +42,8 @@ export function takeCheckpoint(node: PbftNode, { signer }: PbftSetup, ctx: PbftC
   } as const
   const known = checkpointAt(node, sequenceNumber)
   known.own = { digest, state }
+  if (sequenceNumber > node.durable.lastSignedCheckpoint)
+    node.durable = { ...node.durable, lastSignedCheckpoint: sequenceNumber }
   known.votes.set(ctx.self, message)
   sendToReplicas(node, message, ctx)
 }

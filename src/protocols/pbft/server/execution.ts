@@ -6,8 +6,12 @@ import { takeCheckpoint } from './checkpoints.ts'
 import { type PbftContext, type PbftNode, type PbftSetup, slotAt } from './node-state.ts'
 
 export function executeCommitted(node: PbftNode, setup: PbftSetup, ctx: PbftContext): void {
-  while (isCommitted(node, node.lastExecuted + 1, setup)) {
+  while (isCommitted(node, node.lastExecuted + 1, setup) || wasExecutedBeforeRestart(node, node.lastExecuted + 1)) {
     executeNext(node, slotAt(node, node.lastExecuted + 1)!.prepared!.request, setup, ctx)
     if (node.lastExecuted % setup.options.checkpointInterval === 0) takeCheckpoint(node, setup, ctx)
   }
 }
+
+/** Only an invented disk lacks the request. */
+const wasExecutedBeforeRestart = (node: PbftNode, sequenceNumber: number): boolean =>
+  sequenceNumber <= node.durable.lastSignedCheckpoint && slotAt(node, sequenceNumber)?.prepared != null
