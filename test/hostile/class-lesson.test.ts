@@ -74,3 +74,22 @@ it('a student does not bring back an earlier lesson after a reload, but the late
   await vi.advanceTimersByTimeAsync(500)
   expect(lecturer.lesson).toMatchObject({ shown, lecturers: [room.self] })
 })
+
+it('a replayed lesson does not hide the third page of a lecturer from those who have seen the second', async () => {
+  const ann = open('ann')
+  const channel = join(network, peerId('eve')).channel('class', { message: signedLesson })
+  const lessonOf = (page: string, revision: number) =>
+    signLesson(secretKey, { ...emptyLesson, revision, lecturers: [peerId(page)] })
+  await vi.advanceTimersByTimeAsync(500)
+  void channel.send(peerId('ann'), lessonOf('second', 101))
+  await vi.advanceTimersByTimeAsync(500)
+  network.partition([peerId('ann')])
+  const third = open('third', secretKey)
+  await vi.advanceTimersByTimeAsync(500)
+  void channel.send(peerId('third'), lessonOf('first', 100))
+  await vi.advanceTimersByTimeAsync(500)
+  expect([ann.lesson.revision, third.lesson.revision, ann.lecturer]).toEqual([101, 101, null])
+  network.heal()
+  await vi.advanceTimersByTimeAsync(500)
+  expect(ann.lecturer).toBe('third')
+})

@@ -169,7 +169,7 @@ export class ClassSession {
   #receive(signed: SignedLesson): void {
     if (this.#isCurrent(signed)) return
     const lesson = this.#verifier.read(signed)
-    if (lesson === null || lesson.revision <= this.#lesson.revision) return
+    if (lesson === null || !this.#isNewer(lesson)) return
     // When a class joins at once, the neighbours have asked before there was an answer.
     if (this.#signed === null) for (const { id } of this.#neighbours) void this.#channel.send(id, signed)
     this.#lesson = lesson
@@ -177,6 +177,12 @@ export class ClassSession {
     // The lecturer continues on this page.
     if (this.isLecturer && !lesson.lecturers.includes(this.#options.room.self)) this.#publish(lesson)
     this.#options.changed()
+  }
+
+  /** Two pages of the lecturer can continue from the same revision, one after the other: the one that is present counts. */
+  #isNewer({ revision, lecturers }: Lesson): boolean {
+    if (revision !== this.#lesson.revision) return revision > this.#lesson.revision
+    return this.lecturer === null && lecturers.some(page => this.#options.room.peers.has(page))
   }
 
   #answer(from: PeerId, question: Infer<typeof ask>): Infer<typeof answer> {
@@ -203,7 +209,8 @@ export class ClassSession {
   }
 
   async #fetchLesson(from: PeerId): Promise<void> {
-    const asked = this.#channel.ask(from, { type: 'lesson', revision: this.#lesson.revision }, { answerBytesMax })
+    const revision = Math.max(0, this.#lesson.revision - (this.lecturer === null ? 1 : 0)) // see `#isNewer`
+    const asked = this.#channel.ask(from, { type: 'lesson', revision }, { answerBytesMax })
     const reply = await asked.catch(() => null) // it has left, or asked too often
     if (reply?.type === 'lesson' && reply.signed !== null) this.#receive(reply.signed)
   }
