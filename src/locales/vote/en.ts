@@ -48,7 +48,7 @@ export const en: VoteTexts = {
   missing: names => `Missing: ${names}`,
   opening: 'The voting is over. The ballots are being opened. The laptops wait about half a minute for missing ones.',
   stalled: (present, needed) =>
-    `The vote waits: ${needed} of the laptops that count must be here, and ${present} are. It goes on when they open this page again.`,
+    `The vote waits: ${needed} of the laptops that count must be here, and ${present} ${present === 1 ? 'is' : 'are'}. It goes on when they open this page again.`,
   countWithout: 'Count without the missing',
   countWithoutHint: chair => `${chair} started the vote and can end it. Without ${chair}, more than half of you can.`,
   startedBefore: 'This vote began before you came.',
