@@ -38,6 +38,15 @@ interface VotingMemory {
   readonly wanted: Map<PeerId, number>
 }
 
+interface ExecutionMemory {
+  /** The senders, by receiver and proposal. */
+  readonly commits: Map<string, Set<PeerId>>
+  /** The last number of each replica. */
+  readonly executed: Map<PeerId, number>
+  /** Up to here, a replica repeats from its log what it has executed before its restart. R1 checks that it is the same. */
+  readonly recovered: Map<PeerId, number>
+}
+
 /** By sequence number. */
 interface CommitmentMemory {
   /** From the earliest view in which it was executed. */
@@ -144,8 +153,15 @@ export const rules = [
     id: 'R13',
     says: 'A replica executes a request only after a quorum has committed to it.',
     source: '§4.2',
-    memory: (): { commits: Map<string, Set<PeerId>> } => ({ commits: new Map() }),
-    check({ commits }, event, cluster) {
+    memory: (): ExecutionMemory => ({ commits: new Map(), executed: new Map(), recovered: new Map() }),
+    check({ commits, executed, recovered }, event, cluster) {
+      if (event.type === 'step') {
+        const { node: peer, input, effects } = event
+        const before = executed.get(peer) ?? 0
+        if (input.type === 'start')
+          recovered.set(peer, Math.min(before, cluster.node(peer)?.durable.lastSignedCheckpoint ?? 0))
+        executed.set(peer, Math.max(before, emitted(effects, 'executed').at(-1)?.sequenceNumber ?? 0))
+      }
       const commit = event.type === 'step' ? received(event.input, 'commit') : undefined
       if (event.type === 'step' && commit !== undefined) {
         const { view, sequenceNumber, digest } = commit.message.proposal
@@ -158,7 +174,7 @@ export const rules = [
       for (const { sequenceNumber, request } of emitted(step.effects, 'executed')) {
         const key = `${step.peer} ${step.node.durable.view} ${sequenceNumber} ${digestOf(request)}`
         const senders = commits.get(key) ?? new Set([step.peer])
-        if (!isQuorum(senders, step.node.replicas))
+        if (sequenceNumber > (recovered.get(step.peer) ?? 0) && !isQuorum(senders, step.node.replicas))
           return `${step.peer} executes request ${sequenceNumber} after ${senders.size} commits`
       }
       return true
