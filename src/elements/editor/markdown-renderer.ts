@@ -9,7 +9,7 @@ import { paragraphLengthMax, splitLongParagraph, splitLongWords } from './split-
 export const previewLengthMax = 100_000
 /** Of an image without a description. A reference can repeat it thousands of times. */
 const shownAddressLengthMax = 100
-/** Deeper elements are left out, but not their text. The parser does not limit emphasis, and thousands of levels crash the tab. */
+/** Deeper inline elements are left out, but not their text. The parser limits only blocks, and thousands of levels crash the tab. */
 const elementDepthMax = 100
 
 /** Headings are one level lower than in the source, because the page has its own. */
@@ -61,7 +61,10 @@ function appendTokens(parent: ParentNode & Node, tokens: readonly Token[]): void
     const container = open.at(-1)!
     if (token.nesting === -1) open.pop()
     else if (token.nesting === 0) appendLeafToken(container, token)
-    else open.push(open.length > elementDepthMax ? container : container.appendChild(createElementFor(token)))
+    else
+      open.push(
+        !token.block && open.length > elementDepthMax ? container : container.appendChild(createElementFor(token)),
+      )
   }
 }
 

@@ -75,6 +75,12 @@ test('a very long paragraph or code block is laid out in parts, in the preview a
   }
 })
 
+test('the cells of a table within many quotes do not merge into one long paragraph', async ({ context, documents }) => {
+  const ann = await documents.open(context, 'Ann', '')
+  await write(ann, ['a', '-', 'b', 'c'].map(cell => `${'>'.repeat(99)}|${cell}|\n`).join(''))
+  await expect(ann.getByRole('region', { name: 'Preview' }).locator('td')).toHaveText(['b', 'c'])
+})
+
 test('presence that changes in each frame takes little of the time of an element that is slow to render', async ({
   context,
   documents,
