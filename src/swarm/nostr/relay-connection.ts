@@ -12,6 +12,8 @@ export type RelayFailure = 'unreachable' | 'interrupted' | 'refused' | 'excluded
 export interface RelayConnectionListener {
   opened(): void
   received(event: NostrEvent): void
+  /** The relay has accepted an event of this page. Some never say so. */
+  acknowledged(): void
   /** The connection failed or ended, or the relay refuses to serve this page. Called once. */
   ended(reason: string, failure: RelayFailure): void
 }
@@ -95,6 +97,7 @@ export class RelayConnection {
     const [type, , content, reason] = message
     if (type === 'EVENT' && isNostrEvent(content)) this.#listener.received(content)
     else if (type === 'CLOSED') this.#handleRefusal('the subscription', reasonIn(content))
+    else if (type === 'OK' && content === true) this.#listener.acknowledged()
     else if (type === 'OK' && content === false && !reasonIn(reason).startsWith('duplicate:'))
       this.#handleRefusal('an event', reasonIn(reason))
   }

@@ -36,7 +36,7 @@ export class RelayPool {
   /** Retired relays, with the cancellation of their return. */
   readonly #retired = new Map<string, () => void>()
   readonly #interruptedMs = new Map<string, number>()
-  /** Relays that have delivered an event. Newcomers can use them, even if they block this page, as after a flood that it has answered. */
+  /** Relays that have accepted an event. Newcomers can use them, even if they block this page, as after a flood that it has answered. */
   readonly #proven = new Set<string>()
   /** Ids of accepted events only, or a relay could hide an event by sending it first with a false signature. */
   readonly #seen = new Set<string>()
@@ -82,6 +82,7 @@ export class RelayPool {
           opened()
         },
         received: (event: NostrEvent) => this.#receive(event, url),
+        acknowledged: () => this.#proven.add(url),
         ended: (reason: string, failure: RelayFailure) => this.#retire(url, reason, failure),
       }
       this.#connections.set(url, new RelayConnection({ url, topic, openWebSocket, listener }))
@@ -115,7 +116,6 @@ export class RelayPool {
   }
 
   #receive(event: NostrEvent, url: string): void {
-    this.#proven.add(url)
     if (this.#seen.has(event.id)) return
     if (this.#options.received(event, url)) addAsLatest(this.#seen, event.id, seenEventsMax)
   }

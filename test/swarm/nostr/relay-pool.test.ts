@@ -1,7 +1,6 @@
 // Relay pool: which relays count as failed, and when they are replaced and tried again.
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { eventIdOf } from '../../../src/swarm/nostr/events.ts'
 import { rankRelays } from '../../../src/swarm/nostr/public-relays.ts'
 import { stableMs } from '../../../src/swarm/nostr/relay-connection.ts'
 import { connectedRelaysMax, RelayPool, reconnectDelayMs, retiredMs } from '../../../src/swarm/nostr/relay-pool.ts'
@@ -109,10 +108,8 @@ describe('the relay pool', () => {
 
   it('returns to relays that have worked, also if a flood has made them block this page more than once', () => {
     const { sockets, openAll, ranksInUse } = start(relays(20))
-    const event = { pubkey: '', created_at: 0, kind: 0, tags: [], content: '', sig: '' }
     openAll()
-    for (const socket of sockets)
-      socket.emit('message', JSON.stringify(['EVENT', 'room', { ...event, id: eventIdOf(event) }]))
+    for (const socket of sockets) socket.emit('message', JSON.stringify(['OK', 'id', true, '']))
     for (let round = 0; round < 2; round++) {
       for (const socket of [...sockets]) socket.emit('message', refusal('blocked: too many events'))
       openAll()
