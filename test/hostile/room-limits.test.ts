@@ -9,6 +9,7 @@ import { type IncomingStream, unreadStreamsFactor } from '../../src/swarm/messag
 import { introductionsChannelName, type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
+import { messageDelayMsMax } from '../../src/swarm/room/limits.ts'
 import { pingIntervalMs } from '../../src/swarm/room/membership.ts'
 import { Room, type RoomOptions } from '../../src/swarm/room/room.ts'
 
@@ -36,10 +37,24 @@ async function attack(options: Partial<RoomOptions> = {}, discovered: readonly P
 it('a neighbour is banned for its own messages, not for the gossip and the signaling that it forwards', async () => {
   const { ann, send } = await attack({ limits: { byteBurstMax: 5000, bytesPerSecondMax: 100 } })
   const bytes = new Uint8Array(6000)
-  await send({ type: 'gossip', isFirst: false, bytes }, { type: 'message', channel: introductionsChannelName, bytes })
+  const flood = (message: RoomMessage) => send(...Array(20).fill(message)) // this adapter cannot pause
+  await flood({ type: 'gossip', isFirst: false, bytes })
+  await flood({ type: 'message', channel: introductionsChannelName, bytes })
   expect(ann.peers.size).toBe(1)
-  await send({ type: 'message', channel: '', bytes })
+  await flood({ type: 'message', channel: '', bytes })
   expect(ann.peers.size).toBe(0)
+})
+
+it('a member is slowed down, not banned, for messages far above lowered limits, whose size others may have chosen', async () => {
+  const { ann, adapter, send } = await attack({ limits: { byteBurstMax: 5000, bytesPerSecondMax: 1000 } })
+  let pauseMs = 0
+  Object.assign(adapter, { pauseReading: (_peer: PeerId, delayMs: number) => (pauseMs = delayMs) })
+  for (let count = 0; count < 10; count++) {
+    await send({ type: 'message', channel: '', bytes: new Uint8Array(250_000) })
+    await vi.advanceTimersByTimeAsync(pauseMs)
+  }
+  expect(pauseMs).toBeCloseTo(messageDelayMsMax, -1)
+  expect(ann.peers.size).toBe(1)
 })
 
 const finishedStream = (stream: number): RoomMessage[] => [

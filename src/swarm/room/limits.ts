@@ -22,10 +22,12 @@ export const defaultLimits = {
 export type RoomLimits = { readonly [name in keyof typeof defaultLimits]: number }
 
 /**
- * A member above its rates is read more slowly. It is banned only where that would make it seem to have failed: for a message far
- * above lowered limits, or if it escapes the delays by reconnecting.
+ * A member above its rates is read more slowly. It is banned only where that would make it seem to have failed: if it escapes the
+ * delays by reconnecting.
  */
 export const readDelayMsMax = 4000
+/** For its size, under lowered limits: others choose how large the documents and values are that a member has to send. */
+export const messageDelayMsMax = 3000
 
 /** Reloads of a member that are reported although it was never missed. Each makes all pages greet it, and costs it one broadcast. */
 export const reloadRate = { perSecond: 1 / 5, capacity: 8 } as const
@@ -53,8 +55,9 @@ export class MemberRates {
 
   /** Counts what a connection has delivered, null if it is malformed. Returns how long its next message has to wait. */
   countMessage(from: PeerId, message: RoomMessage | null, length: number, nowMs: number): number {
-    const { messages, bytes } = isForwarded(message) ? this.#forwarded : this.#messages
-    return Math.max(messages.overdraw(from, messageCountOf(message), nowMs), bytes.overdraw(from, length, nowMs))
+    const { messages, bytes, countedBytesMax } = isForwarded(message) ? this.#forwarded : this.#messages
+    const countedBytes = Math.min(length, countedBytesMax)
+    return Math.max(messages.overdraw(from, messageCountOf(message), nowMs), bytes.overdraw(from, countedBytes, nowMs))
   }
 
   /** Counts a broadcast that gossipsub has verified; false when it is above the rates of its author. */
@@ -73,11 +76,16 @@ export class MemberRates {
   }
 }
 
-type TrafficLimiter = Readonly<Record<'messages' | 'bytes', RateLimiter<PeerId>>>
+interface TrafficLimiter {
+  readonly messages: RateLimiter<PeerId>
+  readonly bytes: RateLimiter<PeerId>
+  readonly countedBytesMax: number
+}
 
 const trafficLimiter = (limit: (name: keyof RoomLimits) => number): TrafficLimiter => ({
   messages: new RateLimiter({ perSecond: limit('messagesPerSecondMax'), capacity: limit('messageBurstMax') }),
   bytes: new RateLimiter({ perSecond: limit('bytesPerSecondMax'), capacity: limit('byteBurstMax') }),
+  countedBytesMax: (limit('bytesPerSecondMax') * messageDelayMsMax) / 1000,
 })
 
 const isForwarded = (message: RoomMessage | null): boolean =>
