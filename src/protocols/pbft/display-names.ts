@@ -32,6 +32,7 @@ export const displayNames: DisplayNames = {
   isStatusTimerRunning: ['will ask for what it missed', 'preguntará lo que se perdió', 'vai perguntar o que perdeu'],
   lastAssigned: ['last number given', 'último número dado', 'último número dado'],
   lastFinished: ['last number finished', 'último número terminado', 'último número terminado'],
+  lastSignedCheckpoint: ['last signed state', 'último estado firmado', 'último estado assinado'],
   lastStable: ['last common state', 'último estado común', 'último estado comum'],
   log: ['log', 'registro', 'registro'],
   low: ['after number', 'tras el número', 'depois do número'],

@@ -123,8 +123,8 @@ function createNode(
     viewStart: { low: 0, digests: [] },
     stable: { checkpoint: { sequenceNumber: 0, digest: '' }, endorsements: [] },
     state: { machine: initialState, clients: [] },
-    lastSignedCheckpoint: 0,
     log: [],
+    lastSignedCheckpoint: 0,
   }
   const { stable, state, log, view, viewStart } = durable
   const assigned = log.flatMap(({ accepted }) =>

@@ -111,9 +111,9 @@ export const vocabulary = {
     viewStart,
     stable: stableCheckpoint,
     state: replicatedState,
+    log: list(logSlot, logSlotsMax),
     /** It may be stable elsewhere, and then no view orders the requests before it again: its signers have to supply the state. */
     lastSignedCheckpoint: uint,
-    log: list(logSlot, logSlotsMax),
   }),
 } as const satisfies Vocabulary
 
