@@ -54,8 +54,9 @@ function vitest(project: 'node*' | 'chromium', { filters, limitMs }: StepOptions
   return counted('node_modules/vitest/vitest.mjs', words, limitMs)
 }
 
-/** Its fourteen tabs need both cores: beside other specs, they take minutes to connect. */
-const runsAlone = (spec: string): boolean => isSoak && spec.endsWith('many-tabs.spec.ts')
+/** Beside other specs, loading a lab takes up to half as much processor time again, and fourteen tabs take minutes to connect. */
+const runsAlone = (spec: string): boolean =>
+  spec.endsWith('loading-time.spec.ts') || (isSoak && spec.endsWith('many-tabs.spec.ts'))
 
 async function playwright({ filters, limitMs }: StepOptions): Promise<TestResults> {
   const specs = readdirSync('test/browser', { recursive: true, encoding: 'utf8' })
@@ -69,7 +70,8 @@ async function playwright({ filters, limitMs }: StepOptions): Promise<TestResult
   const results: TestResults[] = []
   for (const [isAlone, group] of groupBy(specs, runsAlone)) {
     const output = `--output=test-results/${isAlone ? 'alone' : 'together'}` // each run empties its folder
-    const words = ['test', '--config', 'test/browser/playwright.config.ts', output, ...group]
+    const workers = isAlone ? ['--workers=1'] : []
+    const words = ['test', '--config', 'test/browser/playwright.config.ts', output, ...workers, ...group]
     results.push(await withChromium(() => counted('node_modules/@playwright/test/cli.js', words, limitMs)))
   }
   return mergeResults(results)

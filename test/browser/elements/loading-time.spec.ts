@@ -98,7 +98,7 @@ test('a lab needs less than 400 ms of the main thread until it can be used', asy
     const context = await browser.newContext()
     const page = await context.newPage()
     const client = await context.newCDPSession(page)
-    await client.send('Performance.enable', { timeDomain: 'threadTicks' }) // independent of other processes
+    await client.send('Performance.enable', { timeDomain: 'threadTicks' }) // without the time of other processes
     // Asked for afterwards, they would include a varying part of what the page loads later.
     const taskSeconds = new Promise<number>(resolve =>
       client.once('Performance.metrics', ({ metrics }) => {
