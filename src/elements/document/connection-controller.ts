@@ -50,7 +50,7 @@ export interface DocumentConnectionHost extends LitElement {
   unbindDocument(): void
 }
 
-/** Of the page's time, for updates that readers can cause. Their layout takes about as long again. */
+/** Of the page's time, for updates that readers can cause. Their layout is not counted. */
 const updateTimeShareMax = 1 / 20
 const updateIntervalMsMax = 1000
 

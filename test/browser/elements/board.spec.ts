@@ -245,7 +245,9 @@ test('what peers write on cards and columns is text, and a reader can change non
   await expect(boardIn(ann).locator('.board').getByRole('button')).toHaveCount(0)
 })
 
-test('a flood of changes of presence renders the board once for each frame', async ({ context }) => {
+test('a flood of changes of presence renders the board at most once for each frame, and shows the last', async ({
+  context,
+}) => {
   const ann = await openAs(context, 'Ann')
   const { renderCount, frameCount } = await boardIn(ann).evaluate(async (board: LitElement) => {
     const { awareness } = await new Promise<SharedDocument>(resolve => {
@@ -257,7 +259,7 @@ test('a flood of changes of presence renders the board once for each frame', asy
     board.addController({ hostUpdated: () => counts.renderCount++ })
     for (; counts.frameCount < 5; counts.frameCount++) {
       for (let number = 0; number < 50; number++) {
-        awareness.states.set(1, { user: { name: `Eve ${number}` } })
+        awareness.states.set(1, { user: { name: `Eve ${counts.frameCount}.${number}` } })
         awareness.emit('change', [{ added: [], updated: [1], removed: [] }, 'eve'])
         await board.updateComplete
       }
@@ -265,7 +267,7 @@ test('a flood of changes of presence renders the board once for each frame', asy
     }
     return counts
   })
-  expect(renderCount).toBeGreaterThanOrEqual(frameCount)
+  await expect(boardIn(ann).locator('.company')).toContainText('Eve 4.49')
   expect(renderCount).toBeLessThanOrEqual(2 * frameCount) // the board also becomes visible again
 })
 
