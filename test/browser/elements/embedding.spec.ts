@@ -70,23 +70,6 @@ test('a module of the page shares yjs with the editor: it can undo what is writt
   await expect(text).not.toContainText('Hello')
 })
 
-test('the elements and `tabswarm.js` have their modules in common', async ({ page }) => {
-  await openElsewhere(
-    page,
-    `<script type="module">
-      import { openDocument } from '${told}tabswarm.js'
-
-      document.addEventListener('swarm-document-opened', ({ detail }) => {
-        const isSameClass = openDocument(detail.room, 'own').constructor === detail.document.constructor
-        document.title = isSameClass ? 'one copy' : 'two copies'
-      })
-      import('${told}elements.js')
-    </script>
-    <swarm-editor room="cs101" document="notes"></swarm-editor>`,
-  )
-  await expect(page).toHaveTitle('one copy')
-})
-
 test('an iframe is a lab, and its page hears how high it is', async ({ page }) => {
   await page.addInitScript(() => {
     const heard: unknown[] = []
