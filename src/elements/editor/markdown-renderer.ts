@@ -61,10 +61,8 @@ function appendTokens(parent: ParentNode & Node, tokens: readonly Token[]): void
     const container = open.at(-1)!
     if (token.nesting === -1) open.pop()
     else if (token.nesting === 0) appendLeafToken(container, token)
-    else
-      open.push(
-        !token.block && open.length > elementDepthMax ? container : container.appendChild(createElementFor(token)),
-      )
+    else if (!token.block && open.length > elementDepthMax) open.push(container)
+    else open.push(container.appendChild(createElementFor(token)))
   }
 }
 
