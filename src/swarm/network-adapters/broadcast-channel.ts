@@ -1,7 +1,7 @@
 // Network adapter between the tabs of one browser, over BroadcastChannel. Tabs of one origin trust each other like the
 // scripts of one page; peers are authenticated one layer up, by the transport.
 
-import type { PeerId } from '../../core/ids.ts'
+import { type PeerId, peerIdBytesMax } from '../../core/ids.ts'
 import { isRecord } from '../../core/schema.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { randomInteger } from '../identity/random-id.ts'
@@ -181,6 +181,8 @@ class BroadcastChannelSession {
 
 function isTabMessage(value: unknown): value is TabMessage {
   if (!isRecord(value) || typeof value.from !== 'string') return false
-  const { type, bytes } = value
-  return type === 'message' ? bytes instanceof Uint8Array : type === 'hello' || type === 'here' || type === 'bye'
+  const { type, from, bytes } = value
+  if (from === '' || from.length > peerIdBytesMax) return false
+  if (type === 'message') return bytes instanceof Uint8Array && bytes.length <= adapterMessageBytesMax
+  return type === 'hello' || type === 'here' || type === 'bye'
 }

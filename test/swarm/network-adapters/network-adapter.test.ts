@@ -102,6 +102,7 @@ describe('the BroadcastChannel adapter', () => {
     for (const posted of ['text', null, { from: 'eve' }, new Uint8Array(0), Uint8Array.of(99), new Uint8Array(64)]) {
       intruder.postMessage(posted)
     }
+    for (const from of ['', 'x'.repeat(1000)]) intruder.postMessage({ type: 'here', from, to: 'ann' })
     const bob = broadcastChannelAdapter({ channel, self: peerId('bob') })
     const closeBob = bob.open({
       receive: () => {},
