@@ -161,13 +161,13 @@ export const rules = [
         if (input.type === 'start')
           recovered.set(peer, Math.min(before, cluster.node(peer)?.durable.lastSignedCheckpoint ?? 0))
         executed.set(peer, Math.max(before, emitted(effects, 'executed').at(-1)?.sequenceNumber ?? 0))
-      }
-      const commit = event.type === 'step' ? received(event.input, 'commit') : undefined
-      if (event.type === 'step' && commit !== undefined) {
-        const { view, sequenceNumber, digest } = commit.message.proposal
-        const key = `${event.node} ${view} ${sequenceNumber} ${digest}`
-        commits.set(key, new Set([...(commits.get(key) ?? [event.node]), commit.from]))
-        evictOldest(commits)
+        const commit = received(input, 'commit')
+        if (commit !== undefined) {
+          const { view, sequenceNumber, digest } = commit.message.proposal
+          const key = `${peer} ${view} ${sequenceNumber} ${digest}`
+          commits.set(key, new Set([...(commits.get(key) ?? [peer]), commit.from]))
+          evictOldest(commits)
+        }
       }
       const step = completedStep(event, cluster)
       if (step === null) return true
