@@ -3,9 +3,10 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { keysFromRecoveryCode } from '../../src/elements/classroom/class-keys.ts'
-import { ClassSession } from '../../src/elements/classroom/class-session.ts'
+import { ClassSession, repeatIntervalMs } from '../../src/elements/classroom/class-session.ts'
 import { emptyLesson, LessonVerifier, signedLesson, signLesson } from '../../src/elements/classroom/signed-lesson.ts'
 import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
+import { Channel } from '../../src/swarm/messaging/typed-channel.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { answerSlowly } from './slow-answerer.ts'
@@ -92,4 +93,17 @@ it('a replayed lesson does not hide the third page of a lecturer from those who 
   network.heal()
   await vi.advanceTimersByTimeAsync(500)
   expect(ann.lecturer).toBe('third')
+})
+
+it('students do not fetch the lesson again and again while the lecturer is away', async () => {
+  const room = join(network, peerId('lecturer'))
+  const lecturer = new ClassSession({ room, keyHashPrefix: classCode, secretKey, changed: () => {} })
+  const students = [open('ann'), open('ben')]
+  await vi.advanceTimersByTimeAsync(500)
+  lecturer.close()
+  await room.leave()
+  const asks = vi.spyOn(Channel.prototype, 'ask')
+  await vi.advanceTimersByTimeAsync(repeatIntervalMs)
+  expect(students.map(({ lesson }) => lesson.revision)).toEqual([1, 1])
+  expect(asks.mock.settledResults.map(({ value }) => value.signed)).toEqual([null, null])
 })

@@ -1,10 +1,11 @@
 // A member of a class: replicates the lesson among the members, and carries the predictions of the students to the lecturer. It does
 // not depend on the page.
 
+import { signatureBytes } from '../../algorithms/crypto/ed25519.ts'
 import { unreachable } from '../../core/assert.ts'
 import { compareBytes } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { type Infer, nullable, textOf, uint, variantOf } from '../../core/schema.ts'
+import { bytesOf, type Infer, nullable, textOf, uint, variantOf } from '../../core/schema.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { randomInteger } from '../../swarm/identity/random-id.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
@@ -26,8 +27,8 @@ import {
 } from './signed-lesson.ts'
 
 const ask = variantOf({
-  /** For a lesson later than this revision. */
-  lesson: { revision: uint },
+  /** For a lesson of this revision or a later one, other than that with this signature. */
+  lesson: { revision: uint, signature: bytesOf(signatureBytes) },
   predict: { question: textOf(16), option: uint },
 })
 const answer = variantOf({ lesson: { signed: nullable(signedLesson) }, predicted: {} })
@@ -161,7 +162,7 @@ export class ClassSession {
     void this.#channel.broadcast(signed)
   }
 
-  #isCurrent({ signature }: SignedLesson): boolean {
+  #isCurrent({ signature }: Pick<SignedLesson, 'signature'>): boolean {
     return this.#signed !== null && compareBytes(signature, this.#signed.signature) === 0
   }
 
@@ -188,8 +189,10 @@ export class ClassSession {
   #answer(from: PeerId, question: Infer<typeof ask>): Infer<typeof answer> {
     if (!this.#messageRate.take(from, 1, performance.now())) throw new AskError('refused', 'too many questions')
     switch (question.type) {
-      case 'lesson':
-        return { type: 'lesson', signed: question.revision < this.#lesson.revision ? this.#signed : null }
+      case 'lesson': {
+        const isUpToDate = question.revision > this.#lesson.revision || this.#isCurrent(question)
+        return { type: 'lesson', signed: isUpToDate ? null : this.#signed }
+      }
       case 'predict':
         this.#receivePrediction(from, question)
         return { type: 'predicted' }
@@ -209,8 +212,8 @@ export class ClassSession {
   }
 
   async #fetchLesson(from: PeerId): Promise<void> {
-    const revision = Math.max(0, this.#lesson.revision - (this.lecturer === null ? 1 : 0)) // see `#isNewer`
-    const asked = this.#channel.ask(from, { type: 'lesson', revision }, { answerBytesMax })
+    const known = { revision: this.#lesson.revision, signature: this.#signed?.signature ?? new Uint8Array() }
+    const asked = this.#channel.ask(from, { type: 'lesson', ...known }, { answerBytesMax })
     const reply = await asked.catch(() => null) // it has left, or asked too often
     if (reply?.type === 'lesson' && reply.signed !== null) this.#receive(reply.signed)
   }
