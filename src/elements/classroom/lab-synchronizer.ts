@@ -37,6 +37,7 @@ export class LabSynchronizer {
   #shown: ShownRun | null = null
   #run: ClassCluster | null = null
   #recording: LabSession | null = null
+  #previousRecording: LabSession | null = null
   #isBusy = false
   /** Of the latest attempt to follow the lesson. */
   #following = new AbortController()
@@ -55,6 +56,11 @@ export class LabSynchronizer {
   /** That of the latest run on the devices, also after its end; without one, what the lab shows. */
   get recording(): LabSession | null {
     return this.#recording ?? this.#lab?.session ?? null
+  }
+
+  /** That of the run on the devices before it. Only the lecturer's page keeps it. */
+  get previousRecording(): LabSession | null {
+    return this.#previousRecording
   }
 
   get isBusy(): boolean {
@@ -184,6 +190,7 @@ export class LabSynchronizer {
     })
     await this.#closeRun()
     this.#run = run
+    if (session.isLecturer) this.#previousRecording = this.#recording
     this.#recording = run.session
     await showRun(lab, run)
   }

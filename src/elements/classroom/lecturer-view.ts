@@ -69,7 +69,7 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
         <section aria-labelledby="seats"><h3 id="seats">${texts.seats}</h3>${renderSeats(options)}</section>
         <section aria-labelledby="prediction"><h3 id="prediction">${texts.prediction}</h3>
           ${renderPredictions(session, students, texts)}</section>
-        ${renderSaving({ classCode, session, seats: attendance.all, recording: () => options.labSynchronizer.recording, texts })}
+        ${renderSaving({ classCode, session, seats: attendance.all, recordings: options.labSynchronizer, texts })}
       </div>
     </div>`
 }
@@ -113,7 +113,10 @@ function renderRunForm({ labSynchronizer, attendance, texts, labElement }: Lectu
   const hasNodePerStudent = shown?.lab.onRealPeers?.hasNodePerParticipant === true
   const start = (event: SubmitEvent) => {
     event.preventDefault()
-    const nodes = Number(new FormData(event.target as HTMLFormElement).get('nodes'))
+    const form = event.target as HTMLFormElement
+    const nodes = Number(new FormData(form).get('nodes'))
+    form.querySelector('details')?.removeAttribute('open')
+    form.querySelector('summary')?.focus()
     void labSynchronizer.startRun(nodes > 0 ? nodes : null)
   }
   const shownNodes = shown?.members.length ?? 0
@@ -123,10 +126,15 @@ function renderRunForm({ labSynchronizer, attendance, texts, labElement }: Lectu
     labElement()?.protocol,
     html`<input name="nodes" type="number" min="1" max="128" value=${nodes || ''} />`,
   )
+  const fields = html`${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}${input}</label>`}
+    <button ?disabled=${isBusy}>${run === null ? texts.runOnDevices : texts.confirmRestart}</button>`
+  if (run === null) return html`<form id="run" class="row" @submit=${start}>${fields}</form>`
   return html`<form id="run" class="row" @submit=${start}>
-    ${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}${input}</label>`}
-    <button ?disabled=${isBusy}>${run === null ? texts.runOnDevices : texts.restartRun}</button>
-    ${run === null ? nothing : html`<button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.endRun()}>${texts.endRun}</button>`}
+    <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.endRun()}>${texts.endRun}</button>
+    <details class="restart"><summary>${texts.restartRun}</summary>
+      <p class="small">${texts.restartHint}</p>
+      <p class="row">${fields}</p>
+    </details>
   </form>`
 }
 

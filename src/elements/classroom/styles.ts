@@ -36,6 +36,7 @@ export const classroomStyles = css`
   form, .start { display: grid; justify-items: start; gap: var(--space-2); }
   form.row { display: flex; }
   form > label:not(.nodes) { inline-size: 100%; max-inline-size: 26rem; }
+  .restart { flex-basis: 100%; }
   .nodes input { inline-size: 6rem; }
   summary { min-block-size: 2.75rem; align-content: center; cursor: pointer; }
   details > * + * { margin-block-start: var(--space-2); }

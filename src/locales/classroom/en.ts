@@ -65,6 +65,9 @@ export const en: ClassroomTexts = {
   followHint: 'All students see what this lab shows. Choose a scenario, play, step or rewind.',
   runOnDevices: 'Run on the devices of the class',
   restartRun: 'Restart the run',
+  restartHint:
+    'All nodes start again with empty disks. The recording of the present run stays under “Save” until the next restart.',
+  confirmRestart: 'Restart for the whole class',
   endRun: 'Back to the simulation',
   nodes: 'Nodes',
   starting: 'Starting…',
@@ -114,6 +117,7 @@ export const en: ClassroomTexts = {
   saveResults: 'Predictions (CSV)',
   saveReport: 'Report (JSON)',
   saveRecording: 'Recording',
+  savePreviousRecording: 'Previous recording',
   fileName: 'class',
 
   yourName: 'Your name',

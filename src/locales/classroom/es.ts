@@ -65,6 +65,9 @@ export const es: ClassroomTexts = {
     'Todos los estudiantes ven lo que muestra este laboratorio. Elige un escenario, reproduce, avanza paso a paso o rebobina.',
   runOnDevices: 'Ejecutar en los dispositivos de la clase',
   restartRun: 'Reiniciar la ejecución',
+  restartHint:
+    'Todos los nodos arrancan de nuevo con discos vacíos. La grabación de la ejecución actual queda en «Guardar» hasta el próximo reinicio.',
+  confirmRestart: 'Reiniciar para toda la clase',
   endRun: 'Volver a la simulación',
   nodes: 'Nodos',
   starting: 'Iniciando…',
@@ -118,6 +121,7 @@ export const es: ClassroomTexts = {
   saveResults: 'Predicciones (CSV)',
   saveReport: 'Informe (JSON)',
   saveRecording: 'Grabación',
+  savePreviousRecording: 'Grabación anterior',
   fileName: 'clase',
 
   yourName: 'Tu nombre',

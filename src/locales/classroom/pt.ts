@@ -65,6 +65,9 @@ export const pt: ClassroomTexts = {
     'Todos os estudantes veem o que este laboratório mostra. Escolha um cenário, reproduza, avance passo a passo ou volte.',
   runOnDevices: 'Executar nos dispositivos da turma',
   restartRun: 'Reiniciar a execução',
+  restartHint:
+    'Todos os nós iniciam de novo com discos vazios. A gravação da execução atual fica em “Salvar” até o próximo reinício.',
+  confirmRestart: 'Reiniciar para toda a turma',
   endRun: 'Voltar à simulação',
   nodes: 'Nós',
   starting: 'Iniciando…',
@@ -117,6 +120,7 @@ export const pt: ClassroomTexts = {
   saveResults: 'Previsões (CSV)',
   saveReport: 'Relatório (JSON)',
   saveRecording: 'Gravação',
+  savePreviousRecording: 'Gravação anterior',
   fileName: 'aula',
 
   yourName: 'Seu nome',

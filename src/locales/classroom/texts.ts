@@ -39,6 +39,8 @@ export interface ClassroomTexts {
   readonly followHint: string
   readonly runOnDevices: string
   readonly restartRun: string
+  readonly restartHint: string
+  readonly confirmRestart: string
   readonly endRun: string
   readonly nodes: string
   readonly starting: string
@@ -86,6 +88,7 @@ export interface ClassroomTexts {
   readonly saveResults: string
   readonly saveReport: string
   readonly saveRecording: string
+  readonly savePreviousRecording: string
   readonly fileName: string
 
   // For students

@@ -6,6 +6,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { type BrowserContext, expect as impatientExpect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
+import { parseTraceHeader } from '../../../src/trace/json-lines.ts'
 import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
@@ -187,6 +188,32 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
   await lecturer.reload()
   await expect(lecturer.getByRole('button', { name: 'Start a class' })).toBeVisible()
   expect(await stored()).toBeNull()
+})
+
+test('a restart needs a confirmation, and the recording before it can still be saved', async ({ context }) => {
+  const { lecturer, student } = await startClass(context, '?protocol=ping')
+  const nodeCount = () => student.locator('swarm-lab').evaluate((lab: SwarmLab) => lab.session?.members.length)
+  const nodes = lecturer.locator('#run').getByLabel('Nodes')
+  await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
+  await nodes.fill('2')
+  await nodes.press('Enter')
+  await expect(student.getByText('This device runs')).toBeVisible()
+  await lecturer.getByText('Save', { exact: true }).press('Enter')
+  await lecturer.getByText('Restart the run').press('Enter')
+  await expect(lecturer.getByText('All nodes start again')).toBeVisible()
+  await expect(lecturer.getByRole('button', { name: 'Previous recording' })).toHaveCount(0)
+
+  await nodes.fill('4')
+  await lecturer.getByRole('button', { name: 'Restart for the whole class' }).press('Enter')
+  await expect.poll(nodeCount).toBe(4)
+  await expect(lecturer.getByText('Restart the run')).toBeFocused()
+  await expect(nodes).toBeHidden()
+  for (const [name, count] of Object.entries({ 'Previous recording': 2, Recording: 4 })) {
+    const download = lecturer.waitForEvent('download')
+    await lecturer.getByRole('button', { name, exact: true }).press('Enter')
+    const trace = await readFile(await (await download).path(), 'utf8')
+    expect(parseTraceHeader(trace).nodes).toHaveLength(count)
+  }
 })
 
 test('a link in the URL changes the lesson only after a click of the lecturer', async ({ context }) => {
