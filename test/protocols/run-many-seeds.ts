@@ -1,5 +1,6 @@
 // Runs one lab with many seeds, in every scenario and with random faults, and collects broken rules and names that occurred.
 
+import { assert } from '../../src/core/assert.ts'
 import type { Digest } from '../../src/core/ids.ts'
 import type { Vocabulary } from '../../src/core/protocol.ts'
 import { type StepFunction, step } from '../../src/core/step.ts'
@@ -112,4 +113,13 @@ function collectNames(event: TraceEvent, words: Set<string>): void {
   else if (input.type === 'request') words.add(`request ${input.request.type}`)
   else if (input.type === 'done') words.add(`job ${(input.job as { readonly type: string }).type}`)
   for (const effect of effects) if (effect.type === 'emit') words.add(`event ${effect.event.type}`)
+}
+
+/** In one run with random faults. It is faster without the other rules. */
+export function failuresOfRule(lab: Lab, rule: string, seed: number): string[] {
+  const rules = lab.rules.filter(({ id }) => id === rule)
+  assert(rules.length > 0, `${lab.name} has a rule ${rule}`)
+  const failures: string[] = []
+  runAndCollectFailures(withFaultSchedule({ ...lab, rules }, worstFaultScheduleOf(lab), seed), failures)
+  return failures
 }
