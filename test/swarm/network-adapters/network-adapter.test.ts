@@ -9,6 +9,7 @@ import { createLibp2pNode, type Libp2pNode } from '../../../src/swarm/libp2p/nod
 import { broadcastChannelAdapter } from '../../../src/swarm/network-adapters/broadcast-channel.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import type { NetworkAdapter } from '../../../src/swarm/network-adapters/network-adapter.ts'
+import { pairwiseChannelName } from '../../../src/swarm/network-adapters/pairwise-channel-name.ts'
 import { eventually } from '../eventually.ts'
 import { InMemorySignaling } from '../in-memory-signaling.ts'
 import { type AdapterTestRoom, adapterAcceptance } from './network-adapter.acceptance.ts'
@@ -110,6 +111,11 @@ describe('the BroadcastChannel adapter', () => {
     })
     await eventually(() => received.length).toBe(1)
     expect(seen).toEqual(['bob'])
+    const pairChannel = new BroadcastChannel(pairwiseChannelName(channel, peerId('ann'), bob.self))
+    for (const bytes of ['text', new Uint8Array(bob.messageBytesMax + 1), Uint8Array.of(2, 3)])
+      pairChannel.postMessage({ type: 'message', from: bob.self, bytes })
+    await eventually(() => received.map(({ length }) => length)).toEqual([1, 2])
+    pairChannel.close()
     intruder.close()
     closeBob()
     close()
