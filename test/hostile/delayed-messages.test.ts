@@ -4,14 +4,14 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import { pingIntervalMs, unansweredPingsMax } from '../../src/swarm/room/membership.ts'
+import { pingIntervalMs, silentIntervalsMax } from '../../src/swarm/room/membership.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled } from '../swarm/simulated-time.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(leaveRooms)
 
-const timeoutMs = (unansweredPingsMax + 1) * pingIntervalMs
+const timeoutMs = (silentIntervalsMax + 1) * pingIntervalMs
 
 /** A member whose sent messages can be held back. They keep their order. */
 function joinDelayed(network: InMemoryNetwork, name: string) {

@@ -10,7 +10,7 @@ import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import type { PeerId } from '../../src/core/ids.ts'
 import { nextTask } from '../../src/swarm/async/sleep.ts'
-import { peerUnsentBytesMax } from '../../src/swarm/connections/peer-stream.ts'
+import { messageBudgetBytes } from '../../src/swarm/connections/peer-stream.ts'
 import { type GossipListener, type GossipNetwork, openGossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { eventually } from '../swarm/eventually.ts'
@@ -200,7 +200,7 @@ it('a flood does not cost a forwarder its connection with a slow neighbour, who 
   for (let count = 0; count < 40; count++) write(eve, ann, await eve.sign(250_000 + count))
   write(eve, ann, await cleo.sign(1000))
   await eventually(() => bob.receivedSizes).toContain(1000)
-  expect(unsentBytes).toBeLessThan(peerUnsentBytesMax)
+  expect(unsentBytes).toBeLessThan(messageBudgetBytes)
   drain()
   write(eve, ann, await eve.sign(260_000))
   await eventually(() => bob.receivedSizes).toContain(260_000)

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { openDocumentChannel } from '../../src/documents/network/document-mux.ts'
 import { documentIdOf } from '../../src/documents/write-permission.ts'
-import { peerUnsentBytesMax } from '../../src/swarm/connections/peer-stream.ts'
+import { messageBudgetBytes } from '../../src/swarm/connections/peer-stream.ts'
 import { ByteStreams } from '../../src/swarm/messaging/byte-streams.ts'
 import { partBytesMax } from '../../src/swarm/messaging/multipart-payload.ts'
 import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
@@ -65,7 +65,7 @@ it('the answers to all questions that a member may ask at once take turns, and d
     requests.receive({ type: 'ask', call, channel: '', size: 0, bytes: new Uint8Array() })
   let readCount = 0
   for (await nextTask(); unread.length > 0; await nextTask()) {
-    expect(unread.length * partBytesMax).toBeLessThan(peerUnsentBytesMax / 2)
+    expect(unread.length * partBytesMax).toBeLessThan(messageBudgetBytes / 2)
     readCount += unread.length
     for (const read of unread.splice(0)) read()
   }

@@ -8,7 +8,7 @@ import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it, vi } from 'vitest'
 import { concatBytes } from '../../src/core/bytes.ts'
 import { peerId } from '../../src/core/ids.ts'
-import { PeerStream, peerUnsentBytesMax, writeBufferBytesMax } from '../../src/swarm/connections/peer-stream.ts'
+import { messageBudgetBytes, PeerStream, writeBufferBytesMax } from '../../src/swarm/connections/peer-stream.ts'
 import { withLengthPrefix } from '../../src/swarm/encoding/length-prefix-framing.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { messagesPerCompaction } from '../../src/swarm/libp2p/buffer-compaction.ts'
@@ -104,7 +104,7 @@ it('a peer that returns the window for data that has not left is disconnected', 
 
 it('a slow peer stays connected while others fill the shares of both gossip and signaling', async () => {
   const { stream, peerStream } = await connect()
-  stream.send(new Uint8Array(peerUnsentBytesMax + forwardedBytesMax))
+  stream.send(new Uint8Array(messageBudgetBytes + forwardedBytesMax))
   void peerStream.send(Uint8Array.of(1))
   expect(peerStream.isOpen).toBe(true)
 })

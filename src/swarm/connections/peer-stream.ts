@@ -10,15 +10,16 @@ import { DataChannelStream, flowControlWindowBytes } from '../libp2p/data-channe
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import { resumeStream } from '../libp2p/unpause-stream.ts'
 import { sendWithBackpressure } from '../libp2p/when-writable.ts'
+import { forwardedBytesMax } from '../limits/forwarding-limit.ts'
 import { adapterMessageBytesMax, type PeerRoute } from '../network-adapters/network-adapter.ts'
 
 /**
- * Of the own messages and the gossip that may wait for a peer. In a large room, the eight neighbours of a member can
+ * The part of the write buffer that is for own messages and gossip. In a large room, the eight neighbours of a member can
  * hand over a flow control window each, which it forwards in one turn.
  */
-export const peerUnsentBytesMax = 8 * flowControlWindowBytes
-/** With more, the peer is disconnected: it does not read. It leaves room for the `forwardedBytesMax` of signaling, which others can fill. */
-export const writeBufferBytesMax = 12 * flowControlWindowBytes
+export const messageBudgetBytes = 8 * flowControlWindowBytes
+/** With more, the peer is disconnected: it does not read. */
+export const writeBufferBytesMax = messageBudgetBytes + forwardedBytesMax
 /** When the messages of a peer have taken so long, the page does other work, and reads those of others. A window can hold 100,000. */
 export const timeSliceMs = 25
 /** A slice also ends after so many, so that readers of byte streams can run: two messages make one, and 1,024 may be unread. */

@@ -5,7 +5,7 @@ import { peerIdFromString } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
 import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
-import { peerUnsentBytesMax } from '../connections/peer-stream.ts'
+import { messageBudgetBytes } from '../connections/peer-stream.ts'
 import { StreamAdapter } from '../libp2p/stream-adapter.ts'
 import { streamChunkBytesMax } from '../messaging/messages.ts'
 import { ForwardingBacklog } from './forwarding-backlog.ts'
@@ -87,4 +87,4 @@ export class GossipConnection {
 }
 
 const gossipStream = (protocol: string, write: (bytes: Uint8Array) => void): StreamAdapter =>
-  new StreamAdapter({ protocol, write, maxMessageSize: streamChunkBytesMax, maxReadBufferLength: peerUnsentBytesMax })
+  new StreamAdapter({ protocol, write, maxMessageSize: streamChunkBytesMax, maxReadBufferLength: messageBudgetBytes })

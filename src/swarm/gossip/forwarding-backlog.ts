@@ -2,13 +2,13 @@
 // backpressure, and a connection is closed when too much waits in it.
 
 import type { PeerId } from '../../core/ids.ts'
-import { peerUnsentBytesMax } from '../connections/peer-stream.ts'
+import { messageBudgetBytes } from '../connections/peer-stream.ts'
 import { FairShares } from '../limits/fair-share.ts'
 
 /** Up to here, everything is forwarded. */
-const backlogBytesMax = (5 / 8) * peerUnsentBytesMax
+const backlogBytesMax = (5 / 8) * messageBudgetBytes
 /** Then each author has a share of this, so that one who floods leaves room for the heartbeats of others. */
-const reserveBytes = (1 / 8) * peerUnsentBytesMax
+const reserveBytes = (1 / 8) * messageBudgetBytes
 
 export class ForwardingBacklog {
   /** Resolves when the neighbour can take more. */

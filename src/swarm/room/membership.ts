@@ -20,12 +20,12 @@ import { exceededRates, MemberRates, type RoomLimits, readDelayMsMax } from './l
 import { MemberSession } from './member-session.ts'
 import type { RoomNetworkAdapter } from './room-network-adapter.ts'
 
-/**
- * A peer that misses this many pings has failed: detected within eight seconds, or later where a hidden tab's timers
- * are throttled.
- */
 export const pingIntervalMs = 2000
-export const unansweredPingsMax = 3
+/**
+ * A peer that sends nothing for this many ping intervals has failed: detected within eight seconds, or later where a hidden
+ * tab's timers are throttled.
+ */
+export const silentIntervalsMax = 3
 
 export interface RoomMembershipOptions {
   readonly adapter: RoomNetworkAdapter
@@ -275,10 +275,10 @@ export class RoomMembership {
     this.#bufferLimit.enforce(this.#members.values(), this.#options.limits.bufferedBytesMax)
     for (const [id, member] of this.#members) {
       if (!member.isConnected) continue
-      if (member.silentIntervalCount === unansweredPingsMax - 1) this.#broadcaster.suspect(id)
-      if (member.silentIntervalCount < unansweredPingsMax) member.checkLiveness()
+      if (member.silentIntervalCount === silentIntervalsMax - 1) this.#broadcaster.suspect(id)
+      if (member.silentIntervalCount < silentIntervalsMax) member.checkLiveness()
       else if (member.peer !== null) {
-        this.#removeMember(id, `it did not answer ${unansweredPingsMax} pings`)
+        this.#removeMember(id, 'it did not answer pings')
         this.#addMember(id).connected() // still connected: the peer may only be suspended
       } else member.requestHello()
     }

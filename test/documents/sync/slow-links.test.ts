@@ -6,7 +6,7 @@ import { updateBytesMax } from '../../../src/documents/network/messages.ts'
 import { drainTimeoutMs } from '../../../src/documents/sync/update-batcher.ts'
 import { newDocumentKeys } from '../../../src/documents/write-permission.ts'
 import { sleep } from '../../../src/swarm/async/sleep.ts'
-import { peerUnsentBytesMax } from '../../../src/swarm/connections/peer-stream.ts'
+import { messageBudgetBytes } from '../../../src/swarm/connections/peer-stream.ts'
 import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { advanceTimeUntilSettled } from '../../swarm/simulated-time.ts'
 import { InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
@@ -70,7 +70,7 @@ it('a newcomer that opens many large documents at once gets them without being t
   const documents = names.map(name => rooms.open(bob, {}, name))
   await vi.advanceTimersByTimeAsync(5000)
   expect(documents.filter(document => textOf(document) === text)).toHaveLength(names.length)
-  expect(unsent.bytesMax).toBeLessThan(peerUnsentBytesMax / 2)
+  expect(unsent.bytesMax).toBeLessThan(messageBudgetBytes / 2)
 })
 
 it('a small document does not wait for large ones', async () => {

@@ -12,7 +12,7 @@ import type { NetworkAdapter } from '../../../src/swarm/network-adapters/network
 import { meetAnywhere } from '../../../src/swarm/nostr/meet-anywhere.ts'
 import { signalingProtection } from '../../../src/swarm/password/signaling-protection.ts'
 import { introductionAdapter, senderRate } from '../../../src/swarm/room/introductions.ts'
-import { pingIntervalMs, unansweredPingsMax } from '../../../src/swarm/room/membership.ts'
+import { pingIntervalMs, silentIntervalsMax } from '../../../src/swarm/room/membership.ts'
 import { Room } from '../../../src/swarm/room/room.ts'
 import { eventually } from '../eventually.ts'
 
@@ -76,10 +76,10 @@ describe('a member that is connected with two others', () => {
     join(network, bob, [host])
     await vi.advanceTimersByTimeAsync(1000)
     middle.isMuted = true
-    await vi.advanceTimersByTimeAsync((unansweredPingsMax + 1) * pingIntervalMs)
+    await vi.advanceTimersByTimeAsync((silentIntervalsMax + 1) * pingIntervalMs)
     expect(left.introductions.peers()).toEqual([])
     middle.isMuted = false
-    await vi.advanceTimersByTimeAsync((unansweredPingsMax + 1) * pingIntervalMs)
+    await vi.advanceTimersByTimeAsync((silentIntervalsMax + 1) * pingIntervalMs)
     expect(left.introductions.peers()).toEqual([host, bob])
   })
 

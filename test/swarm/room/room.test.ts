@@ -11,7 +11,7 @@ import { roomMessage } from '../../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { defaultLimits } from '../../../src/swarm/room/limits.ts'
 import { roundTripAgeMsMax } from '../../../src/swarm/room/member-session.ts'
-import { pingIntervalMs, unansweredPingsMax } from '../../../src/swarm/room/membership.ts'
+import { pingIntervalMs, silentIntervalsMax } from '../../../src/swarm/room/membership.ts'
 import { Room, type RoomOptions } from '../../../src/swarm/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../src/swarm/room/room-network-adapter.ts'
 import { eventually } from '../eventually.ts'
@@ -72,10 +72,10 @@ describe('membership', () => {
     await vi.advanceTimersByTimeAsync(10)
     expect([room.peers.size, other.peers.size]).toEqual([1, 1])
     isAsleep = true // neither sends nor receives, while its adapter stays connected
-    await vi.advanceTimersByTimeAsync(pingIntervalMs * (unansweredPingsMax + 1))
+    await vi.advanceTimersByTimeAsync(pingIntervalMs * (silentIntervalsMax + 1))
     expect(room.peers.size).toBe(0)
     isAsleep = false
-    await vi.advanceTimersByTimeAsync(pingIntervalMs * (unansweredPingsMax + 1))
+    await vi.advanceTimersByTimeAsync(pingIntervalMs * (silentIntervalsMax + 1))
     expect(room.peers.size).toBe(1)
   })
   it('of two idle peers, one pings in each interval, and both keep measuring the round trip', async () => {
@@ -103,7 +103,7 @@ describe('membership', () => {
     expect(room.peers.size).toBe(1)
     const left = vi.fn()
     room.on('left', left)
-    await vi.advanceTimersByTimeAsync(5 * pingIntervalMs * unansweredPingsMax)
+    await vi.advanceTimersByTimeAsync(5 * pingIntervalMs * silentIntervalsMax)
     expect(left).not.toHaveBeenCalled()
   })
   it('a page that was suspended, and runs its late timers before it reads the answers, misses nobody', async () => {
@@ -115,7 +115,7 @@ describe('membership', () => {
     await vi.advanceTimersByTimeAsync(10)
     const left = vi.fn()
     room.on('left', left)
-    vi.advanceTimersByTime(pingIntervalMs * (unansweredPingsMax + 3))
+    vi.advanceTimersByTime(pingIntervalMs * (silentIntervalsMax + 3))
     expect(left).not.toHaveBeenCalled()
     expect(room.peers.size).toBe(1)
   })
