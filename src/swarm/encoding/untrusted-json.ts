@@ -37,7 +37,7 @@ function parseTokens(text: string): unknown {
   function parseArray(): unknown[] {
     const array: unknown[] = []
     parseItems(']', first => array.push(parseValue(first)))
-    return array
+    return array.slice() // `push` reserves 17 items, which triples the memory of nested arrays
   }
 
   function parseObject(): object {

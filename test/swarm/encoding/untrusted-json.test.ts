@@ -4,6 +4,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { nativeStringsMax, parseUntrustedJson } from '../../../src/swarm/encoding/untrusted-json.ts'
+import { collectGarbage } from '../../collect-garbage.ts'
 import { slowDownKeys } from './slow-keys.ts'
 
 /** Makes it a text that is parsed token by token. */
@@ -77,4 +78,17 @@ test('long keys are refused above 256 kB', () => {
 
 test('a megabyte of escaped quotes in a string without an end is searched once', () => {
   expect(() => parseUntrustedJson(`"ñ${'\\"'.repeat(500_000)}`)).toThrow(SyntaxError)
+})
+
+test('nested arrays take about as much memory as with `JSON.parse`', () => {
+  const text = withManyStrings(Array(10_000).fill('[[[[[[[[0]]]]]]]]').join())
+  const values: unknown[] = []
+  const [native, own] = [JSON.parse, parseUntrustedJson].map(parse => {
+    collectGarbage()
+    const before = process.memoryUsage().heapUsed
+    values.push(parse(text))
+    collectGarbage()
+    return process.memoryUsage().heapUsed - before
+  })
+  expect(own).toBeLessThan(1.5 * native!)
 })
