@@ -19,6 +19,7 @@ import {
 import type { PeerId } from '../../core/ids.ts'
 import { textOf } from '../../core/schema.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
+import { FairShares } from '../limits/fair-share.ts'
 import type { Room } from '../room/room.ts'
 import { AskError, type AskOptions } from './request-response.ts'
 import type { AskContext } from './typed-channel.ts'
@@ -39,11 +40,25 @@ export interface JsonRpcEndpoint {
 
 const textBytesMax = 1_048_576
 const jsonText = textOf(textBytesMax)
+/** Of the texts whose methods are running, from all members. Parsed, they can take thirty times the memory. */
+const runningLengthMax = 8 * textBytesMax
+/** These are never refused: a member with many ids can use up that limit. */
+const shortLengthMax = 1024
 
 export function openJsonRpc(room: Pick<Room, 'channel'>, name: string, methods: JsonRpcMethods = {}): JsonRpcEndpoint {
   // An empty text is no JSON: it stands for no response.
   const channel = room.channel(name, { ask: jsonText, answer: jsonText })
-  const close = channel.answer(async (text, context) => (await answerRequests(text, methods, context)) ?? '')
+  const running = new FairShares<PeerId>(runningLengthMax)
+  const close = channel.answer(async (text, context) => {
+    if (text.length > Math.max(shortLengthMax, running.remainingOf(context.from)))
+      throw new AskError('refused', 'too many large requests are running')
+    running.add(context.from, text.length)
+    try {
+      return (await answerRequests(text, methods, context)) ?? ''
+    } finally {
+      running.add(context.from, -text.length)
+    }
+  })
   let latestId = 0
 
   const forward: JsonRpcEndpoint['forward'] = async (to, text, options) =>

@@ -7,6 +7,7 @@ import { AskError, int, type JsonRpcEndpoint, JsonRpcError, list, openJsonRpc, t
 import { testGroundTruth } from '../../ground-truth.ts'
 import { exampleMethods, jsonRpcExamples } from '../../truth/json-rpc.ts'
 import { compareValues } from '../../truth/topic.ts'
+import { eventually } from '../eventually.ts'
 import { joinPair, leaveRooms } from '../room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)
@@ -112,4 +113,20 @@ test('a batch ends when its sender is banned', async () => {
   )
   await vi.waitUntil(() => misbehave.mock.calls.length > 0)
   expect(misbehave).toHaveBeenCalledOnce()
+})
+
+test('large requests of a member are refused while four megabytes of them are running, and short ones are not', async () => {
+  const [room, other] = await joinPair()
+  const finishes: (() => void)[] = []
+  openJsonRpc(other, 'slow', { wait: () => new Promise<void>(resolve => finishes.push(resolve)), one: () => 1 })
+  const { call, forward } = openJsonRpc(room, 'slow')
+  const callLarge = (method: string) =>
+    forward(other.self, JSON.stringify({ jsonrpc: '2.0', method, id: 1 }).padEnd(2 ** 20))
+  const running = Array.from({ length: 4 }, () => callLarge('wait'))
+  await eventually(() => finishes.length).toBe(4)
+  await expect(callLarge('one')).rejects.toMatchObject({ outcome: 'refused' })
+  expect(await call(other.self, 'one')).toBe(1)
+  for (const finish of finishes) finish()
+  await Promise.all(running)
+  expect(await callLarge('one')).toContain('"result":1')
 })
