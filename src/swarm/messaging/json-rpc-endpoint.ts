@@ -24,9 +24,12 @@ import type { Room } from '../room/room.ts'
 import { AskError, type AskOptions } from './request-response.ts'
 import type { AskContext } from './typed-channel.ts'
 
-/** `params` come from another member: check them with a schema. The caller gets the message of any error. */
+/**
+ * `params` come from another member: check them with a schema. The caller gets the message of any error. `signal` is aborted when it
+ * no longer waits.
+ */
 export type JsonRpcMethods = {
-  readonly [name: string]: (params: JsonRpcRequest['params'], from: PeerId) => unknown
+  readonly [name: string]: (params: JsonRpcRequest['params'], from: PeerId, signal: AbortSignal) => unknown
 }
 
 export interface JsonRpcEndpoint {
@@ -42,7 +45,7 @@ const textBytesMax = 1_048_576
 const jsonText = textOf(textBytesMax)
 /** Of the texts whose methods are running, from all members. Parsed, they can take thirty times the memory. */
 const runningLengthMax = 8 * textBytesMax
-/** These are never refused: a member with many ids can use up that limit. */
+/** These do not count, and are never refused: a member with many ids can use up that limit. */
 const shortLengthMax = 1024
 
 export function openJsonRpc(room: Pick<Room, 'channel'>, name: string, methods: JsonRpcMethods = {}): JsonRpcEndpoint {
@@ -50,11 +53,12 @@ export function openJsonRpc(room: Pick<Room, 'channel'>, name: string, methods: 
   const channel = room.channel(name, { ask: jsonText, answer: jsonText })
   const running = new FairShares<PeerId>(runningLengthMax)
   const close = channel.answer(async (text, context) => {
-    if (text.length > Math.max(shortLengthMax, running.remainingOf(context.from)))
+    if (text.length <= shortLengthMax) return await answerRequests(text, methods, context)
+    if (text.length > running.remainingOf(context.from))
       throw new AskError('refused', 'too many large requests are running')
     running.add(context.from, text.length)
     try {
-      return (await answerRequests(text, methods, context)) ?? ''
+      return await answerRequests(text, methods, context)
     } finally {
       running.add(context.from, -text.length)
     }
@@ -80,31 +84,27 @@ export function openJsonRpc(room: Pick<Room, 'channel'>, name: string, methods: 
 }
 
 /** The requests of a batch run one after another, or a peer could have a hundred times as many running as it may ask. */
-async function answerRequests(
-  text: string,
-  methods: JsonRpcMethods,
-  { from, signal }: AskContext,
-): Promise<string | null> {
+async function answerRequests(text: string, methods: JsonRpcMethods, context: AskContext): Promise<string> {
   const { isBatch, requests } = readRequests(text, parseUntrustedJson)
   const responses: (JsonRpcResponse | null)[] = []
   let length = 0
   for (const request of requests) {
-    signal.throwIfAborted()
-    const response = isResponse(request) ? request : await respond(request, methods, from)
+    context.signal.throwIfAborted()
+    const response = isResponse(request) ? request : await respond(request, methods, context)
     length += JSON.stringify(response).length
     if (length > textBytesMax) throw new RangeError(`response: expected at most ${textBytesMax} bytes`)
     responses.push(response)
   }
-  return writeResponses(isBatch, responses)
+  return writeResponses(isBatch, responses) ?? ''
 }
 
 async function respond(
   request: JsonRpcRequest,
   methods: JsonRpcMethods,
-  from: PeerId,
+  { from, signal }: AskContext,
 ): Promise<JsonRpcResponse | null> {
   try {
-    return success(request, await methodOf(methods, request)(request.params, from))
+    return success(request, await methodOf(methods, request)(request.params, from, signal))
   } catch (thrown) {
     return failure(request, errorObjectOf(thrown) ?? { ...internalError, data: (thrown as Error).message })
   }

@@ -115,18 +115,28 @@ test('a batch ends when its sender is banned', async () => {
   expect(misbehave).toHaveBeenCalledOnce()
 })
 
-test('large requests of a member are refused while four megabytes of them are running, and short ones are not', async () => {
+test('large requests of a member are refused while four megabytes of them are running, and short ones do not count', async () => {
   const [room, other] = await joinPair()
   const finishes: (() => void)[] = []
   openJsonRpc(other, 'slow', { wait: () => new Promise<void>(resolve => finishes.push(resolve)), one: () => 1 })
   const { call, forward } = openJsonRpc(room, 'slow')
   const callLarge = (method: string) =>
     forward(other.self, JSON.stringify({ jsonrpc: '2.0', method, id: 1 }).padEnd(2 ** 20))
-  const running = Array.from({ length: 4 }, () => callLarge('wait'))
-  await eventually(() => finishes.length).toBe(4)
+  const running = [call(other.self, 'wait'), ...Array.from({ length: 4 }, () => callLarge('wait'))]
+  await eventually(() => finishes.length).toBe(5)
   await expect(callLarge('one')).rejects.toMatchObject({ outcome: 'refused' })
   expect(await call(other.self, 'one')).toBe(1)
   for (const finish of finishes) finish()
   await Promise.all(running)
   expect(await callLarge('one')).toContain('"result":1')
+})
+
+test('a method is told when its caller has left', async () => {
+  const [room, other] = await joinPair()
+  const signals: AbortSignal[] = []
+  openJsonRpc(other, 'slow', { wait: (_params, _from, signal) => new Promise(() => signals.push(signal)) })
+  const called = openJsonRpc(room, 'slow').call(other.self, 'wait')
+  await eventually(() => signals[0]?.aborted).toBe(false)
+  await Promise.allSettled([called, room.leave()])
+  await eventually(() => signals[0]?.aborted).toBe(true)
 })
