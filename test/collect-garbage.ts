@@ -6,3 +6,18 @@ import { runInNewContext } from 'node:vm'
 setFlagsFromString('--expose-gc')
 
 export const collectGarbage: () => void = runInNewContext('gc')
+
+/** The part of the heap that the created value keeps. */
+export function retainedBytesOf(create: () => unknown): number {
+  const values: unknown[] = []
+  const before = usedHeapBytes()
+  values.push(create())
+  const after = usedHeapBytes()
+  values.pop()
+  return after - before
+}
+
+function usedHeapBytes(): number {
+  collectGarbage()
+  return process.memoryUsage().heapUsed
+}

@@ -33,7 +33,7 @@ export function utf8Length(text: string): number {
 
 /** Accepts only the shortest encoding of each character, so that a text has exactly one encoding. */
 export function utf8Decode(bytes: Uint8Array): string {
-  let text = ''
+  const characters: string[] = [] // with `+=`, V8 would keep 32 bytes for each
   let at = 0
   while (at < bytes.length) {
     const first = bytes[at]!
@@ -47,10 +47,10 @@ export function utf8Decode(bytes: Uint8Array): string {
     if (point < leastCodePoints[length]! || point > 0x10ffff || (point >= 0xd800 && point <= 0xdfff)) {
       throw new RangeError(`text: malformed UTF-8 at byte ${at}`)
     }
-    text += String.fromCodePoint(point)
+    characters.push(String.fromCodePoint(point))
     at += length
   }
-  return text
+  return characters.join('')
 }
 
 export function toHex(bytes: Uint8Array): string {

@@ -4,10 +4,16 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { compareBytes, concatBytes, toHex, utf8Decode, utf8Encode, utf8Length } from '../../src/core/bytes.ts'
 import { fromHex } from '../../src/core/from-hex.ts'
+import { retainedBytesOf } from '../collect-garbage.ts'
 
 const text = fc.string({ unit: 'binary' })
 
 describe('text', () => {
+  test('takes about as much memory as the bytes that it was decoded from, as limits assume', () => {
+    const bytes = new Uint8Array(4_000_000).fill(0x61)
+    expect(retainedBytesOf(() => utf8Decode(bytes))).toBeLessThan(4 * bytes.length)
+  })
+
   test('becomes the bytes that TextEncoder makes of it, and is as long as utf8Length says', () => {
     fc.assert(
       fc.property(text, value => {

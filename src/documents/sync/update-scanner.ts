@@ -31,7 +31,7 @@ const objectsPerContainer = 1 / 2
 /** Measured: six million different keys took 1.3 GB, and blocked a page for half a minute. */
 const objectsPerKey = 1
 
-/** That of lib0. `utf8Decode` takes 20 bytes of memory or more for each character. */
+/** That of lib0. `utf8Decode` builds an array of all characters. */
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 export class UpdateScanner {

@@ -1,4 +1,4 @@
-// Schema of log entries. The UTF-8 of `core` is made for short texts: for 16 MB it takes four seconds and 500 MB.
+// Schema of log entries. The UTF-8 of `core` is made for short texts: it builds an array of all characters.
 
 import { type Schema, textOf } from '../../core/schema.ts'
 

@@ -16,7 +16,7 @@ export const float: Schema<number> = {
   sample: random => random.pick([0, -1.5, 0.1, 1e300, Number.POSITIVE_INFINITY]),
 }
 
-// The UTF-8 of `core` is made for short texts. Measured for 16 MB: four seconds and 500 MB in each direction.
+// The UTF-8 of `core` is made for short texts: it builds an array of all characters, which takes seconds for 16 MB.
 const encoder = new TextEncoder()
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 

@@ -4,7 +4,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { nativeStringsMax, parseUntrustedJson } from '../../../src/swarm/encoding/untrusted-json.ts'
-import { collectGarbage } from '../../collect-garbage.ts'
+import { retainedBytesOf } from '../../collect-garbage.ts'
 import { slowDownKeys } from './slow-keys.ts'
 
 /** Makes it a text that is parsed token by token. */
@@ -81,14 +81,6 @@ test('a megabyte of escaped quotes in a string without an end is searched once',
 })
 
 test('nested arrays take about as much memory as with `JSON.parse`', () => {
-  const text = withManyStrings(Array(10_000).fill('[[[[[[[[0]]]]]]]]').join())
-  const values: unknown[] = []
-  const [native, own] = [JSON.parse, parseUntrustedJson].map(parse => {
-    collectGarbage()
-    const before = process.memoryUsage().heapUsed
-    values.push(parse(text))
-    collectGarbage()
-    return process.memoryUsage().heapUsed - before
-  })
-  expect(own).toBeLessThan(1.5 * native!)
+  const text = withManyStrings(Array(30_000).fill('[[[[[[[[0]]]]]]]]').join())
+  expect(retainedBytesOf(() => parseUntrustedJson(text))).toBeLessThan(1.5 * retainedBytesOf(() => JSON.parse(text)))
 })
