@@ -124,15 +124,20 @@ export class ByteReader {
   }
 
   bytes(lengthMax: number): Uint8Array {
+    return new Uint8Array(this.view(lengthMax))
+  }
+
+  /** The same without a copy: it keeps the whole input in memory. */
+  view(lengthMax: number): Uint8Array {
     const length = this.varUint()
     if (length > lengthMax) return this.fail(`expected at most ${lengthMax} bytes, got ${length}`)
     if (this.#offset + length > this.#bytes.length) return this.fail('ends too early')
     this.#offset += length
-    return Uint8Array.prototype.slice.call(this.#bytes, this.#offset - length, this.#offset) // a Buffer's own is no copy
+    return this.#bytes.subarray(this.#offset - length, this.#offset)
   }
 
   text(lengthMax: number): string {
-    const bytes = this.bytes(lengthMax)
+    const bytes = this.view(lengthMax)
     try {
       return utf8Decode(bytes)
     } catch {

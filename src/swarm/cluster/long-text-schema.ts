@@ -10,7 +10,7 @@ export const longTextOf = (bytesMax: number): Schema<string> => ({
   ...textOf(bytesMax),
   write: (value, to) => to.bytes(encoder.encode(value)),
   read(from) {
-    const bytes = from.bytes(bytesMax)
+    const bytes = from.view(bytesMax)
     try {
       return decoder.decode(bytes)
     } catch {

@@ -6,7 +6,7 @@ import { concatBytes } from '../../core/bytes.ts'
 
 export function withLengthPrefix(message: Uint8Array): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(lengthPrefixBytes + message.length)
-  bytes.set(lengthPrefixOf(message))
+  for (let at = 0; at < lengthPrefixBytes; at++) bytes[at] = message.length >>> (24 - 8 * at) // big-endian
   bytes.set(message, lengthPrefixBytes)
   return bytes
 }
@@ -71,7 +71,5 @@ const compacted = (view: Uint8Array): Uint8Array =>
   2 * view.length < view.buffer.byteLength ? new Uint8Array(view) : view
 
 /** Computed with shifts: a `DataView` on so small a buffer costs more than the rest of the function. */
-const lengthPrefixOf = ({ length }: Uint8Array): Uint8Array =>
-  Uint8Array.of(length >>> 24, length >>> 16, length >>> 8, length)
 const lengthInPrefix = (bytes: Uint8Array): number =>
   ((bytes[0]! << 24) | (bytes[1]! << 16) | (bytes[2]! << 8) | bytes[3]!) >>> 0

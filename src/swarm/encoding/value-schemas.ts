@@ -29,7 +29,7 @@ export const json: Schema<any> = {
   },
   write: (value, to) => to.bytes(encoder.encode(JSON.stringify(value))),
   read(from) {
-    const bytes = from.bytes(multipartBytesMax)
+    const bytes = from.view(multipartBytesMax)
     try {
       return parseUntrustedJson(decoder.decode(bytes))
     } catch {

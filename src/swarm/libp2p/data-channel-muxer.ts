@@ -164,8 +164,8 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   }
 
   #scheduleFlush(): void {
-    if (this.#immediateFlushRate.take(1, performance.now())) queueMicrotask(this.#flush)
-    else void nextTask().then(this.#flush)
+    const isImmediate = this.#immediateFlushRate.take(1, performance.now())
+    void (isImmediate ? Promise.resolve() : nextTask()).then(this.#flush)
   }
 
   readonly #flush = (): void => {

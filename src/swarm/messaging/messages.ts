@@ -30,6 +30,8 @@ export const streamChunkBytesMax = 64_512
 export const introductionsChannelName = 'tabswarm introductions'
 
 const payload = bytesOf(payloadBytesMax)
+/** Not copied: its channel decodes it at once. */
+const payloadView: typeof payload = { ...payload, read: from => from.view(payloadBytesMax) }
 /** What a member tells about itself: JSON, or nothing. */
 const presence = textOf(presenceBytesMax)
 /** Of a member, such as a page load. A broadcast lists those of others, which must fit beside the largest payload. */
@@ -47,7 +49,7 @@ export const roomMessage = variantOf({
   hello: { name: textOf(nameBytesMax), presence, ...sequenceNumber, expectsReply: bool },
   ping: { number: uint },
   pong: { number: uint },
-  message: { channel: textOf(nameBytesMax), bytes: payload },
+  message: { channel: textOf(nameBytesMax), bytes: payloadView },
   /** Broadcast when a member changes its name or presence, and periodically if it is not connected with everyone. */
   heartbeat: { ...broadcastFields, presence },
   /** The author is connected with this peer, which does not answer it. */
