@@ -108,7 +108,8 @@ function statusOf({ labSynchronizer: { run, isBusy }, session, attendance, texts
 }
 
 function renderRunForm({ labSynchronizer, attendance, texts, labElement }: LecturerViewOptions): TemplateResult {
-  const { run, isBusy } = labSynchronizer
+  const { isBusy } = labSynchronizer
+  const isLive = labSynchronizer.run !== null || labSynchronizer.isJoiningRun // the latter during a restart
   const shown = labElement()?.session
   const hasNodePerStudent = shown?.lab.onRealPeers?.hasNodePerParticipant === true
   const start = (event: SubmitEvent) => {
@@ -120,15 +121,15 @@ function renderRunForm({ labSynchronizer, attendance, texts, labElement }: Lectu
     void labSynchronizer.startRun(nodes > 0 ? nodes : null)
   }
   const shownNodes = shown?.members.length ?? 0
-  const nodes = run !== null ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), proposedNodesMax)
+  const nodes = isLive ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), proposedNodesMax)
   // The attribute, not the property: a number that the lecturer has typed for this lab stays when students join.
   const input = keyed(
     labElement()?.protocol,
     html`<input name="nodes" type="number" min="1" max="128" value=${nodes || ''} />`,
   )
   const fields = html`${hasNodePerStudent ? nothing : html`<label class="nodes">${texts.nodes}${input}</label>`}
-    <button ?disabled=${isBusy}>${run === null ? texts.runOnDevices : texts.confirmRestart}</button>`
-  if (run === null) return html`<form id="run" class="row" @submit=${start}>${fields}</form>`
+    <button ?disabled=${isBusy}>${isLive ? texts.confirmRestart : texts.runOnDevices}</button>`
+  if (!isLive) return html`<form id="run" class="row" @submit=${start}>${fields}</form>`
   return html`<form id="run" class="row" @submit=${start}>
     <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.endRun()}>${texts.endRun}</button>
     <details class="restart"><summary>${texts.restartRun}</summary>
