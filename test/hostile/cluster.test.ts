@@ -163,7 +163,7 @@ describe('a member that claims', () => {
     const ann = await pages.open('ann', raft)
     const { epoch, members } = ann.cluster
     const { room, channel } = joinEve()
-    const entries = [{ writer: 'a-eve 1', index: 0, text: fault({ type: 'heal' }) }]
+    const entries = [{ writer: 'a-eve 1', index: 0, atMs: 0, text: fault({ type: 'heal' }) }]
     channel.answer(question => {
       const isFirstPage = question.type === 'mergedLog' && question.from === 0
       const answer = answerWithEmptyLog(question, { ...epoch, generation: 7, id: `${isFirstPage}` }, members)

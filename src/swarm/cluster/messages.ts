@@ -173,7 +173,7 @@ export const clusterAnswer = variantOf({
     /** The members when the log began, and those with which the cluster started. */
     members: list(peer, clusterNodesMax),
     initialMembers: list(peer, clusterNodesMax),
-    entries: list(record({ writer: writerName, index: uint, text: longTextOf(logEntryBytesMax) })),
+    entries: list(record({ writer: writerName, index: uint, atMs: uint, text: longTextOf(logEntryBytesMax) })),
     reservations: list(nodeReservation, clusterNodesMax),
     isLastPage: bool,
   },

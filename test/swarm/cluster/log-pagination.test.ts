@@ -19,7 +19,7 @@ it('the longest entry fits beside the longest names and configuration', () => {
     epoch: { generation: 0, startedMs: 0, id: 'epoch' },
     config: 'c'.repeat(configBytesMax),
     members: new MemberList(names),
-    entries: [{ writer: 'ann 1', index: 0, text: 'x'.repeat(logEntryBytesMax) }],
+    entries: [{ writer: 'ann 1', index: 0, atMs: 0, text: 'x'.repeat(logEntryBytesMax) }],
   }
   const reservations = cluster.members.all.map(node => ({ node, writer: 'w'.repeat(64) }))
   const page = mergedLogPage({ ...cluster, reservations }, 0)

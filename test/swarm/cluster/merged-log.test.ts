@@ -24,7 +24,11 @@ beforeEach(() => {
   nowMs = 1000
   present = new Set(['red', 'blue'])
   refusals = []
-  mergedLog = new MergedLog<EffectsVocabulary, any>({
+  mergedLog = emptyLog()
+})
+
+const emptyLog = () =>
+  new MergedLog<EffectsVocabulary, any>({
     protocol: effectsProtocol,
     members: new MemberList([ann, bob]),
     nowMs: () => nowMs,
@@ -33,7 +37,6 @@ beforeEach(() => {
     eventMerged: () => {},
     writerRejected: (writer, reason) => refusals.push(`${writer}: ${reason}`),
   })
-})
 
 /** Log entry of a node's start, as its page sends it. */
 function start(node: typeof ann, atMs: number, cause: ClusterLogCause | null = null): string {
@@ -353,13 +356,29 @@ describe('entries that are not merged', () => {
 })
 
 it('a copied log is complete, however many entries of a writer were skipped in a row', () => {
-  mergedLog.copyFrom([{ writer: 'red', index: 30_000, text: skew(900) }])
+  mergedLog.copyFrom([{ writer: 'red', index: 30_000, atMs: 900, text: skew(900) }])
   expect(times()).toEqual([900])
+})
+
+it('an entry that is dated far ahead does not take the times of all later ones in a copy', () => {
+  for (const [index, atMs] of [1e12, 5000, 10_000].entries()) {
+    mergedLog.receiveBatch('red', index, [skew(atMs)])
+    mergedLog.mergeReady(true)
+    nowMs += 5000
+  }
+  const copy = emptyLog()
+  copy.copyFrom(mergedLog.entries)
+  expect(copy.events.map(({ atMs }) => atMs)).toEqual([2000, 5000, 10_000])
 })
 
 it('gaps in the indexes of a copied log cost no time', () => {
   const text = JSON.stringify({ atMs: 0, cause: null, type: 'oversized' })
-  const entries = Array.from({ length: 20_000 }, (_, number) => ({ writer: 'red', index: (number + 1) * 19_999, text }))
+  const entries = Array.from({ length: 20_000 }, (_, number) => ({
+    writer: 'red',
+    index: (number + 1) * 19_999,
+    atMs: 0,
+    text,
+  }))
   const cpuBefore = process.cpuUsage()
   mergedLog.copyFrom(entries)
   expect(mergedLog.missingIndexOf('red')).toBe(entries.at(-1)!.index + 1)

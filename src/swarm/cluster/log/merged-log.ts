@@ -28,6 +28,8 @@ export interface MergedLogOptions<V extends Vocabulary, Node> extends LogMergerO
 /** An entry with its position in the log of its writer. */
 export interface MergedLogEntry extends ClusterLogPosition {
   readonly text: string
+  /** Of its event, rounded up. The text may claim a later time, which all later events of a copy would get. */
+  readonly atMs: number
 }
 
 export class MergedLog<V extends Vocabulary, Node> {
@@ -120,10 +122,10 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** Copies the merged entries of another participant in their order. Entries that it skipped are skipped here, too. */
   copyFrom(entries: readonly MergedLogEntry[]): void {
     this.#isCopying = true
-    for (const { writer, index, text } of entries) {
+    for (const { writer, index, text, atMs } of entries) {
       this.#add(writer, index, text, null)
       const ready = this.#merger.takeAt({ writer, index })
-      if (ready !== null) this.#append(ready)
+      if (ready !== null) this.#append(ready, atMs)
     }
     this.#isCopying = false
   }
@@ -159,14 +161,14 @@ export class MergedLog<V extends Vocabulary, Node> {
     return this.#mergedIndexes.get(writer)?.get(index)
   }
 
-  #append(ready: ReadyLogEntry): void {
+  #append(ready: ReadyLogEntry, latestMs = Infinity): void {
     if (!this.#usage.canMerge) return // it has waited while the log became full
     const { writer, index, text } = ready
-    const event = this.#decodeEvent(ready)
+    const event = this.#decodeEvent(ready, Math.min(latestMs, this.#options.nowMs() + clockSkewMsMax))
     if (event === null) return
     const mergedIndexes = this.#mergedIndexes.get(writer) ?? new Map<number, number>()
     this.#mergedIndexes.set(writer, mergedIndexes.set(index, event.index))
-    const entry = { writer, index, text }
+    const entry = { writer, index, text, atMs: Math.ceil(event.atMs) }
     this.#entries.push(entry)
     this.#usage.addMerged(text, event)
     this.#events.push(event)
@@ -175,10 +177,10 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   /** Null when the entry is skipped: its writer cannot know of the event, may not cause it, or is rejected. */
-  #decodeEvent({ writer, entry, own }: ReadyLogEntry): TraceEvent<V> | null {
+  #decodeEvent({ writer, entry, own }: ReadyLogEntry, latestMs: number): TraceEvent<V> | null {
     const index = this.#events.length
     const cause = entry.cause === null ? null : (this.#mergedIndexOf(entry.cause) ?? null)
-    const atMs = Math.max(this.#events.at(-1)?.atMs ?? 0, Math.min(entry.atMs, this.#options.nowMs() + clockSkewMsMax))
+    const atMs = Math.max(this.#events.at(-1)?.atMs ?? 0, Math.min(entry.atMs, latestMs))
     const { event: loggedEvent } = entry
     if (loggedEvent.type === 'oversized') return null // placeholder of an entry that was too large to send
     const isStep = loggedEvent.type === 'step'

@@ -5,7 +5,7 @@ import type { MemberList } from '../../../core/cluster-members.ts'
 import type { MergedLogEntry } from '../log/merged-log.ts'
 import { type ClusterAnswer, type ClusterEpoch, logPageBytesMax, type NodeReservation } from '../messages.ts'
 
-/** Overhead of an entry: its index and the name of its writer. */
+/** Overhead of an entry: its index, its time and the name of its writer. */
 const entryOverheadBytes = 96
 const pageEntriesMax = 4096
 
