@@ -11,6 +11,7 @@ import { routeOf } from '../libp2p/dialer-transport.ts'
 import { resumeStream } from '../libp2p/unpause-stream.ts'
 import { sendWithBackpressure } from '../libp2p/when-writable.ts'
 import { forwardedBytesMax } from '../limits/forwarding-limit.ts'
+import { timeSliceMs } from '../limits/time-slices.ts'
 import { adapterMessageBytesMax, type PeerRoute } from '../network-adapters/network-adapter.ts'
 
 /**
@@ -20,11 +21,9 @@ import { adapterMessageBytesMax, type PeerRoute } from '../network-adapters/netw
 export const messageBudgetBytes = 8 * flowControlWindowBytes
 /** With more, the peer is disconnected: it does not read. */
 export const writeBufferBytesMax = messageBudgetBytes + forwardedBytesMax
-/** When the messages of a peer have taken so long, the page does other work, and reads those of others. A window can hold 100,000. */
-export const timeSliceMs = 25
-/** A slice also ends after so many, so that readers of byte streams can run: two messages make one, and 1,024 may be unread. */
+/** A time slice also ends after so many, so that readers of byte streams can run: two messages make one, and 1,024 may be unread. */
 export const messagesPerTimeSliceMax = 2000
-/** The next slice is longer by the time of that work, up to this: a page that draws slowly would otherwise fall ever further behind. */
+/** The next slice is longer by the time of the page's other work, up to this: a page that draws slowly would otherwise fall ever further behind. */
 export const timeSliceExtensionMsMax = 75
 
 /** The end of a stream is reported after its last message, and never during a `send`, whose caller does not expect it. */

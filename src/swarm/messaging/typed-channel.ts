@@ -4,6 +4,7 @@
 import type { PeerId } from '../../core/ids.ts'
 import type { Schema } from '../../core/schema.ts'
 import { decodeIfValid, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { TimeSlices } from '../limits/time-slices.ts'
 import { AskError, type AskOptions } from './request-response.ts'
 
 /** What a channel needs of its room. */
@@ -56,11 +57,16 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
 
   /** Sets the only handler of questions, until the returned function is called. */
   answer(handler: (ask: Ask, context: AskContext) => Answer | Promise<Answer>): () => void {
+    const timeSlices = new TimeSlices()
     return this.#transport.setAskHandler(async (from, question, signal) => {
       const ask = decodeIfValid(this.#schemas.ask, question, 'ask')
       if (ask === null) throw new AskError('refused', 'malformed question')
       try {
-        return this.#encode('answer', await handler(ask.value, { from, signal }))
+        const answer = await handler(ask.value, { from, signal })
+        return await timeSlices.run(from, () => {
+          signal.throwIfAborted()
+          return this.#encode('answer', answer)
+        })
       } catch (error) {
         throw error instanceof AskError && errorsOfQuestions.has(error) ? new AskError('unknown', error.message) : error
       }

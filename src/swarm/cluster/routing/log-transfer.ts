@@ -3,6 +3,7 @@
 import type { PeerId } from '../../../core/ids.ts'
 import { sleep } from '../../async/sleep.ts'
 import { RateLimiter } from '../../limits/rate-limiter.ts'
+import { TimeSlices } from '../../limits/time-slices.ts'
 import { AskError } from '../../messaging/request-response.ts'
 import type { LocalReplica } from '../local-replica.ts'
 import { type ClusterAnswer, type ClusterAsk, type ClusterChannel, logPageBytesMax } from '../messages.ts'
@@ -18,6 +19,7 @@ export class LogTransfer {
   readonly #fetchingFrom = new Set<PeerId>()
   readonly #pageRate = new RateLimiter<PeerId>(logPageRate)
   readonly #fetchRate = new RateLimiter<PeerId>(fetchRate)
+  readonly #timeSlices = new TimeSlices()
 
   constructor(channel: ClusterChannel) {
     this.#channel = channel
@@ -40,13 +42,15 @@ export class LogTransfer {
       await replica.mergedLog.caughtUp()
       replica.closed.signal.throwIfAborted()
     }
-    const { entries, writers } = replica.mergedLog
-    const page = mergedLogPage(
-      { ...replica.options, entries, reservations: writers.reservations.current },
-      request.from,
-    )
-    this.#countLongEntry(from, page.entries[0]?.text)
-    return page
+    return await this.#timeSlices.run(from, () => {
+      const { entries, writers } = replica.mergedLog
+      const page = mergedLogPage(
+        { ...replica.options, entries, reservations: writers.reservations.current },
+        request.from,
+      )
+      this.#countLongEntry(from, page.entries[0]?.text)
+      return page
+    })
   }
 
   /** An entry that is longer than a page is sent alone, and counts as the pages that it would fill. */
