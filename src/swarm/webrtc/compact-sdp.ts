@@ -20,7 +20,9 @@ const iceCredentialPattern = /^[A-Za-z0-9+/]{4,256}$/
  * Only UDP, which includes TURN over TCP. The browser would connect to the port of a TCP candidate and read whatever is sent: a megabyte of
  * tiny packets a second stalls the network of all tabs of Chromium, and takes gigabytes.
  */
-const candidatePattern = /^candidate:[\x21-\x7e]{1,32} \d udp [\x20-\x7e]{1,210}$/i
+const candidatePattern = /^candidate:[\x21-\x7e]{1,32} \d udp \d{1,10} (\S{1,45}) [\x20-\x7e]{1,150}$/i
+/** IPv4, IPv6 or an mDNS name. Chromium would look up other names, also after the connection is closed, which delays DNS in all tabs. */
+const addressPattern = /^(\d+(\.\d+){3}|[\da-f]*:[\da-f:]+|[\da-f-]{36}\.local)$/i
 
 export const isValidSessionDescription = ({
   usernameFragment,
@@ -29,7 +31,8 @@ export const isValidSessionDescription = ({
 }: SessionDescription): boolean =>
   iceCredentialPattern.test(usernameFragment) && iceCredentialPattern.test(icePassword) && fingerprint.length === 32
 
-export const isValidCandidate = (candidate: string): boolean => candidatePattern.test(candidate)
+export const isValidCandidate = (candidate: string): boolean =>
+  addressPattern.test(candidatePattern.exec(candidate)?.[1] ?? '')
 
 export class SessionDescriptionError extends Error {
   override readonly name = 'SessionDescriptionError'

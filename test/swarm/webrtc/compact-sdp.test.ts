@@ -28,6 +28,21 @@ describe('a session description', () => {
     }
     expect(isValidSessionDescription({ ...honest, fingerprint: new Uint8Array(31) })).toBe(false)
   })
+  it('has no candidates whose address needs a DNS server', () => {
+    const accepted = ['192.0.2.1', '::1', '2001:DB8::7', '0f3d9a7e-1111-4222-8333-444455556666.local']
+    const refused = ['evil.example', 'abc.de', 'face', '192.0.2.1.example', `${accepted[3]}.example`, ' evil.example']
+    const isValid = (address: string) => isValidCandidate(`candidate:1 1 udp 1 ${address} 5000 typ host`)
+    expect([...accepted, ...refused].filter(isValid)).toEqual(accepted)
+  })
+  it('may have the longest candidates that Chromium writes', () => {
+    const address = Array(8).fill('ffff').join(':')
+    const extensions = 'generation 0 ufrag abcd network-id 65535 network-cost 999'
+    expect(
+      isValidCandidate(
+        `candidate:4294967295 1 udp 1686052607 ${address} 65535 typ srflx raddr ${address} rport 65535 ${extensions}`,
+      ),
+    ).toBe(true)
+  })
   it('has candidates of one printable line only', () => {
     const valid = 'candidate:1 1 udp 2113937151 192.0.2.1 54400 typ host'
     expect(isValidCandidate(valid)).toBe(true)
