@@ -21,8 +21,10 @@ const iceCredentialPattern = /^[A-Za-z0-9+/]{4,256}$/
  * tiny packets a second stalls the network of all tabs of Chromium, and takes gigabytes.
  */
 const candidatePattern = /^candidate:[\x21-\x7e]{1,32} \d udp \d{1,10} (\S{1,45}) [\x20-\x7e]{1,150}$/i
+/** Chromium takes `999.1.1.1` and `08.1.1.1` for names. */
+const octet = '(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])'
 /** IPv4, IPv6 or an mDNS name. Chromium would look up other names, also after the connection is closed, which delays DNS in all tabs. */
-const addressPattern = /^(\d+(\.\d+){3}|[\da-f]*:[\da-f:]+|[\da-f-]{36}\.local)$/i
+const addressPattern = new RegExp(`^(${octet}([.]${octet}){3}|[0-9a-f]*:[0-9a-f:]+|[0-9a-f-]{36}[.]local)$`, 'i')
 
 export const isValidSessionDescription = ({
   usernameFragment,
