@@ -19,9 +19,9 @@ beforeEach(() => {
 })
 afterEach(() => void vi.useRealTimers())
 
-function channelWithSlowEncoding() {
+function channelWithSlowEncoding(handler = (): number | Promise<number> => Promise.resolve(0)) {
   const channels = new ChannelRegistry({} as never)
-  channels.open('slow', { ask: uint, answer: { ...uint, write: work } }).answer(number => number)
+  channels.open('slow', { ask: uint, answer: { ...uint, write: work } }).answer(handler)
   return (from: PeerId, signal = new AbortController().signal) =>
     channels.askHandlerOf('slow')!(from, Uint8Array.of(0), signal)
 }
@@ -53,4 +53,9 @@ it.each([
 it('the answer to a cancelled question is not encoded', async () => {
   await expect(channelWithSlowEncoding()(eve, AbortSignal.abort())).rejects.toThrow('aborted')
   expect(work).not.toHaveBeenCalled()
+})
+
+it('the answer of a synchronous handler is encoded at once, within the time slice of its connection', () => {
+  void channelWithSlowEncoding(() => 0)(eve)
+  expect(work).toHaveBeenCalledOnce()
 })

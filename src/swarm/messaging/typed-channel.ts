@@ -55,14 +55,19 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
     return decoded.value
   }
 
-  /** Sets the only handler of questions, until the returned function is called. */
+  /**
+   * Sets the only handler of questions, until the returned function is called. The value of a promise may be encoded in a later task:
+   * do not change it.
+   */
   answer(handler: (ask: Ask, context: AskContext) => Answer | Promise<Answer>): () => void {
     const timeSlices = new TimeSlices()
     return this.#transport.setAskHandler(async (from, question, signal) => {
       const ask = decodeIfValid(this.#schemas.ask, question, 'ask')
       if (ask === null) throw new AskError('refused', 'malformed question')
       try {
-        const answer = await handler(ask.value, { from, signal })
+        const result = handler(ask.value, { from, signal })
+        if (!isThenable(result)) return this.#encode('answer', result)
+        const answer = await result
         return await timeSlices.run(from, () => {
           signal.throwIfAborted()
           return this.#encode('answer', answer)
@@ -105,3 +110,6 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
     })
   }
 }
+
+/** Not `instanceof Promise`: frames and some frameworks have classes of their own. */
+const isThenable = (value: unknown): boolean => typeof (value as PromiseLike<unknown> | null)?.then === 'function'
