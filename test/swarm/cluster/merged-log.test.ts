@@ -13,6 +13,7 @@ import { MergedLog } from '../../../src/swarm/cluster/log/merged-log.ts'
 import { type ClusterLogCause, writersMax } from '../../../src/swarm/cluster/messages.ts'
 import type { TraceEvent } from '../../../src/trace/event.ts'
 import { type EffectsVocabulary, effectsProtocol } from '../../host/effects-on-request-protocol.ts'
+import { longSimulation } from '../simulated-time.ts'
 
 const [ann, bob] = [peerId('ann'), peerId('bob')] as const
 let nowMs = 0
@@ -318,7 +319,7 @@ describe('entries that are not merged', () => {
     mergedLog.mergeReady(true)
     expect(times().length).toBeLessThan(1100)
   })
-  it(`entries beyond ${mergedLogEntriesMax}`, { tags: ['soak'] }, () => {
+  it(`entries beyond ${mergedLogEntriesMax}`, { ...longSimulation, tags: ['soak'] }, () => {
     const lines = Array.from({ length: 10_000 }, () => skew(900))
     for (let first = 0; first < mergedLogEntriesMax + 20_000; first += lines.length) {
       mergedLog.receiveBatch('red', first, lines)
