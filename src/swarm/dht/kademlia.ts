@@ -20,7 +20,7 @@ import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { evictable } from '../limits/eviction.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
+import { RateLimiter, TokenBucket } from '../limits/rate-limiter.ts'
 import { Throttle } from '../limits/throttle.ts'
 import type { DhtChannel, DhtRoom } from './distributed-hash-table.ts'
 import { OpenPut, type StoreMessage } from './open-put.ts'
@@ -42,6 +42,8 @@ export const messageRate = { perSecond: 200, capacity: 2000 } as const
 export const valuesPerMemberMax = 100
 /** Any member can cause hand-overs, by joining with further ids. */
 const handOversPerSecondMax = 20
+/** Characters of their values. Each goes to eight members, which makes a megabit a second. */
+export const handOverRate = { perSecond: 16_000, capacity: 128_000 } as const
 
 const options = {
   bucketSize: replicationFactor,
@@ -67,6 +69,7 @@ export class RoomKademlia {
   readonly #storedBy = new Map<string, ValueOrigin>()
   readonly #handedOver = new WeakSet<ValueOrigin>()
   readonly #handOvers = new Throttle<'values', true>(1000, () => this.#handOverValues())
+  readonly #handOverRate = new TokenBucket({ ...handOverRate, nowMs: performance.now() })
   readonly #openPuts = new Set<OpenPut>()
   readonly #messageRate = new RateLimiter<PeerId>(messageRate)
 
@@ -161,11 +164,17 @@ export class RoomKademlia {
     const due = [...this.#storedBy].filter(
       ([key, origin]) => !this.#handedOver.has(origin) && !this.#closestMembers(key).includes(this.#room.self),
     )
-    for (const [key, origin] of due.slice(0, handOversPerSecondMax)) {
+    const { values } = this.#environment.hosts.get(this.#room.self)!.node ?? {}
+    const lengthOf = (key: string) => values?.get(key)?.value.length ?? 0
+    const next = due
+      .toSorted(([left], [right]) => lengthOf(left) - lengthOf(right))
+      .slice(0, handOversPerSecondMax)
+      .filter(([key]) => this.#handOverRate.take(lengthOf(key), performance.now()))
+    for (const [key, origin] of next) {
       this.#handedOver.add(origin)
       this.#fireTimer({ type: 'republish', key })
     }
-    if (due.length > handOversPerSecondMax) this.#handOvers.receive('values', true)
+    if (due.length > next.length) this.#handOvers.receive('values', true)
   }
 
   #fireTimer(timer: Timer<Kademlia>): void {
