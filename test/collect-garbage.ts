@@ -17,7 +17,7 @@ export function retainedBytesOf(create: () => unknown): number {
   return after - before
 }
 
-function usedHeapBytes(): number {
+export function usedHeapBytes(): number {
   collectGarbage()
   return process.memoryUsage().heapUsed
 }

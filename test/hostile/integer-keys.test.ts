@@ -6,17 +6,12 @@ import { deepClone } from '../../src/core/state-value.ts'
 import { wireValue } from '../../src/core/wire-value.ts'
 import { nativeStringsMax, parseUntrustedJson } from '../../src/swarm/encoding/untrusted-json.ts'
 import { fromJson, toJson } from '../../src/trace/extended-json.ts'
-import { collectGarbage } from '../collect-garbage.ts'
+import { usedHeapBytes } from '../collect-garbage.ts'
 
 const text = '{"1023":0,"2575":0,"__proto__":0}'
 const withManyStrings = `[${text}${',""'.repeat(nativeStringsMax)}]`
 const record = JSON.parse(text)
 const count = 2000
-
-function heapBytes(): number {
-  collectGarbage()
-  return process.memoryUsage().heapUsed
-}
 
 it.each([
   ['parsed', () => parseUntrustedJson(text)],
@@ -28,9 +23,9 @@ it.each([
   ['checked', () => wireValue.check(record, 'command')],
   ['cloned', () => deepClone(record)],
 ])('a record of three fields that is %s takes less than a kilobyte', (_, copy) => {
-  const before = heapBytes()
+  const before = usedHeapBytes()
   const copies = Array.from({ length: count }, copy)
-  expect((heapBytes() - before) / count).toBeLessThan(1000)
+  expect((usedHeapBytes() - before) / count).toBeLessThan(1000)
   expect(JSON.stringify(copies[0])).toBe(text)
 })
 

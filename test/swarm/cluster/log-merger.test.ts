@@ -3,7 +3,7 @@
 import { beforeEach, expect, it } from 'vitest'
 import { LogMerger, unmergedLengthMax } from '../../../src/swarm/cluster/log/log-merger.ts'
 import { writersMax } from '../../../src/swarm/cluster/messages.ts'
-import { collectGarbage } from '../../collect-garbage.ts'
+import { usedHeapBytes } from '../../collect-garbage.ts'
 import { slowDownKeys } from '../encoding/slow-keys.ts'
 
 let present: string[]
@@ -26,14 +26,10 @@ beforeEach(() => {
 const entry = (event: object): string => JSON.stringify({ atMs: 0, cause: null, ...event })
 
 it('keeps only the text of an entry that waits', () => {
-  const usedBytes = () => {
-    collectGarbage()
-    return process.memoryUsage().heapUsed
-  }
   const text = entry({ padding: Array(20_000).fill({}) })
-  const before = usedBytes()
+  const before = usedHeapBytes()
   for (let index = 1; index <= 10; index++) merger.add('eve', index, text, null)
-  expect(usedBytes() - before).toBeLessThan(4_000_000) // parsed, they take 13 MB
+  expect(usedHeapBytes() - before).toBeLessThan(4_000_000) // parsed, they take 13 MB
 })
 
 it('rejects the writer of a set with many texts that are too long to be hashed', () => {

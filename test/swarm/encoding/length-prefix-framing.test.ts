@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { concatBytes } from '../../../src/core/bytes.ts'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../../../src/swarm/encoding/length-prefix-framing.ts'
-import { collectGarbage } from '../../collect-garbage.ts'
+import { usedHeapBytes } from '../../collect-garbage.ts'
 
 it('messages are restored wherever the stream is split', () => {
   const random = new SeededRandom(5)
@@ -29,14 +29,10 @@ it('a message over the limit is rejected at its length prefix, before it is buff
 })
 
 it('an unfinished message that arrives byte by byte occupies little more than its length', () => {
-  const heapBytes = () => {
-    collectGarbage()
-    return process.memoryUsage().heapUsed
-  }
   const decoder = new LengthPrefixDecoder(200_000)
-  const beforeBytes = heapBytes()
+  const beforeBytes = usedHeapBytes()
   for (const byte of withLengthPrefix(new Uint8Array(200_000)).subarray(0, -1)) decoder.push(Uint8Array.of(byte))
-  expect(heapBytes() - beforeBytes).toBeLessThan(1_000_000)
+  expect(usedHeapBytes() - beforeBytes).toBeLessThan(1_000_000)
   expect(decoder.push(new Uint8Array(1))).toEqual([new Uint8Array(200_000)])
 })
 
