@@ -1,68 +1,92 @@
 // Goal: a member cannot make the copies that a page passes on use up the places for that page's own values, or its uplink.
 // Method: one node of the hash table, in simulated time, whose lookups the test answers.
 
-import { expect, it, onTestFinished, vi } from 'vitest'
-import { decode, encode, schemasOf } from '../../src/core/codec.ts'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { decode, encode } from '../../src/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
-import type { Message } from '../../src/core/protocol.ts'
-import { kademlia } from '../../src/protocols/kademlia/protocol.ts'
-import type { Kademlia } from '../../src/protocols/kademlia/schemas.ts'
-import { handOverRate, RoomKademlia, replicationFactor } from '../../src/swarm/dht/kademlia.ts'
+import { RoomKademlia } from '../../src/swarm/dht/kademlia.ts'
+import type { StoreMessage } from '../../src/swarm/dht/open-put.ts'
+import { messageSchema, replicationFactor, republishRate, valueLifetimeMs } from '../../src/swarm/dht/room-protocol.ts'
 
-const { message: schema } = schemasOf(kademlia().vocabulary)
+const large = 'A'.repeat(40_000)
+/** How many large values the rate allows in this time. */
+const allowedIn = (seconds: number) =>
+  Math.floor((republishRate.capacity + seconds * republishRate.perSecond) / large.length)
+
+beforeEach(() => void vi.useFakeTimers())
+afterEach(() => void vi.useRealTimers())
 
 it('a copy never has the full lifetime, by which others recognize an own value', async () => {
-  vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
-  const [eve, lifetimeMs] = [peerId('eve'), 24 * 3_600_000]
-  const sendAsEve = (message: Message<Kademlia>) => node.receive(eve, encode(schema, message))
-  const renew = () => {
-    const version = { value: 'AA', sequence: Date.now(), signature: null }
-    sendAsEve({ type: 'store', callId: 1, key: 'key', lifetimeMs, version })
-  }
-  const copyLifetimesMs: number[] = []
-  const send = (_to: PeerId, bytes: Uint8Array) => {
-    const message = decode(schema, bytes, 'message')
-    if (message.type === 'store') copyLifetimesMs.push(message.lifetimeMs)
-    if (message.type !== 'findNode') return
-    setTimeout(() => {
-      renew()
-      sendAsEve({ type: 'findNodeReply', callId: message.callId, answer: [] })
-    }, 100)
-  }
-  const room = { self: peerId('ann'), peers: new Map([[eve, {}]]), on() {}, onLeave() {} }
-  const node = new RoomKademlia(room as never, { send } as never)
-  renew()
+  const page = await startPage(() => page.store('key', 'AA'))
+  page.store('key', 'AA')
   await vi.advanceTimersByTimeAsync(20 * 60_000)
-  expect(copyLifetimesMs).not.toEqual([])
-  expect(Math.max(...copyLifetimesMs)).toBeLessThan(lifetimeMs)
+  expect(page.copiedKeys()).toEqual(['key'])
+  expect(page.copies.get('key')!.lifetimeMs).toBeLessThan(valueLifetimeMs)
 })
 
-it('large values that belong elsewhere are handed over slowly, and after the small ones', async () => {
-  vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
-  const [members, on, large] = [memberIds(20), vi.fn(), 'A'.repeat(40_000)]
-  const handedOver = new Set<string>()
+it('large values that belong elsewhere are handed over slowly, and a small one does not wait for them', async () => {
+  const page = await startPage()
+  const keys = await page.distantKeys(25)
+  for (const key of keys) page.store(key, key === keys.at(-1) ? 'AA' : large)
+  page.membersChanged()
+  await vi.advanceTimersByTimeAsync(1500)
+  expect(page.copiedKeys()).toEqual([...keys.slice(0, allowedIn(1.5)), keys.at(-1)])
+  await vi.advanceTimersByTimeAsync(60_000)
+  expect(new Set(page.copiedKeys())).toEqual(new Set(keys))
+})
+
+it('values that grow during their lookup do not exceed the rate, and are copied later', async () => {
+  const page = await startPage()
+  const keys = await page.distantKeys(20)
+  for (const key of keys) page.store(key, 'AA')
+  page.membersChanged()
+  await vi.advanceTimersByTimeAsync(5)
+  for (const key of keys) page.store(key, large)
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(page.copies.size).toBeLessThanOrEqual(allowedIn(1))
+  await vi.advanceTimersByTimeAsync(11 * 60_000)
+  expect(new Set(page.copiedKeys())).toEqual(new Set(keys))
+})
+
+it('the rate also limits the copies that are due after five to ten minutes', async () => {
+  const page = await startPage()
+  for (let key = 0; key < 300; key++) page.store(`${key}`, large, members[key % 3])
+  await vi.advanceTimersByTimeAsync(7 * 60_000)
+  expect(page.copies.size).toBeGreaterThan(allowedIn(60))
+  expect(page.copies.size).toBeLessThanOrEqual(allowedIn(120))
+})
+
+const members = memberIds(20)
+
+async function startPage(beforeReply = () => {}) {
+  const copies = new Map<string, StoreMessage>()
   const send = (to: PeerId, bytes: Uint8Array) => {
-    const message = decode(schema, bytes, 'message')
-    if (message.type === 'store') handedOver.add(message.key)
-    if (message.type === 'findNode')
-      setTimeout(() => node.receive(to, encode(schema, { type: 'findNodeReply', callId: message.callId, answer: [] })))
+    const message = decode(messageSchema, bytes, 'message')
+    if (message.type === 'store') copies.set(message.key, message)
+    if (message.type !== 'findNode') return
+    setTimeout(() => {
+      beforeReply()
+      node.receive(to, encode(messageSchema, { type: 'findNodeReply', callId: message.callId, answer: [] }))
+    }, 10)
   }
+  const on = vi.fn()
   const room = { self: peerId('ann'), peers: new Map(members.map(id => [id, {}])), on, onLeave() {} }
   const node = new RoomKademlia(room as never, { send } as never)
-  const keys: string[] = []
-  for (let number = 0; keys.length < 25; number++)
-    if ((await node.closestPeers(`${number}`)).length === replicationFactor) keys.push(`${number}`)
-  for (const key of keys) {
-    const version = { value: key === keys.at(-1) ? 'AA' : large, sequence: Date.now(), signature: null }
-    node.receive(members[0]!, encode(schema, { type: 'store', callId: 1, key, lifetimeMs: 3_600_000, version }))
+  await vi.advanceTimersByTimeAsync(0)
+  return {
+    copies,
+    copiedKeys: () => [...copies.keys()],
+    membersChanged: on.mock.lastCall![1] as () => void,
+    store(key: string, value: string, from = members[0]!): void {
+      const version = { value, sequence: Date.now(), signature: null }
+      node.receive(from, encode(messageSchema, { type: 'store', callId: 1, key, lifetimeMs: valueLifetimeMs, version }))
+    },
+    /** To which eight others are closer. */
+    async distantKeys(count: number): Promise<string[]> {
+      const keys: string[] = []
+      for (let number = 0; keys.length < count; number++)
+        if ((await node.closestPeers(`${number}`)).length === replicationFactor) keys.push(`${number}`)
+      return keys
+    },
   }
-  await vi.advanceTimersByTimeAsync(100)
-  const [, membersChanged] = on.mock.lastCall!
-  membersChanged()
-  await vi.advanceTimersByTimeAsync(500)
-  expect(handedOver).toEqual(new Set([keys.at(-1), ...keys.slice(0, Math.floor(handOverRate.capacity / large.length))]))
-  await vi.advanceTimersByTimeAsync(60_000)
-  expect(handedOver).toEqual(new Set(keys))
-})
+}

@@ -2,17 +2,17 @@
 // need not search for them, and the messages of hostile ones are checked before it gets them.
 
 import { MemberList } from '../../core/cluster-members.ts'
-import { encode, schemasOf } from '../../core/codec.ts'
+import { encode } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { Input, Message, Protocol, Request, Timer } from '../../core/protocol.ts'
+import type { Input, Message, Request, Timer } from '../../core/protocol.ts'
 import type { Outcome } from '../../core/request-outcome.ts'
 import { text } from '../../core/schema.ts'
 import { healthyNetwork, networkLatency } from '../../faults/network-conditions.ts'
 import { idOf } from '../../protocol-families/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocol-families/distributed-hash-tables/versioned-values.ts'
 import { kademliaDecisions } from '../../protocols/kademlia/decision-functions.ts'
-import { type KademliaNode, kademlia, valuesMax } from '../../protocols/kademlia/protocol.ts'
-import { type Contact, closestPeers, recordSeen } from '../../protocols/kademlia/routing-table.ts'
+import { type KademliaNode, valuesMax } from '../../protocols/kademlia/protocol.ts'
+import { type Contact, closestPeers } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import type { TraceEvent } from '../../trace/event.ts'
 import { type ForwardingResult, LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
@@ -20,18 +20,15 @@ import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
 import { evictable } from '../limits/eviction.ts'
-import { RateLimiter, TokenBucket } from '../limits/rate-limiter.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
 import { Throttle } from '../limits/throttle.ts'
 import type { DhtChannel, DhtRoom } from './distributed-hash-table.ts'
 import { OpenPut, type StoreMessage } from './open-put.ts'
+import { callTimeoutMs, messageSchema, replicationFactor, roomProtocol, valueLifetimeMs } from './room-protocol.ts'
 
 export const dhtKeyBytesMax = 128
 export const dhtValueBytesMax = 32_768
 
-/** Number of members that store a value (Maymounkov and Mazières 2002, section 2.3). */
-export const replicationFactor = 8
-/** A member that does not answer within this time is skipped. It may have to be connected first. */
-const callTimeoutMs = 2500
 /** Tolerated clock difference, enough for a wrong time zone. A version from the far future could never be replaced. */
 const clockSkewMsMax = 24 * 3_600_000
 /** On members that are not among the closest to the key. A `put` does not find their versions, and wins by its time alone. */
@@ -42,16 +39,6 @@ export const messageRate = { perSecond: 200, capacity: 2000 } as const
 export const valuesPerMemberMax = 100
 /** Any member can cause hand-overs, by joining with further ids. */
 const handOversPerSecondMax = 20
-/** Characters of their values. Each goes to eight members, which makes a megabit a second. */
-export const handOverRate = { perSecond: 16_000, capacity: 128_000 } as const
-
-const options = {
-  bucketSize: replicationFactor,
-  timeoutMs: callTimeoutMs,
-  refreshMs: 3_600_000,
-  republishMs: 300_000,
-  lifetimeMs: 24 * 3_600_000,
-}
 
 interface ValueOrigin {
   readonly member: PeerId
@@ -69,7 +56,6 @@ export class RoomKademlia {
   readonly #storedBy = new Map<string, ValueOrigin>()
   readonly #handedOver = new WeakSet<ValueOrigin>()
   readonly #handOvers = new Throttle<'values', true>(1000, () => this.#handOverValues())
-  readonly #handOverRate = new TokenBucket({ ...handOverRate, nowMs: performance.now() })
   readonly #openPuts = new Set<OpenPut>()
   readonly #messageRate = new RateLimiter<PeerId>(messageRate)
 
@@ -77,7 +63,7 @@ export class RoomKademlia {
     const { self } = room
     this.#room = room
     this.#channel = channel
-    this.#environment = new LiveHostEnvironment(protocol, immediateDelivery, {
+    this.#environment = new LiveHostEnvironment(roomProtocol(), immediateDelivery, {
       nowUs: () => Math.round((performance.timeOrigin + performance.now()) * 1000),
       seed: randomInteger(32),
       firstTicket: 1,
@@ -164,17 +150,11 @@ export class RoomKademlia {
     const due = [...this.#storedBy].filter(
       ([key, origin]) => !this.#handedOver.has(origin) && !this.#closestMembers(key).includes(this.#room.self),
     )
-    const { values } = this.#environment.hosts.get(this.#room.self)!.node ?? {}
-    const lengthOf = (key: string) => values?.get(key)?.value.length ?? 0
-    const next = due
-      .toSorted(([left], [right]) => lengthOf(left) - lengthOf(right))
-      .slice(0, handOversPerSecondMax)
-      .filter(([key]) => this.#handOverRate.take(lengthOf(key), performance.now()))
-    for (const [key, origin] of next) {
+    for (const [key, origin] of due.slice(0, handOversPerSecondMax)) {
       this.#handedOver.add(origin)
       this.#fireTimer({ type: 'republish', key })
     }
-    if (due.length > next.length) this.#handOvers.receive('values', true)
+    if (due.length > handOversPerSecondMax) this.#handOvers.receive('values', true)
   }
 
   #fireTimer(timer: Timer<Kademlia>): void {
@@ -188,7 +168,7 @@ export class RoomKademlia {
     switch (message.type) {
       case 'store':
         if (!this.#mayStore(message.key, message.version) || !this.#makePlaceFor(from, message)) return null
-        return { ...message, lifetimeMs: Math.min(message.lifetimeMs, options.lifetimeMs) }
+        return { ...message, lifetimeMs: Math.min(message.lifetimeMs, valueLifetimeMs) }
       case 'findNodeReply':
         return { ...message, answer: membersIn(message.answer) }
       case 'findValueReply': {
@@ -246,30 +226,10 @@ export class RoomKademlia {
   }
 }
 
-/** A copy is recognized by its shorter lifetime, also if its value has been renewed within the same millisecond. */
-const lifetimeOfCopy = (leftMs: number, lifetimeMs: number): number => Math.min(leftMs, lifetimeMs - 1)
-/** A lookup for each lost contact would find nobody new, and its own timeouts would cause further ones. */
-const inner = kademlia({ ...options, knowsAllMembers: true }, { ...kademliaDecisions, lifetimeOfCopy })
-const protocol: Protocol<Kademlia, KademliaNode> = {
-  ...inner,
-  onTimer: {
-    ...inner.onTimer,
-    expire(node, timer, ctx) {
-      ctx.cancelTimer(timer) // it is still set if the value is evicted
-      inner.onTimer.expire(node, timer, ctx)
-    },
-  },
-  onPeers(node, peers) {
-    node.buckets.clear()
-    for (const peer of peers) recordSeen(node, peer, replicationFactor, kademliaDecisions)
-  },
-}
-const messageSchema = schemasOf(protocol.vocabulary).message
-
 /** The room's connections add their own delays. */
 const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }
 
-const isRepublished = ({ lifetimeMs }: StoreMessage): boolean => lifetimeMs < options.lifetimeMs
+const isRepublished = ({ lifetimeMs }: StoreMessage): boolean => lifetimeMs < valueLifetimeMs
 
 const isAcceptable = ({ value, sequence }: ValueVersion): boolean =>
   /^[\w-]*$/.test(value) && sequence <= Date.now() + clockSkewMsMax

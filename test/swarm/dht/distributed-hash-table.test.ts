@@ -10,12 +10,8 @@ import { kademlia, valuesMax } from '../../../src/protocols/kademlia/protocol.ts
 import type { Kademlia } from '../../../src/protocols/kademlia/schemas.ts'
 import { libp2pNetworkAdapter } from '../../../src/swarm/connections/libp2p-network-adapter.ts'
 import { DistributedHashTable } from '../../../src/swarm/dht/distributed-hash-table.ts'
-import {
-  dhtKeyBytesMax,
-  dhtValueBytesMax,
-  replicationFactor,
-  valuesPerMemberMax,
-} from '../../../src/swarm/dht/kademlia.ts'
+import { dhtKeyBytesMax, dhtValueBytesMax, valuesPerMemberMax } from '../../../src/swarm/dht/kademlia.ts'
+import { replicationFactor } from '../../../src/swarm/dht/room-protocol.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../../src/swarm/libp2p/node.ts'
 import type { RoomPeer } from '../../../src/swarm/messaging/room-peer.ts'
