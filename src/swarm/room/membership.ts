@@ -258,6 +258,7 @@ export class RoomMembership {
     const member = this.#members.get(author) ?? this.#addMember(author)
     if (!member.hasReceivedHello)
       this.#setSession(member, this.#broadcaster.currentSessionOf(author) ?? member.session ?? message.session)
+    else if (message.session !== member.session) return // of another page load than the connected one
     if (!this.#members.has(author)) return // banned by a listener
     if (message.type === 'heartbeat') this.#setProfile(member, message)
     else if (member.peer === null) this.#setProfile(member, { name: message.name, presence: '' })

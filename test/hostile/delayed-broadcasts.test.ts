@@ -1,5 +1,5 @@
-// Goal: a member that delays broadcasts while a writer reloads gets no edit into another document. Method: rooms whose gossip the
-// test delivers, and simulated time.
+// Goal: a member that delays broadcasts while their author reloads cannot pass them off as those of its new page, or get an edit into
+// another document. Method: rooms whose gossip the test delivers, and simulated time.
 
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
@@ -58,6 +58,24 @@ function roomsBehindEve() {
 }
 
 const settle = () => vi.advanceTimersByTimeAsync(10_000)
+
+it('a broadcast that is held back until its author has reloaded and connected is not taken for a new one', async () => {
+  vi.useFakeTimers()
+  const { join, withhold, link } = roomsBehindEve()
+  const [annsRoom, bobsRoom] = [join(ann, bob), join(bob, ann)]
+  const received: string[] = []
+  bobsRoom.on('broadcast', ({ message }) => received.push(message))
+  await settle()
+  const stopWithholding = withhold(ann)
+  await annsRoom.broadcast('before')
+  const withheld = stopWithholding()
+  await Promise.all([annsRoom.leave(), settle()])
+  const reloaded = join(ann, bob)
+  await link()
+  await Promise.all([reloaded.broadcast('after'), settle()])
+  for (const deliver of withheld) deliver()
+  expect(received).toEqual(['after'])
+})
 
 it('a deletion that is held back until its author has opened another document first is applied to its own', async () => {
   vi.useFakeTimers()
