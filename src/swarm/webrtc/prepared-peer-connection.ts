@@ -1,6 +1,8 @@
 // Peer connection with an offer, prepared before the remote peer is known, because the first one of a page takes long
 // to create.
 
+import { TokenBucket } from '../limits/rate-limiter.ts'
+
 export interface IceOptions {
   /** STUN and TURN servers. A function is called for each connection, for passwords that expire. */
   readonly iceServers: readonly RTCIceServer[] | (() => Promise<readonly RTCIceServer[]>)
@@ -11,6 +13,12 @@ export interface IceOptions {
 /** Of this page. */
 let createdCount = 0
 const connectionsPerCollection = 64
+/**
+ * Of this page; a class of sixty has two names each. Chromium gives up on only 21 unknown names a second, also after their connection is
+ * closed, and the lookups of all tabs wait behind them. Two peers still connect if one of them looks up the other.
+ */
+export const mdnsLookupRate = { perSecond: 2, capacity: 128 } as const
+const mdnsLookups = new TokenBucket({ ...mdnsLookupRate, nowMs: 0 })
 
 export class PreparedPeerConnection {
   readonly connection: RTCPeerConnection
@@ -44,6 +52,7 @@ export class PreparedPeerConnection {
 
   /** A candidate type that this browser does not know is not an error. */
   addRemoteCandidate(candidate: string): void {
+    if (/\.local /i.test(candidate) && !mdnsLookups.take(1, performance.now())) return
     this.connection.addIceCandidate({ candidate, sdpMLineIndex: 0 }).catch(() => {})
   }
 }
