@@ -64,7 +64,7 @@ it('answers that wait are not kept as an array each, and are sent in order', asy
   await returnWindow(flowControlWindowBytes)
   const sent = new Uint8ArrayList(...sendData.mock.calls.map(([bytes]) => bytes))
   expect([...sent].length).toBeLessThan(messagesPerCompaction)
-  expect(sent.slice()).toEqual(concatBytes(...messages.map(withLengthPrefix)))
+  expect(sent.slice()).toEqual(concatBytes(...messages.map(message => withLengthPrefix(message))))
 })
 
 it('answers that wait for a relay, which slows this peer down, are not kept as an array each', async () => {

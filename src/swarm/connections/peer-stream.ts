@@ -5,7 +5,7 @@ import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { nextTask } from '../async/sleep.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
-import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
+import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { DataChannelStream, flowControlWindowBytes } from '../libp2p/data-channel-stream.ts'
 import { routeOf } from '../libp2p/dialer-transport.ts'
 import { resumeStream } from '../libp2p/unpause-stream.ts'
@@ -25,6 +25,8 @@ export const writeBufferBytesMax = messageBudgetBytes + forwardedBytesMax
 export const messagesPerTimeSliceMax = 2000
 /** The next slice is longer by the time of the page's other work, up to this: a page that draws slowly would otherwise fall ever further behind. */
 export const timeSliceExtensionMsMax = 75
+/** For streams that copy what they send. Measured: a buffer for each message takes a quarter of the time of a broadcast to five. */
+const reusedBuffer = new ArrayBuffer(lengthPrefixBytes + adapterMessageBytesMax)
 
 /** The end of a stream is reported after its last message, and never during a `send`, whose caller does not expect it. */
 export interface PeerStreamListener {
@@ -70,7 +72,8 @@ export class PeerStream {
   send(bytes: Uint8Array): Promise<void> | undefined {
     if (this.#stream.writeBufferLength > writeBufferBytesMax)
       return void this.abort(`${this.connection.remotePeer} does not read: ${writeBufferBytesMax} bytes are unsent`)
-    return sendWithBackpressure(this.#stream, withLengthPrefix(bytes))
+    const buffer = this.#stream instanceof DataChannelStream ? reusedBuffer : undefined
+    return sendWithBackpressure(this.#stream, withLengthPrefix(bytes, buffer))
   }
 
   /** Delivers no message until then. The remote peer can go on sending only until the flow control window is full. */

@@ -4,8 +4,12 @@ import type { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../core/byte-reader-writer.ts'
 import { concatBytes } from '../../core/bytes.ts'
 
-export function withLengthPrefix(message: Uint8Array): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(lengthPrefixBytes + message.length)
+export const lengthPrefixBytes = 4
+
+/** In a new buffer, unless one is given. */
+export function withLengthPrefix(message: Uint8Array, buffer?: ArrayBuffer): Uint8Array<ArrayBuffer> {
+  const length = lengthPrefixBytes + message.length
+  const bytes = buffer === undefined ? new Uint8Array(length) : new Uint8Array(buffer, 0, length)
   for (let at = 0; at < lengthPrefixBytes; at++) bytes[at] = message.length >>> (24 - 8 * at) // big-endian
   bytes.set(message, lengthPrefixBytes)
   return bytes
@@ -63,7 +67,6 @@ export class LengthPrefixDecoder {
   }
 }
 
-const lengthPrefixBytes = 4
 const chunksMax = 256
 
 /** A view retains its whole buffer, which `bufferedBytes` does not count: so it is copied if it is less than half of that. */

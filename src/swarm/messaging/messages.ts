@@ -54,7 +54,7 @@ export const roomMessage = variantOf({
   heartbeat: { ...broadcastFields, presence },
   /** The author is connected with this peer, which does not answer it. */
   suspect: { ...broadcastFields, peer },
-  broadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payload },
+  broadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payloadView },
   /** Chunk of the emulated stream between two members' gossipsub. */
   gossip: { isFirst: bool, bytes: bytesOf(streamChunkBytesMax) },
   /** Payloads that exceed one message continue in `part` messages. */
