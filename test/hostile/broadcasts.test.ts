@@ -41,7 +41,8 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
     async openGossip(opened) {
       listener = opened
       const publish = async (bytes: Uint8Array) => void published.push(bytes)
-      return { subscribers: () => new Set([eve]), publish, close: async () => {} } as unknown as GossipNetwork
+      const ignored = { connected() {}, disconnected() {}, async close() {} }
+      return { ...ignored, subscribers: () => new Set([eve]), publish } as unknown as GossipNetwork
     },
   })
   await vi.advanceTimersByTimeAsync(0)
@@ -244,6 +245,17 @@ it('a member that was only heard has its route as soon as it is connected', asyn
   network.adapter(bob).open({ receive() {}, peersChanged() {} })
   await vi.advanceTimersByTimeAsync(0)
   expect(room.peers.get(bob)?.route).toBe('link')
+})
+
+it('a connection that somebody keeps alive after a reload does not hide the broadcasts of the new page', async () => {
+  const { room, network, forward, nextHeartbeat } = await joinLargeRoom([eve])
+  const received: number[] = []
+  room.on('broadcast', ({ message }) => received.push(...message))
+  join(network, bob)
+  const heard = [(await nextHeartbeat()).session]
+  expect(room.peers.get(bob)?.route).toBe('link')
+  forward(2, 0, heard)
+  expect(received).toEqual([0])
 })
 
 /** Bob's first session has proven itself. Returns the later `left` and `peer` events. */
