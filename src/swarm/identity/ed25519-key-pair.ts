@@ -38,10 +38,10 @@ export function parseCanonicalPeerId(peer: PeerId): Ed25519PeerId | null {
 /** An Ed25519 peer id contains the public key, so verification needs no other input. */
 export async function isSignedBy(peer: PeerId, bytes: Uint8Array, signature: Uint8Array): Promise<boolean> {
   try {
-    const key = peerIdFromString(peer).publicKey
+    const key = parseCanonicalPeerId(peer)?.publicKey
     return key !== undefined && (await key.verify(bytes, signature))
   } catch {
-    return false // not a valid peer id or key
+    return false // not a valid key or signature
   }
 }
 

@@ -1,8 +1,17 @@
-// Key derivation with and without Web Crypto.
+// Key derivation with and without Web Crypto, and the keys in peer ids.
 
 import { generateKeyPairFromSeed } from '@libp2p/crypto/keys'
+import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { expect, it, vi } from 'vitest'
-import { keyPairFromSeed, newSeed, peerIdOfKey } from '../../../src/swarm/identity/ed25519-key-pair.ts'
+import { peerId } from '../../../src/core/ids.ts'
+import {
+  generateKeyPair,
+  isSignedBy,
+  keyPairFromSeed,
+  newSeed,
+  peerIdOfKey,
+} from '../../../src/swarm/identity/ed25519-key-pair.ts'
+import { sharedSecretWith } from '../../../src/swarm/identity/shared-secret.ts'
 
 it('a seed gives the same peer id with Web Crypto and without', async () => {
   const seed = newSeed()
@@ -12,4 +21,12 @@ it('a seed gives the same peer id with Web Crypto and without', async () => {
   const importKey = vi.spyOn(crypto.subtle, 'importKey').mockRejectedValue(new Error('not here'))
   expect(peerIdOfKey(await keyPairFromSeed(seed))).toBe(peerIdOfKey(own))
   importKey.mockRestore()
+})
+
+it('another spelling of a peer id has neither its signatures nor its shared secrets', async () => {
+  const [key, bytes] = [await generateKeyPair(), Uint8Array.of(1)]
+  const ids = [peerIdOfKey(key), peerId(peerIdFromPrivateKey(key).toCID().toString())]
+  const signature = await key.sign(bytes)
+  expect(await Promise.all(ids.map(id => isSignedBy(id, bytes, signature)))).toEqual([true, false])
+  expect(ids.map(id => sharedSecretWith(id, key))).toEqual([expect.any(Uint8Array), null])
 })
