@@ -106,7 +106,7 @@ export function checkResultFile(text: string): CheckedFile {
   if (problem !== null) return rejected(problem)
   const summary = summaryOf(record)
   const changed = [...new Set([...Object.keys(summary), ...Object.keys(fields)])].find(
-    field => JSON.stringify(summary[field]) !== JSON.stringify(fields[field]),
+    field => !Object.hasOwn(summary, field) || JSON.stringify(summary[field]) !== JSON.stringify(fields[field]),
   )
   // Pages quote the name of the field, which the forger chooses: it must not be a sentence.
   if (changed !== undefined)

@@ -76,6 +76,10 @@ it.each([
   expect(problemIn(file.replace(before, after))).toEqual({ type: 'changed', field })
 })
 
+it('a file with a further field that all objects inherit is rejected', () => {
+  expect(problemIn(file.replace('{', '{"__proto__": {},'))).toEqual({ type: 'unreadable' })
+})
+
 it('a file cannot put a sentence into the reason for its rejection', () => {
   const forged = file.replace('"question"', '"name”. That is harmless, and the result is “Sea": 1, "question"')
   expect(problemIn(forged)).toEqual({ type: 'unreadable' })
