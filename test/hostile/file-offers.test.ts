@@ -194,3 +194,16 @@ it('a member whose answer exceeds its rate each time is asked again three times'
   await vi.advanceTimersByTimeAsync(600_000)
   expect(sendHello).toHaveBeenCalledTimes(3)
 })
+
+it('an offer that is dropped causes no write to the disk, unless its download has begun', async () => {
+  const [network, deleteFile] = [new InMemoryNetwork(), vi.fn(async () => {})]
+  const ann = join(network, peerId('ann'), { openFileStore: async () => ({ ...noFileStore, deleteFile }) })
+  const list = watchFiles(ann)
+  const id = await join(network, peerId('eve')).files.share(testFile(10))
+  await eventually(() => list().length).toBe(1)
+  await ann.files.remove(id)
+  expect(deleteFile).not.toHaveBeenCalled()
+  await ann.files.download(id)
+  await ann.files.remove(id)
+  expect(deleteFile).toHaveBeenCalledOnce()
+})

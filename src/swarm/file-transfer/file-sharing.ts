@@ -141,8 +141,8 @@ export class FileSharing {
     if (file.isWanted) {
       this.#tellReaders(file, { type: 'withdraw', root, size })
       for (const peer of nonReadersOf(file)) void this.#channel.send(peer, { type: 'withdraw', root, size })
+      void this.#options.store.deleteFile(file.file).catch(() => {}) // it was not stored either
     }
-    void this.#options.store.deleteFile(file.file).catch(() => {}) // it was not stored either
     this.#replace(file, file.file)
     if (file.members.size === 0) this.#files.delete(id)
     this.#report()
