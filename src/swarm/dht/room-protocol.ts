@@ -1,12 +1,14 @@
 // The Kademlia protocol as a room runs it: the routing table is filled from the list of members, and republishing has a rate limit.
 
 import { schemasOf } from '../../core/codec.ts'
-import type { Protocol } from '../../core/protocol.ts'
+import type { PeerId } from '../../core/ids.ts'
+import type { AnyProtocol, Context, Protocol } from '../../core/protocol.ts'
 import { kademliaDecisions } from '../../protocols/kademlia/decision-functions.ts'
 import { type KademliaNode, kademlia } from '../../protocols/kademlia/protocol.ts'
 import { recordSeen } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
+import type { StoreMessage } from './open-put.ts'
 
 /** Number of members that store a value (Maymounkov and Mazières 2002, section 2.3). */
 export const replicationFactor = 8
@@ -25,9 +27,9 @@ export function roomProtocol(): Protocol<Kademlia, KademliaNode> {
     ...inner,
     onMessage: {
       ...inner.onMessage,
-      store(node, store, from, ctx) {
+      store(node: KademliaNode, store: StoreMessage, from: PeerId, ctx: Context<Kademlia>) {
         const formerLength = lengthOf(node, store.key)
-        inner.onMessage.store(node, store, from, ctx)
+        handleStore(node, store, from, ctx)
         // A running lookup would end by sending more than the limit has counted.
         if (lengthOf(node, store.key) > formerLength) stopRepublishing(node, store.key)
       },
@@ -65,6 +67,9 @@ const inner = kademlia(
     lifetimeOfCopy: (leftMs, lifetimeMs) => Math.min(leftMs, lifetimeMs - 1),
   },
 )
+
+/** The type of a protocol does not list the handlers of its calls. */
+const handleStore = (inner as AnyProtocol).onMessage.store!
 
 export const messageSchema = schemasOf(inner.vocabulary).message
 
