@@ -40,10 +40,14 @@ export class TrafficLimit {
 
   /** Counts what was received, and returns for how long to read nothing more from this client. */
   waitMsAfter({ peer, network, bytes, messages }: Traffic, nowMs: number): number {
-    return Math.max(
+    const bytesWaitMs = Math.max(
       this.#bytes.overdraw(peer, bytes, nowMs),
-      this.#messages.overdraw(peer, messages, nowMs),
       this.#networkBytes.overdraw(network, bytes, nowMs),
+    )
+    if (messages === 0) return bytesWaitMs // or each part of a large message would wait for the small ones of others
+    return Math.max(
+      bytesWaitMs,
+      this.#messages.overdraw(peer, messages, nowMs),
       this.#networkMessages.overdraw(network, messages, nowMs),
     )
   }

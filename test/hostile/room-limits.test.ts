@@ -9,7 +9,7 @@ import { type IncomingStream, unreadStreamsFactor } from '../../src/swarm/messag
 import { introductionsChannelName, type RoomMessage, roomMessage } from '../../src/swarm/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { adapterPeersMax } from '../../src/swarm/network-adapters/network-adapter.ts'
-import { messageDelayMsMax } from '../../src/swarm/room/limits.ts'
+import { messageDelayMsMax, readDelayMsMin } from '../../src/swarm/room/limits.ts'
 import { pingIntervalMs } from '../../src/swarm/room/membership.ts'
 import { Room, type RoomOptions } from '../../src/swarm/room/room.ts'
 
@@ -55,6 +55,14 @@ it('a member is slowed down, not banned, for messages far above lowered limits, 
   }
   expect(pauseMs).toBeCloseTo(messageDelayMsMax, -1)
   expect(ann.peers.size).toBe(1)
+})
+
+it('a member at its rate is read in batches, so that its pings do not cause a message to the relay each', async () => {
+  const { adapter, send } = await attack({ limits: { messageBurstMax: 100, messagesPerSecondMax: 1000 } })
+  const pauseReading = vi.fn((_peer: PeerId, delayMs: number) => void vi.advanceTimersByTime(delayMs))
+  Object.assign(adapter, { pauseReading })
+  await send(...Array.from({ length: 1080 }, (_, number): RoomMessage => ({ type: 'ping', number })))
+  expect(pauseReading).toHaveBeenCalledTimes(1000 / readDelayMsMin)
 })
 
 const finishedStream = (stream: number): RoomMessage[] => [

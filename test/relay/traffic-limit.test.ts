@@ -18,3 +18,13 @@ it('a network that sends with ever new ids has to wait, and other networks do no
   expect(sendAll(101, 'hostile')).toBeCloseTo(2 * waitMs)
   expect(sendAll(102, 'honest')).toBe(0)
 })
+
+it('a large message waits for the small ones of its network once, not after each of its parts', () => {
+  const limit = new TrafficLimit(relayLimits)
+  const { messageBurstMax, messagesPerSecondMax, peersAtFullRateMax } = relayLimits
+  const send = (name: string, messages: number) =>
+    limit.waitMsAfter({ peer: peerId(name), network: 'school', bytes: 4096, messages }, 0)
+  send('eve', peersAtFullRateMax * (messageBurstMax + messagesPerSecondMax))
+  expect(send('ann', 0)).toBe(0)
+  expect(send('ann', 1)).toBeCloseTo(second, 0)
+})

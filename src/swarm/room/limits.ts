@@ -26,6 +26,8 @@ export type RoomLimits = { readonly [name in keyof typeof defaultLimits]: number
  * delays by reconnecting.
  */
 export const readDelayMsMax = 4000
+/** After each pause, the replies to a member leave together. Hundreds of single ones a second would use up the rate of a relay. */
+export const readDelayMsMin = 50
 /** For its size, under lowered limits: others choose how large the documents and values are that a member has to send. */
 export const messageDelayMsMax = 3000
 

@@ -16,7 +16,7 @@ import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
 import { BufferLimit } from './buffer-limit.ts'
 import { EclipseProtection, unheardCheckIntervalMs } from './eclipse-protection.ts'
-import { exceededRates, MemberRates, type RoomLimits, readDelayMsMax } from './limits.ts'
+import { exceededRates, MemberRates, type RoomLimits, readDelayMsMax, readDelayMsMin } from './limits.ts'
 import { MemberSession } from './member-session.ts'
 import type { RoomNetworkAdapter } from './room-network-adapter.ts'
 
@@ -198,7 +198,7 @@ export class RoomMembership {
     if (message !== null) this.#handleMessage(from, member, message)
     else if (!this.#rates.takeMalformed(from))
       limitExceeded(from, `more than ${limits.malformedMax} malformed messages`)
-    if (delayMs > 0) this.#adapter.pauseReading?.(from, delayMs)
+    if (delayMs > 0) this.#adapter.pauseReading?.(from, Math.max(delayMs, readDelayMsMin))
   }
 
   #handleMessage(from: PeerId, member: MemberSession, message: RoomMessage): void {
