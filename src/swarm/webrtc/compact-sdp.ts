@@ -33,8 +33,10 @@ export const isValidSessionDescription = ({
 }: SessionDescription): boolean =>
   iceCredentialPattern.test(usernameFragment) && iceCredentialPattern.test(icePassword) && fingerprint.length === 32
 
-export const isValidCandidate = (candidate: string): boolean =>
-  addressPattern.test(candidatePattern.exec(candidate)?.[1] ?? '')
+export function isValidCandidate(candidate: string): boolean {
+  const address = candidatePattern.exec(candidate)?.[1] ?? ''
+  return addressPattern.test(address) && (!address.includes(':') || URL.canParse(`http://[${address}]`))
+}
 
 export class SessionDescriptionError extends Error {
   override readonly name = 'SessionDescriptionError'

@@ -31,7 +31,7 @@ describe('a session description', () => {
   it('has no candidates whose address needs a DNS server', () => {
     const accepted = ['192.0.2.1', '::1', '2001:DB8::7', '0f3d9a7e-1111-4222-8333-444455556666.local', '255.249.10.0']
     const refused = ['evil.example', 'abc.de', 'face', '192.0.2.1.example', `${accepted[3]}.example`, ' evil.example']
-    const malformed = ['256.1.1.1', '08.1.1.1', '1.2.3.99999999999', '1.2.3']
+    const malformed = ['256.1.1.1', '08.1.1.1', '1.2.3.99999999999', '1.2.3', 'face:80', ':::']
     const isValid = (address: string) => isValidCandidate(`candidate:1 1 udp 1 ${address} 5000 typ host`)
     expect([...accepted, ...refused, ...malformed].filter(isValid)).toEqual(accepted)
   })
