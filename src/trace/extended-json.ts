@@ -42,8 +42,9 @@ export function fromJson(json: unknown, path = '', depth = jsonDepthMax): unknow
   return recordFrom(entries.map(([field, part]) => [field, fromJson(part, fieldPath(path, field), depth - 1)]))
 }
 
-/** `effects.0` */
-export const fieldPath = (path: string, part: string | number): string => (path === '' ? `${part}` : `${path}.${part}`)
+/** `effects.0`. A long name is cut: pages show it, and the author of a link chooses it. */
+export const fieldPath = (path: string, part: string | number): string =>
+  (path === '' ? '' : `${path}.`) + `${part}`.slice(0, 40)
 
 function decodeTagged(tag: string, content: unknown, path: string, depth: number): unknown {
   const at = fieldPath(path, tag)

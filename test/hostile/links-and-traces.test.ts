@@ -29,6 +29,10 @@ it('a link to a step that never comes is refused, although the clients of its em
   expect(() => resultOf(sessionFromShareLink(experiment, link))).toThrow('link.step: expected at most')
 })
 
+it('the error of a link quotes only the beginning of a long field name', () => {
+  expect(() => parseShareLink(`v=1&step=0&inputs={"${'x'.repeat(400)}":1}`)).toThrow(/inputs\.x{40}: no such field/)
+})
+
 it('a page refuses a trace with more nodes than it can show', async () => {
   const text = traceText({ nodes: memberIds(traceNodesMax + 1) })
   await expect(parseRecordedRun(text, async () => raft)).rejects.toThrow('line 1: nodes: expected at most')
