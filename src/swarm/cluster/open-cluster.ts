@@ -50,7 +50,8 @@ export async function openCluster<V extends Vocabulary, Node>({
   ...options
 }: ConfiguredClusterOptions<V, Node>): Promise<RoomCluster<V, Node>> {
   const { id, self } = options.room
-  const store = id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`)
+  const kind = options.permissions === undefined ? 'cluster' : 'class'
+  const store = id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`, kind)
   const cluster = new RoomCluster<V, Node>({ ...options, store })
   await raceWithSignal(signal, cluster.open()).catch(async error => {
     await cluster.close() // frees its channel for another attempt

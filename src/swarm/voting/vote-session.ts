@@ -82,7 +82,7 @@ export class VoteSession {
     const question = cleanText(options.question, questionBytesMax)
     this.#isAcceptable = election => question === '' || election.question === question
     const name = voteChannelName(question)
-    const store = options.store ?? (id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`))
+    const store = options.store ?? (id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`, 'vote'))
     this.#saved = new SavedVote(store, name)
     this.#channel = room.channel(name, voteChannelSchemas)
     this.#rollCall = new RollCall({

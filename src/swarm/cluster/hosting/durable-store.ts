@@ -7,8 +7,11 @@ import { type PeerId, peerId } from '../../../core/ids.ts'
 import { commitTransaction } from '../../async/commit-transaction.ts'
 import { type ClusterEpoch, clusterEpoch } from '../messages.ts'
 
-/** The cluster that was started first is evicted when there are more. */
+/** Of each kind, in all rooms of an origin. The one that was started first is evicted when there are more. */
 export const storedClustersMax = 16
+
+/** The leader of a class can start any number of runs, on the page of anybody who has followed a link. These evict only each other. */
+export type StoredClusterKind = 'cluster' | 'class' | 'vote'
 
 export interface StoredCluster {
   readonly epoch: ClusterEpoch
@@ -77,7 +80,7 @@ export function memoryClusterStore(): ClusterStore {
 }
 
 /** Stores in IndexedDB, separately for each member of each room; in memory where the browser denies access. */
-export function browserClusterStore(scope: string): ClusterStore {
+export function browserClusterStore(scope: string, kind: StoredClusterKind = 'cluster'): ClusterStore {
   const opening = openDatabase()
   const memory = memoryClusterStore()
   const inDatabase = async <T>(run: (database: Database) => Promise<T>, otherwise: () => Promise<T>): Promise<T> => {
@@ -92,7 +95,7 @@ export function browserClusterStore(scope: string): ClusterStore {
       ),
     reset: (name, cluster) =>
       inDatabase(
-        database => resetCluster(database, scope, name, cluster),
+        database => resetCluster(database, [scope, name], kind, cluster),
         () => memory.reset(name, cluster),
       ),
     saveDisk: (name, epochId, node, disk, isOffered) =>
@@ -133,7 +136,10 @@ type DiskKey = [scope: string, name: string, epochId: string, node: string]
 async function openDatabase() {
   try {
     return await openDB<{
-      clusters: { key: [string, string]; value: StoredClusterRecord & { readonly sinceMs: number } }
+      clusters: {
+        key: [string, string]
+        value: StoredClusterRecord & { readonly sinceMs: number; readonly kind?: StoredClusterKind }
+      }
       disks: { key: DiskKey; value: DiskRecord }
     }>('tabswarm clusters', 1, {
       upgrade(database) {
@@ -171,21 +177,24 @@ async function loadCluster(database: Database, scope: string, name: string): Pro
 
 async function resetCluster(
   database: Database,
-  scope: string,
-  name: string,
+  [scope, name]: [string, string],
+  kind: StoredClusterKind,
   { disks, offeredNodes, ...cluster }: StoredCluster,
 ): Promise<void> {
   const transaction = database.transaction(['clusters', 'disks'], 'readwrite', { durability: 'strict' })
   const [clusterStore, diskStore] = [transaction.objectStore('clusters'), transaction.objectStore('disks')]
-  const remove = async ([scope, name]: readonly [string, string]) => {
-    await diskStore.delete(IDBKeyRange.bound([scope, name], [scope, name, []]))
-    await clusterStore.delete([scope, name])
-  }
-  await remove([scope, name])
+  await clusterStore.delete([scope, name])
   const [keys, all] = await Promise.all([clusterStore.getAllKeys(), clusterStore.getAll()])
-  const byAge = keys.map((key, index) => ({ key, sinceMs: all[index]!.sinceMs })).sort((a, b) => a.sinceMs - b.sinceMs)
-  for (const { key } of byAge.slice(0, Math.max(0, byAge.length - storedClustersMax + 1))) await remove(key)
-  await clusterStore.put({ ...cluster, sinceMs: Date.now() }, [scope, name])
+  const latestFirst = keys
+    .map((key, index) => ({ key, ...all[index]! }))
+    .filter(other => (other.kind ?? 'cluster') === kind)
+    .sort((a, b) => b.sinceMs - a.sinceMs)
+  for (const { key } of latestFirst.slice(storedClustersMax - 1)) await clusterStore.delete(key)
+  // Also the disks that a running cluster has saved since an earlier eviction.
+  const [kept, diskKeys] = await Promise.all([clusterStore.getAllKeys(), diskStore.getAllKeys()])
+  const orphans = diskKeys.filter(key => !kept.some(([scope, name]) => key[0] === scope && key[1] === name))
+  await Promise.all(orphans.map(key => diskStore.delete(key)))
+  await clusterStore.put({ ...cluster, kind, sinceMs: Date.now() }, [scope, name])
   for (const [node, disk] of disks)
     await diskStore.put(diskRecordOf(disk, offeredNodes?.has(node)), [scope, name, cluster.epoch.id, node])
   await transaction.done
