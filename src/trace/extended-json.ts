@@ -7,7 +7,6 @@
 //   a record with a field whose own name begins with $     {"$record":[[field,value],...]}
 
 import { MalformedError } from '../core/byte-reader-writer.ts'
-import { toHex } from '../core/bytes.ts'
 import { failCheck } from '../core/failed-check.ts'
 import { fromHex } from '../core/from-hex.ts'
 import { recordFrom } from '../core/sparse-record.ts'
@@ -20,7 +19,7 @@ export function toJson(value: unknown): unknown {
   if (value === undefined) return { $undefined: true }
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return value.map(toJson)
-  if (value instanceof Uint8Array) return { $bytes: toHex(value) }
+  if (value instanceof Uint8Array) return { $bytes: toFlatHex(value) }
   if (value instanceof Map) return { $map: [...value].map(([key, part]) => [toJson(key), toJson(part)]) }
   if (value instanceof Set) return { $set: [...value].map(toJson) }
   const entries = Object.entries(value).map(([field, part]) => [field, toJson(part)] as const)
@@ -45,6 +44,20 @@ export function fromJson(json: unknown, path = '', depth = jsonDepthMax): unknow
 /** `effects.0`. A long name is cut: pages show it, and the author of a link chooses it. */
 export const fieldPath = (path: string, part: string | number): string =>
   (path === '' ? '' : `${path}.`) + `${part}`.slice(0, 40)
+
+/** `toHex` is for hashes. It joins a string for each byte, which takes seconds and hundreds of megabytes for the disk of a node. */
+function toFlatHex(bytes: Uint8Array): string {
+  const bytesPerCall = 4096
+  let hex = ''
+  for (let at = 0; at < bytes.length; at += bytesPerCall) {
+    const codes: number[] = []
+    for (const byte of bytes.subarray(at, at + bytesPerCall)) codes.push(digitCode(byte >> 4), digitCode(byte & 15))
+    hex += String.fromCharCode(...codes)
+  }
+  return hex
+}
+
+const digitCode = (digit: number): number => '0123456789abcdef'.charCodeAt(digit)
 
 function decodeTagged(tag: string, content: unknown, path: string, depth: number): unknown {
   const at = fieldPath(path, tag)

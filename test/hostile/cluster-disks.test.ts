@@ -6,6 +6,8 @@ import { peerId } from '../../src/core/ids.ts'
 import type { Protocol } from '../../src/core/protocol.ts'
 import { bool, list } from '../../src/core/schema.ts'
 import { wireValue } from '../../src/core/wire-value.ts'
+import { toJson } from '../../src/trace/extended-json.ts'
+import { retainedBytesOf } from '../collect-garbage.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled } from '../swarm/simulated-time.ts'
 
@@ -57,4 +59,10 @@ it('the parts of commands count as values, too', () => {
     decode(commands, encode(commands, Array(count).fill(Array(4000).fill(null))), 'log', durableBytesMax)
   expect(read(10)).toHaveLength(10)
   expect(() => read(100)).toThrow('too many values')
+})
+
+it('the bytes of a disk take little more memory in its log entry than their digits', () => {
+  const bytes = crypto.getRandomValues(new Uint8Array(60_000))
+  expect(toJson(bytes)).toEqual({ $bytes: Buffer.from(bytes).toString('hex') })
+  expect(retainedBytesOf(() => toJson(Array(50).fill(bytes)))).toBeLessThan(4 * 50 * bytes.length)
 })

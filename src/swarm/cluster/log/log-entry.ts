@@ -52,8 +52,8 @@ export function encodeLogEntry(
  * its crash, as the steps that follow cannot be replayed.
  */
 export function sendableEntry(text: string, atMs: number, runningNode: PeerId | null = null): string {
-  const isOversized = utf8Length(text) > logEntryBytesMax || hasTooManyTokens(text) || hasCollidingKeys(text)
-  if (!isOversized) return text
+  const isTooLong = text.length > logEntryBytesMax || utf8Length(text) > logEntryBytesMax
+  if (!isTooLong && !hasTooManyTokens(text) && !hasCollidingKeys(text)) return text
   if (runningNode === null) return placeholderEntry(atMs)
   return JSON.stringify({
     atMs,
