@@ -44,6 +44,8 @@ export async function fetchClusterState(
       if (length > mergedLogLengthMax + logEntryBytesMax) throw new AskError('unknown', 'its log is too long')
       if (!page.isLastPage && page.entries.length > 0 && entries.length < mergedLogEntriesMax) continue
       const { epoch, config, initialMembers, reservations } = page
+      if ([page.members, initialMembers].some(nodes => new Set(nodes).size < nodes.length))
+        throw new AskError('unknown', 'members: expected each node once')
       const members = new MemberList(page.members, initialMembers)
       const askTime = async () => {
         const answer = await channel.ask(peer, { type: 'time' }, { signal, timeoutMs: stateTimeoutMs })

@@ -38,8 +38,8 @@ export class StoredEpochs {
 
   /** Makes this epoch the latest one, and returns what the page has stored of it. */
   async join(cluster: Omit<StoredCluster, 'disks'>): Promise<StoredCluster> {
-    const earlier = this.#earlier.find(stored => stored?.epoch.id === cluster.epoch.id)
-    if (this.#latest?.epoch.id !== cluster.epoch.id) await this.reset({ disks: noDisks, ...earlier, ...cluster })
+    const earlier = this.#earlier.find(stored => isSameRun(stored, cluster))
+    if (!isSameRun(this.#latest, cluster)) await this.reset({ disks: noDisks, ...earlier, ...cluster })
     if (earlier && this.#earlier.includes(earlier)) await this.#saveEarlier({ ...earlier, disks: noDisks }) // soon outdated
     return this.#latest!
   }
@@ -60,8 +60,8 @@ export class StoredEpochs {
   }
 
   /** That of the same epoch, or one without disks, or that of the epoch that started first. */
-  #slotFor({ epoch }: StoredCluster): number {
-    const same = this.#earlier.findIndex(stored => stored?.epoch.id === epoch.id)
+  #slotFor(cluster: StoredCluster): number {
+    const same = this.#earlier.findIndex(stored => isSameRun(stored, cluster))
     if (same >= 0) return same
     const empty = this.#earlier.findIndex(stored => stored === null || stored.disks.size === 0)
     if (empty >= 0) return empty
@@ -90,3 +90,7 @@ export class StoredEpochs {
     }
   }
 }
+
+/** Not by its id alone: who starts epoch after epoch with one id could add disks without a limit. */
+const isSameRun = (stored: StoredCluster | null, { epoch, config }: Omit<StoredCluster, 'disks'>): boolean =>
+  stored !== null && compareEpochs(stored.epoch, epoch) === 0 && stored.config === config
