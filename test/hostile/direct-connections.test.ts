@@ -122,3 +122,19 @@ it('a peer cannot open a stream without a protocol, on which it could propose pr
   port.receive(frame('open', 2))
   expect(connection.status).toBe('aborted')
 })
+
+it('a port whose send queue is full closes, without an error for the sender, and sends nothing after the lost message', async () => {
+  const send = vi.fn(() => {
+    throw new DOMException('RTCDataChannel send queue is full', 'OperationError')
+  })
+  const channel = Object.assign(new EventTarget(), { readyState: 'open', send, close: vi.fn() })
+  channel.close.mockImplementation(() => (channel.readyState = 'closing'))
+  const port = new DataChannelPort(Object.assign(new EventTarget(), { close() {} }) as never, channel as never)
+  const closed = vi.fn()
+  port.listen({ message() {}, drained() {}, closed })
+  for (const byte of [1, 2]) port.send(Uint8Array.of(byte))
+  expect(send).toHaveBeenCalledOnce()
+  expect(closed).not.toHaveBeenCalled()
+  await Promise.resolve()
+  expect(closed).toHaveBeenCalledOnce()
+})

@@ -42,7 +42,13 @@ export class DataChannelPort implements Port {
   }
 
   send(bytes: Uint8Array<ArrayBuffer>): void {
-    if (this.#channel.readyState === 'open') this.#channel.send(bytes)
+    try {
+      if (this.#channel.readyState === 'open') this.#channel.send(bytes)
+    } catch {
+      // The send queue is full: the peer does not read. The caller may be serving others, and expects neither an error nor a callback.
+      this.#channel.close()
+      queueMicrotask(() => this.#closeNow())
+    }
   }
 
   listen(listener: PortListener): void {
