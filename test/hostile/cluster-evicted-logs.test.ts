@@ -1,9 +1,10 @@
-// Goal: ids that come and leave cannot have the log of another page merged twice. Method: a merged log, without a room.
+// Goal: ids that come and leave cannot have the log of another page merged twice, and invented ones in a copy do not block a page.
+// Method: a merged log, without a room.
 
 import { expect, it, vi } from 'vitest'
 import { MemberList } from '../../src/core/cluster-members.ts'
 import { MergedLog } from '../../src/swarm/cluster/log/merged-log.ts'
-import { writersMax } from '../../src/swarm/cluster/messages.ts'
+import { logIndexesMax, writersMax } from '../../src/swarm/cluster/messages.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 
 const ann = 'ann 1'
@@ -11,18 +12,23 @@ const entryOf = (fault: object): string => JSON.stringify({ type: 'fault', atMs:
 const heal = entryOf({ type: 'heal' })
 const skipped = entryOf({ type: 'pause', node: 'nobody' })
 
-/** Ann writes these entries, and is away while other ids take all places. */
-function evictedAfter(entries: readonly string[]) {
-  const faultReceived = vi.fn()
+function emptyLog() {
+  const [faultReceived, otherWriters] = [vi.fn(), vi.fn(() => [])]
   const log = new MergedLog({
     protocol: effectsProtocol,
     members: new MemberList([]),
     nowMs: () => 0,
-    otherWriters: () => [],
+    otherWriters,
     faultReceived,
     eventMerged() {},
     writerRejected() {},
   })
+  return { log, faultReceived, otherWriters }
+}
+
+/** Ann writes these entries, and is away while other ids take all places. */
+function evictedAfter(entries: readonly string[]) {
+  const { log, faultReceived } = emptyLog()
   for (const [index, entry] of entries.entries()) {
     log.receiveBatch(ann, index, [entry])
     log.mergeReady(true)
@@ -51,4 +57,20 @@ it('an evicted log stays rejected', () => {
 
 it('nothing is kept of an evicted log without merged entries, since their number has no limit', () => {
   expect(evictedAfter([skipped]).log.missingIndexOf(ann)).toBe(0)
+})
+
+it('a copy with a writer for each entry does not have all logs searched for each', () => {
+  const { log, otherWriters } = emptyLog()
+  const writers = Array.from({ length: 3 * writersMax }, (_, number) => `eve${number} 1`)
+  log.copyFrom(writers.map(writer => ({ writer, index: 0, atMs: 0, text: heal })))
+  expect(otherWriters.mock.calls.length).toBeLessThanOrEqual(3)
+  expect(writers.filter(writer => log.missingIndexOf(writer) !== 1)).toEqual([])
+})
+
+it('no entry is merged whose index a later one could not name as its cause', () => {
+  const { log } = emptyLog()
+  log.copyFrom([logIndexesMax - 1, 2 ** 40].map(index => ({ writer: ann, index, atMs: 0, text: heal })))
+  log.receiveBatch(ann, logIndexesMax, [heal])
+  log.mergeReady(true)
+  expect(log.entries.map(({ index }) => index)).toEqual([logIndexesMax - 1])
 })

@@ -6,7 +6,13 @@ import { groupBy } from '../../../core/group-by.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Fault } from '../../../faults/fault.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
-import { type ClusterLogPosition, logEntryBytesMax, participantOfWriter, writersMax } from '../messages.ts'
+import {
+  type ClusterLogPosition,
+  logEntryBytesMax,
+  logIndexesMax,
+  participantOfWriter,
+  writersMax,
+} from '../messages.ts'
 import { type ClusterLogEntry, decodeLogEntry, hostedNodeOf, placeholderEntry } from './log-entry.ts'
 import { MergeQueue, mergeTimeoutMs } from './merge-queue.ts'
 import {
@@ -72,6 +78,9 @@ export class LogMerger {
 
   /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
   add(writer: string, index: number, text: string, own: TraceEvent<any> | null, skipsGap = false): void {
+    if (index >= logIndexesMax) return // it would have no cause number
+    // A copy can have a writer for each entry, and none of them waits: choosing a log to evict for each would take minutes.
+    if (skipsGap && this.#logs.size >= writersMax) for (const absent of this.#absentLogs()) this.#evict(absent)
     const log = this.#logOf(writer, own !== null)
     if (log === null || log.isRejected || index < log.nextIndex || log.unmergedEntries.has(index)) return
     if (own === null && !skipsGap && index >= log.nextIndex + unmergedEntriesMax) return
@@ -251,15 +260,18 @@ export class LogMerger {
       if (absent.length === 0) return null
       const groups = [...groupBy(absent, log => participantOfWriter(log.writer)).values()]
       const crowded = groups.reduce((most, group) => (group.length > most.length ? group : most))
-      const left = crowded.reduce((least, log) => (log.nextIndex < least.nextIndex ? log : least))
-      this.#removeFrom(left, left.nextIndex)
-      this.#logs.delete(left.writer)
-      if (this.#mergedWriters.has(left.writer)) this.#evictedLogs.set(left.writer, left)
+      this.#evict(crowded.reduce((least, log) => (log.nextIndex < least.nextIndex ? log : least)))
     }
     const log = this.#evictedLogs.get(writer) ?? emptyWriterLog(writer, isOwn)
     this.#evictedLogs.delete(writer)
     this.#logs.set(writer, log)
     return log
+  }
+
+  #evict(log: WriterLog): void {
+    this.#removeFrom(log, log.nextIndex)
+    this.#logs.delete(log.writer)
+    if (this.#mergedWriters.has(log.writer)) this.#evictedLogs.set(log.writer, log)
   }
 
   /** A text that was accepted can be refused now: the limit for colliding keys is one of time. */
