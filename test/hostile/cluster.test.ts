@@ -102,6 +102,17 @@ describe('a member that claims', () => {
     expect(bob.cluster.epoch).toEqual(ann.cluster.epoch)
   })
 
+  it('a winning epoch, and serves one that beats only the claimed one, is not followed', async () => {
+    const ann = await pages.open('ann', raft)
+    const { epoch, members } = ann.cluster
+    const { room, channel } = joinEve()
+    channel.answer(question => answerWithEmptyLog(question, { ...epoch, generation: 2 ** 32 - 2 }, members))
+    await eventually(() => room.peers.size).toBe(1)
+    await channel.broadcast({ ...status, epoch: { ...epoch, generation: 2 ** 31 - 1 } })
+    await eventually(() => ann.troubles.join()).toContain('in another epoch than it claims')
+    expect(ann.cluster.epoch).toEqual(epoch)
+  })
+
   it('generations whose order has a cycle does not keep the others apart', async () => {
     const [ann, bob, cleo, dan] = [
       await pages.open('ann', raft),
@@ -114,17 +125,20 @@ describe('a member that claims', () => {
     const [third, twoThirds] = [1_431_655_765, 2_863_311_530]
     let served = 0
     channel.answer(question => answerWithEmptyLog(question, epochOf(served), [peerId('n1')]))
-    await eventually(() => room.peers.size).toBe(4)
-    for (const [page, claimed, generation] of [
-      [dan, third, twoThirds],
-      [cleo, third, third],
-      [ann, 100, 100],
-    ] as const) {
+    const leadTo = async (page: typeof ann, generation: number) => {
       served = generation
       const joined = new Promise(resolve => page.cluster.on('epoch', resolve))
-      await channel.send(page.room.self, { ...status, epoch: epochOf(claimed) })
+      await channel.send(page.room.self, { ...status, epoch: epochOf(generation) })
       await joined
     }
+    pages.cut('dan', 'a-eve') // or the others would follow Dan
+    await eventually(() => [...room.peers.keys()]).toEqual([dan.room.self])
+    for (const generation of [third, twoThirds]) await leadTo(dan, generation)
+    const connected = new Promise(resolve => room.on('peer', () => room.peers.size === 4 && resolve(null)))
+    pages.cut()
+    await connected
+    await leadTo(cleo, third)
+    await leadTo(ann, 100)
     await room.leave()
     const epochIds = () => new Set([ann, bob, cleo, dan].map(({ cluster }) => cluster.epoch.id))
     await eventually(() => epochIds().size, { timeout: 15_000 }).toBe(1)

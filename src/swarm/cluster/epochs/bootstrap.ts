@@ -153,7 +153,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
   /** Rejects if the participant is not in the epoch that it claims, or if this page does not support the configuration. */
   async #fetchState({ peer, epoch }: ClaimedEpoch, signal: AbortSignal): Promise<RemoteClusterState> {
     const state = await fetchClusterState(this.#options.channel, peer, signal)
-    if (compareEpochs(state.epoch, epoch) > 0 || !this.#mayJoin(state.epoch))
+    if (compareEpochs(state.epoch, epoch) > 0 || !this.#beatsOwn(state.epoch) || !this.#mayJoin(state.epoch))
       throw new AskError('refused', 'it is in another epoch than it claims')
     this.#options.clusterOptions.protocol(state.config)
     return state
@@ -164,11 +164,14 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
     const { permissions } = this.#options.clusterOptions
     if (permissions?.isFounder) return null // a log of an epoch that it has yet to start is forged
     const trusted = permissions?.trustedParticipant() ?? null
-    const own = this.#options.replica()?.options.epoch
-    const beatsOwn = (epoch: ClusterEpoch) => own === undefined || compareEpochs(epoch, own) < 0
     return this.#claims.winner(
-      ({ peer, epoch }) => beatsOwn(epoch) && !askedPeers.has(peer) && (trusted === null || peer === trusted),
+      ({ peer, epoch }) => this.#beatsOwn(epoch) && !askedPeers.has(peer) && (trusted === null || peer === trusted),
     )
+  }
+
+  #beatsOwn(epoch: ClusterEpoch): boolean {
+    const own = this.#options.replica()?.options.epoch
+    return own === undefined || compareEpochs(epoch, own) < 0
   }
 
   #mayJoin(epoch: ClusterEpoch): boolean {
