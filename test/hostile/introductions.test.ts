@@ -5,7 +5,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
-import { introductionAdapter } from '../../src/swarm/room/introductions.ts'
+import { introductionAdapter, sendWaitMsMax } from '../../src/swarm/room/introductions.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { join, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
@@ -56,6 +56,14 @@ it('the flood of one member does not keep the signaling of others from being for
   await carol.adapter.send(bob.room.self, Uint8Array.of(0))
   await vi.advanceTimersByTimeAsync(0)
   expect(bob.senders).toContain('carol')
+})
+
+it('signaling that a page is made to send above its rate delays its later messages by seconds at most', async () => {
+  const { ann, bob } = await flood({ attackerCount: 0, messageCount: 0 })
+  const send = () => ann.adapter.send(bob.room.self, Uint8Array.of(0))
+  for (let number = 0; number < 2000; number++) void send()
+  await vi.advanceTimersByTimeAsync(sendWaitMsMax + 100)
+  expect(send()).toBeUndefined()
 })
 
 /** What Ann sends to Bob waits until `drain` is called. */

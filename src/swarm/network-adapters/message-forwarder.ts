@@ -92,9 +92,11 @@ export class MessageForwarder {
   }
 
   #setAnnounced(id: PeerId, peers: readonly PeerId[]): void {
-    const known = new Set(this.#announced.get(id))
-    const isAccepted = (peer: PeerId) => known.has(peer) || this.#announcedPeerRate.take(id, 1, performance.now())
-    this.#announced.set(id, peers.filter(isAccepted))
+    // Known peers keep their order, which decides who is listed: changing it would replace listed ones without a limit.
+    const [before, now] = [new Set(this.#announced.get(id)), new Set(peers)]
+    const kept = [...before].filter(peer => now.has(peer))
+    const isAdded = (peer: PeerId) => !before.has(peer) && this.#announcedPeerRate.take(id, 1, performance.now())
+    this.#announced.set(id, [...kept, ...[...now].filter(isAdded)])
     // A sender that never becomes a neighbour is never removed as one.
     const strangers = [...this.#announced.keys()].filter(sender => !this.#links.has(sender))
     if (strangers.length > adapterPeersMax) this.#announced.delete(strangers[0]!)

@@ -33,6 +33,8 @@ const linkRate = { perSecond: defaultLimits.messagesPerSecondMax / 2, capacity: 
 export const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
 /** Of this peer's own messages: below what its neighbour forwards, also if that was busy. A tunnel ends if one is dropped. */
 const ownRate = { perSecond: 0.9 * senderRate.perSecond, capacity: senderRate.capacity / 4 }
+/** Signaling does not wait when it is asked to, and others can cause it: its debt, and a timer for each message, would grow for ever. */
+export const sendWaitMsMax = 4000
 /** A large message counts as several, so that these rates also keep the limits of bytes. */
 const bytesPerMessage = 16_384
 /** A tunnel combines small messages while it waits: twelve members that send them to one peer stay within its link's rate. */
@@ -86,6 +88,7 @@ function linkOver(send: (bytes: Uint8Array) => Promise<void>): NeighbourLink {
     send(bytes) {
       const cost = bytes.length < bytesPerMessage ? smallMessageCost : Math.ceil(bytes.length / bytesPerMessage)
       const waitMs = rate.overdraw(cost, performance.now())
+      if (waitMs > sendWaitMsMax) rate.refund(cost)
       unsentBytes += bytes.length
       const sent = send(bytes).finally(() => (unsentBytes -= bytes.length))
       if (unsentBytes > bufferedBytesHighWaterMark) return sleep(waitMs).then(() => sent)

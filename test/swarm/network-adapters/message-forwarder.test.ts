@@ -89,6 +89,25 @@ it('takes a limited number of new peers from a neighbour that announces and with
   expect(addedCount).toBe(Math.ceil(announcedPeerRate.capacity / 100))
 })
 
+it('lists the same peers after a neighbour has announced them in another order', () => {
+  const [ignoring, silent] = [
+    { receive() {}, peersChanged() {} },
+    { send: () => undefined, forward() {} },
+  ]
+  const forwarder = new MessageForwarder(ann, ignoring)
+  for (const neighbour of [eve, bob, host]) forwarder.addNeighbour(neighbour, silent)
+  const listedAfter = (peers: readonly PeerId[]) => {
+    const liar = new MessageForwarder(eve, ignoring)
+    for (const peer of peers) liar.addNeighbour(peer, silent)
+    liar.addNeighbour(ann, { ...silent, send: bytes => void forwarder.receive(eve, bytes) })
+    vi.runAllTimers()
+    return forwarder.peers()
+  }
+  const listed = listedAfter(invented)
+  expect(listed).toHaveLength(adapterPeersMax)
+  expect(listedAfter(invented.toReversed())).toEqual(listed)
+})
+
 it('announces together that many neighbours have left, and its other neighbours hear of the newcomer after them', () => {
   let sentBytes = 0
   const counting = { send: (bytes: Uint8Array) => void (sentBytes += bytes.length), forward: () => {} }
