@@ -256,9 +256,9 @@ export class RoomMembership {
 
   #handleBroadcast(author: PeerId, message: BroadcastMessage, copies: BroadcastCopies): void {
     const member = this.#members.get(author) ?? this.#addMember(author)
-    const latestSession = this.#broadcaster.currentSessionOf(author) ?? member.session ?? message.session
-    if (!member.hasReceivedHello) this.#setSession(member, latestSession)
-    else if (message.session !== member.session && message.session !== latestSession) return // from before a reload
+    const latestSession = () => this.#broadcaster.currentSessionOf(author) ?? member.session ?? message.session
+    if (!member.hasReceivedHello) this.#setSession(member, latestSession())
+    else if (message.session !== member.session && message.session !== latestSession()) return // from before a reload
     if (!this.#members.has(author)) return // banned by a listener
     if (message.type === 'heartbeat') this.#setProfile(member, message)
     else if (member.peer === null) this.#setProfile(member, { name: message.name, presence: '' })
