@@ -21,7 +21,7 @@ it('a copy never has the full lifetime, by which others recognize an own value',
   page.store('key', 'AA')
   await vi.advanceTimersByTimeAsync(20 * 60_000)
   expect(page.copiedKeys()).toEqual(['key'])
-  expect(page.copies.get('key')!.lifetimeMs).toBeLessThan(valueLifetimeMs)
+  expect(Math.max(...page.copies.map(({ lifetimeMs }) => lifetimeMs))).toBeLessThan(valueLifetimeMs)
 })
 
 it('large values that belong elsewhere are handed over slowly, and a small one does not wait for them', async () => {
@@ -43,7 +43,7 @@ it('values that grow during their lookup do not exceed the rate, and are copied 
   await vi.advanceTimersByTimeAsync(5)
   for (const key of keys) page.store(key, large)
   await vi.advanceTimersByTimeAsync(1000)
-  expect(page.copies.size).toBeLessThanOrEqual(allowedIn(1))
+  expect(page.copiedKeys().length).toBeLessThanOrEqual(allowedIn(1))
   await vi.advanceTimersByTimeAsync(11 * 60_000)
   expect(new Set(page.copiedKeys())).toEqual(new Set(keys))
 })
@@ -52,17 +52,17 @@ it('the rate also limits the copies that are due after five to ten minutes', asy
   const page = await startPage()
   for (let key = 0; key < 300; key++) page.store(`${key}`, large, members[key % 3])
   await vi.advanceTimersByTimeAsync(7 * 60_000)
-  expect(page.copies.size).toBeGreaterThan(allowedIn(60))
-  expect(page.copies.size).toBeLessThanOrEqual(allowedIn(120))
+  expect(page.copiedKeys().length).toBeGreaterThan(allowedIn(60))
+  expect(page.copiedKeys().length).toBeLessThanOrEqual(allowedIn(120))
 })
 
 const members = memberIds(20)
 
 async function startPage(beforeReply = () => {}) {
-  const copies = new Map<string, StoreMessage>()
+  const copies: StoreMessage[] = []
   const send = (to: PeerId, bytes: Uint8Array) => {
     const message = decode(messageSchema, bytes, 'message')
-    if (message.type === 'store') copies.set(message.key, message)
+    if (message.type === 'store') copies.push(message)
     if (message.type !== 'findNode') return
     setTimeout(() => {
       beforeReply()
@@ -75,7 +75,7 @@ async function startPage(beforeReply = () => {}) {
   await vi.advanceTimersByTimeAsync(0)
   return {
     copies,
-    copiedKeys: () => [...copies.keys()],
+    copiedKeys: () => [...new Set(copies.map(({ key }) => key))],
     membersChanged: on.mock.lastCall![1] as () => void,
     store(key: string, value: string, from = members[0]!): void {
       const version = { value, sequence: Date.now(), signature: null }
