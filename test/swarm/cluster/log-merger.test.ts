@@ -1,7 +1,8 @@
 // Log merger: what it does with entries behind a gap, which may never be merged.
 
 import { beforeEach, expect, it } from 'vitest'
-import { LogMerger, unmergedLengthMax } from '../../../src/swarm/cluster/log/log-merger.ts'
+import { LogMerger } from '../../../src/swarm/cluster/log/log-merger.ts'
+import { unmergedLengthMax } from '../../../src/swarm/cluster/log/writer-logs.ts'
 import { writersMax } from '../../../src/swarm/cluster/messages.ts'
 import { usedHeapBytes } from '../../collect-garbage.ts'
 import { slowDownKeys } from '../encoding/slow-keys.ts'

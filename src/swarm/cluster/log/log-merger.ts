@@ -2,42 +2,24 @@
 // an earlier one, which the watermark of each log tells.
 
 import { MalformedError } from '../../../core/byte-reader-writer.ts'
-import { groupBy } from '../../../core/group-by.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Fault } from '../../../faults/fault.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
-import {
-  type ClusterLogPosition,
-  logEntryBytesMax,
-  logIndexesMax,
-  participantOfWriter,
-  writersMax,
-} from '../messages.ts'
+import { type ClusterLogPosition, logIndexesMax } from '../messages.ts'
 import { type ClusterLogEntry, decodeLogEntry, hostedNodeOf, placeholderEntry } from './log-entry.ts'
 import { MergeQueue, mergeTimeoutMs } from './merge-queue.ts'
-import {
-  emptyWriterLog,
-  headOf,
-  type LogHead,
-  lengthOf,
-  type UnmergedEntry,
-  unmergedLengthOf,
-  type WriterLog,
-} from './writer-log.ts'
+import { headOf, type LogHead, type UnmergedEntry, type WriterLog } from './writer-log.ts'
+import { type MergedWriters, WriterLogs } from './writer-logs.ts'
 
 /** Limit of one writer's entries that wait to be merged. Later ones are asked for again. */
 const unmergedEntriesMax = 20_000
 /** Faults behind a gap are all parsed again when it closes. Longer ones, which are rare, are asked for again instead. */
 const faultBehindGapLengthMax = 256
-/** Characters of all entries that wait: twice what a merged log holds. See `#makeRoom`. */
-export const unmergedLengthMax = 4 * logEntryBytesMax
 /** A flood of backdated entries can keep all others from being merged. */
 const catchUpTimeoutMs = 2 * mergeTimeoutMs
 
 /** Whether it is too early to tell if this writer may record what happens to the node. */
 type AwaitsHolder = (node: PeerId, writer: string) => boolean
-/** Those with an entry in the merged log. */
-type MergedWriters = Pick<ReadonlySet<string>, 'has'>
 
 export interface LogMergerOptions {
   /** Time of the run, by this page's clock. */
@@ -58,11 +40,7 @@ export interface ReadyLogEntry extends ClusterLogPosition, Pick<UnmergedEntry, '
 export class LogMerger {
   readonly #options: LogMergerOptions
   readonly #awaitsHolder: AwaitsHolder
-  readonly #mergedWriters: MergedWriters
-  readonly #logs = new Map<string, WriterLog>()
-  /** Without their entries. Only of merged writers, so `mergedLogEntriesMax` limits them. */
-  readonly #evictedLogs = new Map<string, WriterLog>()
-  #unmergedLength = 0
+  readonly #logs: WriterLogs
   /** Callers of `caughtUp`, each with the time up to which entries must be merged. */
   readonly #catchUpWaiters = new Map<() => void, number>()
 
@@ -73,19 +51,18 @@ export class LogMerger {
   ) {
     this.#options = options
     this.#awaitsHolder = awaitsHolder
-    this.#mergedWriters = mergedWriters
+    this.#logs = new WriterLogs(options.otherWriters, mergedWriters)
   }
 
   /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
   add(writer: string, index: number, text: string, own: TraceEvent<any> | null, skipsGap = false): void {
     if (index >= logIndexesMax) return // it would have no cause number
-    // A copy can have a writer for each entry, and none of them waits: choosing a log to evict for each would take minutes.
-    if (skipsGap && this.#logs.size >= writersMax) for (const absent of this.#absentLogs()) this.#evict(absent)
-    const log = this.#logOf(writer, own !== null)
+    if (skipsGap) this.#logs.evictAllAbsentIfFull()
+    const log = this.#logs.activate(writer, own !== null)
     if (log === null || log.isRejected || index < log.nextIndex || log.unmergedEntries.has(index)) return
     if (own === null && !skipsGap && index >= log.nextIndex + unmergedEntriesMax) return
     if (skipsGap) {
-      this.#removeFrom(log, log.nextIndex)
+      this.#logs.truncate(log)
       log.nextIndex = log.missingIndex = index
     }
     try {
@@ -96,9 +73,7 @@ export class LogMerger {
       const isRestart = isFault && (event.fault as Partial<Fault> | null)?.type === 'restart'
       const node = hostedNodeOf(entry)
       const unmerged = { text, atMs, cause, node, isFault, isRestart, receivedMs: this.#options.nowMs(), own }
-      log.unmergedEntries.set(index, unmerged)
-      this.#unmergedLength += lengthOf(unmerged)
-      if (this.#unmergedLength > unmergedLengthMax) this.#makeRoom()
+      this.#logs.addEntry(log, index, unmerged)
       this.#advanceMissingIndex(log, index, entry)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
@@ -118,40 +93,11 @@ export class LogMerger {
   }
 
   /**
-   * Absent writers count together: a participant can leave a thousand behind, each with less than an honest one has. The longest
-   * backlog can be honest, too, so its writer is not rejected: its entries are asked for again after its next status.
-   */
-  #makeRoom(): void {
-    const absent = this.#absentLogs()
-    if (unmergedLengthOf(absent) > unmergedLengthMax / 2) for (const log of absent) this.#removeFrom(log, log.nextIndex)
-    else {
-      const lengths = [...this.#logs.values()].map(log => ({ log, length: unmergedLengthOf([log]) }))
-      const { log } = lengths.reduce((most, other) => (other.length > most.length ? other : most))
-      this.#removeFrom(log, log.nextIndex)
-    }
-  }
-
-  #absentLogs(): readonly WriterLog[] {
-    const present = new Set(this.#options.otherWriters())
-    return [...this.#logs.values()].filter(log => !log.isOwn && !present.has(log.writer))
-  }
-
-  #remove(log: WriterLog, index: number): void {
-    this.#unmergedLength -= lengthOf(log.unmergedEntries.get(index)!)
-    log.unmergedEntries.delete(index)
-  }
-
-  #removeFrom(log: WriterLog, first: number): void {
-    for (const index of log.unmergedEntries.keys()) if (index >= first) this.#remove(log, index)
-    log.missingIndex = first
-  }
-
-  /**
    * All entries of the writer before this time have an index below `beforeIndex`. The watermark counts once they have
    * been received.
    */
   advanceWatermark(writer: string, beforeIndex: number, watermarkMs: number): void {
-    const log = this.#logOf(writer)
+    const log = this.#logs.activate(writer)
     if (log === null || watermarkMs <= log.watermarkMs || this.missingIndexOf(writer) < beforeIndex) return
     log.watermarkMs = watermarkMs
     log.awaitedSinceMs = null
@@ -159,16 +105,16 @@ export class LogMerger {
 
   /** Whether some of the writer's entries before this index have not been received. */
   isMissingEntries(writer: string, beforeIndex: number): boolean {
-    return this.#knownLogOf(writer)?.isRejected !== true && this.missingIndexOf(writer) < beforeIndex
+    return this.#logs.find(writer)?.isRejected !== true && this.missingIndexOf(writer) < beforeIndex
   }
 
   missingIndexOf(writer: string): number {
-    return this.#knownLogOf(writer)?.missingIndex ?? 0
+    return this.#logs.find(writer)?.missingIndex ?? 0
   }
 
   /** In the own log, or in that of one of these writers. */
   hasUnmergedFaults(isIncluded: (writer: string) => boolean): boolean {
-    for (const { writer, isOwn, unmergedEntries } of this.#logs.values()) {
+    for (const { writer, isOwn, unmergedEntries } of this.#logs.active.values()) {
       if (unmergedEntries.size === 0 || !(isOwn || isIncluded(writer))) continue
       for (const { isFault } of unmergedEntries.values()) if (isFault) return true
     }
@@ -177,16 +123,16 @@ export class LogMerger {
 
   /** Or dropped for good, with the log of a rejected writer. */
   isTaken({ writer, index }: ClusterLogPosition): boolean {
-    const log = this.#knownLogOf(writer)
+    const log = this.#logs.find(writer)
     return log !== undefined && (log.isRejected || index < log.nextIndex)
   }
 
   /** Ignores the writer's log from now on. */
   rejectWriter(writer: string, reason: string): void {
-    const log = this.#logOf(writer)
+    const log = this.#logs.activate(writer)
     if (log !== null) {
       log.isRejected = true
-      this.#removeFrom(log, log.nextIndex)
+      this.#logs.truncate(log)
     }
     this.#options.writerRejected(writer, reason)
   }
@@ -197,13 +143,13 @@ export class LogMerger {
    */
   *takeReady(isImmediate: boolean, isTimeUp: () => boolean = () => false): Generator<ReadyLogEntry> {
     const otherWriters = new Set(this.#options.otherWriters())
-    for (const log of this.#logs.values()) {
+    for (const log of this.#logs.active.values()) {
       // Only its writer can fill a gap. If it returns, it is asked for the later entries again.
       const hasGap = log.unmergedEntries.size > log.missingIndex - log.nextIndex
-      if (hasGap && !otherWriters.has(log.writer)) this.#removeFrom(log, log.missingIndex)
+      if (hasGap && !otherWriters.has(log.writer)) this.#logs.truncate(log, log.missingIndex)
     }
-    const openLogs = isImmediate ? [] : [...otherWriters].flatMap(writer => this.#logOf(writer) ?? [])
-    const queue = new MergeQueue({ logs: this.#logs, otherWriters, openLogs, nowMs: this.#options.nowMs() })
+    const openLogs = isImmediate ? [] : [...otherWriters].flatMap(writer => this.#logs.activate(writer) ?? [])
+    const queue = new MergeQueue({ logs: this.#logs.active, otherWriters, openLogs, nowMs: this.#options.nowMs() })
     for (const head of queue.drain()) {
       if (this.#isUndecided(head)) break // later entries of all writers wait, too, to keep their order
       yield this.#take(head)
@@ -218,7 +164,7 @@ export class LogMerger {
 
   /** Removes and returns this entry if it is the next of its writer. */
   takeAt({ writer, index }: ClusterLogPosition): ReadyLogEntry | null {
-    const log = this.#logs.get(writer)
+    const log = this.#logs.active.get(writer)
     const unmerged = log?.unmergedEntries.get(index)
     return log?.nextIndex === index && unmerged !== undefined ? this.#take({ log, unmerged }) : null
   }
@@ -247,37 +193,10 @@ export class LogMerger {
     }
   }
 
-  #knownLogOf(writer: string): WriterLog | undefined {
-    return this.#logs.get(writer) ?? this.#evictedLogs.get(writer)
-  }
-
-  /** A further writer evicts the shortest log of the participant with the most absent ones. */
-  #logOf(writer: string, isOwn = false): WriterLog | null {
-    const known = this.#logs.get(writer)
-    if (known !== undefined) return known
-    if (this.#logs.size >= writersMax) {
-      const absent = this.#absentLogs()
-      if (absent.length === 0) return null
-      const groups = [...groupBy(absent, log => participantOfWriter(log.writer)).values()]
-      const crowded = groups.reduce((most, group) => (group.length > most.length ? group : most))
-      this.#evict(crowded.reduce((least, log) => (log.nextIndex < least.nextIndex ? log : least)))
-    }
-    const log = this.#evictedLogs.get(writer) ?? emptyWriterLog(writer, isOwn)
-    this.#evictedLogs.delete(writer)
-    this.#logs.set(writer, log)
-    return log
-  }
-
-  #evict(log: WriterLog): void {
-    this.#removeFrom(log, log.nextIndex)
-    this.#logs.delete(log.writer)
-    if (this.#mergedWriters.has(log.writer)) this.#evictedLogs.set(log.writer, log)
-  }
-
   /** A text that was accepted can be refused now: the limit for colliding keys is one of time. */
   #take({ log, unmerged: { text, atMs, own } }: LogHead): ReadyLogEntry {
     const position = { writer: log.writer, index: log.nextIndex++ }
-    this.#remove(log, position.index)
+    this.#logs.removeEntry(log, position.index)
     try {
       return { ...position, text, entry: decodeLogEntry(text), own }
     } catch (error) {
@@ -289,6 +208,6 @@ export class LogMerger {
   }
 
   #heads(): LogHead[] {
-    return [...this.#logs.values()].flatMap(log => headOf(log) ?? [])
+    return [...this.#logs.active.values()].flatMap(log => headOf(log) ?? [])
   }
 }

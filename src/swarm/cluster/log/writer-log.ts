@@ -53,9 +53,3 @@ export const emptyWriterLog = (writer: string, isOwn: boolean): WriterLog => ({
   awaitedSinceMs: null,
   isRejected: false,
 })
-
-/** The record of an entry counts, too: the shortest text has only 23 characters. The merged log limits own entries. */
-export const lengthOf = ({ text, own }: UnmergedEntry): number => (own === null ? text.length + 128 : 0)
-
-export const unmergedLengthOf = (logs: readonly WriterLog[]): number =>
-  logs.flatMap(log => [...log.unmergedEntries.values()]).reduce((sum, unmerged) => sum + lengthOf(unmerged), 0)
