@@ -3,6 +3,7 @@
 
 import { expect, it, vi } from 'vitest'
 import { MemberList } from '../../src/core/cluster-members.ts'
+import { copyRejectionsMax } from '../../src/swarm/cluster/log/log-limits.ts'
 import { MergedLog } from '../../src/swarm/cluster/log/merged-log.ts'
 import { logIndexesMax, writersMax } from '../../src/swarm/cluster/messages.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
@@ -13,7 +14,7 @@ const heal = entryOf({ type: 'heal' })
 const skipped = entryOf({ type: 'pause', node: 'nobody' })
 
 function emptyLog() {
-  const [faultReceived, otherWriters] = [vi.fn(), vi.fn(() => [])]
+  const [faultReceived, writerRejected, otherWriters] = [vi.fn(), vi.fn(), vi.fn(() => [])]
   const log = new MergedLog({
     protocol: effectsProtocol,
     members: new MemberList([]),
@@ -21,9 +22,9 @@ function emptyLog() {
     otherWriters,
     faultReceived,
     eventMerged() {},
-    writerRejected() {},
+    writerRejected,
   })
-  return { log, faultReceived, otherWriters }
+  return { log, faultReceived, writerRejected, otherWriters }
 }
 
 /** Ann writes these entries, and is away while other ids take all places. */
@@ -73,4 +74,17 @@ it('no entry is merged whose index a later one could not name as its cause', () 
   log.receiveBatch(ann, logIndexesMax, [heal])
   log.mergeReady(true)
   expect(log.entries.map(({ index }) => index)).toEqual([logIndexesMax - 1])
+})
+
+it.each(['{', entryOf({ type: 'unknown' })])('a copy whose writers all have the entry %s causes few reports', text => {
+  const { log, writerRejected } = emptyLog()
+  const invalid = Array.from({ length: writersMax }, (_, number) => ({
+    writer: `eve${number} 1`,
+    index: 0,
+    atMs: 0,
+    text,
+  }))
+  log.copyFrom(invalid.toSpliced(1, 0, { writer: ann, index: 0, atMs: 0, text: heal }))
+  expect(writerRejected).toHaveBeenCalledTimes(copyRejectionsMax)
+  expect(log.entries.map(({ writer }) => writer)).toEqual([ann])
 })

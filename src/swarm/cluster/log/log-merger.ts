@@ -43,6 +43,7 @@ export class LogMerger {
   readonly #logs: WriterLogs
   /** Callers of `caughtUp`, each with the time up to which entries must be merged. */
   readonly #catchUpWaiters = new Map<() => void, number>()
+  #rejectionCount = 0
 
   constructor(
     options: LogMergerOptions,
@@ -52,6 +53,10 @@ export class LogMerger {
     this.#options = options
     this.#awaitsHolder = awaitsHolder
     this.#logs = new WriterLogs(options.otherWriters, mergedWriters)
+  }
+
+  get rejectionCount(): number {
+    return this.#rejectionCount
   }
 
   /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
@@ -134,6 +139,7 @@ export class LogMerger {
       log.isRejected = true
       this.#logs.truncate(log)
     }
+    this.#rejectionCount++
     this.#options.writerRejected(writer, reason)
   }
 
