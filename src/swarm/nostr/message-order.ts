@@ -18,7 +18,7 @@ export class MessageOrder<Message> {
   }
 
   receive(number: number, message: Message): void {
-    if (number < this.#next || this.#waiting.size === waitingMessagesMax) return
+    if (number < this.#next || (number > this.#next && this.#waiting.size === waitingMessagesMax)) return
     this.#waiting.set(number, message)
     if (number === this.#next || this.#cancelSkip === null) this.#deliverNext() // others must not restart the timeout
   }

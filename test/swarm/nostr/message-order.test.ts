@@ -1,7 +1,7 @@
 // Goal: a lost message delays those after it by a bounded time. Method: simulated time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { MessageOrder, missingMessageTimeoutMs } from '../../../src/swarm/nostr/message-order.ts'
+import { MessageOrder, missingMessageTimeoutMs, waitingMessagesMax } from '../../../src/swarm/nostr/message-order.ts'
 
 it.each([
   { kind: 'repeated', numbers: [1, 1, 1, 1], expected: [1] },
@@ -17,4 +17,12 @@ it.each([
     vi.advanceTimersByTime(missingMessageTimeoutMs / numbers.length)
   }
   expect(delivered).toEqual(expected)
+})
+
+it('the missing message is accepted when no more can wait for it', () => {
+  const delivered: number[] = []
+  const order = new MessageOrder<number>(message => delivered.push(message))
+  for (let number = 1; number <= 2 * waitingMessagesMax; number++) order.receive(number, number)
+  order.receive(0, 0)
+  expect(delivered).toEqual([...Array(waitingMessagesMax + 1).keys()])
 })
