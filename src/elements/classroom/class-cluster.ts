@@ -63,6 +63,9 @@ export class ClassCluster {
   static async open(options: ClassClusterOptions): Promise<ClassCluster> {
     const { room, epoch, attributes, isFounder, isLecturer, lesson, changed, trouble } = options
     const lab = await requireLab(attributes.protocol)
+    // A link joins a class without a click, also in a hidden frame.
+    const isUnused = globalThis.navigator?.userActivation?.hasBeenActive === false
+    if (isUnused && lab.onRealPeers?.wallet !== undefined) pageMiner.stop('user')
     const hasNodePerParticipant = lab.onRealPeers?.hasNodePerParticipant === true
     const injectorsOf = (fault: Fault) =>
       fault.type === 'join' && hasNodePerParticipant ? null : injectorsIn(lesson(), fault)
@@ -173,12 +176,12 @@ export class ClassCluster {
     return this.#mayMine
   }
 
-  /** Only a change counts: whoever may mine can still stop, to save the battery. */
+  /** Whoever may mine can still stop, to save the battery. */
   allowMining(mayMine: boolean): void {
     if (mayMine === this.#mayMine) return
     this.#mayMine = mayMine
-    if (mayMine) pageMiner.resume()
-    else pageMiner.stop()
+    if (mayMine) pageMiner.resume('role')
+    else pageMiner.stop('role')
   }
 
   /** Leaves its nodes to the others. */

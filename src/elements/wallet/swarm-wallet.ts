@@ -109,8 +109,8 @@ export class SwarmWallet extends LitElement {
     const { texts } = this.#language
     const { isStopped, isThrottled } = pageMiner
     const toggle = () => {
-      if (isStopped) pageMiner.resume()
-      else pageMiner.stop()
+      if (isStopped) pageMiner.resume('user')
+      else pageMiner.stop('user')
       this.requestUpdate()
     }
     return html`<div class="row">

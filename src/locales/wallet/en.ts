@@ -8,7 +8,7 @@ export const en: WalletTexts = {
   throttled: 'It works less while the page is hidden or the battery is in use.',
   stopped: 'This computer does not mine.',
   stop: 'Stop mining',
-  resume: 'Mine again',
+  resume: 'Start mining',
   participant: 'Who',
   shareOfWork: blocks => `Found of the last ${blocks} blocks`,
   coins: 'Coins',

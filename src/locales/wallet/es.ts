@@ -8,7 +8,7 @@ export const es: WalletTexts = {
   throttled: 'Trabaja menos mientras la página está oculta o se usa la batería.',
   stopped: 'Este ordenador no mina.',
   stop: 'Dejar de minar',
-  resume: 'Volver a minar',
+  resume: 'Empezar a minar',
   participant: 'Quién',
   shareOfWork: blocks => `Encontró de los últimos ${blocks} bloques`,
   coins: 'Monedas',

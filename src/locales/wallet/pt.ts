@@ -8,7 +8,7 @@ export const pt: WalletTexts = {
   throttled: 'Ele trabalha menos enquanto a página está oculta ou a bateria está em uso.',
   stopped: 'Este computador não minera.',
   stop: 'Parar de minerar',
-  resume: 'Minerar de novo',
+  resume: 'Começar a minerar',
   participant: 'Quem',
   shareOfWork: blocks => `Encontrou dos últimos ${blocks} blocos`,
   coins: 'Moedas',

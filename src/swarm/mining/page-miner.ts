@@ -7,6 +7,9 @@ import { MiningPool } from './mining-pool.ts'
 /** In the background, a worker rests for three quarters of the time. */
 const restFactorInBackground = 3
 
+/** Kept apart, so that the lecturer of a class cannot undo the choice of the user. */
+type MinerStopReason = 'user' | 'role'
+
 interface CurrentSearch {
   readonly header: BlockHeader
   readonly resolve: (header: BlockHeader) => void
@@ -24,7 +27,7 @@ export class PageMiner {
   readonly #searches = new Map<object, CurrentSearch>()
   #pool: MiningPool | null = null
   #battery: Battery | null = null
-  #isStopped = false
+  readonly #stopReasons = new Set<MinerStopReason>()
   #triedNonces = 0
 
   /** Since the page was loaded. */
@@ -33,7 +36,7 @@ export class PageMiner {
   }
 
   get isStopped(): boolean {
-    return this.#isStopped
+    return this.#stopReasons.size > 0
   }
 
   get isThrottled(): boolean {
@@ -58,21 +61,20 @@ export class PageMiner {
     if (this.#searches.size === 0) this.#closePool()
   }
 
-  stop(): void {
-    this.#isStopped = true
+  stop(reason: MinerStopReason): void {
+    this.#stopReasons.add(reason)
     this.#closePool()
   }
 
-  /** Searches are as likely to end as if they had not been interrupted. */
-  resume(): void {
-    if (!this.#isStopped) return
-    this.#isStopped = false
+  /** Unless it is stopped for another reason, too. Searches are as likely to end as if they had not been interrupted. */
+  resume(reason: MinerStopReason): void {
+    if (!this.#stopReasons.delete(reason)) return
     for (const [node, search] of this.#searches) this.#search(node, { ...search, stop: new AbortController() })
   }
 
   #search(node: object, search: CurrentSearch): void {
     this.#searches.set(node, search)
-    if (this.#isStopped) return
+    if (this.isStopped) return
     const { header, resolve, reject, stop } = search
     let triedBefore = 0
     const onProgress = (tried: number) => {

@@ -74,7 +74,7 @@ const soon = { timeout: 60_000, intervals: [100] }
 /** Until all of them have so many more blocks and agree. One mines longer, as nothing else decides between equal branches. */
 async function mineTogether(pages: readonly Page[], blocks: number): Promise<void> {
   const height = await highestOf(pages)
-  await clickAll(pages, 'Mine again')
+  await clickAll(pages, 'Start mining')
   for (const page of pages) await expect.poll(() => heightOf(page), soon).toBeGreaterThanOrEqual(height + blocks)
   await clickAll(pages.slice(1), 'Stop mining')
   const reached = await highestOf(pages)

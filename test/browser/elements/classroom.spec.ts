@@ -314,3 +314,16 @@ test('an element that is removed and moved keeps the records of its lecturer, an
   expect(seatCount).toBeGreaterThan(0)
   await expect(seats).toHaveCount(seatCount)
 })
+
+test('a page that has only followed the link to a class mines after a click', async ({ context }) => {
+  const { lecturer, student } = await startClass(context, '?protocol=proof-of-work')
+  const miningWorkers = () => student.workers().filter(worker => worker.url().includes('mining-worker'))
+  await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
+  await lecturer.getByRole('button', { name: 'Run on the devices of the class' }).press('Enter')
+  // Seen from the lecturer, as a query of Playwright counts as a gesture of the user.
+  await expect(lecturer.locator('swarm-wallet tbody tr', { hasNotText: /Lecturer|away/ })).toHaveCount(1)
+  await expect(student.getByText('This computer does not mine.')).toBeVisible()
+  expect(miningWorkers()).toEqual([])
+  await student.getByRole('button', { name: 'Start mining' }).press('Enter')
+  await expect.poll(miningWorkers).not.toEqual([])
+})

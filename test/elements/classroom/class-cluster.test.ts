@@ -6,6 +6,7 @@ import { ClassCluster } from '../../../src/elements/classroom/class-cluster.ts'
 import { emptyLesson } from '../../../src/elements/classroom/signed-lesson.ts'
 import { requireLab } from '../../../src/elements/lab/session/load-changed-experiment.ts'
 import { clusterMessage, newWriter } from '../../../src/swarm/cluster/messages.ts'
+import { pageMiner } from '../../../src/swarm/mining/page-miner.ts'
 import { epoch, lecturer } from '../../hostile/class-pages.ts'
 import { InMemoryPages } from '../../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled } from '../../swarm/simulated-time.ts'
@@ -14,6 +15,7 @@ const pages = new InMemoryPages()
 afterEach(async () => {
   await pages.close()
   vi.useRealTimers()
+  pageMiner.resume('user')
 })
 
 const [ann, bob] = [peerId('ann'), peerId('bob')]
@@ -87,4 +89,14 @@ it('a cut that is made before the end of the previous one is recorded lasts unti
   ofLecturer.cluster.injectFault({ type: 'heal' })
   await vi.advanceTimersByTimeAsync(4000)
   expect(ofLecturer.keepSides([[bob], [ann]])).toBe(false)
+})
+
+it('neither a change of roles nor the end of a run starts a miner that its user has stopped', async () => {
+  const { ofAnn } = await openClass('ping')
+  pageMiner.stop('user')
+  for (const mayMine of [false, true, false]) ofAnn.allowMining(mayMine)
+  await advanceTimeUntilSettled(ofAnn.close())
+  expect(pageMiner.isStopped).toBe(true)
+  pageMiner.resume('user')
+  expect(pageMiner.isStopped).toBe(false)
 })

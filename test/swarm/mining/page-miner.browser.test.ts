@@ -38,11 +38,11 @@ test('takes less of the processor while its page is hidden', () => {
 
 test('tries no nonce while it is stopped, and then goes on with the same searches', async () => {
   const miner = new PageMiner()
-  miner.stop()
+  miner.stop('user')
   const search = miner.findNonce({}, headerOf(0, 1_000))
   await new Promise(resolve => setTimeout(resolve, 200))
   expect(miner.triedNonces).toBe(0)
-  miner.resume()
+  miner.resume('user')
   expect(isFound(await search)).toBe(true)
   expect(miner.triedNonces).toBeGreaterThan(0)
 })
