@@ -15,18 +15,19 @@ const kinds: readonly NetworkLibrary[] = ['raw', 'tabswarm', 'carried', 'peerjs'
 const others: readonly NetworkLibrary[] = ['peerjs', 'trystero', 'y-webrtc', 'libp2p']
 /** Tabs of one browser context would share documents over a BroadcastChannel. */
 const meetsApart: readonly NetworkLibrary[] = ['y-webrtc']
+const hasTargets = (kind: NetworkLibrary): boolean => kind === 'raw' || kind === 'tabswarm'
 /** Those of the targets have more: one round can take twice as long as the next. */
-const roundsOf = (kind: NetworkLibrary): number => (kind === 'raw' || kind === 'tabswarm' ? 11 : 3)
+const roundsOf = (kind: NetworkLibrary): number => (hasTargets(kind) ? 11 : 3)
 const meshTabs = 6
 /** New tabs go on starting and compiling after they have loaded: times that are measured meanwhile are longer, and vary more. */
 const tabStartMs = 700
 const idleMs = 10_000
 /** A single garbage collection can dominate one sample. */
-const idleRoundCount = 3
-/** Then it is idle: a room fetches what it may need later, and V8 collects what twenty megabytes left, nine seconds long. */
-const settleMs = 10_000
+const idleRoundsOf = (kind: NetworkLibrary): number => (hasTargets(kind) ? 3 : 1)
+/** Then it is idle. Traces show that V8 collects what the transfers have left up to 33 seconds later, also with bare channels. */
+const settleMs = 35_000
 /** What is not there by then has lost its way. */
-const stuckMs = 60_000
+const stuckMs = 90_000
 
 const units = {
   'first message': 'ms',
@@ -79,7 +80,7 @@ async function measurePair(meeting: Meeting, figures: Table[NetworkLibrary]): Pr
     figures.bulk.push(await tab.evaluate(() => window.swarmBench.bulk()))
     await other!.evaluate(() => window.swarmBench.receiveFiles())
     figures.file.push(...[await tab.evaluate(() => window.swarmBench.file())].filter(rate => rate !== null))
-    if (meeting.round < idleRoundCount) figures['two idle tabs'].push(await idlePercent(meeting.browser))
+    if (meeting.round < idleRoundsOf(meeting.kind)) figures['two idle tabs'].push(await idlePercent(meeting.browser))
   })
 }
 
