@@ -3,7 +3,7 @@
 
 import { expect, it, vi } from 'vitest'
 import { MemberList } from '../../src/core/cluster-members.ts'
-import { copyRejectionsMax } from '../../src/swarm/cluster/log/log-limits.ts'
+import { reportedRejectionsMax } from '../../src/swarm/cluster/log/log-merger.ts'
 import { MergedLog } from '../../src/swarm/cluster/log/merged-log.ts'
 import { logIndexesMax, writersMax } from '../../src/swarm/cluster/messages.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
@@ -76,7 +76,7 @@ it('no entry is merged whose index a later one could not name as its cause', () 
   expect(log.entries.map(({ index }) => index)).toEqual([logIndexesMax - 1])
 })
 
-it.each(['{', entryOf({ type: 'unknown' })])('a copy whose writers all have the entry %s causes few reports', text => {
+it.each(['{', entryOf({ type: 'unknown' })])('a copy goes on after many entries %s, and reports few', text => {
   const { log, writerRejected } = emptyLog()
   const invalid = Array.from({ length: writersMax }, (_, number) => ({
     writer: `eve${number} 1`,
@@ -84,7 +84,7 @@ it.each(['{', entryOf({ type: 'unknown' })])('a copy whose writers all have the 
     atMs: 0,
     text,
   }))
-  log.copyFrom(invalid.toSpliced(1, 0, { writer: ann, index: 0, atMs: 0, text: heal }))
-  expect(writerRejected).toHaveBeenCalledTimes(copyRejectionsMax)
+  log.copyFrom([...invalid, { writer: ann, index: 0, atMs: 0, text: heal }])
+  expect(writerRejected).toHaveBeenCalledTimes(reportedRejectionsMax)
   expect(log.entries.map(({ writer }) => writer)).toEqual([ann])
 })

@@ -12,8 +12,6 @@ import { NodeMemory } from '../node-memory.ts'
 export const mergedLogEntriesMax = 100_000
 /** Bytes of all entries: those of the protocols have three hundred. A newcomer fetches them within half a minute. */
 export const mergedLogLengthMax = 33_554_432
-/** Writers of a copy that may be rejected, such as those of another version. A forged one can have a writer, and a report, for each entry. */
-export const copyRejectionsMax = 128
 /** Estimated memory of the events and of the replayed nodes. A short entry can have large effects. */
 const mergedLogMemoryBytesMax = 512 * 2 ** 20
 /** What a lab keeps about a message that never arrives. */

@@ -15,6 +15,8 @@ import { type MergedWriters, WriterLogs } from './writer-logs.ts'
 const unmergedEntriesMax = 20_000
 /** Faults behind a gap are all parsed again when it closes. Longer ones, which are rare, are asked for again instead. */
 const faultBehindGapLengthMax = 256
+/** A forged copy can have an invalid entry of another writer in each of its 100,000 places. */
+export const reportedRejectionsMax = 128
 /** A flood of backdated entries can keep all others from being merged. */
 const catchUpTimeoutMs = 2 * mergeTimeoutMs
 
@@ -53,10 +55,6 @@ export class LogMerger {
     this.#options = options
     this.#awaitsHolder = awaitsHolder
     this.#logs = new WriterLogs(options.otherWriters, mergedWriters)
-  }
-
-  get rejectionCount(): number {
-    return this.#rejectionCount
   }
 
   /** Adds an entry; duplicates are ignored. If it `skipsGap`, the missing entries before it are not waited for. */
@@ -139,8 +137,7 @@ export class LogMerger {
       log.isRejected = true
       this.#logs.truncate(log)
     }
-    this.#rejectionCount++
-    this.#options.writerRejected(writer, reason)
+    if (++this.#rejectionCount <= reportedRejectionsMax) this.#options.writerRejected(writer, reason)
   }
 
   /**

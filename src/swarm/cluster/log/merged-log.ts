@@ -14,7 +14,7 @@ import { NodeWriters, type NodeWritersOptions } from '../ownership/node-writers.
 import { isLoggedByHost } from '../permissions.ts'
 import type { ClusterLogEntry } from './log-entry.ts'
 import { LogEventValidator } from './log-event-validator.ts'
-import { copyRejectionsMax, LogUsage } from './log-limits.ts'
+import { LogUsage } from './log-limits.ts'
 import { LogMerger, type LogMergerOptions, type ReadyLogEntry } from './log-merger.ts'
 import { LoggedNetwork } from './logged-network.ts'
 
@@ -126,7 +126,6 @@ export class MergedLog<V extends Vocabulary, Node> {
       this.#add(writer, index, text, null)
       const ready = this.#merger.takeAt({ writer, index })
       if (ready !== null) this.#append(ready, atMs)
-      if (this.#merger.rejectionCount >= copyRejectionsMax) break
     }
     this.#isCopying = false
   }
