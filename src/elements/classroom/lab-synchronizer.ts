@@ -133,7 +133,14 @@ export class LabSynchronizer {
       if (opened !== previous && !this.#isBusy) goToFirstKeyMoment(session)
       previous = opened
     })
-    lab.addController({ hostUpdated: () => this.#publish(lab) })
+    let definition = lab.session?.lab
+    const hostUpdated = () => {
+      this.#publish(lab)
+      // What the class can do with a lab is loaded with its rules, after its first picture.
+      if (lab.session?.lab !== definition) this.#options.host.requestUpdate()
+      definition = lab.session?.lab
+    }
+    lab.addController({ hostUpdated })
   }
 
   #publish(lab: SwarmLab): void {
@@ -188,11 +195,12 @@ export class LabSynchronizer {
       lesson: () => session.lesson,
       changed: () => host.requestUpdate(),
     })
-    await this.#closeRun()
+    const closing = this.#closeRun() // others can make that take minutes, while the new run already mines
     this.#run = run
     if (session.isLecturer) this.#previousRecording = this.#recording
     this.#recording = run.session
-    await showRun(lab, run)
+    host.requestUpdate()
+    await Promise.all([showRun(lab, run), closing])
   }
 
   async #closeRun(): Promise<void> {

@@ -327,3 +327,12 @@ test('a page that has only followed the link to a class mines after a click', as
   await student.getByRole('button', { name: 'Start mining' }).press('Enter')
   await expect.poll(miningWorkers).not.toEqual([])
 })
+
+test('a lab with a node for each student asks for no number of nodes', async ({ context }) => {
+  const lecturer = await open(context, '?protocol=ping')
+  await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
+  const nodes = lecturer.locator('#run').getByLabel('Nodes')
+  await expect(nodes).toBeVisible()
+  await lecturer.getByRole('combobox', { name: 'Lab' }).selectOption('proof-of-work')
+  await expect(nodes).toHaveCount(0)
+})
