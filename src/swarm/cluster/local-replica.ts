@@ -209,7 +209,7 @@ export class LocalReplica<V extends Vocabulary, Node> {
   close(): void {
     this.closed.abort(new AskError('refused', 'this page has left the epoch'))
     this.mergedLog.close()
-    for (const node of this.hostedNodes) this.environment.removeNode(node)
+    this.environment.close()
   }
 
   #handleMergedEvent(event: TraceEvent<V>, writer: string): void {

@@ -19,6 +19,7 @@ import { Host } from '../../../host/host.ts'
 import { type OnOutcome, PendingRequests } from '../../../host/pending-requests.ts'
 import type { ActiveTimer } from '../../../host/timers.ts'
 import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../../../trace/event.ts'
+import { TimeoutGroup } from '../../async/timeout-group.ts'
 import { startTimeout } from '../../async/unthrottled-timers.ts'
 import { NodeMemory } from '../node-memory.ts'
 import { InboxLimit } from './inbox-limit.ts'
@@ -65,6 +66,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   /** By link, where messages keep their order. */
   readonly #messagesInOrder = new Map<string, FifoQueue<() => void>>()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
+  readonly #timeouts = new TimeoutGroup()
   #nextLogIndex = 0
 
   constructor(
@@ -131,6 +133,12 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     this.nodeMemory.delete(node)
     host.crash('synced')
     abandonJobs(host)
+  }
+
+  /** Removes all nodes, and drops their delayed messages. */
+  close(): void {
+    for (const node of [...this.hosts.keys()]) this.removeNode(node)
+    this.#timeouts.cancelAll()
   }
 
   /** Records a fault, and applies it before those that listeners inject meanwhile. */
@@ -261,7 +269,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   }
 
   #callLater(delayUs: number, host: LiveHost<V, Node>, call: () => void): CancelTimeout {
-    return startTimeout(Math.max(0, delayUs / 1000), () => this.#crashNodeOnError(host, call))
+    return this.#timeouts.start(Math.max(0, delayUs / 1000), () => this.#crashNodeOnError(host, call))
   }
 
   #recordLostMessage(lost: Pick<MessageLostTraceEvent<V>, 'from' | 'to' | 'message' | 'reason' | 'cause'>): void {
