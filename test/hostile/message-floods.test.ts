@@ -6,6 +6,7 @@ import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { concatBytes, utf8Encode } from '../../src/core/bytes.ts'
 import { peerId } from '../../src/core/ids.ts'
+import { Semaphore } from '../../src/swarm/async/semaphore.ts'
 import { nextTask } from '../../src/swarm/async/sleep.ts'
 import { PeerConnector, replacedStreamsMax } from '../../src/swarm/connections/peer-connector.ts'
 import { timeSliceExtensionMsMax } from '../../src/swarm/connections/peer-stream.ts'
@@ -21,6 +22,7 @@ import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
 import { unreadStreamsFactor } from '../../src/swarm/messaging/byte-streams.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { eventually } from '../swarm/eventually.ts'
+import { MemoryStream } from './memory-stream.ts'
 import { frame } from './muxer-frame.ts'
 import { joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from './real-network.ts'
 
@@ -142,6 +144,44 @@ describe('the streams of a peer', () => {
     await vi.advanceTimersByTimeAsync(5000)
     await runTasks(1)
     expect(events).toEqual([0, 'lost', 2])
+  })
+
+  it.each([
+    { length: 10, expected: [...numbersUpTo(10), 'lost', 20] },
+    { length: 5000, expected: numbersUpTo(21) },
+  ])('hold up a new one only at the rate of a real link ($length bytes a second)', async ({ length, expected }) => {
+    const events: unknown[] = []
+    const { send } = connect(events, 0)
+    const { port } = send([])
+    send([20])
+    await runTasks(1)
+    for (const number of numbersUpTo(20)) {
+      port.receive(frame('data', 0, withLengthPrefix(utf8Encode(`${number}`.padEnd(length)))))
+      await vi.advanceTimersByTimeAsync(1000)
+    }
+    port.receive(frame('closeWrite', 0))
+    await runTasks(2)
+    expect(events).toEqual(expected)
+  })
+
+  it('are not used if they have ended while they were opened, although their greeting has arrived', async () => {
+    const stream = new MemoryStream()
+    stream.status = 'closed'
+    const connection = { remoteAddr: multiaddr('/webrtc'), newStream: async () => stream, abort() {}, async close() {} }
+    const node = {
+      self: peerId('a'),
+      dialer: { routesTo: () => ['direct'] },
+      dialSemaphore: new Semaphore(1),
+      transport: { dialRoute: async () => connection },
+    }
+    const listener = { received() {}, routeChanged() {}, reconnected() {}, failed: vi.fn() }
+    const connector = new PeerConnector(node as unknown as Libp2pNode, peerId('b'), listener)
+    onTestFinished(() => connector.disconnect())
+    void connector.connect()
+    await runTasks(1)
+    stream.dispatchEvent(Object.assign(new Event('message'), { data: withLengthPrefix(new Uint8Array(0)) }))
+    expect(connector.route).toBeNull()
+    expect(listener.failed).toHaveBeenCalledOnce()
   })
 
   it('are not taken for idle while the page pauses them', async () => {

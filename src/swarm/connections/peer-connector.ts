@@ -22,8 +22,6 @@ export const queuedDirectHeadStartMs = 4000
 /** Silent peers can fill the queue of dials, and a message waits ten seconds. After this time there, a tunnel goes first. */
 const queuedTunnelDelayMs = 5000
 export const tunnelDialTimeoutMs = 8000
-/** A replaced stream that is idle for this long has lost its connection: no more data will arrive on it. */
-export const replacedStreamIdleTimeoutMs = 2000
 /** Each holds unread messages. A further one aborts the oldest. */
 export const replacedStreamsMax = 2
 
@@ -232,6 +230,7 @@ export class PeerConnector {
 
   async #openStream(connection: Connection, signal: AbortSignal): Promise<void> {
     const stream = await connection.newStream(peerStreamProtocol, { signal })
+    if (stream.status !== 'open') throw new Error('it has ended already') // it will not report that again
     await new Promise<void>((resolve, reject) => {
       const giveUp = () => reject(new Error(`no greeting from ${this.#peer}`))
       signal.addEventListener('abort', giveUp, { once: true })
@@ -271,7 +270,7 @@ export class PeerConnector {
     void previous.ended.then(isComplete => {
       if (!wasOpen || !isComplete) this.#listener.reconnected() // messages may be missing
     })
-    previous.closeGracefully(replacedStreamIdleTimeoutMs)
+    previous.closeGracefully()
     this.#replacedStreams.add(previous)
     for (const oldest of [...this.#replacedStreams].slice(0, -replacedStreamsMax)) oldest.abort('replaced too often')
   }

@@ -25,6 +25,12 @@ export const writeBufferBytesMax = messageBudgetBytes + forwardedBytesMax
 export const messagesPerTimeSliceMax = 2000
 /** The next slice is longer by the time of the page's other work, up to this: a page that draws slowly would otherwise fall ever further behind. */
 export const timeSliceExtensionMsMax = 75
+/** A closing stream that is idle for this long has lost its connection: no more data will arrive on it. */
+const closingIntervalMs = 2000
+/** The next stream waits for a closing one, whose carrier could release the messages that it has held back one by one. */
+const closingIntervalBytesMin = 8192
+/** With less than that: a link can also be slow by its latency. */
+const slowClosingIntervalsMax = 5
 /** For streams that copy what they send. Measured: a buffer for each message takes a quarter of the time of a broadcast to five. */
 const reusedBuffer = new ArrayBuffer(lengthPrefixBytes + adapterMessageBytesMax)
 
@@ -46,6 +52,7 @@ export class PeerStream {
   readonly #deferredReports: (() => void)[] = []
   /** Of chunks and of messages. */
   #receivedCount = 0
+  #receivedBytes = 0
   #timeSlice = newTimeSlice(0)
   #resolveEnded = (_isComplete: boolean) => {}
   /** Resolves after the last message. True if none is missing: the remote peer has closed its writing side, as it migrated or left. */
@@ -89,17 +96,21 @@ export class PeerStream {
     this.#report()
   }
 
-  /** Closes the writing side and reads the rest; aborts the stream after `idleTimeoutMs` without data. */
-  closeGracefully(idleTimeoutMs: number): void {
+  /** Closes the writing side and reads the rest; aborts the stream if that does not arrive, or too slowly. */
+  closeGracefully(): void {
     this.#stream.close().catch(() => {}) // it is already closed
-    let countBefore = this.#receivedCount
-    const stop = startInterval(idleTimeoutMs, () => {
+    let [countBefore, bytesBefore, slowIntervalCount] = [this.#receivedCount, this.#receivedBytes, 0]
+    const stop = startInterval(closingIntervalMs, () => {
       if (this.isRemoteEnded) return stop()
-      if (this.#receivedCount === countBefore && this.#state !== 'paused') {
-        stop()
-        this.abort('idle since the peer migrated to another stream')
-      }
+      const isIdle = this.#receivedCount === countBefore
+      const isSlow = this.#receivedBytes - bytesBefore < closingIntervalBytesMin
       countBefore = this.#receivedCount
+      bytesBefore = this.#receivedBytes
+      if (this.#state === 'paused') return
+      if (isSlow) slowIntervalCount++
+      if (!isIdle && slowIntervalCount < slowClosingIntervalsMax) return
+      stop()
+      this.abort('stalled since the peer migrated to another stream')
     })
   }
 
@@ -118,6 +129,7 @@ export class PeerStream {
   /** Returns whether the bytes complete a message. */
   #receive(bytes: Uint8Array | Uint8ArrayList): boolean {
     const countBefore = ++this.#receivedCount
+    this.#receivedBytes += bytes.byteLength
     this.#decoder.append(bytes)
     this.#deliverMessages()
     return this.#receivedCount > countBefore
