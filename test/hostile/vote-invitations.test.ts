@@ -7,7 +7,7 @@ import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { acceptElection, createVoter, type SignedElection } from '../../src/swarm/voting/election.ts'
 import { voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
-import { advanceTimeUntil, longSimulation } from '../swarm/simulated-time.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
 import { countsOn, openPage, phaseOn, type VotingPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
 
 /** Longer than a page waits for a chair. */
@@ -104,4 +104,19 @@ it('a page that returns to a vote has no key, since a new replica could contradi
   cleo.session.abandon()
   await eve.begin(first)
   expect([cleo.session.vote?.election, cleo.session.vote?.isVoter]).toEqual([first.election, false])
+})
+
+it('a chair that has refused a latecomer cannot admit it once it has signed another roll', longSimulation, async () => {
+  const network = new InMemoryNetwork()
+  const [eve, ben, ann] = [openPage(network, 'eve'), openPage(network, 'ben'), joinAsChair(network, 'ann')]
+  await advanceTimeUntilSettled(eve.session.start(zooOrSea, []))
+  await advanceTimeUntil(() => ben.session.vote !== null)
+  vi.spyOn(eve.session.vote!, 'isChair', 'get').mockReturnValue(false)
+  await advanceTimeUntilSettled(expect(ben.session.join()).rejects.toThrow('cannot admit'))
+  const { voter } = ben.session.vote!.ownVoter!
+  const signed = await ann.collectSignatures([ben], { isSecret: true })
+  void eve.session.vote!.admit(voter)
+  await advanceTimeUntil(() => ben.session.vote!.voters.length === 2)
+  await ann.begin(signed)
+  expect(ben.session.vote!.election.chair).toBe('ann')
 })

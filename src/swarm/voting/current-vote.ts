@@ -22,6 +22,7 @@ import {
   sequenceNumberOf,
   type VoteRecord,
 } from './result-certificate.ts'
+import { UncertifiedCommands } from './uncertified-commands.ts'
 import { checkCodeOf, resultOf, type VoteResult } from './vote-result.ts'
 
 export interface CurrentVoteOptions {
@@ -37,16 +38,12 @@ export interface CurrentVoteOptions {
   readonly save?: (accepted: AcceptedState) => Promise<void>
 }
 
-/** How long after the execution of a command a page waits for a signed state that contains it. */
-const certificationTimeoutMs = 5000
-
 export class CurrentVote {
   readonly id: string
   readonly signed: SignedElection
   readonly #options: CurrentVoteOptions
   readonly #verifier: StateVerifier
-  /** The commands of this page that were executed, each with that time, until a signed state contains them. */
-  readonly #uncertified = new Map<VoteCommand, number>()
+  readonly #uncertified = new UncertifiedCommands()
   readonly #deadline: OpeningDeadline
   #accepted: AcceptedState | null
   #saving: Promise<void> | undefined
@@ -202,6 +199,11 @@ export class CurrentVote {
     }
   }
 
+  /** Or its chair could admit the page late, and so keep it out of a vote whose roll it has signed meanwhile. */
+  forgetFailedRequest(): void {
+    if (this.#hasRequestFailed && !this.isVoter) this.#ownVoter = null
+  }
+
   /** Whether the roll has the id of this page with a key that the page does not have: nothing binds a key to an id. */
   isImpersonated(self: PeerId): boolean {
     return !this.isVoter && this.voters.some(({ id }) => id === self)
@@ -251,16 +253,11 @@ export class CurrentVote {
     if (this.committee.some(id => id === this.#ownVoter?.voter.id)) void this.#deadline.check(this.#commands)
   }
 
-  /**
-   * To be called periodically. A primary can keep the last state from being signed, and no replica waits for that. Further requests
-   * fill their logs, and then they replace it.
-   */
+  /** To be called periodically. */
   repeatUncertifiedCommands(): void {
-    for (const [command, executedMs] of this.#uncertified) {
-      if (performance.now() - executedMs < certificationTimeoutMs) continue
-      this.#uncertified.delete(command)
+    for (const command of this.#uncertified.takeOverdue()) {
       if (!this.isAcceptable(command)) continue
-      const waitAgain = () => this.#uncertified.set(command, performance.now())
+      const waitAgain = () => this.#uncertified.add(command)
       void this.#options.execute(command).then(waitAgain, waitAgain)
     }
   }
@@ -292,6 +289,6 @@ export class CurrentVote {
     if (commands === null) return
     const command = commandOf(commands)
     await this.#options.execute(command)
-    this.#uncertified.set(command, performance.now())
+    this.#uncertified.add(command)
   }
 }

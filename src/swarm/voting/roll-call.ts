@@ -56,6 +56,8 @@ export interface RollCallOptions {
   /** Whether this page is free for a vote that this member starts. */
   readonly isFree: (chair: PeerId) => boolean
   readonly isAcceptable: (election: Election) => boolean
+  /** This page has accepted an invitation, or invites others. */
+  readonly callFollowed: () => void
 }
 
 /** The call that this page follows; of several, that of the chair with the lowest id, until the page signs a roll. */
@@ -189,7 +191,8 @@ export class RollCall {
   }
 
   #follow(chair: PeerId): Call {
-    const { self, name, nowMs } = this.#options
+    const { self, name, nowMs, callFollowed } = this.#options
+    callFollowed()
     this.#call = { chair, own: createVoter(self, name()), sinceMs: nowMs(), signedId: null }
     return this.#call
   }

@@ -92,6 +92,7 @@ export class VoteSession {
       nowMs: () => performance.now(),
       isFree: chair => this.#isFree(chair),
       isAcceptable: this.#isAcceptable,
+      callFollowed: () => this.#vote?.forgetFailedRequest(),
     })
     this.#follower = new VoteFollower({
       room,
