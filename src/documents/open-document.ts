@@ -1,7 +1,7 @@
 // Opens a document that is shared with a room and stored in this browser.
 
 import type { Awareness } from 'y-protocols/awareness'
-import { Doc, encodeStateAsUpdate } from 'yjs'
+import { Doc } from 'yjs'
 import { toHex } from '../core/bytes.ts'
 import { type PeerId, peerId } from '../core/ids.ts'
 import { EventEmitter } from '../swarm/async/event-emitter.ts'
@@ -19,6 +19,7 @@ import { openIndexedDbStore } from './storage/indexeddb-store.ts'
 import { DocumentPersistence, storeOpenTimeoutMs } from './storage/persistence.ts'
 import { StoredVersionHistory } from './storage/version-history.ts'
 import { AwarenessSync } from './sync/awareness.ts'
+import { encodeWholeDocument } from './sync/document-encoding.ts'
 import { withoutFormatCleanup } from './sync/format-cleanup.ts'
 import { importUpdate } from './sync/import-update.ts'
 import { DocumentSynchronizer } from './sync/synchronizer.ts'
@@ -187,7 +188,7 @@ class OpenDocument implements SharedDocument {
   }
 
   export(): Uint8Array {
-    return encodeStateAsUpdate(this.doc)
+    return encodeWholeDocument(this.doc)
   }
 
   import(bytes: Uint8Array): void {

@@ -1,8 +1,9 @@
 // The encodings of a document that peers ask for, cached until the document changes: each takes a pass over the whole
 // document.
 
-import { Doc, encodeStateAsUpdate, encodeStateVector } from 'yjs'
+import { Doc, encodeStateVector } from 'yjs'
 import { compareBytes, toHex } from '../../core/bytes.ts'
+import { encodeForPeer, hasDeletedContent } from './document-encoding.ts'
 import { structCountOf } from './document-size.ts'
 import { stateDigestOf } from './state-digest.ts'
 
@@ -22,11 +23,13 @@ export class EncodedStateCache {
   #isDigestStale = false
   #digestKeptUntilMs = 0
   #diff: { readonly stateVector: Uint8Array; readonly update: Uint8Array } | null = null
-  #isEmpty = true
+  #mayReuseUpdate = true
 
   constructor(doc: Doc, now: () => number) {
     this.#doc = doc
     this.#now = now
+    // Before yjs collects garbage: a merged update can have text together with its deletion.
+    doc.on('afterTransaction', () => (this.#mayReuseUpdate &&= !hasDeletedContent(doc)))
   }
 
   get digest(): { readonly bytes: Uint8Array; readonly hex: string } {
@@ -43,7 +46,7 @@ export class EncodedStateCache {
   /** The update for a peer with this state vector. Peers that join one after the other all request the same. */
   diffFor(stateVector: Uint8Array): Uint8Array {
     if (this.#diff === null || compareBytes(this.#diff.stateVector, stateVector) !== 0)
-      this.#diff = { stateVector, update: encodeWithoutWaitingEdits(this.#doc, stateVector) }
+      this.#diff = { stateVector, update: encodeForPeer(this.#doc, stateVector) }
     return this.#diff.update
   }
 
@@ -51,20 +54,9 @@ export class EncodedStateCache {
   handleUpdate(update: Uint8Array | null): void {
     const { pendingStructs, pendingDs } = this.#doc.store
     // The first update is the whole document: a peer without any state can get it as it is, without another encoding.
-    const isWholeDocument = update !== null && this.#isEmpty && pendingStructs === null && pendingDs === null
-    this.#isEmpty = false
+    const isWholeDocument = update !== null && this.#mayReuseUpdate && pendingStructs === null && pendingDs === null
+    this.#mayReuseUpdate = false
     this.#diff = isWholeDocument ? { stateVector: emptyStateVector, update } : null
     this.#isDigestStale = true
-  }
-}
-
-/** Stored or imported edits can wait for earlier ones. A peer would refuse the whole response for them. */
-function encodeWithoutWaitingEdits(doc: Doc, stateVector: Uint8Array): Uint8Array {
-  const { pendingStructs, pendingDs } = doc.store
-  Object.assign(doc.store, { pendingStructs: null, pendingDs: null })
-  try {
-    return encodeStateAsUpdate(doc, stateVector)
-  } finally {
-    Object.assign(doc.store, { pendingStructs, pendingDs })
   }
 }

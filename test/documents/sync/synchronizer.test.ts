@@ -185,9 +185,9 @@ describe('a peer that joins later', () => {
     const typed: Uint8Array[] = []
     const past = new Doc()
     past.on('update', update => typed.push(update))
-    for (const letter of 'tpek') past.getText('text').insert(0, letter)
-    past.getText('text').delete(1, 1)
-    const stored = mergeUpdates(typed) // contains the deleted letter, which a new encoding would not
+    for (const [at, letter] of [...'kpt'].entries()) past.getText('text').insert(at, letter)
+    const stored = mergeUpdates(typed) // has an item for each letter
+    expect(stored.length).toBeGreaterThan(encodedStateOf(past).length / 2)
     const database = new MemoryDatabase()
     await database.open().append(stored)
     const ann = rooms.join('ann', { storage: async () => database.open() })
