@@ -219,8 +219,9 @@ export const empty: Schema<undefined> = {
   sample: () => undefined,
 }
 
+/** Not bytes, of which each would be taken for a field. */
 export const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Uint8Array)
 
 export function readItems<T>(of: Schema<T>, lengthMax: number, from: ByteReader): T[] {
   const length = from.varUint()

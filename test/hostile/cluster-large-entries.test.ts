@@ -1,7 +1,8 @@
 // Goal: large log entries block no page. Method: a student without a node pads her entries, in simulated time.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
+import { record, uint } from '../../src/core/schema.ts'
+import { decodeLogEntry, sendableEntry } from '../../src/swarm/cluster/log/log-entry.ts'
 import { type ClusterPage, InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { entryOf, epoch, joinEve, lecturer, openInClass } from './class-pages.ts'
 
@@ -68,4 +69,9 @@ it('large entries are fetched at a limited rate', async () => {
 it('large faults do not pile up behind a gap, to be parsed at once when it closes', async () => {
   await send(1, Array(10).fill(entryOf({ type: 'fault', fault: { type: 'heal' }, padding: 'x'.repeat(1000) })))
   expect(await paddedEntriesParsedBy(() => send(0, [entryOf({ type: 'oversized' })]))).toBe(0)
+})
+
+it('bytes, which count as one token, are not taken for a record with a field for each', () => {
+  expect(() => decodeLogEntry('{"$bytes":"00"}')).toThrow('entry: expected record')
+  expect(() => record({ 0: uint }).check(Uint8Array.of(1), 'message')).toThrow('message: expected record')
 })
