@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { sleep } from '../../src/swarm/async/sleep.ts'
 import type { ClusterMessage } from '../../src/swarm/cluster/messages.ts'
+import { absenceGraceMs } from '../../src/swarm/cluster/ownership/node-writers.ts'
 import {
   type ClusterPage,
   InMemoryPages,
@@ -39,7 +40,7 @@ const lateAnn =
       channel.onMessage = listener =>
         onMessage((from, message, isBroadcast) =>
           from === 'ann' && isLate(message as ClusterMessage)
-            ? void setTimeout(() => listener(from, message, isBroadcast), 500)
+            ? void setTimeout(() => room.peers.has(from) && listener(from, message, isBroadcast), 500)
             : listener(from, message, isBroadcast),
         )
       channel.ask = async (to, ...question) => {
@@ -58,11 +59,14 @@ async function openNewcomer(isLate = (_: ClusterMessage) => true) {
 
 function takeNode(): void {
   eve.claim([n1])
-  eve.write([faultEntry(crash), startEntry(n1)])
+  eve.write([faultEntry({ type: 'pause', node: n1 }), faultEntry(crash), startEntry(n1)])
 }
 
-const hasCrash = ({ cluster }: ClusterPage<any, any>): boolean =>
-  cluster.events.some(event => event.type === 'fault' && event.fault.type === 'crash' && event.fault.disk === 'lost')
+const faultsOfEve = ({ cluster }: ClusterPage<any, any>): readonly string[] =>
+  cluster.events
+    .flatMap(event => (event.type === 'fault' ? [event.fault] : []))
+    .filter(fault => fault.type === 'pause' || (fault.type === 'crash' && fault.disk === 'lost'))
+    .map(({ type }) => type)
 
 it('a student cannot take the node of a host whose status is late', async () => {
   await openInClass(pages, 'ann')
@@ -72,10 +76,10 @@ it('a student cannot take the node of a host whose status is late', async () => 
   expect.soft(nodePlacementOf(newcomer)).toBe('')
   leader.cluster.ask(n1, { type: 'keep', amount: 7 })
   await vi.advanceTimersByTimeAsync(5000)
-  expect([nodePlacementOf(newcomer), newcomer.cluster.node(n1)?.total, hasCrash(newcomer)]).toEqual([
+  expect([nodePlacementOf(newcomer), newcomer.cluster.node(n1)?.total, faultsOfEve(newcomer)]).toEqual([
     'n1@ann',
     7,
-    false,
+    [],
   ])
 })
 
@@ -87,7 +91,7 @@ it('nor one that has just migrated, and whose start is merged before the claim o
   await ann
   takeNode()
   await vi.advanceTimersByTimeAsync(5000)
-  expect([nodePlacementOf(observer), hasCrash(observer)]).toEqual(['n1@ann', false])
+  expect([nodePlacementOf(observer), faultsOfEve(observer)]).toEqual(['n1@ann', []])
 })
 
 it('nor a node that is on its way to such a page', async () => {
@@ -99,7 +103,7 @@ it('nor a node that is on its way to such a page', async () => {
   ann.claim([], false)
   takeNode()
   await vi.advanceTimersByTimeAsync(4000)
-  expect([nodePlacementOf(newcomer), hasCrash(newcomer)]).toEqual(['', false])
+  expect([nodePlacementOf(newcomer), faultsOfEve(newcomer)]).toEqual(['', []])
 })
 
 it('nor one whose host has offered it in an entry that the newcomer has yet to fetch', async () => {
@@ -119,20 +123,24 @@ it('nor one whose host has offered it in an entry that the newcomer has yet to f
   ann.claim([])
   takeNode()
   await vi.advanceTimersByTimeAsync(5000)
-  expect(hasCrash(newcomer)).toBe(false)
+  expect(faultsOfEve(newcomer)).toEqual([])
 })
 
 it.each([
   { when: 'before', withinMs: 10_100 },
   { when: 'after', withinMs: 200 },
-])('the takeover from a host that left $when the newcomer came is recorded', async ({ when, withinMs }) => {
+])('a host that left $when the newcomer came is paused, and later replaced', async ({ when, withinMs }) => {
   const ann = await openInClass(pages, 'ann')
   if (when === 'before') await ann.room.leave()
   const newcomer = await openNewcomer()
   await ann.room.leave()
   takeNode()
   await vi.advanceTimersByTimeAsync(withinMs)
-  expect([nodePlacementOf(newcomer), hasCrash(newcomer)]).toEqual(['n1@a-eve', true])
+  expect([nodePlacementOf(newcomer), faultsOfEve(newcomer)]).toEqual(['', ['pause']])
+  await vi.advanceTimersByTimeAsync(absenceGraceMs)
+  takeNode()
+  await vi.advanceTimersByTimeAsync(200)
+  expect([nodePlacementOf(newcomer), faultsOfEve(newcomer).at(-1)]).toEqual(['n1@a-eve', 'crash'])
 })
 
 it('other entries do not wait for a host that has left', async () => {

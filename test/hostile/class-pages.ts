@@ -70,6 +70,7 @@ export async function joinEve(pages: InMemoryPages, name = 'a-eve') {
   let entryCount = 0
   await vi.advanceTimersByTimeAsync(100)
   return {
+    room,
     channel,
     writer,
     claim(hostedNodes: readonly PeerId[], isObserver = true) {

@@ -1,9 +1,9 @@
 // Goal: ids that come and leave cannot have the log of another page merged twice, and invented ones in a copy do not block a page.
 // Method: a merged log, without a room.
 
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { MemberList } from '../../src/core/cluster-members.ts'
-import { reportedRejectionsMax } from '../../src/swarm/cluster/log/log-merger.ts'
+import { rejectionReportRate } from '../../src/swarm/cluster/log/log-merger.ts'
 import { MergedLog } from '../../src/swarm/cluster/log/merged-log.ts'
 import { logIndexesMax, writersMax } from '../../src/swarm/cluster/messages.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
@@ -77,6 +77,8 @@ it('no entry is merged whose index a later one could not name as its cause', () 
 })
 
 it.each(['{', entryOf({ type: 'unknown' })])('a copy goes on after many entries %s, and reports few', text => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
   const { log, writerRejected } = emptyLog()
   const invalid = Array.from({ length: writersMax }, (_, number) => ({
     writer: `eve${number} 1`,
@@ -85,6 +87,9 @@ it.each(['{', entryOf({ type: 'unknown' })])('a copy goes on after many entries 
     text,
   }))
   log.copyFrom([...invalid, { writer: ann, index: 0, atMs: 0, text: heal }])
-  expect(writerRejected).toHaveBeenCalledTimes(reportedRejectionsMax)
+  expect(writerRejected).toHaveBeenCalledTimes(rejectionReportRate.capacity)
   expect(log.entries.map(({ writer }) => writer)).toEqual([ann])
+  vi.advanceTimersByTime(1000)
+  log.receiveBatch(ann, 1, ['{'])
+  expect(writerRejected).toHaveBeenLastCalledWith(ann, 'entry: expected JSON')
 })

@@ -5,6 +5,7 @@ import { MalformedError } from '../../../core/byte-reader-writer.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Fault } from '../../../faults/fault.ts'
 import type { TraceEvent } from '../../../trace/event.ts'
+import { TokenBucket } from '../../limits/rate-limiter.ts'
 import { type ClusterLogPosition, logIndexesMax } from '../messages.ts'
 import { type ClusterLogEntry, decodeLogEntry, hostedNodeOf, placeholderEntry } from './log-entry.ts'
 import { MergeQueue, mergeTimeoutMs } from './merge-queue.ts'
@@ -16,7 +17,7 @@ const unmergedEntriesMax = 20_000
 /** Faults behind a gap are all parsed again when it closes. Longer ones, which are rare, are asked for again instead. */
 const faultBehindGapLengthMax = 256
 /** A forged copy can have an invalid entry of another writer in each of its 100,000 places. */
-export const reportedRejectionsMax = 128
+export const rejectionReportRate = { perSecond: 10, capacity: 128 } as const
 /** A flood of backdated entries can keep all others from being merged. */
 const catchUpTimeoutMs = 2 * mergeTimeoutMs
 
@@ -28,6 +29,7 @@ export interface LogMergerOptions {
   readonly nowMs: () => number
   /** Log writers of the other participants: their watermarks are waited for. */
   readonly otherWriters: () => readonly string[]
+  readonly hasPermissions?: boolean
   /** A fault of another participant, not validated yet, once all entries before it are here. It is merged later. */
   readonly faultReceived: (position: ClusterLogPosition, fault: unknown, offeredTo: string | null) => void
   /** A writer sent an invalid entry: its log is ignored from then on. */
@@ -45,7 +47,7 @@ export class LogMerger {
   readonly #logs: WriterLogs
   /** Callers of `caughtUp`, each with the time up to which entries must be merged. */
   readonly #catchUpWaiters = new Map<() => void, number>()
-  #rejectionCount = 0
+  readonly #reportRate = new TokenBucket({ ...rejectionReportRate, nowMs: performance.now() })
 
   constructor(
     options: LogMergerOptions,
@@ -137,7 +139,7 @@ export class LogMerger {
       log.isRejected = true
       this.#logs.truncate(log)
     }
-    if (++this.#rejectionCount <= reportedRejectionsMax) this.#options.writerRejected(writer, reason)
+    if (this.#reportRate.take(1, performance.now())) this.#options.writerRejected(writer, reason)
   }
 
   /**
@@ -152,7 +154,8 @@ export class LogMerger {
       if (hasGap && !otherWriters.has(log.writer)) this.#logs.truncate(log, log.missingIndex)
     }
     const openLogs = isImmediate ? [] : [...otherWriters].flatMap(writer => this.#logs.activate(writer) ?? [])
-    const queue = new MergeQueue({ logs: this.#logs.active, otherWriters, openLogs, nowMs: this.#options.nowMs() })
+    const { nowMs, hasPermissions = false } = this.#options
+    const queue = new MergeQueue({ logs: this.#logs.active, otherWriters, openLogs, nowMs: nowMs(), hasPermissions })
     for (const head of queue.drain()) {
       if (this.#isUndecided(head)) break // later entries of all writers wait, too, to keep their order
       yield this.#take(head)

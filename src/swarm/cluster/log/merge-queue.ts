@@ -20,6 +20,7 @@ export interface MergeQueueOptions {
   /** Logs that may still get earlier entries. */
   readonly openLogs: readonly WriterLog[]
   readonly nowMs: number
+  readonly hasPermissions: boolean
 }
 
 export class MergeQueue {
@@ -95,8 +96,9 @@ export class MergeQueue {
     if (log !== undefined && cause.writtenUpTo < log.nextIndex) return true
     if (log?.unmergedEntries.has(cause.writtenUpTo)) return false
     if (this.#hasTimedOut(unmerged)) return true
-    // The former page of a node may be absent for a moment only.
-    return isRestart ? this.#isReplaced(cause.writer) : !this.#options.otherWriters.has(cause.writer)
+    if (!isRestart) return !this.#options.otherWriters.has(cause.writer)
+    // The former page of a node may be absent for a moment only. With permissions, the restart must outlast `absenceGraceMs`.
+    return !this.#options.hasPermissions && this.#isReplaced(cause.writer)
   }
 
   #hasTimedOut({ isRestart, receivedMs }: UnmergedEntry): boolean {

@@ -141,6 +141,7 @@ export class MergedLog<V extends Vocabulary, Node> {
 
   /** Merges the entries that are ready, until the time is up; if `isImmediate`, without waiting for earlier ones of others. */
   mergeReady(isImmediate: boolean, isTimeUp?: () => boolean): void {
+    this.writers.updatePresence()
     for (const ready of this.#merger.takeReady(isImmediate, isTimeUp)) this.#append(ready)
   }
 
@@ -274,6 +275,7 @@ export class MergedLog<V extends Vocabulary, Node> {
   /** Only its own page knows what happens to a node. Others see that page leave and return. */
   #isWitness(writer: string, { type, node }: NodeFault): boolean {
     if (this.#members.indexOf(node) < 0) return false
+    if (type === 'pause' && this.writers.mayRecordPause(node, writer)) return true
     return this.#mayRecord(node, writer) || (type === 'resume' && this.writers.isAway(node))
   }
 

@@ -5,7 +5,14 @@ import { participantOfWriter } from '../messages.ts'
 import { type MergeProgress, NodeOffers } from './node-offers.ts'
 import { NodeReservations } from './node-reservations.ts'
 
+/**
+ * With permissions, a page that is away keeps its nodes for so long: it may only reload, or be kept busy. An honest page starts the node
+ * of another one only if the offer was lost, and that start waits longer to be merged.
+ */
+export const absenceGraceMs = 20_000
+
 export interface NodeWritersOptions {
+  readonly nowMs: () => number
   readonly ownWriter?: string
   readonly otherWriters: () => readonly string[]
   /** Whether a newcomer has yet to hear from the page of this writer. */
@@ -22,6 +29,8 @@ interface NodeWriter {
   offeredTo: string | null
   /** Another writer has recorded that the node is paused, as its page was away. */
   isAway: boolean
+  /** When the page of its holder was last known to be present. */
+  presentMs: number
 }
 
 export class NodeWriters {
@@ -70,12 +79,16 @@ export class NodeWriters {
     return this.#byNode.get(node)?.isAway === true
   }
 
+  mayRecord(node: PeerId, writer: string): boolean {
+    return this.mayRecordPause(node, writer) && !this.#isInGracePeriod(node, writer)
+  }
+
   /**
    * A page may write about the node of another one only when that page has left, or has offered the node to it. The log tells of
    * offers, because the status that does so too can arrive after the start. An offer protects its receiver before it is merged:
    * a page that closes has left by then, and anybody can backdate a start.
    */
-  mayRecord(node: PeerId, writer: string): boolean {
+  mayRecordPause(node: PeerId, writer: string): boolean {
     const latest = this.#byNode.get(node)
     if (latest === undefined) return !this.reservations.isForAnother(node, writer)
     if (latest.writer === writer) return true
@@ -90,6 +103,7 @@ export class NodeWriters {
    */
   mayClaim(node: PeerId, writer: string): boolean {
     if (!this.#options.hasPermissions || this.#log.isFull) return true
+    if (this.#isInGracePeriod(node, writer)) return false
     const holders = this.offers.holdersOf(node)
     return holders.includes(writer) || holders[0] === undefined || !this.#mayBePresent(holders[0])
   }
@@ -100,13 +114,27 @@ export class NodeWriters {
     return running !== undefined && this.#options.otherWriters().includes(running)
   }
 
+  /** To be called periodically. */
+  updatePresence(): void {
+    if (!this.#options.hasPermissions) return
+    const present = new Set(this.#options.otherWriters())
+    for (const latest of this.#byNode.values())
+      if (present.has(latest.offeredTo ?? latest.writer)) latest.presentMs = this.#options.nowMs()
+  }
+
   joined(node: PeerId, writer: string): void {
     if (this.holderOf(node) === undefined) this.reservations.add(node, writer)
   }
 
   started(node: PeerId, writer: string): void {
     this.#endReservation(node)
-    this.#byNode.set(node, { writer, isRunning: true, offeredTo: null, isAway: false })
+    this.#byNode.set(node, {
+      writer,
+      isRunning: true,
+      offeredTo: null,
+      isAway: false,
+      presentMs: this.#options.nowMs(),
+    })
     const participant = participantOfWriter(writer)
     this.#hostedNodes.set(participant, (this.#hostedNodes.get(participant) ?? new Set<PeerId>()).add(node))
   }
@@ -143,8 +171,14 @@ export class NodeWriters {
 
   /** Whether the most recent holder, which is the first, is present, and the participant of the writer is none of them. */
   #isHeldByOthers(holders: readonly string[], writer: string): boolean {
-    const isHolder = holders.map(participantOfWriter).includes(participantOfWriter(writer))
-    return !isHolder && holders[0] !== undefined && this.#isPresent(holders[0])
+    return !isParticipantAmong(holders, writer) && holders[0] !== undefined && this.#isPresent(holders[0])
+  }
+
+  /** Whether the node is still kept for participants other than that of the writer. */
+  #isInGracePeriod(node: PeerId, writer: string): boolean {
+    const { hasPermissions = false, nowMs } = this.#options
+    const absentMs = nowMs() - (this.#byNode.get(node)?.presentMs ?? -Infinity)
+    return hasPermissions && absentMs < absenceGraceMs && !isParticipantAmong(this.offers.holdersOf(node), writer)
   }
 
   #mayBePresent(writer: string): boolean {
@@ -159,3 +193,6 @@ export class NodeWriters {
     return writer === this.#options.ownWriter || this.#options.otherWriters().includes(writer)
   }
 }
+
+const isParticipantAmong = (holders: readonly string[], writer: string): boolean =>
+  holders.map(participantOfWriter).includes(participantOfWriter(writer))

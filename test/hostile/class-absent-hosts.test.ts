@@ -1,0 +1,59 @@
+// Goal: a device that is away for a moment keeps its node, and a node whose offer was lost still reaches its new device. Method: a
+// participant without permissions, and simulated time.
+
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { peerId } from '../../src/core/ids.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
+import { restartTimeoutMs } from '../../src/swarm/cluster/log/merge-queue.ts'
+import { absenceGraceMs } from '../../src/swarm/cluster/ownership/node-writers.ts'
+import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
+import { entryOf, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+
+const n1 = peerId('n1')
+const pages = new InMemoryPages()
+let leader: ClusterPage<any, any>
+
+beforeEach(async () => {
+  vi.useFakeTimers()
+  leader = await openInClass(pages, lecturer)
+})
+afterEach(async () => {
+  await pages.close()
+  vi.useRealTimers()
+})
+
+it.each(['is cut off', 'reloads'])('a student cannot take the node of a device that %s', async absence => {
+  const store = memoryClusterStore()
+  const [ann, eve] = [await openInClass(pages, 'ann', { store }), await joinEve(pages)]
+  await vi.advanceTimersByTimeAsync(2 * absenceGraceMs)
+  pages.cut('ann')
+  if (absence === 'reloads') await ann.room.leave()
+  await vi.advanceTimersByTimeAsync(absenceGraceMs / 2)
+  eve.claim([n1])
+  eve.write([faultEntry({ type: 'crash', node: n1, disk: 'lost' }), startEntry(n1)])
+  await vi.advanceTimersByTimeAsync(4000)
+  expect(nodePlacementOf(leader)).toBe('')
+  pages.cut()
+  if (absence === 'reloads') await openInClass(pages, 'ann', { store })
+  await vi.advanceTimersByTimeAsync(6000)
+  leader.cluster.ask(n1, { type: 'keep', amount: 7 })
+  await vi.advanceTimersByTimeAsync(5000)
+  expect([nodePlacementOf(leader), leader.cluster.node(n1)?.total]).toEqual(['n1@ann', 7])
+})
+
+it.each(['left', 'reloaded'])('a node starts on its new device if the offer of one that %s is lost', async absence => {
+  const [ann, bob] = [await joinEve(pages, 'ann'), await joinEve(pages, 'bob')]
+  ann.channel.answer(() => ({ type: 'nodeAccepted', isTaken: true }))
+  ann.claim([], false)
+  await vi.advanceTimersByTimeAsync(4000)
+  ann.write([startEntry(n1)])
+  await vi.advanceTimersByTimeAsync(4000)
+  await ann.room.leave()
+  if (absence === 'reloaded') (await joinEve(pages, 'ann')).claim([])
+  const eventCount = leader.cluster.events.length
+  bob.claim([n1])
+  bob.write([entryOf({ type: 'fault', fault: { type: 'restart', node: n1 }, cause: [ann.writer, 1] }), startEntry(n1)])
+  await vi.advanceTimersByTimeAsync(restartTimeoutMs + 1000)
+  expect(nodePlacementOf(leader)).toBe('n1@bob')
+  expect(leader.cluster.events.slice(eventCount).at(-1)).toMatchObject({ input: { type: 'start' } })
+})
