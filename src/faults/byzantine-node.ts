@@ -158,7 +158,7 @@ type FieldChange = (value: unknown) => unknown
 /** A copy with one field changed. A path that does not exist changes nothing, so that the message stays valid. */
 function changeField(value: unknown, [field, ...rest]: readonly string[], change: FieldChange): unknown {
   if (field === undefined) return change(value)
-  if (typeof value !== 'object' || value === null || !Object.hasOwn(value, field)) return value
+  if (!(isRecord(value) || Array.isArray(value)) || !Object.hasOwn(value, field)) return value
   const inner = changeField((value as Record<string, unknown>)[field], rest, change)
   return Array.isArray(value)
     ? value.map((item, index) => (`${index}` === field ? inner : item))
