@@ -12,7 +12,7 @@ import { resumeStream } from '../libp2p/unpause-stream.ts'
 import { sendWithBackpressure } from '../libp2p/when-writable.ts'
 import { forwardedBytesMax } from '../limits/forwarding-limit.ts'
 import { timeSliceMs } from '../limits/time-slices.ts'
-import { adapterMessageBytesMax, type PeerRoute } from '../network-adapters/network-adapter.ts'
+import { adapterMessageBytesMax, directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
 
 /**
  * The part of the write buffer that is for own messages and gossip. In a large room, the eight neighbours of a member can
@@ -31,6 +31,9 @@ const closingIntervalMs = 2000
 const closingIntervalBytesMin = 8192
 /** With less than that: a link can also be slow by its latency. */
 const slowClosingIntervalsMax = 5
+/** Several times as long as a room waits for the answers to its pings. */
+export const tunnelSilenceMsMax = 30_000
+const silenceCheckIntervalMs = 5000
 /** For streams that copy what they send. Measured: a buffer for each message takes a quarter of the time of a broadcast to five. */
 const reusedBuffer = new ArrayBuffer(lengthPrefixBytes + adapterMessageBytesMax)
 
@@ -70,6 +73,7 @@ export class PeerStream {
     stream.addEventListener('close', () => this.#report(() => this.#handleRemoteEnd(false), listener.closed))
     stream.addEventListener('message', ({ data }: StreamMessageEvent) => this.#receive(data))
     if (stream instanceof DataChannelStream) stream.receiveDirectly(bytes => this.#receive(bytes))
+    if (this.route !== directRoute) this.#abortWhenSilent()
   }
 
   get isOpen(): boolean {
@@ -124,6 +128,18 @@ export class PeerStream {
     this.#state = 'aborted'
     this.connection.abort(new Error(reason))
     this.#report()
+  }
+
+  /** Lost data shows only when later data cannot be decrypted, and none follows if a whole flow control window is lost. */
+  #abortWhenSilent(): void {
+    let [countBefore, silentMs] = [0, 0]
+    const stop = startInterval(silenceCheckIntervalMs, () => {
+      const isSilent = this.#receivedCount === countBefore && this.#state === 'reading'
+      countBefore = this.#receivedCount
+      silentMs = isSilent ? silentMs + silenceCheckIntervalMs : 0
+      if (silentMs >= tunnelSilenceMsMax) this.abort(`nothing has arrived for ${tunnelSilenceMsMax} ms`)
+    })
+    void this.ended.then(stop)
   }
 
   /** Returns whether the bytes complete a message. */
