@@ -6,6 +6,7 @@ import { memberIds, peerId } from '../../src/core/ids.ts'
 import type { LocalReplica } from '../../src/swarm/cluster/local-replica.ts'
 import { OwnLog } from '../../src/swarm/cluster/log/own-log.ts'
 import { type ClusterMessage, clusterNodesMax, logPageBytesMax } from '../../src/swarm/cluster/messages.ts'
+import { absenceGraceMs } from '../../src/swarm/cluster/ownership/node-writers.ts'
 import { NodePlacement } from '../../src/swarm/cluster/placement/node-placement.ts'
 import { LogTransfer, logPageRate } from '../../src/swarm/cluster/routing/log-transfer.ts'
 import { RateLimitedSender } from '../../src/swarm/cluster/routing/rate-limited-sender.ts'
@@ -28,7 +29,7 @@ it('a student who claims and drops an absent node again and again has its return
   const [{ cluster }, ann] = [await openInClass(pages, lecturer), await openInClass(pages, 'ann')]
   await ann.room.leave()
   const eve = await joinEve(pages, 'zoe')
-  await vi.advanceTimersByTimeAsync(10_000)
+  await vi.advanceTimersByTimeAsync(absenceGraceMs + 1000)
   const { length } = cluster.events
   for (let count = 0; count < 20; count++) {
     eve.claim([])

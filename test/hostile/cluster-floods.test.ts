@@ -4,6 +4,7 @@
 import { getEventListeners } from 'node:events'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import { absenceGraceMs } from '../../src/swarm/cluster/ownership/node-writers.ts'
 import { LogTransfer } from '../../src/swarm/cluster/routing/log-transfer.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntil } from '../swarm/simulated-time.ts'
@@ -45,6 +46,7 @@ it.each(['status', 'closed'] as const)('a flood of `%s` causes few updates and r
 
 it('the latest status of a flood counts', async () => {
   await (await openInClass(pages, 'ann')).room.leave()
+  await vi.advanceTimersByTimeAsync(absenceGraceMs + 1000)
   flood('status')
   eve.claim([peerId('n1')])
   await vi.advanceTimersByTimeAsync(200)
