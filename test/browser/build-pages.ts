@@ -25,6 +25,7 @@ const testPages = {
 }
 
 export default async function buildPages(): Promise<() => Promise<void>> {
+  if (process.env[siteVariable] !== undefined) return async () => {} // `npm test` builds them for several runs of Playwright
   const folder = await mkdtemp(join(tmpdir(), 'tabswarm-pages-'))
   const [site, tests] = [join(folder, 'site'), join(folder, 'tests')]
   await build({ root: join(import.meta.dirname, '../..'), logLevel: 'error', build: { outDir: site } })

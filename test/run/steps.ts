@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { groupBy } from '../../src/core/group-by.ts'
+import buildPages from '../browser/build-pages.ts'
 import { findHeadlessShell } from '../browser/find-chromium.ts'
 import { findOrInstallChromium } from '../browser/install-chromium.ts'
 import { isSoak } from '../soak.ts'
@@ -15,7 +16,7 @@ export interface TestRunStep {
   readonly title: string
   /** A check counts as one; a test step counts its tests. */
   readonly type: 'check' | 'tests'
-  /** The next step starts at once: each of the two keeps only one core busy. */
+  /** The next step starts at once: neither of the two keeps all cores busy. */
   readonly overlapsNext?: true
   run(options: StepOptions): Promise<TestResults>
 }
@@ -27,7 +28,7 @@ export interface StepOptions {
 }
 
 export const testRunSteps: readonly TestRunStep[] = [
-  { title: 'Format and lint', type: 'check', run: options => script('check', options) },
+  { title: 'Format and lint', type: 'check', overlapsNext: true, run: options => script('check', options) },
   {
     title: 'Types, of all code and of the pure modules',
     type: 'check',
@@ -67,6 +68,11 @@ async function playwright({ filters, limitMs }: StepOptions): Promise<TestResult
     console.log('no spec to run')
     return noResults
   }
+  const removePages = await buildPages()
+  return await runSpecs(specs, limitMs).finally(removePages)
+}
+
+async function runSpecs(specs: readonly string[], limitMs: number): Promise<TestResults> {
   const results: TestResults[] = []
   for (const [isAlone, group] of groupBy(specs, runsAlone)) {
     const output = `--output=test-results/${isAlone ? 'alone' : 'together'}` // each run empties its folder
