@@ -1,7 +1,7 @@
 // Goal: a primary cannot keep a vote open by leaving its last state unsigned. Method: the messages of an honest primary are changed
 // on their way, in simulated time.
 
-import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { signRequest } from '../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import { createSigner } from '../../src/protocols/pbft/server/signatures.ts'
@@ -12,7 +12,16 @@ import { VoteReplica } from '../../src/swarm/voting/vote-replica.ts'
 import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil } from '../swarm/simulated-time.ts'
-import { countsOn, openPage, phaseOn, type VotingPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+import {
+  countsOn,
+  openPage,
+  phaseOn,
+  shareVerifications,
+  type VotingPage,
+  zooOrSea,
+} from '../swarm/voting/in-memory-votes.ts'
+
+beforeEach(shareVerifications)
 
 afterEach(() => {
   vi.useRealTimers()

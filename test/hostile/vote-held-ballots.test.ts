@@ -10,8 +10,9 @@ import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../src
 import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
-import { openPage, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+import { openPage, phaseOn, shareVerifications, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
 
+beforeEach(shareVerifications)
 beforeEach(() => void vi.useFakeTimers())
 
 async function startVote(tamperWith: (chairsChannel: VoteChannel) => void) {

@@ -8,11 +8,19 @@ import { acceptElection, createVoter, type SignedElection } from '../../src/swar
 import { voteChannelName, voteChannelSchemas } from '../../src/swarm/voting/messages.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
-import { countsOn, openPage, phaseOn, type VotingPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+import {
+  countsOn,
+  openPage,
+  phaseOn,
+  shareVerifications,
+  type VotingPage,
+  zooOrSea,
+} from '../swarm/voting/in-memory-votes.ts'
 
 /** Longer than a page waits for a chair. */
 const pauseMs = 16_000
 
+beforeEach(shareVerifications)
 beforeEach(() => void vi.useFakeTimers())
 
 /** It has no replica. */

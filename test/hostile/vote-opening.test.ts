@@ -16,9 +16,10 @@ import { checkResultFile, resultFileText } from '../../src/swarm/voting/vote-res
 import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
-import { countsOn, openPage, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+import { countsOn, openPage, phaseOn, shareVerifications, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
 
 vi.setConfig({ testTimeout: longSimulation.timeout })
+beforeEach(shareVerifications)
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.restoreAllMocks())
 

@@ -10,13 +10,14 @@ import { agreementSignatures } from '../../src/swarm/voting/result-certificate.t
 import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
-import { countsOn, openPage, phaseOn, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
+import { countsOn, openPage, phaseOn, shareVerifications, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
 
 /** The lowest id is the first primary. */
 const eve = peerId('a')
 /** After one ballot and the ending, that of the opening. */
 const lastSequenceNumber = 3
 
+beforeEach(shareVerifications)
 beforeEach(() => void vi.useFakeTimers())
 
 /** Gives Cleo another last request than Ann and Ben, and signs the last state only for Ann. */

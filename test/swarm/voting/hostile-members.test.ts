@@ -1,6 +1,6 @@
 // Members that speak the messages of a vote, but break its rules: the others vote without them, and are not disturbed.
 
-import { expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import type { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
 import { BallotBox, emptyBallotBox, VoterCommands } from '../../../src/swarm/voting/ballot-box.ts'
@@ -16,7 +16,9 @@ import {
 import { VoteReplica } from '../../../src/swarm/voting/vote-replica.ts'
 import { eventually } from '../eventually.ts'
 import { join } from '../room/in-memory-rooms.ts'
-import { countsOn, openPage, openPages, phaseOn, zooOrSea } from './in-memory-votes.ts'
+import { countsOn, openPage, openPages, phaseOn, shareVerifications, zooOrSea } from './in-memory-votes.ts'
+
+beforeEach(shareVerifications)
 
 const mallory = peerId('mallory')
 const hers = createVoter(mallory, 'Mallory')

@@ -1,6 +1,8 @@
 // Pages that vote in rooms with in-memory links.
 
-import { afterEach } from 'vitest'
+import { afterEach, vi } from 'vitest'
+import * as ed25519 from '../../../src/algorithms/crypto/ed25519.ts'
+import { toHex } from '../../../src/core/bytes.ts'
 import { peerId } from '../../../src/core/ids.ts'
 import { type ClusterStore, memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { InMemoryNetwork } from '../../../src/swarm/network-adapters/in-memory.ts'
@@ -20,6 +22,18 @@ afterEach(async () => {
   for (const session of sessions.splice(0)) session.close()
   await leaveRooms()
 })
+
+const { verifySignature } = ed25519
+
+/** Verifies each signature once for all pages, which saves half of the time of a vote. Not for tests that measure the work of a page. */
+export function shareVerifications(): void {
+  const verdicts = new Map<string, boolean>()
+  vi.spyOn(ed25519, 'verifySignature').mockImplementation(claim => {
+    const key = [claim.publicKey, claim.message, claim.signature].map(toHex).join()
+    if (!verdicts.has(key)) verdicts.set(key, verifySignature(claim))
+    return verdicts.get(key)!
+  })
+}
 
 export function openPage(
   network: InMemoryNetwork,

@@ -1,7 +1,7 @@
 // Votes among the pages of in-memory rooms: all agree, also when some leave, come late, vote twice or start at the same time.
 
 import { setTimeout } from 'node:timers/promises'
-import { describe, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../src/core/ids.ts'
 import { memoryClusterStore } from '../../../src/swarm/cluster/hosting/durable-store.ts'
 import { committeeMax } from '../../../src/swarm/voting/election.ts'
@@ -9,7 +9,17 @@ import { optionBytesMax } from '../../../src/swarm/voting/option-limits.ts'
 import { checkResultFile, resultFileText } from '../../../src/swarm/voting/vote-result.ts'
 import { eventually } from '../eventually.ts'
 import { advanceTimeUntilSettled, longSimulation } from '../simulated-time.ts'
-import { countsOn, openPage, openPages, phaseOn, type VotingPage, zooOrSea } from './in-memory-votes.ts'
+import {
+  countsOn,
+  openPage,
+  openPages,
+  phaseOn,
+  shareVerifications,
+  type VotingPage,
+  zooOrSea,
+} from './in-memory-votes.ts'
+
+beforeEach(shareVerifications)
 
 /** Begins a vote on the first page, and waits until all pages show it. */
 async function begin(pages: readonly VotingPage[], draft = zooOrSea): Promise<void> {
