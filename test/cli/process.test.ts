@@ -86,7 +86,7 @@ describe('a protocol made by `new`', limit, () => {
     expect((await run('new', names[0])).err).toBe(`NAME: '${names[0]}' exists already\n`)
   })
 
-  test('gets new rules into its README and its translations', async () => {
+  test('gets new rules into its README and its translations', { tags: ['soak'] }, async () => {
     const path = (file: string) => join(folderOf(names[0]), file)
     const before = readFileSync(path('words-es.ts'), 'utf8')
     expect(await run('texts', names[0])).toEqual({ code: 0, out: 'nothing to update\n', err: '' })

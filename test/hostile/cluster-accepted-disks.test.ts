@@ -29,7 +29,9 @@ const disk = encode(protocol.vocabulary.durable, {
   log: { compactedIndex: 0, compactedTerm: 0, entries: Array(50).fill({ term: 1, content }) },
 })
 
-it('a page declines nodes before they take the memory that its own need, also when they arrive together', async () => {
+it('a page declines nodes before they take the memory that its own need, also when they arrive together', {
+  tags: ['soak'],
+}, async () => {
   const permissions = { ...clusterOptionsOf('lecturer').permissions, injectorsOf: () => null }
   const options = { nodes: 1, protocol: () => protocol, permissions, store: slowClusterStore(100) }
   const ann = await settled(pages.open('ann', options))

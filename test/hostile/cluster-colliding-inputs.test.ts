@@ -68,12 +68,14 @@ it('the request is refused, and the recording goes on', async () => {
   expect(await attack('request')).toMatchObject({ reply, hasLaterSteps: true, troubles: [] })
 })
 
-it('the message is dropped and reported, and the recording goes on', async () => {
+it('the message is dropped and reported, and the recording goes on', { tags: ['soak'] }, async () => {
   const troubles = [expect.stringContaining('message: its keys collide')]
   expect(await attack('message')).toMatchObject({ hasLaterSteps: true, troubles })
 })
 
-it('a request that is noticed only in the log ends the recording of its node, also for newcomers', async () => {
+it('a request that is noticed only in the log ends the recording of its node, also for newcomers', {
+  tags: ['soak'],
+}, async () => {
   const troubles = [expect.stringContaining('an event is too large to be recorded')]
   expect(await attack('request', true)).toMatchObject({ hasLaterSteps: false, runsOn: [false, false], troubles })
 })

@@ -280,7 +280,9 @@ it('two pages that cannot join each other exchange few messages', async () => {
   expect(sentCount).toBeLessThan(50)
 })
 
-it('a page that has missed thousands of entries, and learns only of the latest, asks for the others', async () => {
+it('a page that has missed thousands of entries, and learns only of the latest, asks for the others', {
+  tags: ['soak'],
+}, async () => {
   const ann = await pages.open('ann', { ...raft, nodes: 1 })
   const { room, channel } = joinEve()
   await eventually(() => room.peers.size).toBe(1)

@@ -128,7 +128,10 @@ it('files beyond the limit of a member, and those that they replace, are listed 
   }).toBe(passedOn.length + own.length)
 })
 
-it('a newcomer gets all of the hundreds of tiny files that a member has', { timeout: 60_000 }, async () => {
+it('a newcomer gets all of the hundreds of tiny files that a member has', {
+  timeout: 60_000,
+  tags: ['soak'],
+}, async () => {
   vi.useFakeTimers()
   const network = new InMemoryNetwork()
   const annsRoom = join(network, peerId('ann'))

@@ -82,7 +82,10 @@ describe('joinRoom', () => {
     await bob.leave()
     await eventually(() => ann.peers.size).toBe(0)
   })
-  it('lets all members of a large room see each other, in either Unicode spelling of its name', async () => {
+  it('lets all members of a large room see each other, in either Unicode spelling of its name', {
+    timeout: 120_000,
+    tags: ['soak'],
+  }, async () => {
     const name = `lección ${crypto.randomUUID()}`
     const spellings = Array.from({ length: 15 }, (_, index) => name.normalize(index === 0 ? 'NFD' : 'NFC'))
     const all = await Promise.all(spellings.map(room => join({ room })))
@@ -90,7 +93,7 @@ describe('joinRoom', () => {
     const routes = () => [...first.peers.values()].map(({ route }) => route)
     // At first, all may be connected with each other.
     await eventually(() => routes().length === 14 && routes().includes('others'), { timeout: 60_000 }).toBe(true)
-  }, 120_000)
+  })
   it('reports the error of a channel listener, and keeps the connection and the other listeners', async () => {
     const room = crypto.randomUUID()
     const [ann, bob] = await Promise.all([join({ room }), join({ room })])

@@ -154,6 +154,7 @@ test('who cannot drag opens the menu of a card, and finds every way there', asyn
 test("a card that two tabs move at once is in one place, and undo takes back only one's own move", async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await add(ann, 'todo', 'milk', 'bread')
   await expectBoard(bob, { todo: ['milk', 'bread'] })

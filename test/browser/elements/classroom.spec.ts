@@ -153,6 +153,7 @@ test('a share link from a class shows its run to somebody who is in none', async
 })
 
 test('the tab of a lecturer keeps its class and records over a visit to another class', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const { lecturer, student } = await startClass(context)
   const url = lecturer.url()
   const code = (await lecturer.locator('.class-code').textContent())!
@@ -191,6 +192,7 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
 })
 
 test('a restart needs a confirmation, and the recording before it can still be saved', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const { lecturer, student } = await startClass(context, '?protocol=ping')
   const nodeCount = () => student.locator('swarm-lab').evaluate((lab: SwarmLab) => lab.session?.members.length)
   const nodes = lecturer.locator('#run').getByLabel('Nodes')
@@ -217,6 +219,7 @@ test('a restart needs a confirmation, and the recording before it can still be s
 })
 
 test('a link in the URL changes the lesson only after a click of the lecturer', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
   const { lecturer, student } = await startClass(context, hash)
   const offer = lecturer.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
@@ -260,6 +263,7 @@ test('the recovery code is in the page only while the lecturer has opened it', a
 })
 
 test('a frame resumes only a class that was started under the same embedding origin', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const lecturer = await open(context)
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
   const frame = lecturer.frameLocator('iframe')
@@ -298,6 +302,7 @@ test('a lecturer who reloads after all have left saves the predictions, and wait
 })
 
 test('an element that is removed and moved keeps the records of its lecturer, and joins once', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const { lecturer, student } = await startClass(context)
   const moveTwice = (page: Page) =>
     page.locator('swarm-classroom').evaluate(element => {
@@ -316,6 +321,7 @@ test('an element that is removed and moved keeps the records of its lecturer, an
 })
 
 test('a page that has only followed the link to a class mines after a click', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const { lecturer, student } = await startClass(context, '?protocol=proof-of-work')
   const miningWorkers = () => student.workers().filter(worker => worker.url().includes('mining-worker'))
   await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
@@ -329,6 +335,7 @@ test('a page that has only followed the link to a class mines after a click', as
 })
 
 test('a lab with a node for each student asks for no number of nodes', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const lecturer = await open(context, '?protocol=ping')
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
   const nodes = lecturer.locator('#run').getByLabel('Nodes')

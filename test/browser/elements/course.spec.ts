@@ -112,6 +112,7 @@ test.describe('opened by a course platform', () => {
   test('an answer shows what happens, an exercise says when it is solved, and the course platform hears of both', async ({
     page,
   }) => {
+    test.skip(!isSoak, soakOnly)
     const statements: object[] = []
     await page.route('https://platform.example/xapi/statements', async route => {
       expect(await route.request().headerValue('authorization')).toBe('Basic YW5u')

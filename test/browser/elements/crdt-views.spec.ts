@@ -56,6 +56,7 @@ async function choose(page: Page, name: string): Promise<void> {
 }
 
 test('replicas are synchronized by dragging one onto the other, or by a button', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openUnsynchronized(page)
   await choose(page, 'n3')
   await expect(objectValue(page, 'Text')).toHaveText(/t\s*e\s*a/)

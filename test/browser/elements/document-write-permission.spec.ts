@@ -74,6 +74,7 @@ test('of a document with an owner each sees who may write; a reader is told why 
 })
 
 test('readers, who do not pass a document on, are told that they wait for a writer', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   await openAs(context, 'Bob', null)
   const cleo = await openAs(context, 'Cleo', null)
   await expect(badgeIn(cleo)).toContainText('Only readers are here: this copy may be out of date')
@@ -122,6 +123,7 @@ test('a document opens in the previous language when the texts of a new one cann
 test('a permit counts while another element shows the document, and edits stay even without a store', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await context.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }))
   const eve = await openAs(context, 'Eve', null)
   const ann = await openAs(context, 'Ann', null)
@@ -151,6 +153,7 @@ test('a permit counts while another element shows the document, and edits stay e
 })
 
 test('the undo history outlasts the loss of a permit, and cannot be used without one', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const permit = { secretKey: owner.secretKey }
   const [eve, ann] = [await openAs(context, 'Eve', null), await openAs(context, 'Ann', permit)]
   const setPermit = async (permit: WritePermit | null) => {

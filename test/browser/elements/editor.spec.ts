@@ -59,6 +59,7 @@ test('three tabs that type at once end with the same text, and each sees the cur
 })
 
 test('undo takes back what was typed here and nothing that another typed, by key and by tool', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(ann, 'from Ann.\n')
   await expect.poll(() => written(bob)).toBe('from Ann.\n')
@@ -86,6 +87,7 @@ test('alone in one tab with no room, what is written is there again after a relo
 test('a name that is given once is the name on every document of the page, and the others hear it', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, ''), await openAs(context, 'Bob')]
   await scrollUntilOpen(ann.locator('swarm-board'), '.badge')
   await editorIn(ann)
@@ -101,6 +103,7 @@ test('a name that is given once is the name on every document of the page, and t
 test('the badge tells who is alone, who is offline and who is in step again, to those who do not see it too', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const ann = await openAs(context, 'Ann')
   const badge = editorIn(ann).locator('.badge')
   await expect(badge).toContainText('No one else is here')
@@ -173,6 +176,7 @@ test('two browsers with no server between them meet over a document by what is h
 })
 
 test('an editor that moves to another room no longer shows its invitation to the former one', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const ann = await openAs(context, 'Ann')
   const openDialog = async () => {
     await tool(ann, 'Invite').click()
@@ -267,6 +271,7 @@ test('presence that lies about places and things that are no text leave the edit
 })
 
 test('the selection of another does not end within a character', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, eve] = [await openAs(context, 'Ann'), await openAs(context, 'Eve')]
   const shared = await documentOf(eve)
   await shared.evaluate(({ doc, awareness }) => {
@@ -317,6 +322,7 @@ test('a version is kept, looked at beside what is now, and brought back as one m
 test('a version is compared again when it, the text or the language changes, but not for presence', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const comparisons = await (await documentOf(ann)).evaluateHandle(async ({ doc, versions }) => {
     for (const line of ['first', 'second']) {
@@ -410,6 +416,7 @@ test('a preview that was changed piece by piece is the one that is drawn anew', 
 })
 
 test('two editors of one page share a document, and the room is left with the last of them', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await ann.evaluate(() => {
     const editor = document.querySelector('swarm-editor')!

@@ -53,6 +53,7 @@ test('one script tag in a page of another host is a lab, with the words of that 
 test('a view shows the run of the lab that it names, or stands in, whichever of them is loaded first', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await openElsewhere(page, embeddingSnippet('Additional views'))
   await expect(page.locator('swarm-charts figure')).not.toHaveCount(0)
   await expect(page.locator('swarm-lab > swarm-event-log .now p').first()).toBeVisible()
@@ -89,6 +90,7 @@ test('an iframe is a lab, and its page hears how high it is', async ({ page }) =
 })
 
 test('a frame that may keep nothing works all the same: stepped, broken, rewound', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   const frame = embeddingSnippet('An iframe').replace('<iframe', '<iframe sandbox="allow-scripts"')
   await openElsewhere(page, frame)
   const inside = page.frameLocator('iframe')

@@ -92,6 +92,7 @@ async function expectForgerNamed(ann: Page, eve: Page): Promise<void> {
 }
 
 test('the element gets the room that is joined beside it in a closed shadow root', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const ann = await joinAs(context, 'Ann')
   const root = await ann.evaluateHandle(() => {
     const root = document.body.appendChild(document.createElement('aside')).attachShadow({ mode: 'closed' })
@@ -160,6 +161,7 @@ test('a resumed download counts towards the limit of downloads without a click',
 })
 
 test('each file of a drop that cannot be shared is named until files are chosen again', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const element = (await joinAs(context, 'Ann')).locator('swarm-files')
   await element.locator('section').evaluate((section, size) => {
     const files = [
@@ -195,6 +197,7 @@ test('a file that is overwritten on the disk is withdrawn, and its owner is told
 })
 
 test('files that are still being read are not shared after Cancel, nor in the next room', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const page = await joinAs(context, 'Ann')
   const files = page.locator('swarm-files')
   const choose = (...names: string[]) =>

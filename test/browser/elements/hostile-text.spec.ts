@@ -3,6 +3,7 @@
 import { expect, type Page } from '@playwright/test'
 import { paragraphLengthMax, wordLengthMax } from '../../../src/elements/editor/split-long-text.ts'
 import type { SwarmEditor } from '../../../src/elements/editor/swarm-editor.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { documentOf, test } from './documents-page-fixture.ts'
 
 const textIn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })
@@ -20,6 +21,7 @@ test('emphasis within thousands of others, and a paragraph of a megabyte, leave 
   context,
   documents,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const ann = await documents.open(context, 'Ann', '?room=cs101')
   const eve = await documents.open(context, 'Eve', '?room=cs101')
   await write(eve, `${emphasis(1200)}${emphasis(20_000)}# Title\n\n${'a* '.repeat(330_000)}`)
@@ -57,6 +59,7 @@ test('a very long paragraph or code block is laid out in parts, in the preview a
   context,
   documents,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const ann = await documents.open(context, 'Ann', '')
   await expect(textIn(ann)).toBeVisible()
   const shared = await documentOf(ann)

@@ -85,6 +85,7 @@ test('the page scrolls to a section once it is loaded, unless a button is being 
 })
 
 test('the page scrolls to a section after a tap, too', async ({ browser }) => {
+  test.skip(!isSoak, soakOnly)
   const page = await browser.newPage({ hasTouch: true, reducedMotion: 'reduce' })
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
   await sectionButton(page, 'Share').tap()
@@ -123,6 +124,7 @@ test('by keyboard alone: from the start to the split vote, back, and into a bran
 })
 
 test('after a click on a moment of the track the arrow keys go on from there', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/lab.html?protocol=lost-writes`)
   const lab = page.locator('swarm-lab')
   const [clock, current] = [lab.locator('.clock'), lab.locator('[aria-current=step]')]
@@ -259,6 +261,7 @@ test('a mutant leads to the rule that it breaks, the page hears of it, and the r
 })
 
 test('a laptop is added at the picture, and the player can be used while the picture is pinned', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.setViewportSize({ width: 1280, height: 800 })
   await openLab(page, 'protocol=sharding')
   const lab = page.locator('swarm-lab')
@@ -275,6 +278,7 @@ test('a laptop is added at the picture, and the player can be used while the pic
 })
 
 test('each broken rule is named, and leads to where it broke', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openLab(page, 'protocol=raft&mutant=commitsOnAppend')
   const lab = page.locator('swarm-lab')
   await lab.locator('.lab').focus()
@@ -288,6 +292,7 @@ test('each broken rule is named, and leads to where it broke', async ({ page }) 
 })
 
 test('a link in the text leads to its moment, again and again, and a bad one is named', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/course/en/failures.html`)
   const lab = page.locator('#ping')
   const link = page.locator('a[href="#ping?moment=silence"]')
@@ -329,6 +334,7 @@ test('a name that a reader types is stored on the nodes closest to it', async ({
 test('the form asks the leader, and tells that a sale waits, and that its seat is taken, which the picture shows too', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
   const lab = page.locator('swarm-lab')
   await openSection(page, 'Break something')

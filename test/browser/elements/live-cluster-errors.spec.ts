@@ -22,6 +22,7 @@ const restartWith = (cluster: Locator, attributes: LabAttributes) =>
   )
 
 test('a failure to join or restart is a translated sentence, and its details are in the console', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   const warnings: string[] = []
   page.on('console', message => warnings.push(message.text()))
   await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=errors&nodes=129&lang=es`)

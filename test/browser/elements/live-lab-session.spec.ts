@@ -136,6 +136,7 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
 })
 
 test('a broken rule is shown, but after a gap in the recording the lab says that it is undecided', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   const verdictAfterRestartOfNode = () =>
     page.locator('swarm-lab').evaluate((lab: SwarmLab) => {
       lab.session!.perform({ type: 'fault', fault: { type: 'crash', node: lab.session!.members[0]!, disk: 'synced' } })

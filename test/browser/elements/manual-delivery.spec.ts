@@ -43,6 +43,7 @@ test('by keyboard alone: a leader is elected, message by message, and the price 
 })
 
 test('what is dropped never arrives, and the focus stays in the list', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
   const delivery = page.locator('swarm-manual-delivery')
   await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
@@ -80,6 +81,7 @@ test('of many messages only those of one node are shown, and a picture has them 
 })
 
 test('let go, the network does its work', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openHand(page, 'protocol=raft&scenario=calm&seed=1')
   await page.locator('swarm-manual-delivery').getByRole('button', { name: 'Continue to the next message' }).click()
   await page.locator('swarm-manual-delivery').getByRole('button', { name: 'Stop manual delivery' }).click()

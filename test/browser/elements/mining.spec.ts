@@ -38,6 +38,7 @@ test('a harder block takes more hashes, and one that takes too long is stopped',
 })
 
 test('another amount in the first block makes all later ones invalid, too', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   const mining = await openMining(page)
   await expect(mining.getByRole('listitem').nth(2)).toContainText('Valid')
   await mining.getByLabel('Payment').first().fill('Ana → Ben: 9')

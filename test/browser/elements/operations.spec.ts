@@ -21,6 +21,7 @@ async function openOperations(page: Page, query: string): Promise<void> {
 }
 
 test('[R12] a stale read: its verdict, the way to it, and before it nothing is wrong', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openOperations(page, stale)
   const panel = page.locator('swarm-operations')
   await expect(panel.getByRole('status')).toHaveText(

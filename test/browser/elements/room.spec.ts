@@ -3,6 +3,7 @@
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
 import { chatMessagesMax } from '../../../src/elements/room/chat-history.ts'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -76,6 +77,7 @@ test('a line that displaces the oldest of a full chat leaves the others as they 
 })
 
 test('two tabs with different passwords are told why they do not meet, and what to do', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const tabs = [await openWindow(context), await openWindow(context)]
   for (const [index, page] of tabs.entries()) {
     await page.goto(`${origin}?room=passwords`)
@@ -203,6 +205,7 @@ test('two browsers with no server between them meet through the dialog, by keybo
 test('a link that holds an invitation fills in the room, and gives the answer once it is accepted', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const ann = await joinAs(context, origin, 'Ann')
   const invitation = await invitationOf(ann)
   const bob = await joinAs(context, origin, 'Bob', `#invitation=${invitation}`)
@@ -220,6 +223,7 @@ test('who closes the invitation of a link without accepting it can create one', 
 })
 
 test('the page hears who joined, came and left, and what went wrong', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const page = await openWindow(context)
   await page.goto(origin)
   await page.evaluate(() => {
@@ -266,6 +270,7 @@ test.describe('through a relay', () => {
 })
 
 test('an element whose page names another room leaves the one that it has joined', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await joinAs(context, origin, 'Ann'), await joinAs(context, origin, 'Bob')]
   await expect(peersIn(bob)).toHaveCount(2)
   await ann.locator('swarm-room').evaluate(element => element.setAttribute('room', 'staff'))

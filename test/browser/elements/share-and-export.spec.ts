@@ -86,6 +86,7 @@ test('a link opened cold restores the step of a run that was changed by hand', a
 })
 
 test('on a page with many labs a link is that of its lab, also when it is opened later', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/course/en/consensus.html`)
   const fourth = page.locator('swarm-lab').nth(3)
   await fourth.evaluate(lab => lab.removeAttribute('id')) // it then goes by its number
@@ -124,6 +125,7 @@ test('a bad link is named, never becomes an element, and leaves the page its own
 })
 
 test('a trace is saved, opened again as a recording, and done again in the simulator', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openLab(page, 'protocol=ping&scenario=closed-lid&seed=3')
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'Go to the end of the scenario' }).click()
@@ -204,6 +206,7 @@ test('a reader is asked before something decisive, answers, and is told', async 
 })
 
 test('a challenge is begun, is open, and is missed when its time is over; the past is open still', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await openLab(page, 'protocol=raft&scenario=busy')
   const lab = page.locator('swarm-lab')
   await openSection(lab, 'Break something')
@@ -232,6 +235,7 @@ async function beginChallengeOfThrift(page: Page): Promise<Locator> {
 }
 
 test('in a challenge, a wrong option is refused by name, and the run begins anew with the others', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   const lab = await beginChallengeOfThrift(page)
   await lab.getByLabel('How a leader may read').selectOption('it trusts its lease')
   const interval = lab.getByLabel('Interval of heartbeats')
@@ -247,6 +251,7 @@ test('in a challenge, a wrong option is refused by name, and the run begins anew
 })
 
 test('two options that are changed before the next run has loaded both count', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   const lab = await beginChallengeOfThrift(page)
   const interval = await lab.getByLabel('Interval of heartbeats').elementHandle()
   await lab.getByLabel('How a leader may read').evaluate((select: HTMLSelectElement, input) => {

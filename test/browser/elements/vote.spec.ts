@@ -169,6 +169,7 @@ test('an element with its own room asks for a name, and keeps secret ballots clo
 })
 
 test('a member that the chair has left out is still left out after joining again', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann, eve] = (await joinAll(context, 'excluded', ['Ann', 'Eve'])) as [Page, Page]
   const checkbox = voteOn(ann).getByRole('group', { name: 'Who votes with you' }).getByRole('checkbox')
   await checkbox.uncheck()
@@ -206,6 +207,7 @@ test('the focus does not pass from the button that admits one latecomer to that 
 test('options that do not fit on a ballot are refused, and so is a second element for the same vote', async ({
   context,
 }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann] = (await joinAll(context, 'options', ['Ann', 'Ben'])) as [Page, Page]
   for (const [options, alert] of [
     [[...'abcdefghijk'].join(), 'A vote can have 10 options at most.'],
@@ -222,6 +224,7 @@ test('options that do not fit on a ballot are refused, and so is a second elemen
 })
 
 test('an element leaves its own room when its page names another password', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const [ann] = (await joinAll(context, 'lobby', ['Ann'])) as [Page]
   const ben = await openWindow(context)
   await ben.goto(`${pages.origin}demo/room.html`)

@@ -3,6 +3,7 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import type { Picture } from '../../../src/pictures/model/parts.ts'
 import type { SwarmPicture } from '../../../src/pictures/swarm-picture.ts'
+import { isSoak, soakOnly } from '../../soak.ts'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
 import { type ServedSite, serveSite } from '../elements/site-server.ts'
 import { findTextTrouble } from './text-room.ts'
@@ -106,6 +107,7 @@ test('a node that has the focus is marked in all parts, and Enter selects it', a
 test('the nodes of a swarm have names on demand, by pointer and by keyboard, and each has its place', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await open(page)
   const picture = pictureIn(page, 'gossip')
   const slider = picture.getByRole('slider')
@@ -142,6 +144,7 @@ const tipOf = (picture: Locator) =>
   picture.locator('.message-layer .tip').evaluate(tip => Number(tip.getAttribute('transform')!.match(/[\d.]+/)![0]))
 
 test('a message travels on from where it was, and a node glides to its new place', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await open(page)
   const picture = pictureIn(page, 'network')
   await page.clock.install()
@@ -161,6 +164,7 @@ test('a message travels on from where it was, and a node glides to its new place
 })
 
 test('the focus stays on a node that moves to another row', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await open(page)
   const picture = pictureIn(page, 'network')
   const rows = (ids: readonly string[]): Picture => ({
@@ -178,6 +182,7 @@ test('the focus stays on a node that moves to another row', async ({ page }) => 
 test('a table keeps its height when the network is cut once more, and when nodes have a second value', async ({
   page,
 }) => {
+  test.skip(!isSoak, soakOnly)
   await open(page)
   const picture = pictureIn(page, 'network')
   const heightWith = async (lines: readonly (string | null)[], values: number) => {
@@ -195,6 +200,7 @@ test('a table keeps its height when the network is cut once more, and when nodes
 })
 
 test('a blockchain keeps its height when a fork begins', async ({ page }) => {
+  test.skip(!isSoak, soakOnly)
   await open(page)
   const picture = pictureIn(page, 'network')
   const heightWith = async (...ids: readonly string[]) => {

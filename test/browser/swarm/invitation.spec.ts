@@ -90,6 +90,7 @@ test('two guests of one host connect with each other, and stay connected when th
 })
 
 test('a host closes the invited connection of a guest that it has banned', async () => {
+  test.skip(!isSoak, soakOnly)
   const [host, eve] = (await openLaptops(2)) as [RoomTab, RoomTab]
   const channels = await host.page.evaluateHandle(() => {
     const created: RTCDataChannel[] = []
@@ -109,6 +110,7 @@ test('a host closes the invited connection of a guest that it has banned', async
 })
 
 test('an invitation does not replace the password of a room', async () => {
+  test.skip(!isSoak, soakOnly)
   const passwords = ['correct horse', 'correct horse', 'battery staple']
   const [host, ann, eve] = (await openLaptops(3, passwords)) as [RoomTab, RoomTab, RoomTab]
   const errors: Error[] = []

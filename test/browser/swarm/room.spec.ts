@@ -43,6 +43,7 @@ test('a crashed tab is detected within ten seconds', async ({ context }) => {
 })
 
 test('a tab that joins again while it still waits for a stopped member to read keeps its id', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   const options = { room: 'again' }
   const [left, right] = [await openRoomTab(context, url, options), await openRoomTab(context, url, options)]
   await expectPeers(left, [right], 'direct')
@@ -117,6 +118,7 @@ test('a reload keeps the id, while a second or duplicated tab gets its own', asy
 })
 
 test('going offline is reported, and going online retries pending dials at once', async ({ context }) => {
+  test.skip(!isSoak, soakOnly)
   await context.addInitScript(() => {
     const Real = window.RTCPeerConnection
     Object.assign(window, { dials: 0 })

@@ -58,16 +58,19 @@ describe('tabswarm relay', () => {
     await expect(fetch(`${origin}/health`)).rejects.toThrow()
   }, 30_000)
 
-  it('reports an exception that nothing has caught, and goes on', async () => {
+  it('reports an exception that nothing has caught, and goes on', { timeout: 30_000, tags: ['soak'] }, async () => {
     const defect = "data:text/javascript,process.on('SIGUSR2', () => { throw new Error('a defect') })"
     const started = runWith(['--import', defect], '--host', '127.0.0.1', '--port', '0', '--pages', folder)
     const origin = await originOf(started)
     started.child.kill('SIGUSR2')
     await expect.poll(started.err, { timeout: 15_000 }).toContain('Error: a defect')
     expect(await (await fetch(`${origin}/health`)).json()).toMatchObject({ status: 'ok' })
-  }, 30_000)
+  })
 
-  it('keeps its identity over a restart, works with and without its path prefix, and logs JSON on request', async () => {
+  it('keeps its identity over a restart, works with and without its path prefix, and logs JSON on request', {
+    timeout: 30_000,
+    tags: ['soak'],
+  }, async () => {
     const options = ['--identity', join(folder, 'relay.key'), '--prefix', '/lab', '--json']
     const ids: string[] = []
     for (const signal of ['SIGINT', 'SIGTERM'] as const) {
@@ -90,7 +93,7 @@ describe('tabswarm relay', () => {
     }
     expect(ids[1]).toBe(ids[0])
     expect(await readFile(options[1]!, 'utf8')).toMatch(/^[0-9a-f]{64}\n$/)
-  }, 30_000)
+  })
 
   it('names the port in use, and exits with 1', async () => {
     const other = createServer()
@@ -117,7 +120,7 @@ describe('tabswarm relay', () => {
     }
   }, 60_000)
 
-  it('serves https with a certificate', async () => {
+  it('serves https with a certificate', { timeout: 30_000, tags: ['soak'] }, async () => {
     const [cert, key] = [join(folder, 'cert.pem'), join(folder, 'key.pem')]
     const request = 'req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1'
     execFileSync('openssl', [...request.split(' '), '-keyout', key, '-out', cert], { stdio: 'ignore' })
@@ -129,5 +132,5 @@ describe('tabswarm relay', () => {
       get(`${origin}/health`, { ca }, response => resolve(response.resume().statusCode)).on('error', reject),
     )
     expect(await status).toBe(200)
-  }, 30_000)
+  })
 })

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test, vi } from 'vitest'
 import { SeededRandom } from '../../../src/core/seeded-random.ts'
 import { nativeStringsMax, parseUntrustedJson } from '../../../src/swarm/encoding/untrusted-json.ts'
 import { retainedBytesOf } from '../../collect-garbage.ts'
+import { repetitions } from '../../soak.ts'
 import { slowDownKeys } from './slow-keys.ts'
 
 /** Makes it a text that is parsed token by token. */
@@ -32,7 +33,7 @@ function outcomeOf(parse: (text: string) => unknown, text: string): string {
 
 test('valid and damaged texts have the same outcome as with JSON.parse', () => {
   const random = new SeededRandom(1)
-  for (let count = 0; count < 5000; count++) {
+  for (let count = 0; count < repetitions(5000); count++) {
     const valid = randomJson(random)
     const at = random.between(0, valid.length)
     const [before, after] = [valid.slice(0, at), valid.slice(at)]

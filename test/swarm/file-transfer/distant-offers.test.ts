@@ -30,7 +30,10 @@ async function shareInLargeRoom() {
   return { network, ann, bob }
 }
 
-it('an earlier file is listed, and again after its owner has seemed to have left', longSimulation, async () => {
+it('an earlier file is listed, and again after its owner has seemed to have left', {
+  ...longSimulation,
+  tags: ['soak'],
+}, async () => {
   const { network, ann, bob } = await shareInLargeRoom()
   const files = watchFiles(bob)
   await advanceTimeUntil(() => files().length === 1)

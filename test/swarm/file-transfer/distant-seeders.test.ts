@@ -29,7 +29,7 @@ async function shareWithDistantMember(size: number) {
   return { ann: ann!, bob, others, id }
 }
 
-it('a download connects with the only member that has the file', async () => {
+it('a download connects with the only member that has the file', { tags: ['soak'] }, async () => {
   const { bob, id } = await shareWithDistantMember(1000)
   expect((await bob.files.download(id)).size).toBe(1000)
 })
