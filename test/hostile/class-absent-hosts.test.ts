@@ -4,6 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
+import { LogUsage } from '../../src/swarm/cluster/log/log-limits.ts'
 import { restartTimeoutMs } from '../../src/swarm/cluster/log/merge-queue.ts'
 import { absenceGraceMs } from '../../src/swarm/cluster/ownership/node-writers.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
@@ -20,6 +21,7 @@ beforeEach(async () => {
 afterEach(async () => {
   await pages.close()
   vi.useRealTimers()
+  vi.restoreAllMocks()
 })
 
 it.each(['is cut off', 'reloads'])('a student cannot take the node of a device that %s', async absence => {
@@ -39,6 +41,55 @@ it.each(['is cut off', 'reloads'])('a student cannot take the node of a device t
   leader.cluster.ask(n1, { type: 'keep', amount: 7 })
   await vi.advanceTimersByTimeAsync(5000)
   expect([nodePlacementOf(leader), leader.cluster.node(n1)?.total]).toEqual(['n1@ann', 7])
+})
+
+it('a student records one short pause for each absence of a device, so that she cannot fill the log', async () => {
+  const [, eve] = [await openInClass(pages, 'ann'), await joinEve(pages)]
+  const [pause, resume] = [faultEntry({ type: 'pause', node: n1 }), faultEntry({ type: 'resume', node: n1 })]
+  const recorded = () => leader.cluster.events.flatMap(event => (event.type === 'fault' ? [event.fault.type] : []))
+  await vi.advanceTimersByTimeAsync(10_000)
+  for (const _absence of [1, 2]) {
+    eve.claim([]) // she is the coordinator, so that the lecturer records no pause
+    const { length } = recorded()
+    pages.cut('ann')
+    await vi.advanceTimersByTimeAsync(100)
+    eve.write([pause.padEnd(200_000)])
+    await vi.advanceTimersByTimeAsync(4000)
+    expect(recorded().slice(length)).toEqual([])
+    eve.write([pause, pause, resume, pause, resume])
+    await vi.advanceTimersByTimeAsync(4000)
+    expect(recorded().slice(length)).toEqual(['pause', 'resume'])
+    pages.cut()
+    await vi.advanceTimersByTimeAsync(10_000)
+  }
+})
+
+/** Returns Eve, who claims the node before Ann's new page does. No entry of that page is merged. */
+async function reloadWithoutEntries(whileAway = () => {}) {
+  const [ann, eve] = [await openInClass(pages, 'ann'), await joinEve(pages)]
+  await vi.advanceTimersByTimeAsync(10_000)
+  pages.cut('ann')
+  await ann.room.leave()
+  pages.cut()
+  whileAway()
+  eve.claim([n1])
+  ;(await joinEve(pages, 'ann')).claim([n1])
+  return eve
+}
+
+it('a device that has reloaded keeps its node, however long the restart of that waits to be merged', async () => {
+  const eve = await reloadWithoutEntries()
+  await vi.advanceTimersByTimeAsync(2 * absenceGraceMs)
+  const { length } = leader.cluster.events
+  eve.write([faultEntry({ type: 'crash', node: n1, disk: 'lost' }), startEntry(n1)])
+  await vi.advanceTimersByTimeAsync(4000)
+  expect([nodePlacementOf(leader), leader.cluster.events.slice(length)]).toEqual(['n1@ann', []])
+})
+
+it('and also if the log is full', async () => {
+  await reloadWithoutEntries(() => vi.spyOn(LogUsage.prototype, 'isFull', 'get').mockReturnValue(true))
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(nodePlacementOf(leader)).toBe('n1@ann')
 })
 
 it.each(['left', 'reloaded'])('a node starts on its new device if the offer of one that %s is lost', async absence => {

@@ -26,6 +26,8 @@ export interface LocalReplicaCallbacks<V extends Vocabulary> {
   /** Log writers of the other participants. */
   otherWriters(): readonly string[]
   isAwaited(writer: string): boolean
+  /** Another participant than this one. */
+  participantHosting(node: PeerId): PeerId | undefined
   /** No other page participates, so entries need not wait for others' entries. */
   isAlone(): boolean
 }

@@ -65,6 +65,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
       nowMs: () => clock.nowUs / 1000,
       otherWriters: () => callbacks.otherWriters(),
       isAwaited: writer => callbacks.isAwaited(writer),
+      participantHosting: node =>
+        this.environment.hosts.has(node) ? options.self : callbacks.participantHosting(node),
       ownWriter: this.writer,
       hasPermissions: permissions !== undefined,
       mayLogFault: (writer, fault) => mayLogFault(permissions, writer, fault),

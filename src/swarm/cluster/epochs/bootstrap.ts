@@ -272,6 +272,7 @@ export class ClusterBootstrap<V extends Vocabulary, Node> {
         sendLogEarly: () => router.sendLogEarly(replica),
         otherWriters: () => router.otherWriters(),
         isAwaited: router.isAwaited,
+        participantHosting: node => router.participantHosting(node),
         isAlone: () => router.otherParticipants.length === 0,
       },
     })

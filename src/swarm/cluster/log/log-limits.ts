@@ -12,6 +12,8 @@ import { NodeMemory } from '../node-memory.ts'
 export const mergedLogEntriesMax = 100_000
 /** Bytes of all entries: those of the protocols have three hundred. A newcomer fetches them within half a minute. */
 export const mergedLogLengthMax = 33_554_432
+/** Of a pause or resume that another page records. Padding would count towards the limit of the log. */
+export const absenceEntryLengthMax = 1024
 /** Estimated memory of the events and of the replayed nodes. A short entry can have large effects. */
 const mergedLogMemoryBytesMax = 512 * 2 ** 20
 /** What a lab keeps about a message that never arrives. */

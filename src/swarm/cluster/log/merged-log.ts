@@ -14,7 +14,7 @@ import { NodeWriters, type NodeWritersOptions } from '../ownership/node-writers.
 import { isLoggedByHost } from '../permissions.ts'
 import type { ClusterLogEntry } from './log-entry.ts'
 import { LogEventValidator } from './log-event-validator.ts'
-import { LogUsage } from './log-limits.ts'
+import { absenceEntryLengthMax, LogUsage } from './log-limits.ts'
 import { LogMerger, type LogMergerOptions, type ReadyLogEntry } from './log-merger.ts'
 import { LoggedNetwork } from './logged-network.ts'
 
@@ -178,7 +178,8 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   /** Null when the entry is skipped: its writer cannot know of the event, may not cause it, or is rejected. */
-  #decodeEvent({ writer, entry, own }: ReadyLogEntry, latestMs: number): TraceEvent<V> | null {
+  #decodeEvent(ready: ReadyLogEntry, latestMs: number): TraceEvent<V> | null {
+    const { writer, entry, own } = ready
     const index = this.#events.length
     const cause = entry.cause === null ? null : (this.#mergedIndexOf(entry.cause) ?? null)
     const atMs = Math.max(this.#events.at(-1)?.atMs ?? 0, Math.min(entry.atMs, latestMs))
@@ -200,7 +201,7 @@ export class MergedLog<V extends Vocabulary, Node> {
       })
       if (event === null) return null
       if (event.type === 'step') return this.#replayAndVerify(event, entry, writer, own)
-      if (event.type === 'fault') return this.#applyFault(event.fault, writer, entry.offeredTo) ? event : null
+      if (event.type === 'fault') return this.#applyFault(event.fault, ready) ? event : null
       if (event.type === 'synced') return this.writers.runningOf(event.node) === writer ? event : null
       const endpoints = event.type === 'lost' ? [event.from, event.to] : undefined
       return this.#options.hasPermissions && !this.writers.hasHosted(writer, endpoints) ? null : event
@@ -239,10 +240,10 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   /** False when the fault has no effect: only the page that hosts a node knows when it becomes Byzantine. */
-  #applyFault(fault: Fault, writer: string, offeredTo: string | null): boolean {
+  #applyFault(fault: Fault, { writer, text, entry: { offeredTo } }: ReadyLogEntry): boolean {
     if (!this.mayLogFault(writer, fault)) return false
     if (!('node' in fault)) return this.network.applyFault(fault)
-    if (isLoggedByHost(fault) && !this.#isWitness(writer, fault)) return false
+    if (isLoggedByHost(fault) && !this.#isWitness(writer, fault, text)) return false
     switch (fault.type) {
       case 'crash':
         if (offeredTo !== null && this.writers.latestOf(fault.node) !== writer) return false // late: the node runs elsewhere
@@ -273,10 +274,10 @@ export class MergedLog<V extends Vocabulary, Node> {
   }
 
   /** Only its own page knows what happens to a node. Others see that page leave and return. */
-  #isWitness(writer: string, { type, node }: NodeFault): boolean {
-    if (this.#members.indexOf(node) < 0) return false
-    if (type === 'pause' && this.writers.mayRecordPause(node, writer)) return true
-    return this.#mayRecord(node, writer) || (type === 'resume' && this.writers.isAway(node))
+  #isWitness(writer: string, fault: NodeFault, text: string): boolean {
+    if (this.#members.indexOf(fault.node) < 0) return false
+    if (this.#mayRecord(fault.node, writer)) return true
+    return text.length <= absenceEntryLengthMax && this.writers.mayRecordAbsence(fault, writer)
   }
 
   /** A copied log is not judged by the hosts of today. */

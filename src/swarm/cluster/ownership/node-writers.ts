@@ -1,6 +1,7 @@
 // Tells, from the merged log, which writer may record the steps and faults of each node, and whether another one may take it over.
 
 import type { PeerId } from '../../../core/ids.ts'
+import type { NodeFault } from '../../../faults/fault.ts'
 import { participantOfWriter } from '../messages.ts'
 import { type MergeProgress, NodeOffers } from './node-offers.ts'
 import { NodeReservations } from './node-reservations.ts'
@@ -17,6 +18,8 @@ export interface NodeWritersOptions {
   readonly otherWriters: () => readonly string[]
   /** Whether a newcomer has yet to hear from the page of this writer. */
   readonly isAwaited?: (writer: string) => boolean
+  /** The participant that has the node by the statuses, which can be this one. */
+  readonly participantHosting?: (node: PeerId) => PeerId | undefined
   /** Then only the log gives a page a node, and clients run only on pages that host nodes. */
   readonly hasPermissions?: boolean
 }
@@ -29,6 +32,8 @@ interface NodeWriter {
   offeredTo: string | null
   /** Another writer has recorded that the node is paused, as its page was away. */
   isAway: boolean
+  /** In the present absence of its page. */
+  wasPaused: boolean
   /** When the page of its holder was last known to be present. */
   presentMs: number
 }
@@ -80,7 +85,13 @@ export class NodeWriters {
   }
 
   mayRecord(node: PeerId, writer: string): boolean {
-    return this.mayRecordPause(node, writer) && !this.#isInGracePeriod(node, writer)
+    return this.#isAvailableTo(node, writer) && !this.#isInGracePeriod(node, writer)
+  }
+
+  /** Any page may record that the page of a node is away, or back. Only once for each absence, or it could fill the log. */
+  mayRecordAbsence({ type, node }: NodeFault, writer: string): boolean {
+    if (type === 'resume') return this.isAway(node)
+    return type === 'pause' && this.#byNode.get(node)?.wasPaused === false && this.#isAvailableTo(node, writer)
   }
 
   /**
@@ -88,7 +99,7 @@ export class NodeWriters {
    * offers, because the status that does so too can arrive after the start. An offer protects its receiver before it is merged:
    * a page that closes has left by then, and anybody can backdate a start.
    */
-  mayRecordPause(node: PeerId, writer: string): boolean {
+  #isAvailableTo(node: PeerId, writer: string): boolean {
     const latest = this.#byNode.get(node)
     if (latest === undefined) return !this.reservations.isForAnother(node, writer)
     if (latest.writer === writer) return true
@@ -118,8 +129,14 @@ export class NodeWriters {
   updatePresence(): void {
     if (!this.#options.hasPermissions) return
     const present = new Set(this.#options.otherWriters())
-    for (const latest of this.#byNode.values())
-      if (present.has(latest.offeredTo ?? latest.writer)) latest.presentMs = this.#options.nowMs()
+    const nowMs = this.#options.nowMs()
+    for (const [node, latest] of this.#byNode) {
+      const holder = latest.offeredTo ?? latest.writer
+      if (present.has(holder)) latest.wasPaused = false
+      // After a reload, a flood of entries can keep the restart of the node from being merged.
+      const isKept = () => nowMs - latest.presentMs < absenceGraceMs && this.#isHostedByParticipantOf(holder, node)
+      if (present.has(holder) || isKept()) latest.presentMs = nowMs
+    }
   }
 
   joined(node: PeerId, writer: string): void {
@@ -133,6 +150,7 @@ export class NodeWriters {
       isRunning: true,
       offeredTo: null,
       isAway: false,
+      wasPaused: false,
       presentMs: this.#options.nowMs(),
     })
     const participant = participantOfWriter(writer)
@@ -148,7 +166,9 @@ export class NodeWriters {
 
   setAway(node: PeerId, isAway: boolean): void {
     const latest = this.#byNode.get(node)
-    if (latest !== undefined) latest.isAway = isAway
+    if (latest === undefined) return
+    latest.isAway = isAway
+    latest.wasPaused ||= isAway
   }
 
   stopAllOf(writer: string): void {
@@ -179,6 +199,10 @@ export class NodeWriters {
     const { hasPermissions = false, nowMs } = this.#options
     const absentMs = nowMs() - (this.#byNode.get(node)?.presentMs ?? -Infinity)
     return hasPermissions && absentMs < absenceGraceMs && !isParticipantAmong(this.offers.holdersOf(node), writer)
+  }
+
+  #isHostedByParticipantOf(writer: string, node: PeerId): boolean {
+    return this.#options.participantHosting?.(node) === participantOfWriter(writer)
   }
 
   #mayBePresent(writer: string): boolean {

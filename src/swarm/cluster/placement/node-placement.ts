@@ -76,10 +76,10 @@ export class NodePlacement {
     return this.#statuses.get(participant)
   }
 
-  /** The other participant that hosts the node. If several claim it, the log decides. */
+  /** The other participant that hosts the node. If several claim it, the log decides, also after a reload. */
   participantHosting(node: PeerId): PeerId | undefined {
     const claims = [...this.#statuses].filter(([, { hostedNodes }]) => hostedNodes.includes(node))
-    const claimOf = (holder: string) => claims.find(([, { writer }]) => writer === holder)
+    const claimOf = (holder: string) => claims.find(([id]) => isWriterOf(holder, id))
     const [logged] = this.#holdersOf(node).flatMap(holder => claimOf(holder)?.[0] ?? [])
     return (
       logged ?? claims.find(([, { writer }]) => this.#replica()?.mergedLog.writers.mayClaim(node, writer) ?? true)?.[0]
