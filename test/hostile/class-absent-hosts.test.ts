@@ -11,11 +11,12 @@ import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/clust
 import { entryOf, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const n1 = peerId('n1')
-const pages = new InMemoryPages()
+let pages: InMemoryPages
 let leader: ClusterPage<any, any>
 
 beforeEach(async () => {
   vi.useFakeTimers()
+  pages = new InMemoryPages()
   leader = await openInClass(pages, lecturer)
 })
 afterEach(async () => {
@@ -41,6 +42,21 @@ it.each(['is cut off', 'reloads'])('a student cannot take the node of a device t
   leader.cluster.ask(n1, { type: 'keep', amount: 7 })
   await vi.advanceTimersByTimeAsync(5000)
   expect([nodePlacementOf(leader), leader.cluster.node(n1)?.total]).toEqual(['n1@ann', 7])
+})
+
+it('nor from a page that was offline itself, and hears of her before the others', async () => {
+  await openInClass(pages, 'ann')
+  await vi.advanceTimersByTimeAsync(10_000)
+  pages.cut(lecturer)
+  await vi.advanceTimersByTimeAsync(2 * absenceGraceMs)
+  pages.cut('ann')
+  const eve = await joinEve(pages)
+  eve.claim([n1])
+  eve.write([faultEntry({ type: 'crash', node: n1, disk: 'lost' }), startEntry(n1)])
+  await vi.advanceTimersByTimeAsync(4000)
+  pages.cut()
+  await vi.advanceTimersByTimeAsync(6000)
+  expect(nodePlacementOf(leader)).toBe('n1@ann')
 })
 
 it('a student records one short pause for each absence of a device, so that she cannot fill the log', async () => {

@@ -29,6 +29,7 @@ it('a student who claims and drops an absent node again and again has its return
   const [{ cluster }, ann] = [await openInClass(pages, lecturer), await openInClass(pages, 'ann')]
   await ann.room.leave()
   const eve = await joinEve(pages, 'zoe')
+  eve.claim([])
   await vi.advanceTimersByTimeAsync(absenceGraceMs + 1000)
   const { length } = cluster.events
   for (let count = 0; count < 20; count++) {

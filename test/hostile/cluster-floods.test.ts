@@ -46,6 +46,7 @@ it.each(['status', 'closed'] as const)('a flood of `%s` causes few updates and r
 
 it('the latest status of a flood counts', async () => {
   await (await openInClass(pages, 'ann')).room.leave()
+  eve.claim([])
   await vi.advanceTimersByTimeAsync(absenceGraceMs + 1000)
   flood('status')
   eve.claim([peerId('n1')])

@@ -129,13 +129,14 @@ export class NodeWriters {
   updatePresence(): void {
     if (!this.#options.hasPermissions) return
     const present = new Set(this.#options.otherWriters())
+    const mayBeOffline = present.size === 0 // then the others have not been away
     const nowMs = this.#options.nowMs()
     for (const [node, latest] of this.#byNode) {
       const holder = latest.offeredTo ?? latest.writer
       if (present.has(holder)) latest.wasPaused = false
       // After a reload, a flood of entries can keep the restart of the node from being merged.
       const isKept = () => nowMs - latest.presentMs < absenceGraceMs && this.#isHostedByParticipantOf(holder, node)
-      if (present.has(holder) || isKept()) latest.presentMs = nowMs
+      if (mayBeOffline || present.has(holder) || isKept()) latest.presentMs = nowMs
     }
   }
 
@@ -196,9 +197,10 @@ export class NodeWriters {
 
   /** Whether the node is still kept for participants other than that of the writer. */
   #isInGracePeriod(node: PeerId, writer: string): boolean {
-    const { hasPermissions = false, nowMs } = this.#options
+    const { hasPermissions, ownWriter, nowMs } = this.#options
+    if (!hasPermissions || writer === ownWriter) return false
     const absentMs = nowMs() - (this.#byNode.get(node)?.presentMs ?? -Infinity)
-    return hasPermissions && absentMs < absenceGraceMs && !isParticipantAmong(this.offers.holdersOf(node), writer)
+    return absentMs < absenceGraceMs && !isParticipantAmong(this.offers.holdersOf(node), writer)
   }
 
   #isHostedByParticipantOf(writer: string, node: PeerId): boolean {
