@@ -6,9 +6,11 @@ import { peerId } from '../../src/core/ids.ts'
 import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { LogUsage } from '../../src/swarm/cluster/log/log-limits.ts'
 import { restartTimeoutMs } from '../../src/swarm/cluster/log/merge-queue.ts'
+import { unmergedLengthMax } from '../../src/swarm/cluster/log/writer-logs.ts'
+import { newWriter } from '../../src/swarm/cluster/messages.ts'
 import { absenceGraceMs } from '../../src/swarm/cluster/ownership/node-writers.ts'
 import { type ClusterPage, InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
-import { entryOf, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
+import { blockingEntry, entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const n1 = peerId('n1')
 let pages: InMemoryPages
@@ -106,6 +108,35 @@ it('and also if the log is full', async () => {
   await reloadWithoutEntries(() => vi.spyOn(LogUsage.prototype, 'isFull', 'get').mockReturnValue(true))
   await vi.advanceTimersByTimeAsync(1000)
   expect(nodePlacementOf(leader)).toBe('n1@ann')
+})
+
+it('a student cannot have the offer of a device that closes dropped, by filling the memory for entries that wait', async () => {
+  const ann = await openInClass(pages, 'ann')
+  await openInClass(pages, 'bob')
+  await vi.advanceTimersByTimeAsync(10_000)
+  const eve = await joinEve(pages)
+  const padded = entryOf({ type: 'oversized' }).padEnd(200_000)
+  const writeAsNewWriter = async (entryCount: number) => {
+    const writer = newWriter(eve.room.self)
+    const status = { entryCount: 0, hostedNodes: [], isObserver: true, expectsReply: false }
+    await eve.channel.broadcast({ type: 'status', epoch, writer, ...status })
+    for (let first = 0; first < entryCount; first++) {
+      const entries = [first === 0 ? blockingEntry(writer) : padded]
+      await eve.channel.broadcast({ type: 'logEntries', epoch, writer, first, entries, watermarkUs: 0 })
+    }
+    await vi.advanceTimersByTimeAsync(100)
+  }
+  await writeAsNewWriter(Math.floor(unmergedLengthMax / padded.length))
+  await writeAsNewWriter(0) // the merge waits for its watermark
+  void ann.cluster.close()
+  await vi.advanceTimersByTimeAsync(500)
+  await writeAsNewWriter(4)
+  eve.claim([])
+  await vi.advanceTimersByTimeAsync(absenceGraceMs + 2000)
+  eve.write([faultEntry({ type: 'crash', node: n1, disk: 'lost' }), startEntry(n1)])
+  eve.claim([n1])
+  await vi.advanceTimersByTimeAsync(restartTimeoutMs)
+  expect(nodePlacementOf(leader)).toBe('n1@bob')
 })
 
 it.each(['left', 'reloaded'])('a node starts on its new device if the offer of one that %s is lost', async absence => {

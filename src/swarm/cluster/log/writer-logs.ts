@@ -78,11 +78,9 @@ export class WriterLogs {
    */
   #makeRoom(): void {
     const absent = this.#absentLogs()
-    if (unmergedLengthOf(absent) > unmergedLengthMax / 2) for (const log of absent) this.truncate(log)
-    else {
-      const lengths = [...this.#logs.values()].map(log => ({ log, length: unmergedLengthOf([log]) }))
-      this.truncate(lengths.reduce((most, other) => (other.length > most.length ? other : most)).log)
-    }
+    if (unmergedLengthOf(absent) <= unmergedLengthMax / 2) return this.truncate(longestFirst(this.#logs.values())[0]!)
+    // Not all: a page that has just closed cannot send the offers of its nodes again.
+    for (const log of longestFirst(absent)) if (this.#unmergedLength > 0.75 * unmergedLengthMax) this.truncate(log)
   }
 
   #absentLogs(): readonly WriterLog[] {
@@ -102,3 +100,8 @@ const lengthOf = ({ text, own }: UnmergedEntry): number => (own === null ? text.
 
 const unmergedLengthOf = (logs: readonly WriterLog[]): number =>
   logs.flatMap(log => [...log.unmergedEntries.values()]).reduce((sum, unmerged) => sum + lengthOf(unmerged), 0)
+
+const longestFirst = (logs: Iterable<WriterLog>): WriterLog[] =>
+  Array.from(logs, log => ({ log, length: unmergedLengthOf([log]) }))
+    .sort((left, right) => right.length - left.length)
+    .map(({ log }) => log)
