@@ -83,7 +83,7 @@ export function decodeLogEntry(source: string): ClusterLogEntry {
     atMs: timestampMs.check(atMs, 'atMs'),
     cause: cause === null ? null : decodeCause(cause),
     effects: event.type === 'step' ? (text.check(effects, 'effects') as Digest) : null,
-    offeredTo: offeredTo === undefined ? null : text.check(offeredTo, 'offeredTo'),
+    offeredTo: offeredTo === undefined ? null : writerName.check(offeredTo, 'offeredTo'),
     event,
   }
 }

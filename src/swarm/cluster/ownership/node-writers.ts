@@ -136,7 +136,8 @@ export class NodeWriters {
       if (present.has(holder)) latest.wasPaused = false
       // After a reload, a flood of entries can keep the restart of the node from being merged.
       const isKept = () => nowMs - latest.presentMs < absenceGraceMs && this.#isHostedByParticipantOf(holder, node)
-      if (mayBeOffline || present.has(holder) || isKept()) latest.presentMs = nowMs
+      const isArriving = present.has(this.offers.holdersOf(node)[0]!) // its offer can wait for long, too
+      if (mayBeOffline || present.has(holder) || isArriving || isKept()) latest.presentMs = nowMs
     }
   }
 

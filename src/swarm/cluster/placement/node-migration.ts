@@ -143,7 +143,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
 
   #nextMove(replica: LocalReplica<V, Node>, isLeaving: boolean): NodeMove | null {
     if (this.#options.hasNodePerParticipant) return null
-    const hostedNodes = replica.hostedNodes.filter(node => !this.isMoving(node))
+    const hostedNodes = this.#offerableNodes(replica)
     const { permissions, clock } = replica.options
     const members = replica.members.all
     const isJoining = permissions !== undefined && isLeaving && clock.nowUs < 1000 * joiningMs
@@ -170,6 +170,17 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       if (stopped !== null) return { node, to, stopped, unansweredCount: 0, startedMs: performance.now() }
     }
     return null
+  }
+
+  /**
+   * A host can hand its node to several pages, and keep it in the log. Such a copy is declined by all, and if it counted for each of its
+   * pages, they would pass another node back and forth. A page that closes offers it last: only its own log may be wrong.
+   */
+  #offerableNodes(replica: LocalReplica<V, Node>): readonly PeerId[] {
+    const nodes = replica.hostedNodes.filter(node => !this.isMoving(node))
+    const isRecorded = (node: PeerId) => replica.mergedLog.writers.latestOf(node) === replica.writer
+    if (this.#isClosing) return nodes.some(isRecorded) ? nodes.filter(isRecorded) : nodes
+    return nodes.filter(node => isRecorded(node) || !replica.isStartMerged(node))
   }
 
   /** Without an answer, the node stays among those that move. */
