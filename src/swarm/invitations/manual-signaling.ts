@@ -46,7 +46,8 @@ export function createManualConnection(ice: IceOptions): ManualConnection {
     port,
     createOffer: async () => describe(await prepared.offer()),
     async acceptOffer(offer) {
-      await applyRemoteDescription('offer', offer)
+      // The inviter begins the DTLS handshake. It would keep the first ClientHello, also that of somebody else who has scanned the code.
+      await applyRemoteDescription('offer', { ...offer, description: { ...offer.description, setup: 'active' } })
       return await describe(await connection.createAnswer())
     },
     acceptAnswer: answer => applyRemoteDescription('answer', answer),

@@ -51,6 +51,22 @@ test('two Firefox tabs connect directly without a server, and detect when the ot
   await context.close()
 })
 
+test('Firefox and Chromium invite each other', async () => {
+  test.skip(!isSoak, soakOnly)
+  const chrome = await chromium.launch()
+  const contexts = [await fox.newContext(), await chrome.newContext({ permissions: [...loopbackPermissions] })]
+  for (const [room, order] of [contexts, contexts.toReversed()].entries()) {
+    const open = (context: BrowserContext) => openRoomTab(context, url('room'), { room: `${room}`, relays: [] })
+    const [host, guest] = [await open(order[0]!), await open(order[1]!)]
+    const invitation = await host.page.evaluate(() => window.room.invite())
+    const answer = await guest.page.evaluate(text => window.room.accept(text), invitation)
+    await host.page.evaluate(text => window.room.accept(text), answer!)
+    await expectPeers(host, [guest], 'direct')
+  }
+  await contexts[0]!.close()
+  await chrome.close()
+})
+
 test('Firefox and Chromium connect directly through a relay, and run one Raft cluster that both can replay', async () => {
   test.skip(!isSoak, soakOnly)
   test.setTimeout(90_000)

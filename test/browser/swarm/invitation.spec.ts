@@ -76,6 +76,25 @@ test('an answer accepted after twenty seconds, when all connectivity checks have
   await closeAll([left, right])
 })
 
+test('a guest connects although a bystander has accepted the same invitation before', async () => {
+  const [host, guest, bystander] = (await openLaptops(3)) as [RoomTab, RoomTab, RoomTab]
+  const connections = await bystander.page.evaluateHandle(() => {
+    const described: RTCPeerConnection[] = []
+    const { setRemoteDescription } = RTCPeerConnection.prototype
+    RTCPeerConnection.prototype.setRemoteDescription = function (description: RTCSessionDescriptionInit) {
+      described.push(this)
+      return Reflect.apply(setRemoteDescription, this, [description])
+    }
+    return described
+  })
+  const invitation = await invite(host)
+  await accept(bystander, invitation)
+  await expect.poll(() => connections.evaluate(([first]) => first!.iceConnectionState)).toBe('connected')
+  expect(await accept(host, (await accept(guest, invitation))!)).toBeNull()
+  await expectPeers(host, [guest], 'direct')
+  await closeAll([host, guest, bystander])
+})
+
 test('two guests of one host connect with each other, and stay connected when the host leaves', async () => {
   const [host, ann, bob] = (await openLaptops(3)) as [RoomTab, RoomTab, RoomTab]
   await meet(host, ann)
