@@ -145,7 +145,8 @@ export function roomNameInInvitation(text: string): string {
 }
 
 function parseInvitationText(text: string): Infer<typeof invitationOrAnswer> {
-  const compact = text.slice(0, invitationTextLengthMax).replace(/\s/g, '')
+  const fragmentStart = Math.max(0, text.indexOf('#invitation=')) // the query of a link can be that of a stranger
+  const compact = text.slice(fragmentStart).slice(0, invitationTextLengthMax).replace(/\s/g, '')
   const [, base64] = /swarm1\.([\w-]+)/.exec(compact) ?? []
   if (base64 === undefined)
     throw new InvitationError('garbled', `invitation: expected text with ${invitationPrefix}..., got other text`)

@@ -93,6 +93,12 @@ describe('an invitation', () => {
       expect(await decodeInvitationOrAnswer(pasted)).toMatchObject({ from: ann.self })
     }
   })
+  it('is taken from the fragment of a link, whose query others can choose', async () => {
+    const signaling = new InMemorySignaling()
+    const [ann, eve] = [await open(signaling, 1), await open(signaling, 2)]
+    const link = `https://lab.example/?x=${await eve.link.invite()}#invitation=${await ann.link.invite()}`
+    expect(await decodeInvitationOrAnswer(link)).toMatchObject({ from: ann.self })
+  })
   it.each([' a', ' ok', ' see you', '\n\nAnna'])('is found before the words %j', async words => {
     const text = await (await open(new InMemorySignaling(), 1)).link.invite()
     expect(roomNameInInvitation(text + words)).toBe(roomNameInInvitation(text))
