@@ -173,13 +173,13 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   }
 
   /**
-   * A host can hand its node to several pages, and keep it in the log. Such a copy is declined by all, and if it counted for each of its
-   * pages, they would pass another node back and forth. A page that closes offers it last: only its own log may be wrong.
+   * The last is offered first. A host can hand copies of its node to several pages, which nobody accepts from them. If those counted, these
+   * pages would pass another node back and forth. One that closes still tries, after its other nodes: its own log may be wrong.
    */
   #offerableNodes(replica: LocalReplica<V, Node>): readonly PeerId[] {
     const nodes = replica.hostedNodes.filter(node => !this.isMoving(node))
     const isRecorded = (node: PeerId) => replica.mergedLog.writers.latestOf(node) === replica.writer
-    if (this.#isClosing) return nodes.some(isRecorded) ? nodes.filter(isRecorded) : nodes
+    if (this.#isClosing) return [...nodes.filter(node => !isRecorded(node)), ...nodes.filter(isRecorded)]
     return nodes.filter(node => isRecorded(node) || !replica.isStartMerged(node))
   }
 
