@@ -82,16 +82,19 @@ it('a student records one short pause for each absence of a device, so that she 
   }
 })
 
+/** Writers have only the end of such an id. */
+const annsId = 'ann-with-an-id-as-long-as-that-of-a-key'
+
 /** Returns Eve, who claims the node before Ann's new page does. No entry of that page is merged. */
 async function reloadWithoutEntries(whileAway = () => {}) {
-  const [ann, eve] = [await openInClass(pages, 'ann'), await joinEve(pages)]
+  const [ann, eve] = [await openInClass(pages, annsId), await joinEve(pages)]
   await vi.advanceTimersByTimeAsync(10_000)
-  pages.cut('ann')
+  pages.cut(annsId)
   await ann.room.leave()
   pages.cut()
   whileAway()
   eve.claim([n1])
-  ;(await joinEve(pages, 'ann')).claim([n1])
+  ;(await joinEve(pages, annsId)).claim([n1])
   return eve
 }
 
@@ -101,13 +104,13 @@ it('a device that has reloaded keeps its node, however long the restart of that 
   const { length } = leader.cluster.events
   eve.write([faultEntry({ type: 'crash', node: n1, disk: 'lost' }), startEntry(n1)])
   await vi.advanceTimersByTimeAsync(4000)
-  expect([nodePlacementOf(leader), leader.cluster.events.slice(length)]).toEqual(['n1@ann', []])
+  expect([nodePlacementOf(leader), leader.cluster.events.slice(length)]).toEqual([`n1@${annsId}`, []])
 })
 
 it('and also if the log is full', async () => {
   await reloadWithoutEntries(() => vi.spyOn(LogUsage.prototype, 'isFull', 'get').mockReturnValue(true))
   await vi.advanceTimersByTimeAsync(1000)
-  expect(nodePlacementOf(leader)).toBe('n1@ann')
+  expect(nodePlacementOf(leader)).toBe(`n1@${annsId}`)
 })
 
 it('a student cannot have the offer of a device that closes dropped, by filling the memory for entries that wait', async () => {

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../../core/ids.ts'
 import type { NodeFault } from '../../../faults/fault.ts'
-import { participantOfWriter } from '../messages.ts'
+import { isWriterOf, participantOfWriter } from '../messages.ts'
 import { type MergeProgress, NodeOffers } from './node-offers.ts'
 import { NodeReservations } from './node-reservations.ts'
 
@@ -205,7 +205,8 @@ export class NodeWriters {
   }
 
   #isHostedByParticipantOf(writer: string, node: PeerId): boolean {
-    return this.#options.participantHosting?.(node) === participantOfWriter(writer)
+    const host = this.#options.participantHosting?.(node)
+    return host !== undefined && isWriterOf(writer, host)
   }
 
   #mayBePresent(writer: string): boolean {
