@@ -109,10 +109,10 @@ export async function joinRoom(options: JoinOptions): Promise<Room> {
 }
 
 async function roomNameIn(options: Partial<RoomByName & RoomByInvitation>): Promise<string> {
-  const { room, invitation } = options
+  let { room, invitation } = options
   if (invitation !== undefined && room === undefined) {
     const { roomNameInInvitation } = await import('./invitations/text-format.ts')
-    return roomNameInInvitation(invitation)
+    room = roomNameInInvitation(invitation)
   }
   assert(typeof room === 'string', `joinRoom: expected the name of a room or an invitation, got ${typeof room}`)
   assert(room.length > 0 && room.length <= roomNameLengthMax, `room: expected 1 to ${roomNameLengthMax} characters`)

@@ -1,11 +1,14 @@
 // Rooms of real libp2p nodes in one process, tunnelled over a BroadcastChannel, as between tabs without WebRTC.
 
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { generateKeyPair } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { memorySeedStore } from '../../src/swarm/identity/tab-identity.ts'
+import { encodeInvitation } from '../../src/swarm/invitations/text-format.ts'
 import { type JoinOptions, joinRoom } from '../../src/swarm/join-room.ts'
 import { withResolvers } from '../../src/swarm/libp2p/promise-with-resolvers-polyfill.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from './eventually.ts'
+import { InMemorySignaling } from './in-memory-signaling.ts'
 
 const rooms: Room[] = []
 afterEach(async () => void (await Promise.all(rooms.splice(0).map(room => room.leave()))))
@@ -37,6 +40,13 @@ describe('joinRoom', () => {
   it('names what is missing or wrong in its options', async () => {
     await expect(joinRoom({} as JoinOptions)).rejects.toThrow('expected the name of a room or an invitation')
     await expect(joinRoom({ room: '' })).rejects.toThrow('room: expected 1 to 256 characters')
+    const privateKey = await generateKeyPair()
+    const invitation = await encodeInvitation(
+      privateKey,
+      { session: 1, room: '', expiresAtS: 0 },
+      await new InMemorySignaling().call().createOffer(),
+    )
+    await expect(joinRoom({ invitation })).rejects.toThrow('room: expected 1 to 256 characters')
   })
   it('uses two STUN servers with `meet` and none without, no TURN server, and only the given ones if there are any', async () => {
     const urls: string[][] = []
