@@ -77,7 +77,9 @@ describe('each participant', () => {
     expect([annAgain, bobAgain].flatMap(({ troubles }) => troubles)).toEqual([])
   })
 
-  it('is a member for all when pages that were away meet only after each has gone on alone', async () => {
+  it('is a member for all when pages that were away meet only after each has gone on alone', {
+    tags: ['soak'],
+  }, async () => {
     const names = ['ann', 'bob', 'cyd']
     const before: Page[] = []
     for (const name of names) before.push(await pages.open(name, blockchain))
