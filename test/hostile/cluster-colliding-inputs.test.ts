@@ -7,9 +7,10 @@ import type { Lab } from '../../src/lab/define-lab.ts'
 import quorumStore from '../../src/protocols/quorum-store/lab.ts'
 import { CollisionError, CollisionGuard } from '../../src/swarm/encoding/collision-guard.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
-import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
+import { longSimulation, advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
 import { clusterOptionsOf, epoch, openWithProtocol } from './class-pages.ts'
 
+vi.setConfig({ testTimeout: longSimulation.timeout })
 const pages = new InMemoryPages()
 beforeEach(() => void vi.useFakeTimers())
 afterEach(async () => {
