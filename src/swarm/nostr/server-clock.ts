@@ -1,6 +1,7 @@
 // Clock of the server that served the page. Nostr relays refuse events with wrong times, and school computers can be hours
 // off.
 
+import { baseUrlOfPage } from '../room/site.ts'
 import { toleratedOffsetMs } from './event-clock.ts'
 
 /** Relays accept a time that is so far ahead, as it is if a cache has renewed the date. */
@@ -13,7 +14,7 @@ export async function serverClockOffsetMs(): Promise<number | null> {
   if (typeof document === 'undefined') return null
   try {
     const signal = AbortSignal.timeout(clockRequestTimeoutMs)
-    const { headers } = await fetch(document.baseURI, { method: 'HEAD', cache: 'no-store', signal })
+    const { headers } = await fetch(baseUrlOfPage(), { method: 'HEAD', cache: 'no-store', signal })
     const serverMs = Date.parse(headers.get('date') ?? '')
     if (Number.isNaN(serverMs)) return null
     // Some caches keep the date of a response (RFC 9111 §4.2.3), and others renew it: both send its age.

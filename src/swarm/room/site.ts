@@ -7,5 +7,8 @@ export const siteMetaName = 'tabswarm-site'
 export function siteOfPage(): string {
   if (typeof document === 'undefined') return ''
   const named = document.querySelector(`meta[name="${siteMetaName}"]`)?.getAttribute('content')
-  return named || (URL.canParse('.', document.baseURI) ? new URL('.', document.baseURI).href : '')
+  return named || (URL.canParse('.', baseUrlOfPage()) ? new URL('.', baseUrlOfPage()).href : '')
 }
+
+/** Without the user name that a link can have: Chromium keeps it, and `fetch` refuses it. */
+export const baseUrlOfPage = (): string => document.baseURI.replace(/^(https?:\/\/)[^/]*@/, '$1')

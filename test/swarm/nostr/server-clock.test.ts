@@ -8,7 +8,7 @@ import { serverClockOffsetMs } from '../../../src/swarm/nostr/server-clock.ts'
 
 const hourMs = 3_600_000
 
-it('a clock that is an hour behind is corrected, also if the server takes more than a second', async () => {
+it('a clock that is an hour behind is corrected, also if the server takes more than a second, and the link had a user name', async () => {
   const server = createServer((_, response) => {
     setTimeout(() => response.setHeader('date', new Date(Date.now() + hourMs).toUTCString()).end(), 1200)
   }).listen(0, '127.0.0.1')
@@ -17,7 +17,7 @@ it('a clock that is an hour behind is corrected, also if the server takes more t
     server.close()
   })
   await once(server, 'listening')
-  vi.stubGlobal('document', { baseURI: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` })
+  vi.stubGlobal('document', { baseURI: `http://eve@127.0.0.1:${(server.address() as AddressInfo).port}/` })
   expect((await serverClockOffsetMs())! / hourMs).toBeCloseTo(1)
 })
 

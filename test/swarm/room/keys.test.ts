@@ -33,6 +33,10 @@ describe('the site of a page', () => {
     return siteOfPage()
   }
 
+  it('does not depend on a user name in the link that was followed', () => {
+    expect(siteAt('https://eve:x@school.example/@ann/lab.html')).toBe('https://school.example/@ann/')
+  })
+
   it('is its origin and folder, unless the page names another', () => {
     expect(siteAt('https://school.example/course/lesson1.html?room=cs101#top')).toBe(site)
     expect(siteAt('https://school.example/course/')).toBe(site)
