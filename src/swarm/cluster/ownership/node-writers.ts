@@ -134,11 +134,16 @@ export class NodeWriters {
     for (const [node, latest] of this.#byNode) {
       const holder = latest.offeredTo ?? latest.writer
       if (present.has(holder)) latest.wasPaused = false
-      // After a reload, a flood of entries can keep the restart of the node from being merged.
-      const isKept = () => nowMs - latest.presentMs < absenceGraceMs && this.#isHostedByParticipantOf(holder, node)
-      const isArriving = present.has(this.offers.holdersOf(node)[0]!) // its offer can wait for long, too
-      if (mayBeOffline || present.has(holder) || isArriving || isKept()) latest.presentMs = nowMs
+      if (mayBeOffline || present.has(holder) || this.#awaitsStart(node, holder, present)) latest.presentMs = nowMs
     }
+  }
+
+  /** Whether a present page has the node, whose start there is not merged yet. A student can delay that for long. */
+  #awaitsStart(node: PeerId, holder: string, present: ReadonlySet<string>): boolean {
+    if (present.has(this.offers.holdersOf(node)[0]!)) return true // the receiver of an offer
+    if (this.#absentMs(node) >= absenceGraceMs) return false
+    const host = this.#options.participantHosting?.(node)
+    return host !== undefined && isWriterOf(holder, host) // it has reloaded
   }
 
   joined(node: PeerId, writer: string): void {
@@ -198,15 +203,13 @@ export class NodeWriters {
 
   /** Whether the node is still kept for participants other than that of the writer. */
   #isInGracePeriod(node: PeerId, writer: string): boolean {
-    const { hasPermissions, ownWriter, nowMs } = this.#options
+    const { hasPermissions, ownWriter } = this.#options
     if (!hasPermissions || writer === ownWriter) return false
-    const absentMs = nowMs() - (this.#byNode.get(node)?.presentMs ?? -Infinity)
-    return absentMs < absenceGraceMs && !isParticipantAmong(this.offers.holdersOf(node), writer)
+    return this.#absentMs(node) < absenceGraceMs && !isParticipantAmong(this.offers.holdersOf(node), writer)
   }
 
-  #isHostedByParticipantOf(writer: string, node: PeerId): boolean {
-    const host = this.#options.participantHosting?.(node)
-    return host !== undefined && isWriterOf(writer, host)
+  #absentMs(node: PeerId): number {
+    return this.#options.nowMs() - (this.#byNode.get(node)?.presentMs ?? -Infinity)
   }
 
   #mayBePresent(writer: string): boolean {
