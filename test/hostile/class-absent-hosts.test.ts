@@ -46,7 +46,7 @@ it.each(['is cut off', 'reloads'])('a student cannot take the node of a device t
   expect([nodePlacementOf(leader), leader.cluster.node(n1)?.total]).toEqual(['n1@ann', 7])
 })
 
-it('nor from a page that was offline itself, and hears of her before the others', async () => {
+it('a student cannot take a node on a page that was offline itself, and hears of her before the others', async () => {
   await openInClass(pages, 'ann')
   await vi.advanceTimersByTimeAsync(10_000)
   pages.cut(lecturer)
@@ -107,7 +107,7 @@ it('a device that has reloaded keeps its node, however long the restart of that 
   expect([nodePlacementOf(leader), leader.cluster.events.slice(length)]).toEqual([`n1@${annsId}`, []])
 })
 
-it('and also if the log is full', async () => {
+it('a device that has reloaded keeps its node also if the log is full', async () => {
   await reloadWithoutEntries(() => vi.spyOn(LogUsage.prototype, 'isFull', 'get').mockReturnValue(true))
   await vi.advanceTimersByTimeAsync(1000)
   expect(nodePlacementOf(leader)).toBe(`n1@${annsId}`)
