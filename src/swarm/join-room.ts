@@ -23,7 +23,7 @@ import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
 import type { RoomLimits } from './room/limits.ts'
 import { lingeringAdapter } from './room/lingering-adapter.ts'
 import { Room } from './room/room.ts'
-import { siteOfPage } from './room/site.ts'
+import { baseUrlOfPage, siteOfPage } from './room/site.ts'
 import type { SignalingAdapter } from './webrtc/dialer.ts'
 import {
   type IceOptions,
@@ -274,4 +274,4 @@ function relaysInPageHead(): string[] {
 
 /** Relay addresses may be relative to the page. */
 const absoluteUrl = (relay: string): string =>
-  typeof document === 'undefined' ? new URL(relay).href : new URL(relay, document.baseURI).href
+  typeof document === 'undefined' ? new URL(relay).href : new URL(relay, baseUrlOfPage()).href

@@ -67,6 +67,13 @@ describe('joinRoom', () => {
       ['turn:school.example'],
     ])
   })
+  it('reports the address of its relay without the user name of the link that was followed', async () => {
+    vi.stubGlobal('document', Object.assign(new EventTarget(), { baseURI: 'http://eve@127.0.0.1:1/course/' }))
+    onTestFinished(() => void vi.unstubAllGlobals())
+    const room = await join({ room: 'linked', site: 'school', relays: ['./relay'] })
+    const url = await new Promise(resolve => room.on('relay', ({ url }) => resolve(url)))
+    expect(url).toBe('http://127.0.0.1:1/course/relay')
+  })
   it('keeps the id of a page that joins again while a handler of its last room still runs', async () => {
     const options = { room: 'again', storage: memorySeedStore() }
     const first = await join(options)
