@@ -106,7 +106,7 @@ export class VoteReplica implements Replica {
   }
 
   close(): void {
-    this.#environment.removeNode(this.#options.self)
+    this.#environment.close()
   }
 
   /** Only what is saved: a committee of one that reloads before would sign another state, and be named as a traitor. */
