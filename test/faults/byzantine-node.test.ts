@@ -56,6 +56,12 @@ describe('a Byzantine node', () => {
     expect(effect).toMatchObject({ message: { path: ['a', 'c'] } })
   })
 
+  test('cannot change a single byte, which would turn the bytes into a record', () => {
+    const send = { type: 'send', to: n2, message: { type: 'block', hash: Uint8Array.of(1, 2) } } as const
+    const actions: readonly ByzantineAction[] = [{ type: 'claim', ...any, field: 'hash.0', value: 7 }]
+    expect(byzantineTransform<any>(actions)([send], new Map())).toEqual([send])
+  })
+
   test('can add to a number, and to nothing else', () => {
     expect(told({ type: 'shift', ...any, field: 'amount', by: 2 })[1]).toMatchObject({ message: { amount: 3 } })
     expect(told({ type: 'shift', ...any, field: 'type', by: 2 })).toEqual(honest)

@@ -295,6 +295,7 @@ describe('entries that are not merged', () => {
     ['malformed JSON', '{', 'entry: expected JSON'],
     ['an invalid time', '{"atMs":-1,"cause":null,"type":"fault"}', 'atMs: expected milliseconds'],
     ['an invalid cause', '{"atMs":1,"cause":[1],"type":"fault"}', 'cause: expected a writer and an index'],
+    ['an offer to a name that no writer can have', crash(1, 'x'.repeat(65)), 'offeredTo: expected'],
     ['an unknown event type', '{"atMs":1,"cause":null,"type":"party"}', 'type: expected'],
     ['an unknown fault', '{"atMs":1,"cause":null,"type":"fault","fault":{"type":"rain"}}', 'fault.type: expected'],
   ])('%s: the rest of its log is ignored', (_, text, reason) => {
