@@ -8,6 +8,7 @@ import { ed25519 } from '@noble/curves/ed25519.js'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { libp2pNetworkAdapter } from '../../src/swarm/connections/libp2p-network-adapter.ts'
+import { peerStreamProtocol } from '../../src/swarm/connections/peer-connector.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { createLibp2pNode } from '../../src/swarm/libp2p/node.ts'
@@ -42,20 +43,39 @@ afterEach(async () => {
   for (const step of undo.splice(0).reverse()) await step()
 })
 
-describe('an id that does not name a key in the usual way', () => {
-  async function join(privateKey: PrivateKey, signalingAdapters: readonly SignalingAdapter[]) {
-    const node = await createLibp2pNode({ privateKey, signalingAdapters: () => signalingAdapters })
-    const failed = new Set<PeerId>()
-    const adapter = libp2pNetworkAdapter({ node, onConnectError: peer => failed.add(peer) })
-    /** All connections that it ever had: a replaced one is soon opened again. */
-    const routes = new Set<string>()
-    const peersChanged = (peers: readonly PeerId[]) => {
-      for (const peer of peers) routes.add(`${adapter.routeTo(peer)} ${peer}`)
-    }
-    undo.push(node.stop, adapter.open({ ...ignoring, peersChanged }))
-    return { node, adapter, failed, routes }
+async function join(privateKey: PrivateKey, signalingAdapters: readonly SignalingAdapter[]) {
+  const node = await createLibp2pNode({ privateKey, signalingAdapters: () => signalingAdapters })
+  const failed = new Set<PeerId>()
+  const adapter = libp2pNetworkAdapter({ node, onConnectError: peer => failed.add(peer) })
+  /** All connections that it ever had: a replaced one is soon opened again. */
+  const routes = new Set<string>()
+  const peersChanged = (peers: readonly PeerId[]) => {
+    for (const peer of peers) routes.add(`${adapter.routeTo(peer)} ${peer}`)
   }
+  undo.push(node.stop, adapter.open({ ...ignoring, peersChanged }))
+  return { node, adapter, failed, routes }
+}
 
+it('the carrier of a tunnel cannot open it in the name of a member, with a key of its own', async () => {
+  const [annKey, bobKey, eveKey] = await Promise.all([generateKeyPair(), generateKeyPair(), generateKeyPair()])
+  const relay = new InMemoryNetwork()
+  const victim = await join(bobKey, [{ name: 'relay', adapter: relay.adapter(peerIdOfKey(bobKey)) }])
+  const openStreamAs = async (id: PeerId) => {
+    const signalingAdapters = () => [{ name: 'relay', adapter: relay.adapter(id) }]
+    const { dialer, transport, stop } = await createLibp2pNode({ privateKey: eveKey, signalingAdapters })
+    const listener = { peersChanged() {}, isBanned: () => true, dialRequested() {}, accepted() {}, notReached() {} }
+    undo.push(stop, dialer.open(listener))
+    await eventually(() => dialer.peers()).toContain(victim.node.self)
+    const connection = await transport.dialRoute(victim.node.self, 'relay', new AbortController().signal)
+    await connection.newStream(peerStreamProtocol)
+  }
+  await expect(openStreamAs(peerIdOfKey(annKey))).rejects.toThrow()
+  expect(victim.adapter.peers()).toEqual([])
+  await openStreamAs(peerIdOfKey(eveKey))
+  await eventually(() => victim.adapter.peers()).toEqual([peerIdOfKey(eveKey)])
+})
+
+describe('an id that does not name a key in the usual way', () => {
   it.each([
     { kind: 'another spelling of an id', aliasOf: (peer: PeerId) => peerIdFromString(peer).toCID().toString() },
     { kind: 'the hash of a key', aliasOf: () => 'QmYyQSo1c1Ym7orWxLYvCrM2EmxFTANf8wXmmE7DWjhx5N' },
