@@ -1,6 +1,9 @@
-// Goal: who writes the link that a lecturer opens puts no text on the projector. Method: a stub of the page's address.
+// Goal: who writes the link that a lecturer opens puts no text on the projector, and does not make them a student of their own class.
+// Method: a stub of the page's address.
 
 import { afterEach, expect, it, vi } from 'vitest'
+import { keysFromRecoveryCode, newRecoveryCode } from '../../src/elements/classroom/class-keys.ts'
+import { initialClass } from '../../src/elements/classroom/initial-class.ts'
 import { classLink, typedAddress } from '../../src/elements/classroom/join-link.ts'
 
 afterEach(() => vi.unstubAllGlobals())
@@ -20,4 +23,14 @@ it('a link has only a supported language, and so fits in a QR code', () => {
   visit(`lang=es-${'x'.repeat(5000)}&meet=anywhere`)
   expect(typedAddress()).toBe('school.example/?meet=anywhere')
   expect(classLink('CODE')).toBe('https://school.example/?meet=anywhere&lang=es&class=CODE')
+})
+
+it('a link with the code of the own class and the hash of another key leaves the lecturer in charge', () => {
+  const recoveryCode = newRecoveryCode()
+  const { classCode, keyHash } = keysFromRecoveryCode(recoveryCode)
+  vi.stubGlobal('sessionStorage', {
+    getItem: (key: string) => (key === 'tabswarm recovery code' ? recoveryCode : null),
+  })
+  visit(`class=${classCode.padEnd(keyHash.length, '0')}`)
+  expect(initialClass('')).toEqual({ keyHash, recoveryCode })
 })

@@ -1,6 +1,6 @@
 // The class that a page enters without a click: that of its attribute or URL, or the one in which its tab has been.
 
-import { keysFromRecoveryCode, parseKeyHash } from './class-keys.ts'
+import { classCodeOf, keysFromRecoveryCode, parseKeyHash } from './class-keys.ts'
 import { classCodeInUrl } from './join-link.ts'
 import { remembered } from './tab-storage.ts'
 
@@ -10,6 +10,7 @@ export function initialClass(code: string): { readonly keyHash: string; readonly
   const attended = recoveryCode === null ? remembered('class code') : null // a lecturer returns to their own class
   const keyHash = parseKeyHash(code || classCodeInUrl() || (attended ?? ''))
   const ownKeyHash = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).keyHash
-  if (ownKeyHash?.startsWith(keyHash ?? '')) return { keyHash: ownKeyHash, recoveryCode }
+  // Only the code names the room: with another rest of the hash, the lecturer's id would attend it as a student.
+  if (ownKeyHash?.startsWith(classCodeOf(keyHash ?? ''))) return { keyHash: ownKeyHash, recoveryCode }
   return keyHash === null ? null : { keyHash, recoveryCode: null }
 }
