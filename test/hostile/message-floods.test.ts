@@ -179,7 +179,7 @@ describe('the streams of a peer', () => {
     onTestFinished(() => connector.disconnect())
     void connector.connect()
     await runTasks(1)
-    stream.dispatchEvent(Object.assign(new Event('message'), { data: withLengthPrefix(new Uint8Array(0)) }))
+    stream.dispatchEvent(Object.assign(new Event('message'), { data: withLengthPrefix(utf8Encode('b')) }))
     expect(connector.route).toBeNull()
     expect(listener.failed).toHaveBeenCalledOnce()
   })

@@ -2,6 +2,7 @@
 // better one. Only the peer with the lower id dials, so that two peers never dial each other at once.
 
 import type { Connection, Stream } from '@libp2p/interface'
+import { compareBytes, utf8Encode } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { deadline } from '../async/deadline.ts'
 import { nextTask, sleep } from '../async/sleep.ts'
@@ -14,7 +15,7 @@ import { type DirectConnectionFailure, NegotiationError } from '../webrtc/negoti
 import { DialBackoff } from './dial-backoff.ts'
 import { PeerStream } from './peer-stream.ts'
 
-export const peerStreamProtocol = '/tabswarm/link/6.0.0'
+export const peerStreamProtocol = '/tabswarm/link/7.0.0'
 
 /** Direct dials get this head start over tunnels. Six tabs that open at once on two cores are a direct mesh within it. */
 export const directHeadStartMs = 1000
@@ -108,10 +109,10 @@ export class PeerConnector {
     void this.connect()
   }
 
-  /** Accepts a stream that the remote peer opened. The greeting confirms that this peer now reads from it. */
+  /** Accepts a stream that the remote peer opened. The greeting is this peer's id, and confirms that it now reads from it. */
   acceptStream(stream: Stream, connection: Connection): void {
     const peerStream = this.#createPeerStream(stream, connection, bytes => this.#listener.received(bytes))
-    peerStream.send(greetingMessage)
+    peerStream.send(utf8Encode(this.#node.self))
     this.#switchTo(peerStream)
   }
 
@@ -238,6 +239,8 @@ export class PeerConnector {
       let isGreeted = false
       const peerStream = this.#createPeerStream(stream, connection, bytes => {
         if (isGreeted) return this.#listener.received(bytes)
+        // A member can sign the session description of another one as its own (unknown key-share attack, RFC 8844).
+        if (compareBytes(bytes, utf8Encode(this.#peer)) !== 0) return peerStream.abort('greeted by another peer')
         isGreeted = true
         signal.removeEventListener('abort', giveUp)
         this.#switchTo(peerStream)
@@ -294,5 +297,3 @@ export class PeerConnector {
 
 const failureOf = (error: unknown): DirectConnectionFailure | null =>
   error instanceof NegotiationError || error instanceof ConnectError ? error.failure : null
-
-const greetingMessage = new Uint8Array(0)
