@@ -1,6 +1,7 @@
 // The pending invitations of a page, and the connections that have come from them.
 
 import type { PrivateKey } from '@libp2p/interface'
+import { compareBytes, utf8Encode } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { sleep } from '../async/sleep.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
@@ -107,7 +108,7 @@ export class InvitedConnections {
     const connection = this.#createConnection(terms)
     this.#usedInvitations.add(terms.session) // or its author could also send an answer to it
     const own = await this.#discardOnError(terms, connection.acceptOffer(endpoint))
-    void connection.port.then(port => this.#addNeighbour(terms.session, from, new FramedPort(port)))
+    void this.#connect(terms.session, from, connection)
     return await encodeInvitationAnswer(privateKey, invitation, own)
   }
 
@@ -122,8 +123,8 @@ export class InvitedConnections {
     if (this.#usedInvitations.has(session)) throw new InvitationError('used', 'answer.session: already accepted')
     this.#usedInvitations.add(session)
     await pending.connection.acceptAnswer(endpoint)
-    const port = await Promise.race([pending.connection.port, sleep(invitedConnectTimeoutMs, this.#closed)])
-    if (port !== undefined) return this.#addNeighbour(session, from, new FramedPort(port))
+    const connected = this.#connect(session, from, pending.connection)
+    if (await Promise.race([connected, sleep(invitedConnectTimeoutMs, this.#closed)])) return
     this.#discardInvitation(session)
     throw new InvitationError('noWay', `invitation: ${from} was not reached within ${invitedConnectTimeoutMs} ms`)
   }
@@ -160,19 +161,37 @@ export class InvitedConnections {
     this.#pendingInvitations.delete(session)
   }
 
+  /**
+   * Resolves to whether the peer has become a neighbour, if the connection opens. Each side first sends its id, because somebody can sign
+   * the invitation and the answer of two others as their own (unknown key-share attack, RFC 8844).
+   */
+  async #connect(session: number, id: PeerId, connection: ManualConnection): Promise<boolean> {
+    const port = new FramedPort(await connection.port)
+    const isPending = () => this.#pendingInvitations.get(session)?.connection === connection
+    void port.send(utf8Encode(this.#options.self))
+    return await new Promise(resolve =>
+      port.listen({
+        message: bytes => {
+          if (isPending() && compareBytes(bytes, utf8Encode(id)) === 0) {
+            this.#addNeighbour(session, id, port)
+            resolve(true)
+          } else if (this.#ports.get(id) !== port || !this.#forwarder.receive(id, bytes)) port.close()
+        },
+        closed: () => {
+          if (isPending()) this.#discardInvitation(session)
+          this.#removeNeighbour(id, port)
+          resolve(false)
+        },
+      }),
+    )
+  }
+
   #addNeighbour(session: number, id: PeerId, port: FramedPort): void {
     this.#removePending(session)
-    if (this.#closed.aborted) return port.close()
     const former = this.#ports.get(id)
     this.#ports.set(id, port)
     former?.close()
-    this.#forwarder.addNeighbour(id, port) // before its first message, which may be waiting in the port
-    port.listen({
-      message: bytes => {
-        if (this.#ports.get(id) === port && !this.#forwarder.receive(id, bytes)) port.close()
-      },
-      closed: () => this.#removeNeighbour(id, port),
-    })
+    this.#forwarder.addNeighbour(id, port)
   }
 
   #removeNeighbour(id: PeerId, port: FramedPort): void {

@@ -16,6 +16,7 @@ import {
   decodeInvitationOrAnswer,
   encodeInvitation,
   encodeInvitationAnswer,
+  type Invitation,
   invitationCandidatesMax,
   invitationTextLengthMax,
   roomNameInInvitation,
@@ -185,6 +186,15 @@ describe('an invitation', () => {
       false,
     ])
     expect(await read.isSignedFor(bob.self, one.terms)).toBe(false)
+  })
+  it('connects nobody if a third person signs it and its answer as their own (RFC 8844)', async () => {
+    const calls = new InMemorySignaling()
+    const [ann, bob, eveKey] = [await open(calls, 1), await open(calls, 2), await keyOf(3)]
+    const invitation = (await decodeInvitationOrAnswer(await ann.link.invite())) as Invitation
+    const answer = await bob.link.accept(await encodeInvitation(eveKey, invitation.terms, invitation.endpoint))
+    const { endpoint } = await decodeInvitationOrAnswer(answer!)
+    expect(await errorCodeOf(ann.link.accept(await encodeInvitationAnswer(eveKey, invitation, endpoint)))).toBe('noWay')
+    expect([ann.link.peers(), bob.link.peers()]).toEqual([[], []])
   })
   it('fails when no connection opens', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
