@@ -10,6 +10,7 @@ import type { ClusterStore } from '../hosting/durable-store.ts'
 import type { LiveHost } from '../hosting/host-environment.ts'
 import type { LocalReplica, StoppedNode } from '../local-replica.ts'
 import { type ClusterAsk, type ClusterLogPosition, isWriterOf } from '../messages.ts'
+import { DeclinedOffers } from './declined-offers.ts'
 import { ParticipantNodes, type ParticipantNodesOptions } from './participant-nodes.ts'
 
 type AcceptNodeRequest = Extract<ClusterAsk, { type: 'acceptNode' }>
@@ -24,23 +25,10 @@ interface NodeMove {
   readonly startedMs: number
 }
 
-/** Of one participant. */
-interface DeclinedOffers {
-  readonly count: number
-  readonly nodes: ReadonlySet<PeerId>
-  /** It gets no offer before this time. */
-  readonly untilMs: number
-}
-
 /**
  * Then the node starts here again. If the other page has it, too, it gives it up when it sees that in the log.
  */
 const unansweredCountMax = 3
-/**
- * A participant that did not take a node gets the next offer after twice the time for which the node was stopped, but at
- * least twice this time. The factor doubles each time.
- */
-const offerDurationMsMin = 100
 
 /**
  * While a class joins a run, no student gets more than an equal share of the lecturer's nodes: the first would get all, and
@@ -69,8 +57,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   readonly #arrivals = new Map<PeerId, Promise<boolean>>()
   /** By node: the writer whose offer this page has accepted. */
   readonly #senders = new Map<PeerId, string>()
-  /** Every offer stops the node: participants that decline again and again must not keep it from working. */
-  readonly #declinedOffers = new Map<PeerId, DeclinedOffers>()
+  readonly #declinedOffers = new DeclinedOffers()
   #isMigrating = false
   /** The latest migration that `balance` has started. */
   #balancing = Promise.resolve()
@@ -131,7 +118,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     for (let move = this.#nextMove(replica, true); move !== null; move = this.#nextMove(replica, true)) {
       await this.#migrateNode(replica, move)
       if (this.isMoving(move.node)) break // no answer came, and further ones may take as long
-      if (this.#declinedOffers.has(move.to) && performance.now() >= deadlineMs) break
+      if (this.#declinedOffers.hasDeclinedAny(move.to) && performance.now() >= deadlineMs) break
     }
     this.#options.sendLog(replica)
   }
@@ -148,13 +135,11 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     const members = replica.members.all
     const isJoining = permissions !== undefined && isLeaving && clock.nowUs < 1000 * joiningMs
     const share = isJoining ? members.length / this.#options.roomPeers().length : Infinity
-    const mayReceive = (participant: PeerId, nodeCount: number) => {
-      const declined = this.#declinedOffers.get(participant)
-      if (this.#isClosing) return declined === undefined
-      return nodeCount < share && performance.now() >= (declined?.untilMs ?? 0)
-    }
+    const declined = this.#declinedOffers
+    const mayReceive = (participant: PeerId, nodeCount: number) =>
+      this.#isClosing ? !declined.hasDeclinedAny(participant) : nodeCount < share && !declined.isWaiting(participant)
     const hasDeclined = (participant: PeerId, node: PeerId) =>
-      permissions !== undefined && this.#declinedOffers.get(participant)?.nodes.has(node) === true
+      permissions !== undefined && declined.hasDeclined(participant, node)
     const placement = this.#options.placement()
     const to = placement.nextReceiver({
       members,
@@ -211,12 +196,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     if (this.#moves.get(move.node) !== move) return // another epoch began, the node left, or its new page reported it
     this.#moves.delete(move.node)
     if (isAccepted) return this.removeNode(replica, move.node)
-    const earlier = this.#declinedOffers.get(move.to)
-    const count = (earlier?.count ?? 0) + 1
-    const nodes = new Set(earlier?.nodes).add(move.node)
-    const nowMs = performance.now()
-    const durationMs = Math.max(offerDurationMsMin, nowMs - move.startedMs)
-    this.#declinedOffers.set(move.to, { count, nodes, untilMs: nowMs + durationMs * 2 ** count })
+    this.#declinedOffers.add(move.to, move.node, move.startedMs)
     replica.storeDisk(move.node, move.stopped.disk) // no longer offered
     replica.inject({ type: 'restart', node: move.node })
   }
