@@ -4,6 +4,7 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import type { Page } from '@playwright/test'
 import { WebSocket } from 'ws'
+import { roomOfClass } from '../../src/elements/classroom/class-room.ts'
 import { ClassSession } from '../../src/elements/classroom/class-session.ts'
 import { currentQuestionOf, type Question } from '../../src/elements/classroom/signed-lesson.ts'
 import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
@@ -106,8 +107,7 @@ export async function startMembersProcess(): Promise<MembersProcess> {
 /** Resolves once it has the lesson. */
 export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): Promise<ClassMember> {
   const room = await joinRoom({
-    room: `class ${classCode}`,
-    site,
+    ...roomOfClass(classCode, site),
     relays: [relayUrl],
     storage: 'memory',
     openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,

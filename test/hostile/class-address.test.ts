@@ -3,8 +3,10 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { keysFromRecoveryCode, newRecoveryCode } from '../../src/elements/classroom/class-keys.ts'
+import { roomOfClass } from '../../src/elements/classroom/class-room.ts'
 import { initialClass } from '../../src/elements/classroom/initial-class.ts'
 import { classLink, typedAddress } from '../../src/elements/classroom/join-link.ts'
+import { joinRoomOfElement } from '../../src/elements/room/room-from-attributes.ts'
 
 afterEach(() => vi.unstubAllGlobals())
 
@@ -33,4 +35,12 @@ it('a link with the code of the own class and the hash of another key leaves the
   })
   visit(`class=${classCode.padEnd(keyHash.length, '0')}`)
   expect(initialClass('')).toEqual({ keyHash, recoveryCode })
+})
+
+it('a link to another page cannot name the room of a class, in which that page would have the id of the lecturer', async () => {
+  const attributes = { ...roomOfClass('CODE'), name: '', password: '', relays: null, meet: '' }
+  const { site: _, ...linked } = attributes
+  const [ofClass, ofLink] = [await joinRoomOfElement(attributes), await joinRoomOfElement(linked)]
+  await Promise.all([ofClass.leave(), ofLink.leave()])
+  expect(ofLink.id).not.toBe(ofClass.id)
 })

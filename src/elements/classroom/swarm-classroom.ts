@@ -23,6 +23,7 @@ import { textAttribute } from '../text-attribute.ts'
 import { classCodeOf, keysFromRecoveryCode, newRecoveryCode } from './class-keys.ts'
 import { type FirstLab, renderClassLab, renderSharedRun } from './class-lab-view.ts'
 import { type ClassRecords, loadRecords, storeRecords } from './class-records.ts'
+import { roomOfClass } from './class-room.ts'
 import { ClassSession } from './class-session.ts'
 import { ClassJoinedEvent } from './events.ts'
 import { generatedName } from './generated-name.ts'
@@ -148,7 +149,7 @@ export class SwarmClassroom extends LitElement {
       const name = recoveryCode === null ? this.name || savedDisplayName() || generatedName(this.#language.texts) : ''
       if (name !== '') setDisplayNameOfPage(name)
       const relays = parseRelaysAttribute(this.relays)
-      const attributes = { room: `class ${classCode}`, name, password: '', relays, meet: this.meet }
+      const attributes = { ...roomOfClass(classCode), name, password: '', relays, meet: this.meet }
       const [room] = await Promise.all([joinRoomOfElement(attributes), loadElement('swarm-lab')])
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
       this.joined = this.#openClass(room, keyHash, recoveryCode)

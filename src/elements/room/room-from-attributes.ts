@@ -15,9 +15,11 @@ export interface RoomAttributes {
   readonly relays: readonly string[] | null
   /** `anywhere`, or empty. */
   readonly meet: string
+  /** No attribute sets it. */
+  readonly site?: string
 }
 
-export async function joinRoomOfElement({ room, name, password, relays, meet }: RoomAttributes): Promise<Room> {
+export async function joinRoomOfElement({ room, name, password, relays, meet, site }: RoomAttributes): Promise<Room> {
   const { joinRoom, roomNameLengthMax } = await import('../../swarm/join-room.ts')
   if (room === '' || room.length > roomNameLengthMax)
     throw new RoomSettingError(texts => texts.badRoomName(roomNameLengthMax))
@@ -26,6 +28,7 @@ export async function joinRoomOfElement({ room, name, password, relays, meet }: 
     ...parsePageRoomOptions(usePageRoomOptions()),
     room,
     name,
+    ...(site !== undefined && { site }),
     ...(password !== '' && { password }),
     ...(relays !== null && { relays }),
     ...(meet === 'anywhere' && { meet }),
