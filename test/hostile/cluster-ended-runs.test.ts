@@ -38,7 +38,7 @@ it.each([
   expect(cluster.node(n2)!.heard).toEqual(heard)
 })
 
-it('a student sees the next run, and so its miner, while the nodes of the previous one are handed over slowly', async () => {
+it('a student sees the next runs, and so their miners, while the nodes of earlier ones are handed over slowly', async () => {
   vi.useFakeTimers()
   const close = vi.fn(() => new Promise(() => {}))
   vi.spyOn(ClassCluster, 'open').mockImplementation(async options => ({ ...options, close }) as never)
@@ -52,12 +52,13 @@ it('a student sees the next run, and so its miner, while the nodes of the previo
     showError() {},
   })
   const attributes = { protocol: 'ping', scenario: null, mutant: null, nodes: null, options: null }
-  for (const id of ['first', 'second']) {
+  for (const id of ['first', 'second', 'third']) {
     session.lesson = { ...emptyLesson, shown: { type: 'live', epoch: { ...epoch, id }, attributes, atMs: null } }
     synchronizer.update(lab)
     await vi.advanceTimersByTimeAsync(100)
   }
-  expect(close).toHaveBeenCalledOnce()
-  expect(shownRuns).toContain('second')
-  expect(lab.openSession).toHaveBeenCalledTimes(2)
+  expect(close).toHaveBeenCalledTimes(2)
+  expect([...shownRuns]).toEqual(expect.arrayContaining(['second', 'third']))
+  expect(lab.openSession).toHaveBeenCalledTimes(3)
+  expect(synchronizer.isBusy).toBe(false)
 })

@@ -150,7 +150,7 @@ export class LabSynchronizer {
     this.#shown = shown
     this.#published.receive('shown', shown)
     if (shown.type === 'live' || this.#run === null) return
-    void this.#closeRun()
+    this.#closeRun()
     this.#options.session.change({ sides: [] })
   }
 
@@ -175,7 +175,7 @@ export class LabSynchronizer {
 
   async #show(lab: SwarmLab, shown: ShownRun, signal: AbortSignal): Promise<void> {
     if (shown.type === 'simulated') {
-      await this.#closeRun()
+      this.#closeRun()
       return await followSimulatedRun(lab, shown, this.#options.session.isLecturer)
     }
     if (this.#run?.epoch.id !== shown.epoch.id) await this.#openRun(lab, { ...shown, signal, isFounder: false })
@@ -195,18 +195,18 @@ export class LabSynchronizer {
       lesson: () => session.lesson,
       changed: () => host.requestUpdate(),
     })
-    const closing = this.#closeRun() // others can make that take minutes, while the new run already mines
+    this.#closeRun()
     this.#run = run
     if (session.isLecturer) this.#previousRecording = this.#recording
     this.#recording = run.session
     host.requestUpdate()
-    await Promise.all([showRun(lab, run), closing])
+    await showRun(lab, run)
   }
 
-  async #closeRun(): Promise<void> {
-    const run = this.#run
+  /** The lesson does not wait for it: a student can take minutes to accept its nodes. */
+  #closeRun(): void {
+    void this.#run?.close()
     this.#run = null
-    await run?.close()
   }
 
   async #attempt(work: () => Promise<void>): Promise<boolean> {
