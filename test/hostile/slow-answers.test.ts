@@ -1,18 +1,23 @@
-// Goal: a member that sends huge answers slowly neither fills the memory of others nor keeps them waiting. Method: rooms in memory, and simulated time.
+// Goal: a member that sends huge answers slowly, or reads slowly, neither fills the memory of others nor keeps them waiting. Method: rooms in memory, and simulated time.
 
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import type { AnyProtocol } from '../../src/core/protocol.ts'
+import { bytesOf } from '../../src/core/schema.ts'
+import { sleep } from '../../src/swarm/async/sleep.ts'
 import { RoomCluster } from '../../src/swarm/cluster/cluster.ts'
 import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
+import { handoverTimeoutMs } from '../../src/swarm/cluster/placement/node-migration.ts'
 import { askRemoteNode, remoteRequestTimeoutMs } from '../../src/swarm/cluster/routing/remote-request.ts'
+import { partBytesMax } from '../../src/swarm/messaging/multipart-payload.ts'
 import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { VoteSession } from '../../src/swarm/voting/vote-session.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 import { join } from '../swarm/room/in-memory-rooms.ts'
-import { advanceTimeUntil } from '../swarm/simulated-time.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled } from '../swarm/simulated-time.ts'
 import { openPage, zooOrSea } from '../swarm/voting/in-memory-votes.ts'
 import { answerSlowly, type SlowAnswers } from './slow-answerer.ts'
 
@@ -106,6 +111,48 @@ it('a student cannot keep the pages of others from ending the run of the class',
   for (const cluster of clusters) void cluster.close().then(() => closed.push(cluster.self))
   await vi.advanceTimersByTimeAsync(60_000)
   expect(closed.sort()).toEqual(['ann', 'bob', 'cy', 'lecturer'])
+})
+
+it('a page closes in time although the receiver of its node reads the large disk slowly', async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const adapter = network.adapter(peerId('ann'))
+  const send: typeof adapter.send = (to, bytes) => {
+    void adapter.send(to, bytes)
+    return bytes.length < partBytesMax ? undefined : sleep(4000)
+  }
+  const protocol: AnyProtocol = {
+    ...(effectsProtocol as AnyProtocol),
+    vocabulary: { ...effectsProtocol.vocabulary, durable: bytesOf(20 * partBytesMax) },
+    start(context) {
+      context.save(new Uint8Array(20 * partBytesMax))
+      return {}
+    },
+  }
+  const cluster = new RoomCluster({
+    ...{ room: join(network, adapter.self, { adapter: { ...adapter, send } }), name: 'test', config: '' },
+    ...{ nodes: 1, protocol: () => protocol, discoveryMs: 60, store: memoryClusterStore() },
+  })
+  await advanceTimeUntilSettled(cluster.open())
+  const eve = join(network, peerId('eve'))
+  const channel = eve.channel('cluster test', { ask: clusterAsk, answer: clusterAnswer, message: clusterMessage })
+  channel.answer(() => ({ type: 'nodeAccepted', isTaken: true }))
+  await vi.advanceTimersByTimeAsync(500)
+  const status = {
+    epoch: cluster.epoch,
+    writer: newWriter(eve.self),
+    entryCount: 0,
+    hostedNodes: [],
+    isObserver: false,
+  }
+  await channel.broadcast({ type: 'status', expectsReply: false, ...status })
+  await vi.advanceTimersByTimeAsync(1000)
+  const closed = vi.fn()
+  void cluster.close().then(closed)
+  await vi.advanceTimersByTimeAsync(handoverTimeoutMs - 1000)
+  expect(closed).not.toHaveBeenCalled()
+  await vi.advanceTimersByTimeAsync(2000)
+  expect(closed).toHaveBeenCalled()
 })
 
 it('a request to a node does not stay open while its page sends a huge answer slowly', async () => {

@@ -4,6 +4,7 @@ import { MalformedError } from '../../../core/byte-reader-writer.ts'
 import { decode, durableBytesMax, schemasOf } from '../../../core/codec.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Durable, Vocabulary } from '../../../core/protocol.ts'
+import { deadline } from '../../async/deadline.ts'
 import { partBytesMax } from '../../messaging/multipart-payload.ts'
 import { AskError } from '../../messaging/request-response.ts'
 import type { ClusterStore } from '../hosting/durable-store.ts'
@@ -29,6 +30,8 @@ interface NodeMove {
  * Then the node starts here again. If the other page has it, too, it gives it up when it sees that in the log.
  */
 const unansweredCountMax = 3
+/** For the question with the disk, and its answer. A receiver that reads slowly could otherwise take half an hour. */
+export const handoverTimeoutMs = 30_000
 
 /**
  * While a class joins a run, no student gets more than an equal share of the lecturer's nodes: the first would get all, and
@@ -176,9 +179,10 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     this.#options.sendLog(replica) // the log must contain its end here before its start there
     this.#options.broadcastStatus()
     const { epoch } = replica.options
+    const { signal, clear } = deadline(handoverTimeoutMs, replica.closed.signal)
     try {
       const question = { type: 'acceptNode', epoch, node, ...stopped } as const
-      const answer = await this.#options.channel.ask(to, question, { answerBytesMax: partBytesMax })
+      const answer = await this.#options.channel.ask(to, question, { answerBytesMax: partBytesMax, signal })
       this.#settle(replica, move, answer.type === 'nodeAccepted' && answer.isTaken)
     } catch (error) {
       if (!(error instanceof AskError)) throw error
@@ -187,6 +191,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       if (move.unansweredCount === unansweredCountMax)
         this.#options.reportProblem(node, `unknown whether ${to} accepted it: ${error.message}`)
     } finally {
+      clear()
       this.#isMigrating = false
       this.#options.broadcastStatus()
     }
