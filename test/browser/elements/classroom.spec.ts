@@ -175,7 +175,7 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
   await expect(lecturer.getByText('1 of 1 ')).toBeVisible()
   await student.close() // or it could repeat its prediction
 
-  for (const other of ['AAAAAAAA', `${code}${'A'.repeat(24)}`]) {
+  for (const other of ['AAAAAAAA', 'B'.repeat(32)]) {
     await lecturer.goto(`${url}?class=${other}`)
     await expect(lecturer.getByRole('status').first()).toContainText('Looking for the class')
     expect(await stored()).toContain('"option":1')
@@ -183,7 +183,11 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
     await lecturer.goto(url)
     await expect(lecturer.getByRole('button', { name: 'Show the class code' })).toBeVisible()
   }
+  await lecturer.goto(`${url}?class=${code}${'A'.repeat(24)}`) // the own code, with another key
+  await expect(lecturer.getByRole('button', { name: 'Show the class code' })).toBeVisible()
+  expect(await stored()).toContain('"option":1')
 
+  await lecturer.goto(url)
   await lecturer.locator('.leave summary').press('Enter')
   await lecturer.locator('.leave button').press('Enter')
   await lecturer.reload()
