@@ -87,7 +87,12 @@ it('a replica gets no part of a state beyond the size that its page accepts', ()
   const stable = { checkpoint: { sequenceNumber: 1, digest: hash }, endorsements: [] }
   const isTaken = (offset: number) => {
     const message = { type: 'state', stable, offset, bytes: new Uint8Array(100), isLast: true } as const
-    return new VoteMessageLimiter().takeMessage(id, { type: 'agreement', electionId: hash, message }, [], 0)
+    return new VoteMessageLimiter().takeMessage(
+      id,
+      { type: 'agreement', electionId: hash, message },
+      { voters: [{ id }], committee: [id] },
+      0,
+    )
   }
   expect([certifiedBytesMax - 100, certifiedBytesMax - 99].map(isTaken)).toEqual([true, false])
 })

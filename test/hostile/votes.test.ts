@@ -291,8 +291,9 @@ it('a page notices that the roll has its id with the key of somebody else', asyn
 it('the many messages that a primary makes a replica send do not have its questions refused', () => {
   const [limiter, ann] = [new VoteMessageLimiter(), peerId('ann')]
   const message = { type: 'agreement', electionId: '', message: { type: 'status' } } as VoteMessage
-  const accepted = Array.from({ length: 1000 }, () => limiter.takeMessage(ann, message, [], 0))
-  expect([accepted.at(-1), limiter.takeQuestion(ann, 0)]).toEqual([false, true])
+  const nodes = { voters: [{ id: ann }], committee: [ann] }
+  const accepted = Array.from({ length: 1000 }, () => limiter.takeMessage(ann, message, nodes, 0))
+  expect([accepted[0], accepted.at(-1), limiter.takeQuestion(ann, 0)]).toEqual([true, false, true])
 })
 
 it('a traitor for practice signs no ballot of its own when it is handed that of another voter', async () => {

@@ -20,6 +20,11 @@ export const requestRate = { perSecond: 1, capacity: pendingRequestsMax }
 /** A result has up to a hundred signatures, and a replica sends it once. */
 const resultRate = { perSecond: 1, capacity: 2 }
 
+export interface VoteNodes {
+  readonly voters: readonly Pick<Voter, 'id'>[]
+  readonly committee: readonly PeerId[]
+}
+
 export class VoteMessageLimiter {
   readonly #messages = new RateLimiter<PeerId>(messageRate)
   /** Apart from messages: a primary chooses how many of those the others send, and must not have their questions or openings refused. */
@@ -34,18 +39,20 @@ export class VoteMessageLimiter {
     return this.#questions.take(from, 1, nowMs)
   }
 
-  /** Only the voters of the signed roll have nodes that make or forward requests. */
-  takeMessage(from: PeerId, message: VoteMessage, voters: readonly Voter[], nowMs: number): boolean {
+  /** Only the voters of the signed roll have nodes, and only those of the committee forward requests. */
+  takeMessage(from: PeerId, message: VoteMessage, { voters, committee }: VoteNodes, nowMs: number): boolean {
     if (message.type === 'begin') return this.#messages.take(from, 1 + message.signed.acceptances.length, nowMs)
     if (message.type === 'opening') return this.takeQuestion(from, nowMs)
     const isVoter = (member: PeerId) => voters.some(({ id }) => id === member)
-    if (message.type === 'result') return isVoter(from) && this.#results.take(from, 1, nowMs)
+    if (!isVoter(from)) return false
+    if (message.type === 'result') return this.#results.take(from, 1, nowMs)
     const sent = message.message
     // A quorum of traitors can sign a state of megabytes, which the replica would save with each step.
     if (sent.type === 'state' && sent.offset + sent.bytes.length > certifiedBytesMax) return false
     if (message.type === 'agreement' && sent.type === 'request') {
       const { client } = sent.request
-      if (!isVoter(from) || !isVoter(client) || !this.#requests.take(`${from} ${client}`, 1, nowMs)) return false
+      const maySend = from === client || (committee.includes(from) && isVoter(client))
+      if (!maySend || !this.#requests.take(`${from} ${client}`, 1, nowMs)) return false
     }
     if (sent.type === 'state' || sent.type === 'viewChange' || sent.type === 'newView')
       return this.#certificates.take(from, Math.max(1, signaturesIn(sent)), nowMs)

@@ -284,8 +284,8 @@ export class VoteSession {
   }
 
   #receive(from: PeerId, message: VoteMessage): void {
-    const voters = this.#vote?.election.voters ?? []
-    if (!this.#limiter.takeMessage(from, message, voters, performance.now())) return // as if it was lost: PBFT asks for it again
+    const nodes = { voters: this.#vote?.election.voters ?? [], committee: this.#vote?.committee ?? [] }
+    if (!this.#limiter.takeMessage(from, message, nodes, performance.now())) return // as if it was lost: PBFT asks for it again
     if (message.type === 'begin') this.#begin(message.signed)
     else if (message.electionId !== this.#vote?.id) return
     else if (message.type === 'opening') this.#vote.handleOpening(from, message.opening)

@@ -1,11 +1,11 @@
 // The rate limit of PBFT messages counts their signatures, and lets the largest valid ones pass.
 
 import { expect, it } from 'vitest'
-import { peerId } from '../../../src/core/ids.ts'
+import { type PeerId, peerId } from '../../../src/core/ids.ts'
 import type { Message } from '../../../src/core/protocol.ts'
 import { replicasMax } from '../../../src/protocol-families/byzantine-replicas/signed-requests.ts'
 import type { Pbft } from '../../../src/protocols/pbft/schemas.ts'
-import { committeeMax, createVoter } from '../../../src/swarm/voting/election.ts'
+import { committeeMax } from '../../../src/swarm/voting/election.ts'
 import { VoteMessageLimiter } from '../../../src/swarm/voting/message-limiter.ts'
 
 const repeat = <Item>(count: number, item: Item): Item[] => Array(count).fill(item)
@@ -31,9 +31,11 @@ const newView = {
 /** What a replica sends in each interval to one that waits for a view, and lacks the largest state. */
 const retransmission = [viewChange, state, state, state]
 const intervalMs = 700
+const [bob, cyd, eve] = [peerId('bob'), peerId('cyd'), peerId('eve')]
+const nodes = { voters: [{ id: by }, { id: bob }, { id: cyd }], committee: [by] }
 
 const passed = (limiter: VoteMessageLimiter, messages: readonly Message<Pbft>[], nowMs = 0) =>
-  messages.filter(message => limiter.takeMessage(by, { type: 'agreement', electionId: '', message }, [], nowMs))
+  messages.filter(message => limiter.takeMessage(by, { type: 'agreement', electionId: '', message }, nodes, nowMs))
 
 it.each([
   { message: newView, count: 1 },
@@ -69,13 +71,16 @@ it('a result passes once a second, only from a voter, and however many other mes
     electionId: '',
     certified: { stable, state: { machine: null, clients: [] } },
   } as const
-  const voters = [createVoter(by, 'Ann').voter]
   passed(limiter, [...repeat(500, commit), ...repeat(500, state)])
-  expect(limiter.takeMessage(peerId('eve'), result, voters, 0)).toBe(false)
-  expect([0, 0, 0, 1000].map(nowMs => limiter.takeMessage(by, result, voters, nowMs))).toEqual([
-    true,
-    true,
-    false,
-    true,
-  ])
+  expect(limiter.takeMessage(eve, result, nodes, 0)).toBe(false)
+  expect([0, 0, 0, 1000].map(nowMs => limiter.takeMessage(by, result, nodes, nowMs))).toEqual([true, true, false, true])
+})
+
+it('only voters send messages, and only the committee sends the requests of others', () => {
+  const isTaken = (from: PeerId, message: Message<Pbft>) =>
+    new VoteMessageLimiter().takeMessage(from, { type: 'agreement', electionId: '', message }, nodes, 0)
+  const requestOf = (client: PeerId) => ({ type: 'request', request: { client } }) as Message<Pbft>
+  expect([by, bob, cyd, eve].filter(from => isTaken(from, commit))).toEqual([by, bob, cyd])
+  expect([by, bob, cyd, eve].filter(from => isTaken(from, requestOf(bob)))).toEqual([by, bob])
+  expect(isTaken(by, requestOf(eve))).toBe(false)
 })
