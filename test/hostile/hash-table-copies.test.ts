@@ -56,13 +56,25 @@ it('the rate also limits the copies that are due after five to ten minutes', { t
   expect(page.copiedKeys().length).toBeLessThanOrEqual(allowedIn(120))
 })
 
+it('members that came first, and name nobody, do not get the copies that belong to later ones', async () => {
+  const page = await startPage()
+  const keys = await page.distantKeys(20)
+  for (const key of keys) page.store(key, 'AA')
+  page.membersChanged()
+  await vi.advanceTimersByTimeAsync(5000)
+  for (const key of keys) {
+    const receivers = page.copies.filter(copy => copy.key === key).map(({ to }) => to)
+    expect(new Set(receivers)).toEqual(new Set(await page.closestPeers(key)))
+  }
+})
+
 const members = memberIds(20)
 
 async function startPage(beforeReply = () => {}) {
-  const copies: StoreMessage[] = []
+  const copies: (StoreMessage & { readonly to: PeerId })[] = []
   const send = (to: PeerId, bytes: Uint8Array) => {
     const message = decode(messageSchema, bytes, 'message')
-    if (message.type === 'store') copies.push(message)
+    if (message.type === 'store') copies.push({ ...message, to })
     if (message.type !== 'findNode') return
     setTimeout(() => {
       beforeReply()
@@ -76,6 +88,7 @@ async function startPage(beforeReply = () => {}) {
   return {
     copies,
     copiedKeys: () => [...new Set(copies.map(({ key }) => key))],
+    closestPeers: (key: string) => node.closestPeers(key),
     membersChanged: on.mock.lastCall![1] as () => void,
     store(key: string, value: string, from = members[0]!): void {
       const version = { value, sequence: Date.now(), signature: null }

@@ -97,7 +97,7 @@ export function kademlia(
     },
 
     onReachability(node, peer, isReachable, ctx) {
-      if (isReachable) return recordSeen(node, peer, bucketSize, decisions)
+      if (isReachable) return recordSeen(node, peer, given.knowsAllMembers ? Infinity : bucketSize, decisions)
       const failures = recordTimeout(node, peer, decisions)
       if (failures > 0 && failures < staleAfterFailures) ping(peer, ctx)
       if (failures !== staleAfterFailures) return

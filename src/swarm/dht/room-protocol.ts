@@ -1,4 +1,4 @@
-// The Kademlia protocol as a room runs it: the routing table is filled from the list of members, and republishing has a rate limit.
+// The Kademlia protocol as a room runs it: the routing table has all members, and republishing has a rate limit.
 
 import { schemasOf } from '../../core/codec.ts'
 import type { PeerId } from '../../core/ids.ts'
@@ -47,7 +47,8 @@ export function roomProtocol(): Protocol<Kademlia, KademliaNode> {
     },
     onPeers(node, peers) {
       node.buckets.clear()
-      for (const peer of peers) recordSeen(node, peer, replicationFactor, kademliaDecisions)
+      // With buckets of eight, the first eight members could hide all later ones in half of the id space.
+      for (const peer of peers) recordSeen(node, peer, Infinity, kademliaDecisions)
     },
   }
 }
