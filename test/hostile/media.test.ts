@@ -3,10 +3,13 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
+import { CleanupStack } from '../../src/swarm/async/cleanup-stack.ts'
 import { encodeWithSchema } from '../../src/swarm/encoding/schema-codec.ts'
 import { inviteIntervalMs, MediaConnections, offerRate } from '../../src/swarm/media/media-connections.ts'
 import { expandAnswer, type MediaOffer, mediaOffer } from '../../src/swarm/media/media-description.ts'
 import { AskError } from '../../src/swarm/messaging/request-response.ts'
+import { eventually } from '../swarm/eventually.ts'
+import { joinPair } from '../swarm/room/in-memory-rooms.ts'
 
 const openConnections = vi.hoisted(() => new Set<{ channel: Partial<RTCDataChannel> }>())
 /** Remote descriptions and candidates that the browser was given. */
@@ -18,7 +21,7 @@ vi.mock('../../src/swarm/webrtc/prepared-peer-connection.ts', () => ({
     channel = { close: () => {} }
     connection = {
       localDescription: {
-        sdp: 'v=0\nm=application\na=ice-ufrag:abcd\na=ice-pwd:abcd\na=fingerprint:00\na=setup:active',
+        sdp: `v=0\nm=application\na=ice-ufrag:abcd\na=ice-pwd:abcd\na=fingerprint:${'00'.repeat(32)}\na=setup:active`,
       },
       setRemoteDescription: async ({ sdp }: { sdp: string }) => parsed.push(sdp),
       createAnswer: async () => {},
@@ -49,9 +52,11 @@ function shareWithMember() {
   const questions: { type: string; resolve: (answer: Uint8Array) => void; reject: (error: Error) => void }[] = []
   const ask = (_: unknown, { type }: { type: string }) =>
     new Promise((resolve, reject) => questions.push({ type, resolve, reject }))
-  const room = { peers: new Map([[eve.id, eve]]), on, onLeave: () => () => {} }
+  const room = { peers: new Map([[eve.id, eve]]), on }
   return {
-    stop: new MediaConnections({ room } as never, { ask } as never).share({ getTracks: () => [] } as never),
+    stop: new MediaConnections({ room } as never, { ask } as never, new CleanupStack()).share({
+      getTracks: () => [],
+    } as never),
     offers: () => questions.filter(({ type }) => type === 'offer'),
     async acceptInvitations() {
       for (const { type, resolve } of questions) if (type === 'invite') resolve(new Uint8Array())
@@ -62,6 +67,18 @@ function shareWithMember() {
     },
   }
 }
+
+it('a page that leaves stops sending before the handlers of its application have ended', async () => {
+  const [ann, eve] = await joinPair()
+  eve.on('media', () => {})
+  await ann.share({ getTracks: () => [] } as never)
+  await eventually(() => parsed.length).toBe(2) // the offer and its answer
+  const [camera] = openConnections
+  const wasOpen: boolean[] = [openConnections.has(camera!)]
+  ann.onLeave(() => void wasOpen.push(openConnections.has(camera!)))
+  await Promise.all([ann.leave(), eve.leave()])
+  expect(wasOpen).toEqual([true, false])
+})
 
 it('a member that leaves, returns and refuses its earlier offer keeps no connection', async () => {
   const { stop, offers, acceptInvitations, leaveAndReturn } = shareWithMember()
@@ -121,7 +138,7 @@ function offer(changes: Partial<MediaOffer>, { isMember = true } = {}): Promise<
   const eve = peerId('eve')
   const room = { peers: new Map(isMember ? [[eve, {}]] : []), on: () => {}, onLeave: () => {} }
   const description = encodeWithSchema(mediaOffer, { session, candidates: [], tracks: [video], ...changes })
-  return new MediaConnections({ room } as never, {} as never).accept(eve, 1, description)
+  return new MediaConnections({ room } as never, {} as never, new CleanupStack()).accept(eve, 1, description)
 }
 
 it.each<{ name: string; changes: Partial<MediaOffer> }>([
@@ -149,7 +166,7 @@ it('the offer of a member that has left meanwhile opens no connection, which not
 })
 
 it('a stream with two videos, which all members would refuse, is not shared', () => {
-  const media = new MediaConnections({ room: { on() {}, onLeave() {} } } as never, {} as never)
+  const media = new MediaConnections({ room: { on() {} } } as never, {} as never, new CleanupStack())
   const getTracks = () => [{ kind: 'video' }, { kind: 'video' }]
   expect(() => media.share({ getTracks } as never)).toThrow('at most one track of video')
 })

@@ -2,6 +2,7 @@
 // which authenticate them.
 
 import type { PeerId } from '../../core/ids.ts'
+import type { CleanupStack } from '../async/cleanup-stack.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
@@ -36,18 +37,19 @@ export const inviteIntervalMs = 3000
 export class MediaConnections {
   readonly #options: SharedMediaOptions
   readonly #channel: Channel<MediaAsk, Uint8Array>
+  readonly #closeHandlers: CleanupStack
   /** By sender and share. */
   readonly #incoming = new Map<string, MediaConnection>()
   readonly #incomingOfferRate = new RateLimiter<PeerId>(offerRate)
   /** A member could otherwise leave and return without end. */
   readonly #outgoingOfferRate = new RateLimiter<PeerId>(offerRate)
 
-  constructor(options: SharedMediaOptions, channel: Channel<MediaAsk, Uint8Array>) {
+  constructor(options: SharedMediaOptions, channel: Channel<MediaAsk, Uint8Array>, closeHandlers: CleanupStack) {
     this.#options = options
     this.#channel = channel
-    const { room } = options
-    room.on('left', ({ id }) => this.#closeIncoming(key => key.startsWith(`${id} `)))
-    room.onLeave(() => this.#closeIncoming(() => true))
+    this.#closeHandlers = closeHandlers
+    options.room.on('left', ({ id }) => this.#closeIncoming(key => key.startsWith(`${id} `)))
+    closeHandlers.add(() => this.#closeIncoming(() => true))
   }
 
   /** Shows the stream to all members until the returned function is called, or all its tracks have ended. */
@@ -98,7 +100,7 @@ export class MediaConnections {
       for (const connection of [...connections.values()]) connection?.close()
     }
     for (const track of tracks) track.addEventListener('ended', update)
-    stopListening.push(room.onLeave(stop))
+    stopListening.push(this.#closeHandlers.add(stop))
     update()
     return stop
   }

@@ -2,6 +2,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf, type Infer, type Schema, uint, variantOf } from '../../core/schema.ts'
+import { CleanupStack } from '../async/cleanup-stack.ts'
 import { loadOnce } from '../async/load-once.ts'
 import { AskError } from '../messaging/request-response.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
@@ -30,7 +31,6 @@ export type MediaAsk = Infer<typeof mediaAsk>
 export interface MediaRoom {
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
   on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
-  onLeave(handler: () => void): () => void
   channel(name: string, schemas: { ask: Schema<MediaAsk>; answer: Schema<Uint8Array> }): Channel<MediaAsk, Uint8Array>
 }
 
@@ -42,13 +42,14 @@ export interface SharedMediaOptions {
 }
 
 export class SharedMedia {
+  readonly #closeHandlers = new CleanupStack()
   readonly #open: () => Promise<MediaConnections>
 
   constructor(options: SharedMediaOptions) {
     const channel = options.room.channel('tabswarm media', { ask: mediaAsk, answer: description })
     this.#open = loadOnce(async () => {
       const { MediaConnections } = await import('./media-connections.ts')
-      return new MediaConnections(options, channel)
+      return new MediaConnections(options, channel, this.#closeHandlers)
     })
     channel.answer(async (ask, { from }) => {
       if (!options.hasListener()) throw new AskError('refused', 'the page has no listener for media')
@@ -60,5 +61,10 @@ export class SharedMedia {
 
   async share(stream: MediaStream): Promise<() => void> {
     return (await this.#open()).share(stream)
+  }
+
+  /** Not in a handler of `onLeave`: those of the application run before, and a camera would be sent meanwhile. */
+  close(): void {
+    void this.#closeHandlers.run()
   }
 }

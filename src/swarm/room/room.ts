@@ -206,10 +206,7 @@ export class Room {
     return await openProtocolCluster(this, protocol, options)
   }
 
-  /**
-   * Creates an invitation, as text or for a QR code, for one peer that no server connects with this one. It contains no
-   * password.
-   */
+  /** Creates an invitation, as text or for a QR code, for one peer that no server connects with this one. It contains no password. */
   async invite(): Promise<string> {
     return await this.#requireInvitations().invite()
   }
@@ -242,6 +239,7 @@ export class Room {
 
   async #leave(): Promise<void> {
     const closed = this.#membership.close('this peer left the room')
+    this.#media.close()
     this.#changes.clear()
     this.#events.clear()
     await closed
