@@ -97,11 +97,16 @@ export class SwarmWallet extends LitElement {
     const { texts } = this.#language
     const { cluster, wallet } = this
     if (cluster === null || wallet === null) return nothing
-    const [self] = [...cluster.participantsByNode].find(([, participant]) => participant === cluster.self) ?? []
+    const self = [...cluster.participantsByNode].find(
+      ([node, host]) => host === cluster.self && cluster.node(node),
+    )?.[0]
     const node = self && cluster.node(self)
+    // Whatever others make of the run, the user sees a miner that runs, and can stop it.
+    const showsMiner = this.mayMine && (self !== undefined || pageMiner.hasSearches)
     return html`<section part="wallet" aria-labelledby="title">
       <h4 id="title">${texts.title}</h4>
-      ${self && node ? [this.mayMine ? this.#renderMiner() : nothing, this.#renderAccounts(cluster.members, self, wallet.accountsIn(node)), this.#renderPaymentForm(cluster, wallet, self), this.#renderPayments(wallet, node)] : html`<p role="status">${texts.joining}</p>`}
+      ${showsMiner ? this.#renderMiner() : nothing}
+      ${self && node ? [this.#renderAccounts(cluster.members, self, wallet.accountsIn(node)), this.#renderPaymentForm(cluster, wallet, self), this.#renderPayments(wallet, node)] : html`<p role="status">${texts.joining}</p>`}
     </section>`
   }
 

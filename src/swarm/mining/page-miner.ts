@@ -35,6 +35,11 @@ export class PageMiner {
     return this.#triedNonces
   }
 
+  /** Also while it is stopped. */
+  get hasSearches(): boolean {
+    return this.#searches.size > 0
+  }
+
   get isStopped(): boolean {
     return this.#stopReasons.size > 0
   }
