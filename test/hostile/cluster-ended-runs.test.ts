@@ -7,7 +7,11 @@ import { ClassCluster } from '../../src/elements/classroom/class-cluster.ts'
 import type { ClassSession } from '../../src/elements/classroom/class-session.ts'
 import { LabSynchronizer } from '../../src/elements/classroom/lab-synchronizer.ts'
 import { emptyLesson, type Lesson } from '../../src/elements/classroom/signed-lesson.ts'
+import { requireLab } from '../../src/elements/lab/session/load-changed-experiment.ts'
 import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
+import { LiveLabSession } from '../../src/elements/live-cluster/live-lab-session.ts'
+import { raceWithSignal } from '../../src/swarm/async/deadline.ts'
+import { RoomCluster } from '../../src/swarm/cluster/cluster.ts'
 import { effectsProtocol } from '../host/effects-on-request-protocol.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
@@ -61,4 +65,39 @@ it('a student sees the next runs, and so their miners, while the nodes of earlie
   expect([...shownRuns]).toEqual(expect.arrayContaining(['second', 'third']))
   expect(lab.openSession).toHaveBeenCalledTimes(3)
   expect(synchronizer.isBusy).toBe(false)
+})
+
+it('a student who has left opens no further run, although the lesson has changed while the page waited for one', async () => {
+  vi.useFakeTimers()
+  const open = vi
+    .spyOn(ClassCluster, 'open')
+    .mockImplementation(({ signal }) => raceWithSignal(signal, new Promise(() => {})))
+  const lessonOf = (protocol: string): Lesson => {
+    const attributes = { protocol, scenario: null, mutant: null, nodes: null, options: null }
+    return { ...emptyLesson, shown: { type: 'live', epoch, attributes, atMs: null } }
+  }
+  const session = { lesson: lessonOf('ping') }
+  const synchronizer = new LabSynchronizer({
+    host: { requestUpdate() {} } as LitElement,
+    room: pages.join('ann'),
+    session: session as ClassSession,
+    showError() {},
+  })
+  synchronizer.update({} as SwarmLab)
+  session.lesson = lessonOf('proof-of-work')
+  await synchronizer.close()
+  await vi.advanceTimersByTimeAsync(100)
+  expect(open).toHaveBeenCalledOnce()
+})
+
+it('a page that fails to show a run leaves it', async () => {
+  vi.useFakeTimers()
+  const lab = await requireLab('raft')
+  vi.spyOn(RoomCluster.prototype, 'events', 'get').mockImplementation(() => {
+    throw new Error('a log that cannot be shown')
+  })
+  const close = vi.spyOn(RoomCluster.prototype, 'close')
+  const listeners = { clusterStarted() {}, changed() {}, trouble() {} }
+  await expect(settled(LiveLabSession.open(lab, pages.join('ann'), {}, listeners))).rejects.toThrow('cannot be shown')
+  expect(close).toHaveBeenCalledOnce()
 })

@@ -39,6 +39,7 @@ export class LabSynchronizer {
   #recording: LabSession | null = null
   #previousRecording: LabSession | null = null
   #isBusy = false
+  #isClosed = false
   /** Of the latest attempt to follow the lesson. */
   #following = new AbortController()
   #mayUseLab = false
@@ -120,6 +121,7 @@ export class LabSynchronizer {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true
     this.#published.clear()
     this.#following.abort()
     await this.#run?.close()
@@ -156,7 +158,8 @@ export class LabSynchronizer {
 
   async #follow(lab: SwarmLab): Promise<void> {
     const { shown } = this.#options.session.lesson
-    if (this.#isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown)) return
+    if (this.#isClosed || this.#isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown))
+      return
     this.#shown = shown
     this.#following = new AbortController()
     const { signal } = this.#following

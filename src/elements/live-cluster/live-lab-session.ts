@@ -94,7 +94,12 @@ export class LiveLabSession {
       },
       ...led,
     })
-    return new LiveLabSession(lab, configReader, room, cluster, events)
+    try {
+      return new LiveLabSession(lab, configReader, room, cluster, events)
+    } catch (error) {
+      void cluster.close() // or its nodes would run unseen
+      throw error
+    }
   }
 
   /** `laptops` as soon as one participant is in another browser. */
