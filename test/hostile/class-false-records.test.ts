@@ -1,8 +1,10 @@
 // Goal: a student who hosts a node does not misrepresent the nodes of others. Method: pages in memory, of which one records what it likes.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { memberIds, type PeerId } from '../../src/core/ids.ts'
 import type { Fault } from '../../src/faults/fault.ts'
 import type { Lab } from '../../src/lab/define-lab.ts'
+import { MessageHistory } from '../../src/lab/recording/message-history.ts'
 import raft from '../../src/protocols/raft/lab.ts'
 import { LocalReplica } from '../../src/swarm/cluster/local-replica.ts'
 import { initialFaultState, reduceFaults } from '../../src/trace/fault-reducer.ts'
@@ -60,4 +62,12 @@ it('a message is recorded as lost only by a page that has hosted its sender or i
     replicaOfEve.environment.recordTraceEvent({ type: 'lost', ...link, message, reason: 'cut', cause: null })
   await vi.advanceTimersByTimeAsync(3000)
   expect(cluster.events.filter(event => event.type === 'lost' && event.reason === 'cut')).toMatchObject(ofEve)
+})
+
+it('a loss that names the step of another node as its cause does not end the message of that node', () => {
+  const [ann, bob, eve] = memberIds(3) as [PeerId, PeerId, PeerId]
+  const [history, message] = [new MessageHistory(), { type: 'timeoutNow' }]
+  history.recordSent(ann, [{ type: 'send', to: bob, message }], 0, 0, 0)
+  history.recordLost({ type: 'lost', from: eve, to: bob, message, reason: 'cut', cause: 0, index: 1, atMs: 1 })
+  expect(history.inFlight(2)).toMatchObject([{ from: ann, end: null }])
 })

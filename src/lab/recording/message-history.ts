@@ -112,7 +112,7 @@ export class MessageHistory<V extends Vocabulary = any> {
   /** A message corrupted in flight differs from the one sent, and still ends it. */
   #endMessage(ended: Omit<RecordedMessage<V>, 'sentIndex' | 'sentAtMs' | 'end'>, end: MessageEnd): void {
     const sent = this.#byKey.get(causeAndReceiverKey(ended)) ?? []
-    const open = sent.filter(message => message.end === null)
+    const open = sent.filter(message => message.end === null && message.from === ended.from)
     const message = open.find(({ body }) => deepEqual(body, ended.body)) ?? open[0]
     if (message !== undefined) {
       message.end = end
