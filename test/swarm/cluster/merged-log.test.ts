@@ -297,6 +297,11 @@ describe('entries that are not merged', () => {
     ['an invalid cause', '{"atMs":1,"cause":[1],"type":"fault"}', 'cause: expected a writer and an index'],
     ['an offer to a name that no writer can have', crash(1, 'x'.repeat(65)), 'offeredTo: expected'],
     ['an unknown event type', '{"atMs":1,"cause":null,"type":"party"}', 'type: expected'],
+    [
+      'a manual intervention',
+      '{"atMs":1,"cause":null,"type":"intervention","verb":"drop","node":"ann","from":"bob","target":{"type":"told"}}',
+      'type: only a simulation',
+    ],
     ['an unknown fault', '{"atMs":1,"cause":null,"type":"fault","fault":{"type":"rain"}}', 'fault.type: expected'],
   ])('%s: the rest of its log is ignored', (_, text, reason) => {
     mergedLog.receiveBatch('red', 0, [text, skew(900)])

@@ -17,6 +17,7 @@ export class LogEventValidator<V extends Vocabulary> {
 
   /** Throws `MalformedError`. Null for a malformed message that has no type, or whose sender was never Byzantine. */
   validate(value: Readonly<Record<string, unknown>>): TraceEvent<V> | null {
+    if (value.type === 'intervention') throw new MalformedError('type: only a simulation has interventions')
     if (value.type !== 'lost' || value.reason !== 'malformed') return traceEventValidator(this.#vocabulary)(value)
     try {
       const event = this.#validateAfterMergedFaults(value)
