@@ -3,10 +3,13 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { encode, schemasOf } from '../../src/core/codec.ts'
-import { listLengthMax } from '../../src/core/schema.ts'
+import { peerId } from '../../src/core/ids.ts'
+import { listLengthMax, uintMax } from '../../src/core/schema.ts'
 import { SeededRandom } from '../../src/core/seeded-random.ts'
 import type { Lab } from '../../src/lab/define-lab.ts'
+import leaseLock from '../../src/protocols/lease-lock/lab.ts'
 import quorumStore from '../../src/protocols/quorum-store/lab.ts'
+import { raftSnapshot } from '../../src/protocols/raft/schemas.ts'
 import { OwnLog } from '../../src/swarm/cluster/log/own-log.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled as settled } from '../swarm/simulated-time.ts'
@@ -53,6 +56,31 @@ it.each([
     expect(ann.troubles.join()).toContain(reason)
   },
 )
+
+it('a timer that the messages of a student make invalid is recorded as the crash of its node', async () => {
+  const locks = (leaseLock as Lab).protocol({ isFenced: false, lockIn: 'replicas' })
+  const open = (name: string) => openWithProtocol(pages, name, locks, 6)
+  const [{ cluster, troubles }, , eve] = [await open('lecturer'), await open('ann'), await open('eve')]
+  await vi.advanceTimersByTimeAsync(5000)
+  const servers = ['n1', 'n5', 'n6'].map(peerId)
+  const to = servers.find(node => cluster.participantsByNode.get(node) === 'ann')!
+  const [term, index, configuration] = [100, 100, { incoming: servers, outgoing: [], learners: [] }]
+  const machine = { token: uintMax + 2 ** 32, holder: null } // the largest that a node accepts
+  const bytes = encode(raftSnapshot, { index, term, configuration, sessions: [], machine })
+  const command = { type: 'acquire', peer: 'n3' }
+  const acquire = { type: 'command', session: index + 1, sequenceNumber: 1, lowestOutstanding: 1, command }
+  const entries = [{ type: 'openSession' }, acquire].map(content => ({ term, content }))
+  for (const message of [
+    { type: 'installSnapshot', term, round: 1, lastIncludedIndex: index, offset: 0, bytes, done: true },
+    { type: 'appendEntries', term, round: 2, prevLogIndex: index, prevLogTerm: term, entries, leaderCommit: index + 2 },
+  ]) {
+    const bytes = encode(schemasOf(locks.vocabulary).message, { type: 'raft', message })
+    eve.channel.send('ann', { type: 'message', from: eve.nodeOf('eve'), to, index: 0, writtenUpTo: 0, bytes })
+  }
+  await vi.advanceTimersByTimeAsync(12_000)
+  expect(troubles).toEqual([])
+  expect(cluster.events.findLast(({ type }) => type === 'fault')).toMatchObject({ fault: { type: 'crash', node: to } })
+})
 
 it('a request of a page that exceeds its schema is refused, also by its own node', async () => {
   const { lecturer, ann, nodeOf } = await openClass()

@@ -16,7 +16,7 @@ import { type LiveMemberChange, LiveMembers } from './hosting/live-members.ts'
 import { PausedNodes } from './hosting/paused-nodes.ts'
 import type { LocalReplicaOptions } from './local-replica-options.ts'
 import { decodeInput } from './log/colliding-keys.ts'
-import { encodeLogEntry, placeholderEntry, sendableEntry, startsWithInvalidDisk } from './log/log-entry.ts'
+import { encodeLogEntry, hasInvalidInput, placeholderEntry, sendableEntry } from './log/log-entry.ts'
 import { exceedsNetworkLimits } from './log/log-limits.ts'
 import { liveNetworkConditions } from './log/logged-network.ts'
 import { MergedLog } from './log/merged-log.ts'
@@ -236,9 +236,9 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const isCrash = event.type === 'fault' && event.fault.type === 'crash'
     const offeredTo = isCrash ? this.mergedLog.writers.offers.receiverAt(event.fault.node, position) : null
     const encoded = encodeLogEntry(event, causeNumber => this.#causeNumbers.causeOf(causeNumber), offeredTo)
-    const isInvalid = startsWithInvalidDisk(event, this.options.protocol.vocabulary)
+    const isInvalid = hasInvalidInput(event, this.options.protocol.vocabulary)
     const runningNode = event.type === 'step' && event.input.type !== 'start' ? event.node : null
-    const text = isInvalid ? placeholderEntry(event.atMs) : sendableEntry(encoded, event.atMs, runningNode)
+    const text = isInvalid ? placeholderEntry(event.atMs, runningNode) : sendableEntry(encoded, event.atMs, runningNode)
     if (text !== encoded) this.options.callbacks.reportProblem(this.writer, 'an event is too large to be recorded')
     this.ownLog.append(text)
     this.mergedLog.appendOwn(this.writer, event.index, text, event)

@@ -3,7 +3,7 @@
 
 import { MalformedError } from '../../../core/byte-reader-writer.ts'
 import { utf8Length } from '../../../core/bytes.ts'
-import { accepts } from '../../../core/codec.ts'
+import { accepts, schemasOf } from '../../../core/codec.ts'
 import { failCheck } from '../../../core/failed-check.ts'
 import type { Digest, PeerId } from '../../../core/ids.ts'
 import type { Vocabulary } from '../../../core/protocol.ts'
@@ -47,28 +47,25 @@ export function encodeLogEntry(
   return JSON.stringify(toJson({ ...entry, ...offer, cause: cause === null ? null : encodeCause(causeOf(cause)) }))
 }
 
-/**
- * Replaces an entry that is too large for the others, so that later ones keep their index. The step of a `runningNode` becomes
- * its crash, as the steps that follow cannot be replayed.
- */
+/** Replaces an entry that is too large for the others. */
 export function sendableEntry(text: string, atMs: number, runningNode: PeerId | null = null): string {
   const isTooLong = text.length > logEntryBytesMax || utf8Length(text) > logEntryBytesMax
-  if (!isTooLong && !hasTooManyTokens(text) && !hasCollidingKeys(text)) return text
-  if (runningNode === null) return placeholderEntry(atMs)
-  return JSON.stringify({
-    atMs,
-    cause: null,
-    type: 'fault',
-    fault: { type: 'crash', node: runningNode, disk: 'synced' },
-  })
+  return isTooLong || hasTooManyTokens(text) || hasCollidingKeys(text) ? placeholderEntry(atMs, runningNode) : text
 }
 
-export const placeholderEntry = (atMs: number): string => JSON.stringify({ atMs, cause: null, type: 'oversized' })
+/** So that later entries keep their index. The step of a `runningNode` becomes its crash, as the steps that follow cannot be replayed. */
+export function placeholderEntry(atMs: number, runningNode: PeerId | null = null): string {
+  const crash = { type: 'fault', fault: { type: 'crash', node: runningNode, disk: 'synced' } }
+  return JSON.stringify({ atMs, cause: null, ...(runningNode === null ? { type: 'oversized' } : crash) })
+}
 
-/** The messages of others can make a disk exceed its schema. Other pages would reject the whole log for a start with it. */
-export function startsWithInvalidDisk(event: TraceEvent, { durable }: Vocabulary): boolean {
-  const disk = event.type === 'step' && event.input.type === 'start' ? event.input.durable : undefined
-  return disk !== undefined && !accepts(durable, disk)
+/** The messages of others can make a disk, timer or job exceed its schema. Other pages would reject the whole log for a step with it. */
+export function hasInvalidInput(event: TraceEvent, vocabulary: Vocabulary): boolean {
+  if (event.type !== 'step') return false
+  const [{ input }, { durable, timer, job }] = [event, schemasOf(vocabulary)]
+  if (input.type === 'start') return input.durable !== undefined && !accepts(durable, input.durable)
+  if (input.type === 'timer') return !accepts(timer, input.timer)
+  return input.type === 'done' && !accepts(job, input.job)
 }
 
 /** Throws `MalformedError`. */
