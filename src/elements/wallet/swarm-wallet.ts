@@ -133,7 +133,7 @@ export class SwarmWallet extends LitElement {
       .sort((left, right) => right.latestBlocks - left.latestBlocks)
     const blocks = accounts.reduce((sum, { latestBlocks }) => sum + latestBlocks, 0)
     return html`<table>
-      <thead><tr><th>${texts.participant}</th><th>${texts.shareOfWork(this.#number(blocks))}</th><th>${texts.coins}</th></tr></thead>
+      <thead><tr><th>${texts.participant}</th><th>${texts.shareOfWork(blocks)}</th><th>${texts.coins}</th></tr></thead>
       <tbody>${rows.map(({ owner, amount, latestBlocks }) => {
         const share = blocks === 0 ? 0 : Math.round((100 * latestBlocks) / blocks)
         return html`<tr class=${owner === self ? 'self' : ''}>

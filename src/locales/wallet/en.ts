@@ -10,7 +10,7 @@ export const en: WalletTexts = {
   stop: 'Stop mining',
   resume: 'Start mining',
   participant: 'Who',
-  shareOfWork: blocks => `Found of the last ${blocks} blocks`,
+  shareOfWork: blocks => (blocks < 2 ? 'Blocks found' : `Found of the last ${blocks} blocks`),
   coins: 'Coins',
   away: 'away',
   payee: 'Pay to',

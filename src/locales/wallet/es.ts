@@ -10,7 +10,7 @@ export const es: WalletTexts = {
   stop: 'Dejar de minar',
   resume: 'Empezar a minar',
   participant: 'Quién',
-  shareOfWork: blocks => `Encontró de los últimos ${blocks} bloques`,
+  shareOfWork: blocks => (blocks < 2 ? 'Bloques encontrados' : `Encontró de los últimos ${blocks} bloques`),
   coins: 'Monedas',
   away: 'ausente',
   payee: 'Pagar a',

@@ -10,7 +10,7 @@ export const pt: WalletTexts = {
   stop: 'Parar de minerar',
   resume: 'Começar a minerar',
   participant: 'Quem',
-  shareOfWork: blocks => `Encontrou dos últimos ${blocks} blocos`,
+  shareOfWork: blocks => (blocks < 2 ? 'Blocos encontrados' : `Encontrou dos últimos ${blocks} blocos`),
   coins: 'Moedas',
   away: 'ausente',
   payee: 'Pagar a',

@@ -8,7 +8,7 @@ export interface WalletTexts {
   readonly stop: string
   readonly resume: string
   readonly participant: string
-  readonly shareOfWork: (blocks: string) => string
+  readonly shareOfWork: (blocks: number) => string
   readonly coins: string
   readonly away: string
   readonly payee: string
