@@ -3,7 +3,6 @@
 
 import type { MemberList } from '../../../core/cluster-members.ts'
 import { encodedLength, schemasOf } from '../../../core/codec.ts'
-import { FifoQueue } from '../../../core/fifo-queue.ts'
 import type { PeerId, Ticket } from '../../../core/ids.ts'
 import type { Durable, Job, JobDefinition, Message, Protocol, Request, Vocabulary } from '../../../core/protocol.ts'
 import type { Outcome } from '../../../core/request-outcome.ts'
@@ -22,6 +21,7 @@ import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../..
 import { TimeoutGroup } from '../../async/timeout-group.ts'
 import { startTimeout } from '../../async/unthrottled-timers.ts'
 import { NodeMemory } from '../node-memory.ts'
+import { DelayedMessages } from './delayed-messages.ts'
 import { InboxLimit } from './inbox-limit.ts'
 import { abandonJobs, runInWorkers } from './job-workers.ts'
 
@@ -63,10 +63,9 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   readonly nodeMemory = new NodeMemory()
   readonly #options: LiveHostEnvironmentOptions<V>
   readonly #faultInjector = new FaultInjector()
-  /** By link, where messages keep their order. */
-  readonly #messagesInOrder = new Map<string, FifoQueue<() => void>>()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
   readonly #timeouts = new TimeoutGroup()
+  readonly #delayedMessages = new DelayedMessages(this.#timeouts)
   #nextLogIndex = 0
 
   constructor(
@@ -151,7 +150,7 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     if (fault.type === 'heal') {
       // Otherwise a delay of days would return with the next fault that keeps the order, or limits the bandwidth.
       this.network.clearLinkQueues()
-      this.#messagesInOrder.clear()
+      this.#delayedMessages.clearLinkQueues()
     }
     if (!('node' in fault)) return this.network.applyFault(fault)
     const host = this.hosts.get(fault.node)
@@ -208,11 +207,13 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     const plan = this.network.planDelivery(from, to, message, this.nowUs)
     if (plan.type === 'lost')
       return this.#recordLostMessage({ from: from.peer, to, message, reason: plan.reason, cause })
-    const deliver = () => this.#deliverOrForward(from.peer, to, message, cause)
-    for (const copyUs of plan.copyDelaysUs)
-      if (this.network.conditions.isFifo) this.#callInOrder(linkKey(from.peer, to), copyUs, from, deliver)
-      else if (copyUs === 0 && !this.hosts.has(to)) deliver()
-      else this.#callLater(copyUs, from, deliver)
+    const orderedLink = this.network.conditions.isFifo ? linkKey(from.peer, to) : null
+    const deliver = () => this.#crashNodeOnError(from, () => this.#deliverOrForward(from.peer, to, message, cause))
+    for (const delayUs of plan.copyDelaysUs)
+      if (orderedLink === null && delayUs === 0 && !this.hosts.has(to))
+        this.#deliverOrForward(from.peer, to, message, cause)
+      else if (!this.#delayedMessages.add({ message, delayUs, orderedLink, deliver }))
+        this.#recordLostMessage({ from: from.peer, to, message, reason: 'loss', cause })
   }
 
   /** Delivers a message from any page to a node hosted here. */
@@ -258,14 +259,6 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
     if (this.hosts.has(to)) return this.deliverMessage(from, to, message, cause)
     const result = this.#options.forwardMessage(from, to, message, cause)
     if (result !== 'sent') this.#recordLostMessage({ from, to, message, reason: result, cause })
-  }
-
-  /** The timers of a page are inexact, and a later one may fire first: each makes the call of its link that waits longest. */
-  #callInOrder(link: string, delayUs: number, host: LiveHost<V, Node>, call: () => void): void {
-    const waiting = this.#messagesInOrder.get(link) ?? new FifoQueue()
-    this.#messagesInOrder.set(link, waiting)
-    waiting.push(call)
-    this.#callLater(delayUs, host, () => waiting.shift()!())
   }
 
   #callLater(delayUs: number, host: LiveHost<V, Node>, call: () => void): CancelTimeout {
