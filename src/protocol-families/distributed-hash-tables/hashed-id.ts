@@ -9,7 +9,7 @@ export const idMax = 0xffff_ffff
 
 /** The hash is computed once for each name: with a thousand nodes, a run takes half the time. */
 const knownIds = new Map<string, number>()
-const knownIdsMax = 100_000
+export const knownIdsMax = 100_000
 
 /** The id follows from the name, so that a node can neither choose its place nor lie about that of another. */
 export function idOf(name: string): number {
@@ -17,6 +17,7 @@ export function idOf(name: string): number {
   if (known !== undefined) return known
   const hash = sha256(utf8Encode(name))
   const id = new DataView(hash.buffer, hash.byteOffset).getUint32(0)
-  if (knownIds.size < knownIdsMax) knownIds.set(name, id)
+  if (knownIds.size === knownIdsMax) knownIds.clear() // the members of a room can fill it with keys
+  knownIds.set(name, id)
   return id
 }
