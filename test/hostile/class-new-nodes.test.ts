@@ -2,8 +2,10 @@
 // in simulated time.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { encode, schemasOf } from '../../src/core/codec.ts'
 import { memberIds, peerId } from '../../src/core/ids.ts'
 import { MergedLog } from '../../src/swarm/cluster/log/merged-log.ts'
+import { effectsVocabulary } from '../host/effects-on-request-protocol.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
 import { blockingEntry, entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
@@ -160,4 +162,23 @@ it('a join that is held back until its node has left counts on all pages alike',
   const bob = await open('bob')
   await settle()
   for (const { cluster } of [page, bob]) expect(cluster.members).toEqual(['n1', n2, n3])
+})
+
+it('a student without a node cannot hand out one that the lecturer has just added, with a disk of her choice', async () => {
+  const openPage = (name: string) => openInClass(pages, name, { nodes: 2 })
+  const all = [await openPage(lecturer), await openPage('ann')] as const
+  const eve = await joinEve(pages)
+  eve.claim([])
+  await settle()
+  const disk = encode(schemasOf(effectsVocabulary).durable, { total: 666 })
+  const offer = { type: 'acceptNode', epoch, node: n3, position: { writer: eve.writer, index: 0 }, disk } as const
+  const answers: unknown[] = []
+  eve.channel.onMessage(async (_, message) => {
+    if (message.type === 'logEntries' && message.entries.join().includes('"join"'))
+      answers.push(await eve.channel.ask(all[1].room.self, offer))
+  })
+  all[0].cluster.injectFault({ type: 'join', node: n3 })
+  await settle()
+  expect(answers).toEqual([{ type: 'nodeAccepted', isTaken: false }])
+  expect(all.map(({ cluster }) => cluster.node(n3)?.total)).toEqual([0, 0])
 })

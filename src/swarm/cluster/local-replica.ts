@@ -278,6 +278,9 @@ export class LocalReplica<V extends Vocabulary, Node> {
   #applyFault(fault: Fault, cause: number): void {
     if (exceedsNetworkLimits(this.environment.network.conditions, fault)) return
     this.environment.applyFault(fault, cause)
+    // A node that the leader adds is reserved at once: until its join is merged, anybody could claim it.
+    if (fault.type === 'join' && this.options.permissions?.injectorsOf(fault))
+      this.mergedLog.writers.joined(fault.node, this.#causeNumbers.causeOf(cause).writer)
     if (fault.type === 'join' || fault.type === 'leave') this.#changeMembers(fault, cause)
   }
 
