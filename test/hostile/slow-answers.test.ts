@@ -8,7 +8,7 @@ import { sleep } from '../../src/swarm/async/sleep.ts'
 import { RoomCluster } from '../../src/swarm/cluster/cluster.ts'
 import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
 import { clusterAnswer, clusterAsk, clusterMessage, newWriter } from '../../src/swarm/cluster/messages.ts'
-import { handoverTimeoutMs } from '../../src/swarm/cluster/placement/node-migration.ts'
+import { migrationTimeoutMs } from '../../src/swarm/cluster/placement/node-migration.ts'
 import { askRemoteNode, remoteRequestTimeoutMs } from '../../src/swarm/cluster/routing/remote-request.ts'
 import { partBytesMax } from '../../src/swarm/messaging/multipart-payload.ts'
 import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
@@ -149,7 +149,7 @@ it('a page closes in time although the receiver of its node reads the large disk
   await vi.advanceTimersByTimeAsync(1000)
   const closed = vi.fn()
   void cluster.close().then(closed)
-  await vi.advanceTimersByTimeAsync(handoverTimeoutMs - 1000)
+  await vi.advanceTimersByTimeAsync(migrationTimeoutMs - 1000)
   expect(closed).not.toHaveBeenCalled()
   await vi.advanceTimersByTimeAsync(2000)
   expect(closed).toHaveBeenCalled()

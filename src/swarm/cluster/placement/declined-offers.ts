@@ -1,15 +1,15 @@
-// The offers of nodes that each participant has declined. Every offer stops its node, so the next one has to wait: participants that
+// The offers of nodes that each participant has declined. Every offer stops its node, so the next one follows an exponential backoff: participants that
 // decline again and again must not keep the node from working.
 
 import type { PeerId } from '../../../core/ids.ts'
 
-/** The wait is twice the time for which the node was stopped, but at least twice this time. The factor doubles with each offer. */
+/** The backoff is twice the time for which the node was stopped, but at least twice this time. The factor doubles with each offer. */
 const offerDurationMsMin = 100
 
 interface Declines {
   readonly count: number
   readonly nodes: ReadonlySet<PeerId>
-  readonly waitsUntilMs: number
+  readonly backoffUntilMs: number
 }
 
 export class DeclinedOffers {
@@ -19,8 +19,8 @@ export class DeclinedOffers {
     const earlier = this.#byParticipant.get(participant)
     const count = (earlier?.count ?? 0) + 1
     const nowMs = performance.now()
-    const waitsUntilMs = nowMs + Math.max(offerDurationMsMin, nowMs - offeredMs) * 2 ** count
-    this.#byParticipant.set(participant, { count, nodes: new Set(earlier?.nodes).add(node), waitsUntilMs })
+    const backoffUntilMs = nowMs + Math.max(offerDurationMsMin, nowMs - offeredMs) * 2 ** count
+    this.#byParticipant.set(participant, { count, nodes: new Set(earlier?.nodes).add(node), backoffUntilMs })
   }
 
   hasDeclinedAny(participant: PeerId): boolean {
@@ -31,8 +31,8 @@ export class DeclinedOffers {
     return this.#byParticipant.get(participant)?.nodes.has(node) === true
   }
 
-  isWaiting(participant: PeerId): boolean {
-    return performance.now() < (this.#byParticipant.get(participant)?.waitsUntilMs ?? 0)
+  isInBackoff(participant: PeerId): boolean {
+    return performance.now() < (this.#byParticipant.get(participant)?.backoffUntilMs ?? 0)
   }
 
   clear(): void {

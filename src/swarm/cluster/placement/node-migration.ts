@@ -31,7 +31,7 @@ interface NodeMove {
  */
 const unansweredCountMax = 3
 /** For the question with the disk, and its answer. A receiver that reads slowly could otherwise take half an hour. */
-export const handoverTimeoutMs = 30_000
+export const migrationTimeoutMs = 30_000
 
 /**
  * While a class joins a run, no student gets more than an equal share of the lecturer's nodes: the first would get all, and
@@ -140,7 +140,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     const share = isJoining ? members.length / this.#options.roomPeers().length : Infinity
     const declined = this.#declinedOffers
     const mayReceive = (participant: PeerId, nodeCount: number) =>
-      this.#isClosing ? !declined.hasDeclinedAny(participant) : nodeCount < share && !declined.isWaiting(participant)
+      this.#isClosing ? !declined.hasDeclinedAny(participant) : nodeCount < share && !declined.isInBackoff(participant)
     const hasDeclined = (participant: PeerId, node: PeerId) =>
       permissions !== undefined && declined.hasDeclined(participant, node)
     const placement = this.#options.placement()
@@ -179,7 +179,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     this.#options.sendLog(replica) // the log must contain its end here before its start there
     this.#options.broadcastStatus()
     const { epoch } = replica.options
-    const { signal, clear } = deadline(handoverTimeoutMs, replica.closed.signal)
+    const { signal, clear } = deadline(migrationTimeoutMs, replica.closed.signal)
     try {
       const question = { type: 'acceptNode', epoch, node, ...stopped } as const
       const answer = await this.#options.channel.ask(to, question, { answerBytesMax: partBytesMax, signal })
