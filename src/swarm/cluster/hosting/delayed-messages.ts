@@ -6,7 +6,7 @@ import type { TimeoutGroup } from '../../async/timeout-group.ts'
 
 /** Estimated. A fault can delay all messages by a day. */
 export const delayedBytesMax = 67_108_864
-/** Messages with a shorter delay are not measured: their rate limits them. */
+/** Messages with a shorter delay are not counted: every message of a healthy network would have to be measured. */
 const countedDelayUsMin = 1_000_000
 const timerBytes = 512
 

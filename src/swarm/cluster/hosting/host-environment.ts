@@ -205,15 +205,15 @@ export class LiveHostEnvironment<V extends Vocabulary, Node> implements HostEnvi
   send(from: LiveHost<V, Node>, to: PeerId, message: Message<V>, cause: number): void {
     if (this.#options.isSendable?.(from.peer, message) === false) return
     const plan = this.network.planDelivery(from, to, message, this.nowUs)
-    if (plan.type === 'lost')
-      return this.#recordLostMessage({ from: from.peer, to, message, reason: plan.reason, cause })
+    const recordLoss = (reason: 'cut' | 'loss') =>
+      this.#recordLostMessage({ from: from.peer, to, message, reason, cause })
+    if (plan.type === 'lost') return recordLoss(plan.reason)
     const orderedLink = this.network.conditions.isFifo ? linkKey(from.peer, to) : null
-    const deliver = () => this.#crashNodeOnError(from, () => this.#deliverOrForward(from.peer, to, message, cause))
+    const deliverNow = () => this.#deliverOrForward(from.peer, to, message, cause)
+    const deliver = () => this.#crashNodeOnError(from, deliverNow)
     for (const delayUs of plan.copyDelaysUs)
-      if (orderedLink === null && delayUs === 0 && !this.hosts.has(to))
-        this.#deliverOrForward(from.peer, to, message, cause)
-      else if (!this.#delayedMessages.add({ message, delayUs, orderedLink, deliver }))
-        this.#recordLostMessage({ from: from.peer, to, message, reason: 'loss', cause })
+      if (orderedLink === null && delayUs === 0 && !this.hosts.has(to)) deliverNow()
+      else if (!this.#delayedMessages.add({ message, delayUs, orderedLink, deliver })) recordLoss('loss')
   }
 
   /** Delivers a message from any page to a node hosted here. */

@@ -62,7 +62,8 @@ export function placeholderEntry(atMs: number, runningNode: PeerId | null = null
 /** The messages of others can make a disk, timer or job exceed its schema. Other pages would reject the whole log for a step with it. */
 export function hasInvalidInput(event: TraceEvent, vocabulary: Vocabulary): boolean {
   if (event.type !== 'step') return false
-  const [{ input }, { durable, timer, job }] = [event, schemasOf(vocabulary)]
+  const { input } = event
+  const { durable, timer, job } = schemasOf(vocabulary)
   if (input.type === 'start') return input.durable !== undefined && !accepts(durable, input.durable)
   if (input.type === 'timer') return !accepts(timer, input.timer)
   return input.type === 'done' && !accepts(job, input.job)
