@@ -1,6 +1,7 @@
 // Goal: a member that sends huge answers slowly, or reads slowly, neither fills the memory of others nor keeps them waiting. Method: rooms in memory, and simulated time.
 
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { encode, schemasOf } from '../../src/core/codec.ts'
 import { peerId } from '../../src/core/ids.ts'
 import type { AnyProtocol } from '../../src/core/protocol.ts'
 import { bytesOf } from '../../src/core/schema.ts'
@@ -169,4 +170,24 @@ it('a request to a node does not stay open while its page sends a huge answer sl
   void askRemoteNode({ channel, epoch, vocabulary, participant: eve.self, node: peerId('n1'), request }).then(settled)
   await vi.advanceTimersByTimeAsync(2 * remoteRequestTimeoutMs)
   expect(settled).toHaveBeenCalledWith(expect.objectContaining({ type: 'unknown' }))
+})
+
+it('a page does not keep the requests that its node never answers, also if their sender would wait', async () => {
+  vi.useFakeTimers()
+  const network = new InMemoryNetwork()
+  const protocol = { ...effectsProtocol, onRequest: { ...effectsProtocol.onRequest, keep: () => {} } }
+  const room = join(network, peerId('ann'))
+  const cluster = new RoomCluster({
+    ...{ room, name: 'test', config: '' },
+    ...{ nodes: 1, protocol: () => protocol, discoveryMs: 60, store: memoryClusterStore() },
+  })
+  await advanceTimeUntilSettled(cluster.open())
+  const channel = join(network, peerId('eve')).channel('cluster test', { ask: clusterAsk, answer: clusterAnswer })
+  await vi.advanceTimersByTimeAsync(500)
+  const bytes = encode(schemasOf(protocol.vocabulary).request, { type: 'keep', amount: 1 })
+  const request = { type: 'request', epoch: cluster.epoch, node: peerId('n1'), bytes } as const
+  const settled = vi.fn()
+  void channel.ask(room.self, request, { timeoutMs: 10 * remoteRequestTimeoutMs }).then(settled)
+  await vi.advanceTimersByTimeAsync(remoteRequestTimeoutMs + 1000)
+  expect(settled).toHaveBeenCalledWith(expect.objectContaining({ status: 'unknown', reason: 'no answer in time' }))
 })

@@ -5,6 +5,7 @@ import { decode, encode, messageBytesMax, schemasOf } from '../../../core/codec.
 import type { PeerId } from '../../../core/ids.ts'
 import type { Request, Vocabulary } from '../../../core/protocol.ts'
 import { type Outcome, refused, unknownOutcome } from '../../../core/request-outcome.ts'
+import { startTimeout } from '../../async/unthrottled-timers.ts'
 import { AskError } from '../../messaging/request-response.ts'
 import type { LocalReplica } from '../local-replica.ts'
 import { decodeInput } from '../log/colliding-keys.ts'
@@ -59,7 +60,23 @@ export async function answerRemoteRequest<V extends Vocabulary>(
     if (error instanceof MalformedError) return { outcome: refused(error.message), bytes: none }
     throw error
   }
-  const outcome = await new Promise<Outcome>(resolve => replica.environment.ask(node, request, resolve, null))
+  const outcome = await askWithTimeout(replica, node, request)
   if (outcome.type !== 'answered') return { outcome, bytes: none }
   return { outcome, bytes: encode(vocabulary.requests[request.type]!.answer, outcome.answer) }
+}
+
+/** A node need not answer. Without a timeout, each such request would stay in memory after its sender has given up. */
+function askWithTimeout<V extends Vocabulary>(
+  { environment }: LocalReplica<V, any>,
+  node: PeerId,
+  request: Request<V>,
+): Promise<Outcome> {
+  return new Promise(resolve => {
+    const cancelTimeout = startTimeout(remoteRequestTimeoutMs, () => environment.tickets.timeOut(ticket))
+    const settled = (outcome: Outcome) => {
+      cancelTimeout()
+      resolve(outcome)
+    }
+    const ticket = environment.ask(node, request, settled, null)
+  })
 }
