@@ -134,8 +134,8 @@ export function handleReply(
   if (equal.length < decisions.repliesNeeded(node.replicas.length)) return
   node.pending.delete(sequenceNumber)
   ctx.cancelTimer({ type: 'retransmission', sequenceNumber })
-  // Only to ask the right primary next time: a wrong view does no harm.
-  if (!node.replicas.includes(ctx.self) && view > node.durable.view) node.durable = { ...node.durable, view }
+  // Only to ask the right primary next time. Also an earlier view, or one lie would delay all later requests.
+  if (!node.replicas.includes(ctx.self) && view !== node.durable.view) node.durable = { ...node.durable, view }
   if (result.type === 'answered') ctx.answer(pending.ticket, result.answer)
   else ctx.abandon(pending.ticket, result.type === 'refused' ? result.reason : 'the answer is no longer cached')
 }

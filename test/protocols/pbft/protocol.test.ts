@@ -227,6 +227,16 @@ describe('a view change (§4.4, §4.5.2)', () => {
     expect(sentTypes()).toEqual([])
   })
 
+  test('keeps a proposal that overtakes the new view, whatever a faulty replica sends after it', () => {
+    node = start(n4)
+    prePrepare(cleo, 1, 1)
+    node.receiveMessage(n3, { type: 'prePrepare', view: 1, ...assign(signer, n3, 1, 1, emil) })
+    prePrepare(emil, 1, 2)
+    const viewChanges = [n1, n2, n3].map(by => signViewChange(by, 1, []))
+    node.receiveMessage(n2, { type: 'newView', view: 1, viewChanges, assignments: [] })
+    expect(node.state.durable.log).toMatchObject([{ accepted: { request: cleo } }])
+  })
+
   test('proposes the request with the latest certificate again, and fills gaps with null requests', () => {
     viewChange(n3, 5, [certify(0, 2, emil), certify(0, 3, cleo)], [emil, cleo])
     viewChange(n4, 5, [certify(3, 2, cleo)], [cleo])
@@ -336,4 +346,16 @@ test('a client believes an answer that two replicas give (§4.1)', () => {
   expect(node.outcome).toBeUndefined()
   reply(n4, 'Cleo')
   expect(node.outcome).toEqual({ answer: { type: 'value', value: 'Cleo' } })
+})
+
+test('a client that was told a false view asks the right primary again after the next answer', () => {
+  node = new SteppedNode<Pbft, PbftNode>(pbft({ machine: keyValue, replicas }), peerId('n5'), replicas)
+  const result = { type: 'answered', answer: { type: 'value', value: 'Cleo' } } as const
+  const primaries = [1002, 0, 0].map((view, index) => {
+    node.ask({ type: 'execute', command: { type: 'get', key: 'a' } })
+    const [{ to }] = node.calls as [(typeof node.calls)[number]]
+    for (const from of [n2, n3]) node.receiveMessage(from, { type: 'reply', view, sequenceNumber: index + 1, result })
+    return to
+  })
+  expect(primaries).toEqual([n1, n3, n1])
 })

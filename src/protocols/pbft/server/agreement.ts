@@ -27,15 +27,19 @@ export function handlePrePrepare(
   const assignment = { sequenceNumber, request, signature }
   const primary = primaryOf(node, view)
   if (!isExpected(node, message, setup) || primary === ctx.self) return
+  const proposal = proposalOf(view, assignment)
+  const isSigned = () => setup.signer.verify(primary, 'proposal', proposal, signature)
   if (view > node.durable.view || !node.durable.isViewActive) {
-    votesAt(node, sequenceNumber).early = message
+    const votes = votesAt(node, sequenceNumber)
+    // Each replica is the primary of some later view, and must not displace the proposal of the next one.
+    const isDisplacing = votes.early !== null && node.durable.view <= votes.early.view && votes.early.view < view
+    if (!isDisplacing && isSigned()) votes.early = message
     return
   }
   const earlier = slotAt(node, sequenceNumber)?.accepted?.proposal
   if (!setup.decisions.mayAccept(earlier, view)) return // repeated, or a lie
-  const proposal = proposalOf(view, assignment)
   if (!setup.decisions.fitsViewStart(proposal, node.durable.viewStart)) return // a lie
-  if (!setup.signer.verify(primary, 'proposal', proposal, signature)) return
+  if (!isSigned()) return
   if (request !== null && !isValidRequest(request, setup)) return
   acceptProposal(node, assignment, setup, ctx)
 }
