@@ -4,7 +4,13 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { keysFromRecoveryCode } from '../../src/elements/classroom/class-keys.ts'
 import { ClassSession, repeatIntervalMs } from '../../src/elements/classroom/class-session.ts'
+import { followSimulatedRun } from '../../src/elements/classroom/shown-run.ts'
 import { emptyLesson, LessonVerifier, signedLesson, signLesson } from '../../src/elements/classroom/signed-lesson.ts'
+import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
+import { LabSession } from '../../src/lab/interactive/session.ts'
+import { serializeShareLink, shareLinkPositionMax } from '../../src/lab/interactive/share-link.ts'
+import { SimulatedRun } from '../../src/lab/simulated-run.ts'
+import ping from '../../src/protocols/ping/lab.ts'
 import { RequestResponse } from '../../src/swarm/messaging/request-response.ts'
 import { Channel } from '../../src/swarm/messaging/typed-channel.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
@@ -106,4 +112,12 @@ it('students do not fetch the lesson again and again while the lecturer is away'
   await vi.advanceTimersByTimeAsync(repeatIntervalMs)
   expect(students.map(({ lesson }) => lesson.revision)).toEqual([1, 1])
   expect(asks.mock.settledResults.map(({ value }) => value.signed)).toEqual([null, null])
+})
+
+it('a lecturer cannot make a run that is already open go on beyond the limit of links', async () => {
+  const run = new SimulatedRun({ lab: ping, seed: 1 })
+  const lab = { session: new LabSession(run) } as SwarmLab
+  const link = serializeShareLink(run, shareLinkPositionMax + 1)
+  const shown = { type: 'simulated', link, beside: null, isPlaying: false, isAtEnd: false } as const
+  await expect(followSimulatedRun(lab, shown, false)).rejects.toThrow('link.step: expected a whole number')
 })

@@ -2,7 +2,7 @@
 
 import { utf8Encode } from '../../core/bytes.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
-import { serializeShareLink } from '../../lab/interactive/share-link.ts'
+import { parseShareLink, serializeShareLink } from '../../lab/interactive/share-link.ts'
 import { keyMomentsOf } from '../../lab/key-moments.ts'
 import { momentsOf } from '../../lab/player-moments.ts'
 import { SimulatedRun } from '../../lab/simulated-run.ts'
@@ -57,7 +57,7 @@ export async function followSimulatedRun(
 ): Promise<void> {
   const { session } = lab
   const isOpen = session?.run instanceof SimulatedRun && runIn(serializeShareLink(session.run, 0)) === runIn(link)
-  if (isOpen) advanceTo(session, positionIn(link))
+  if (isOpen) advanceTo(session, parseShareLink(link).position)
   else await lab.openSession(isLecturer ? openFromShareLink(link) : openRunOfLecturer(link))
   if (isAtEnd && lab.session !== null) lab.session.play((lab.session.run.endMs ?? 0) - lab.session.atMs) // no event marks it
   lab.beside = beside
@@ -90,6 +90,4 @@ function advanceTo(session: LabSession, position: number): void {
 }
 
 /** The position is the last field of a link. */
-const stepField = '&step='
-const runIn = (link: string): string => link.slice(0, link.lastIndexOf(stepField))
-const positionIn = (link: string): number => Number(link.slice(link.lastIndexOf(stepField) + stepField.length))
+const runIn = (link: string): string => link.slice(0, link.lastIndexOf('&step='))
