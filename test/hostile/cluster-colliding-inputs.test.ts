@@ -77,6 +77,6 @@ it('the message is dropped and reported, and the recording goes on', { tags: ['s
 it('a request that is noticed only in the log ends the recording of its node, also for newcomers', {
   tags: ['soak'],
 }, async () => {
-  const troubles = [expect.stringContaining('an event is too large to be recorded')]
+  const troubles = [expect.stringContaining('an event is invalid or too large to be recorded')]
   expect(await attack('request', true)).toMatchObject({ hasLaterSteps: false, runsOn: [false, false], troubles })
 })

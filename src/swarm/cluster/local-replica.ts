@@ -239,7 +239,8 @@ export class LocalReplica<V extends Vocabulary, Node> {
     const isInvalid = hasInvalidInput(event, this.options.protocol.vocabulary)
     const runningNode = event.type === 'step' && event.input.type !== 'start' ? event.node : null
     const text = isInvalid ? placeholderEntry(event.atMs, runningNode) : sendableEntry(encoded, event.atMs, runningNode)
-    if (text !== encoded) this.options.callbacks.reportProblem(this.writer, 'an event is too large to be recorded')
+    if (text !== encoded)
+      this.options.callbacks.reportProblem(this.writer, 'an event is invalid or too large to be recorded')
     this.ownLog.append(text)
     this.mergedLog.appendOwn(this.writer, event.index, text, event)
     if (this.options.callbacks.isAlone()) this.mergedLog.mergeReady(true)
