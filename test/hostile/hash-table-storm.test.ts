@@ -1,12 +1,18 @@
-// Goal: members that let calls time out cannot make the calls of a page multiply. Method: one node of the hash table, in simulated time.
+// Goal: members cannot make the messages of the hash table multiply. Method: one node of it, in simulated time.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { encode, schemasOf } from '../../src/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../src/core/ids.ts'
+import { bytesOf } from '../../src/core/schema.ts'
 import { kademlia } from '../../src/protocols/kademlia/protocol.ts'
 import { staleAfterFailures } from '../../src/protocols/kademlia/routing-table.ts'
+import { dhtMessageBytesMax } from '../../src/swarm/dht/distributed-hash-table.ts'
 import { RoomKademlia } from '../../src/swarm/dht/kademlia.ts'
+import { messageSchema } from '../../src/swarm/dht/room-protocol.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
+import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
+import { eventually } from '../swarm/eventually.ts'
+import { join } from '../swarm/room/in-memory-rooms.ts'
 
 it('members that send a ping whenever they are about to be given up cause no further lookups', async () => {
   vi.useFakeTimers()
@@ -26,4 +32,16 @@ it('members that send a ping whenever they are about to be given up cause no fur
   // Each call is followed by its pings. The hourly refresh may add two calls.
   expect(Math.min(...callCounts.values())).toBeGreaterThanOrEqual(staleAfterFailures)
   expect(Math.max(...callCounts.values())).toBeLessThanOrEqual(3 * staleAfterFailures)
+})
+
+it('a call that is broadcast gets no answers', async () => {
+  const network = new InMemoryNetwork()
+  const [ann, eve] = [join(network, peerId('ann')), join(network, peerId('eve'))]
+  await eventually(() => [ann.peers.size, eve.peers.size]).toEqual([1, 1])
+  const channel = eve.channel('tabswarm lookup', { message: bytesOf(dhtMessageBytesMax) })
+  const answers: unknown[] = []
+  channel.onMessage((_, bytes) => answers.push(decodeOrNull(messageSchema, bytes, 'message')))
+  await channel.broadcast(encode(messageSchema, { type: 'ping', callId: 1 }))
+  await channel.send(ann.self, encode(messageSchema, { type: 'ping', callId: 2 }))
+  await eventually(() => answers).toMatchObject([{ type: 'pingReply', callId: 2 }])
 })

@@ -43,7 +43,8 @@ export class DistributedHashTable {
       const { RoomKademlia } = await import('./kademlia.ts')
       return new RoomKademlia(room, channel)
     })
-    channel.onMessage((from, message) => {
+    channel.onMessage((from, message, isBroadcast) => {
+      if (isBroadcast) return // or one message would make all members answer, and connect with its sender
       this.#open().then(
         kademlia => kademlia.receive(from, message),
         () => {}, // as if the message was lost; a request of this page reports the error
