@@ -18,12 +18,13 @@ const allAnsweredTests = { perSecond: 2 * answeredTests.perSecond, capacity: 2 *
 const ownTestLifetimeMs = 5000
 export const reportChannelName = 'mesh reports'
 
+const duplicatesMax = 127
 const testNumber = record({ number: uint })
 export const deliveryReport = record({
   author: peer,
   number: uint,
   firstFrom: peer,
-  duplicateCount: intBetween(0, 127),
+  duplicateCount: intBetween(0, duplicatesMax),
 })
 type DeliveryReport = Infer<typeof deliveryReport>
 
@@ -79,7 +80,7 @@ export class TestBroadcasts {
     startTimeout(reportDelayMs, () => {
       if (!this.#isOpen) return
       const { firstFrom, duplicatesFrom } = delivery
-      const report = { author, number, firstFrom, duplicateCount: duplicatesFrom.size }
+      const report = { author, number, firstFrom, duplicateCount: Math.min(duplicatesFrom.size, duplicatesMax) }
       this.#addReport(this.#room.self, report)
       void this.#reports.broadcast(report)
     })
