@@ -14,7 +14,7 @@ import { CatchUpScheduler } from '../../src/documents/sync/catch-up-scheduler.ts
 import { PeerSyncState } from '../../src/documents/sync/peer-state.ts'
 import { documentIdOf } from '../../src/documents/write-permission.ts'
 import { InMemoryRooms } from '../documents/in-memory-rooms.ts'
-import { ann, attackStoredDocument, heartbeat } from './malicious-document-peer.ts'
+import { ann, attackStoredDocument, documentId, heartbeat } from './malicious-document-peer.ts'
 
 it('a peer stays in a document while edits of others use up its heartbeats in further documents', async () => {
   const { member, eve: peer, post } = await attackStoredDocument()
@@ -47,4 +47,18 @@ it('a peer that missed one request is asked again, although another always claim
   scheduler.start(false)
   await vi.advanceTimersByTimeAsync(1.5 * syncResponseTimeoutMs)
   expect(requestsToHonest).toBe(2)
+})
+
+it('a request for edits is answered only if it was not broadcast', async () => {
+  const { eve, post } = await attackStoredDocument()
+  const channel = eve.channel(documentsChannelName, { message: muxedMessage })
+  const answers: unknown[] = []
+  channel.onMessage((_, { message }) => message.type === 'sync' && message.step === 'missing' && answers.push(message))
+  const request = { type: 'sync', step: 'stateVector', bytes: Uint8Array.of(0) } as const
+  await channel.broadcast({ document: documentId, message: request })
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(answers).toEqual([])
+  await post(request)
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(answers).toHaveLength(1)
 })

@@ -45,7 +45,7 @@ export interface DocumentRoom {
 export interface MuxChannel<Message> {
   send(to: PeerId, message: Message): Promise<void>
   broadcast(message: Message): Promise<void>
-  onMessage(listener: (from: PeerId, message: Message) => void): () => void
+  onMessage(listener: (from: PeerId, message: Message, isBroadcast: boolean) => void): () => void
 }
 
 /** Sends the messages of one open document. */
@@ -123,7 +123,9 @@ class DocumentMux {
     this.#room = room
     this.#roomChannel = room.channel(documentsChannelName, { message: muxedMessage })
     const unsubscribes = [
-      this.#roomChannel.onMessage((from, message) => this.#receive(from, message)),
+      this.#roomChannel.onMessage((from, muxed, isBroadcast) => {
+        if (!isBroadcast || mayBeBroadcast(muxed.message)) this.#receive(from, muxed)
+      }),
       room.on('peer', ({ id }) => {
         this.#tabTransport?.addPeer(id)
         this.#notifyListeners(listener => listener.onPeerJoined(id))
@@ -277,3 +279,6 @@ class DocumentMux {
     for (const { listener } of [...this.#openChannels.values()]) notify(listener)
   }
 }
+
+/** Not a request for edits, in one piece or in chunks: all pages would connect with its sender, and send it the document. */
+const mayBeBroadcast = (message: DocumentMessage): boolean => !('step' in message) || message.step === 'update'
