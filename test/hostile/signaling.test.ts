@@ -118,10 +118,11 @@ describe('a dialer', () => {
     }))
     const dialer = new Dialer({ self: ann, signalingAdapters, ice: { iceServers: [] }, sign: bytes => bytes })
     const routes: string[] = []
+    const dialRequested = vi.fn()
     dialer.open({
       isBanned: peer => peer === eve,
       peersChanged() {},
-      dialRequested() {},
+      dialRequested,
       notReached() {},
       accepted: (_, route) => routes.push(route),
     })
@@ -129,7 +130,7 @@ describe('a dialer', () => {
     for (const adapter of Object.values(ofBob)) adapter.open(ignoring)
     const sendAsBob = (route: keyof typeof ofBob, message: SignalingMessage) =>
       ofBob[route].send(ann, encodeWithSchema(signalingMessage, message))
-    return { dialer, networks, routes, sendAsBob }
+    return { dialer, networks, routes, dialRequested, sendAsBob }
   }
 
   it('begins no session with a banned peer, who would learn the ICE credentials from the answer to an offer', async () => {
@@ -150,6 +151,14 @@ describe('a dialer', () => {
     dialer.requestDial(host)
     await vi.advanceTimersByTimeAsync(1)
     expect(requestedOver).toEqual(['others', 'relay'])
+  })
+
+  it('passes on few of a flood of dial requests, and still that of the peer in whose name they were sent', async () => {
+    const { dialRequested, sendAsBob } = openDialer()
+    for (let count = 0; count < 1000; count++) sendAsBob('others', { type: 'dialRequest' })
+    sendAsBob('relay', { type: 'dialRequest' })
+    await vi.advanceTimersByTimeAsync(0)
+    expect(dialRequested).toHaveBeenCalledTimes(sessionRate.capacity + 1)
   })
 
   it('accepts a peer over the relay, although tunnels were opened in its name through members', async () => {

@@ -92,6 +92,8 @@ export class Dialer {
   readonly #sessionRate = new RateLimiter<string>(sessionRate)
   /** By route and peer, which can ask to be dialled and end each session at once. */
   readonly #dialRate = new RateLimiter<string>(sessionRate)
+  /** By route and peer. For each request, the connection manager may search all peers that it knows. */
+  readonly #dialRequestRate = new RateLimiter<string>(sessionRate)
   readonly #offerRate = new TokenBucket({ ...offerRate, nowMs: performance.now() })
   readonly #tunnelRate = new TokenBucket({ ...tunnelRate, nowMs: performance.now() })
   /** By route and peer. */
@@ -173,12 +175,16 @@ export class Dialer {
   #receive(signaling: SignalingAdapter, from: PeerId, bytes: Uint8Array): void {
     const message = decodeOrNull(signalingMessage, bytes, 'signal')
     if (message === null) return // malformed
-    if (message.type === 'dialRequest') return this.#listener?.dialRequested(from)
+    if (message.type === 'dialRequest') return this.#handleDialRequest(signaling.name, from)
     const session = this.#sessions.get(`${from} ${message.session}`)
     if (session === undefined) return this.#startIncomingSession(signaling, from, message)
     if (session.type === 'direct') return void session.negotiation.receive(message)
     if (message.type === 'tunnelData') session.port.receive(message.bytes)
     else if (message.type === 'end') session.port.remoteClosed()
+  }
+
+  #handleDialRequest(route: PeerRoute, from: PeerId): void {
+    if (this.#dialRequestRate.take(`${route} ${from}`, 1, performance.now())) this.#listener?.dialRequested(from)
   }
 
   #startIncomingSession(signaling: SignalingAdapter, from: PeerId, message: SessionSignalingMessage): void {
