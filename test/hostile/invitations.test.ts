@@ -7,6 +7,11 @@ import { forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
 import { FramedPort, forwardedSenderRate, receivedRate } from '../../src/swarm/message-ports/framed.ts'
 import { portMessageBytesMax } from '../../src/swarm/message-ports/message-port.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
+import {
+  announcementRate,
+  ignoredAnnouncementRate,
+  MessageForwarder,
+} from '../../src/swarm/network-adapters/message-forwarder.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())
@@ -76,4 +81,33 @@ it('the large messages of one guest leave space for signaling to a slow guest, u
   link.bufferedBytes = 0
   forward(eve, large)
   expect(lengths.at(-1)).toBe(large.length)
+})
+
+/** The forwarder of a host, and the message in which a guest announces this neighbour to it. */
+function meet(neighbour: PeerId) {
+  const receive = vi.fn()
+  const host = new MessageForwarder(ann, { receive, peersChanged() {} })
+  const guest = new MessageForwarder(eve, { receive() {}, peersChanged() {} })
+  const sent: Uint8Array[] = []
+  guest.addNeighbour(neighbour, { send: () => undefined, forward() {} })
+  guest.addNeighbour(peerId('host'), { send: bytes => void sent.push(bytes), forward() {} })
+  return { host, receive, announcement: sent.at(-1)! }
+}
+
+it('a guest that sends announcements without end, which are slow to decode, is disconnected', () => {
+  const { host, announcement } = meet(peerId('bob'))
+  const count = announcementRate.capacity + ignoredAnnouncementRate.capacity
+  const results = Array.from({ length: count + 1 }, () => host.receive(eve, announcement))
+  expect(results.indexOf(false)).toBe(count)
+})
+
+it('a guest cannot send a message to its host in the name of that host', () => {
+  const { host, receive, announcement } = meet(ann)
+  host.receive(eve, announcement)
+  const forger = new MessageForwarder(ann, { receive() {}, peersChanged() {} })
+  const send = vi.fn()
+  forger.addNeighbour(ann, { send, forward() {} })
+  forger.send(ann, signaling)
+  host.receive(eve, send.mock.lastCall![0])
+  expect(receive).not.toHaveBeenCalled()
 })
