@@ -25,7 +25,8 @@ export const mayInject = (permissions: ClusterPermissions | undefined, participa
   permissions?.injectorsOf(fault)?.includes(participant) ?? true
 
 export function maySend(permissions: ClusterPermissions | undefined, from: PeerId, message: ClusterMessage): boolean {
-  if (message.type === 'fault') return mayInject(permissions, from, message.fault)
+  // Only the fault of an existing node is sent to its page.
+  if (message.type === 'fault') return message.fault.type !== 'join' && mayInject(permissions, from, message.fault)
   if (message.type !== 'nodeReserved') return true
   return from === permissions?.trustedParticipant() && mayJoinEpoch(permissions, message.epoch)
 }
