@@ -2,10 +2,14 @@
 // permissions, and simulated time.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { encode } from '../../src/core/codec.ts'
 import { peerId } from '../../src/core/ids.ts'
+import { uintMax } from '../../src/core/schema.ts'
 import { restartTimeoutMs } from '../../src/swarm/cluster/log/merge-queue.ts'
 import { newWriter } from '../../src/swarm/cluster/messages.ts'
+import { effectsVocabulary } from '../host/effects-on-request-protocol.ts'
 import { InMemoryPages, nodePlacementOf } from '../swarm/cluster/in-memory-pages.ts'
+import { advanceTimeUntilSettled } from '../swarm/simulated-time.ts'
 import { blockingEntry, entryOf, epoch, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
 
 const pages = new InMemoryPages()
@@ -38,8 +42,10 @@ it.each([1, 2])('a backdated start does not take a node that %i closing pages ha
     expect([nodePlacementOf(each), each.cluster.node(n1)?.total]).toEqual([`n1@${receiver.room.self}`, 7])
 })
 
+type Eve = Awaited<ReturnType<typeof joinEve>>
+
 /** Eve has hosted n1, and has written its offer to Ann. */
-async function prepareHandover({ isOfferHeldBack = false } = {}) {
+async function prepareHandover({ isOfferHeldBack = false, beforeOffer = async (_: Eve) => {} } = {}) {
   const page = await open(lecturer)
   const eve = await joinEve(pages)
   let offeredTo = ''
@@ -51,11 +57,12 @@ async function prepareHandover({ isOfferHeldBack = false } = {}) {
   await settle()
   eve.write([startEntry(n1)])
   const ann = await open('ann')
-  const offerAs = (writer: string) => {
+  const offerAs = (writer: string, disk: Uint8Array | null = null) => {
     const position = { writer, index: isOfferHeldBack ? 2 : 1 }
-    void eve.channel.ask(ann.room.self, { type: 'acceptNode', epoch, node: n1, disk: null, position })
+    void eve.channel.ask(ann.room.self, { type: 'acceptNode', epoch, node: n1, disk, position })
     return settle()
   }
+  await beforeOffer(eve)
   eve.claim([])
   if (isOfferHeldBack) eve.write([blockingEntry(eve.writer)])
   eve.write([entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo })])
@@ -142,4 +149,50 @@ it('the question of a stranger does not decline an offer that arrives with it', 
   const answer = stranger.channel.ask(ann.room.self, { type: 'acceptNode', epoch, node: n1, disk: null, position })
   await offerAs(eve.writer)
   expect([await answer, nodePlacementOf(page)]).toEqual([{ type: 'nodeAccepted', isTaken: false }, 'n1@ann'])
+})
+
+const diskWith = (total: number) => encode(effectsVocabulary.durable, { total })
+
+it('a former host who offers a node again does not stop it, although its disk has outgrown its schema', async () => {
+  const { eve, ann, offerAs } = await prepareHandover()
+  await offerAs(eve.writer, diskWith(uintMax))
+  ann.cluster.ask(n1, { type: 'keep', amount: 1 })
+  await settle()
+  await offerAs(`${eve.writer}2`)
+  expect([ann.cluster.livenessCore, ann.cluster.node(n1)?.total]).toEqual([[n1], uintMax + 1])
+})
+
+it.each([1, 2])(
+  'a copy that a former host has offered %i times does not replace the node when that migrates',
+  async count => {
+    async function handCopyToBob(eve: Eve) {
+      const bob = await open('bob')
+      eve.claim([n1])
+      for (const writer of [eve.writer, `${eve.writer}2`].slice(0, count)) {
+        const position = { writer, index: 999_999 } // the start of the copy waits for it
+        const offer = { type: 'acceptNode', epoch, node: n1, disk: diskWith(666), position } as const
+        expect(await advanceTimeUntilSettled(eve.channel.ask(bob.room.self, offer))).toMatchObject({ isTaken: true })
+      }
+    }
+    const { page, eve, ann, offerAs } = await prepareHandover({ beforeOffer: handCopyToBob })
+    await offerAs(eve.writer)
+    await open('cy')
+    ann.cluster.ask(n1, { type: 'keep', amount: 7 })
+    await settle()
+    await advanceTimeUntilSettled(ann.cluster.close())
+    await vi.advanceTimersByTimeAsync(restartTimeoutMs)
+    expect([nodePlacementOf(page), page.cluster.node(n1)?.total]).toEqual(['n1@cy', 7])
+  },
+)
+
+it('a student cannot make a page report a problem by asking it to add its own node', async () => {
+  const options = { hasNodePerParticipant: true }
+  await openInClass(pages, lecturer, options)
+  const ann = await openInClass(pages, 'ann', options)
+  const eve = await joinEve(pages)
+  await settle()
+  const [node] = [...ann.cluster.participantsByNode].find(([, host]) => host === 'ann')!
+  void eve.channel.send(ann.room.self, { type: 'fault', epoch, fault: { type: 'join', node } })
+  await settle()
+  expect(ann.troubles).toEqual([])
 })

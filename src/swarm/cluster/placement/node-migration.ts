@@ -56,10 +56,10 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   readonly participantNodes: ParticipantNodes | null
   readonly #options: NodeMigratorOptions<V, Node>
   readonly #moves = new Map<PeerId, NodeMove>()
-  /** Only offers that have passed the checks: further questions about the node get the same answer. */
+  /** Only offers that have passed the checks: further questions about the node wait for them. */
   readonly #arrivals = new Map<PeerId, Promise<boolean>>()
-  /** By node: the writer whose offer this page has accepted. */
-  readonly #senders = new Map<PeerId, string>()
+  /** By node: the writer whose offer this page has accepted, and whether it has had the node restarted since. */
+  readonly #senders = new Map<PeerId, { readonly writer: string; readonly hasRestarted: boolean }>()
   readonly #declinedOffers = new DeclinedOffers()
   #isMigrating = false
   /** The latest migration that `balance` has started. */
@@ -210,7 +210,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   async acceptNode(replica: LocalReplica<V, Node>, from: PeerId, request: AcceptNodeRequest): Promise<boolean> {
     const { epoch, node, position, disk } = request
     if (epoch.id !== replica.options.epoch.id || !isWriterOf(position.writer, from)) return false
-    if (this.#arrivals.has(node)) return this.#arrivals.get(node)!
+    if (this.#arrivals.has(node) && !(await this.#arrivals.get(node))) return false
     if (replica.environment.hosts.has(node)) return this.#acceptAgain(replica, from, node, position)
     const placement = this.#options.placement()
     const { writers } = replica.mergedLog
@@ -250,7 +250,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       await this.#options.store.deleteDisk(this.#options.name, epoch.id, node)
       return false
     }
-    this.#senders.set(node, position.writer)
+    this.#senders.set(node, { writer: position.writer, hasRestarted: false })
     replica.restartNode(node, durable, position)
     this.#options.broadcastStatus()
     this.#options.placementChanged()
@@ -263,12 +263,14 @@ export class NodeMigrator<V extends Vocabulary, Node> {
    */
   #acceptAgain(replica: LocalReplica<V, Node>, from: PeerId, node: PeerId, position: ClusterLogPosition): boolean {
     if (this.isMoving(node)) return false
-    const sender = this.#senders.get(node) ?? ''
+    const sender = this.#senders.get(node)
+    if (sender === undefined) return true // this page has reloaded
+    if (!isWriterOf(sender.writer, from)) return false // it may be a copy, and `from` would delete the real disk
     const host = replica.environment.hosts.get(node)!
-    if (!isWriterOf(sender, from) || sender === position.writer || hasFaultInEffect(host)) return true
-    this.#senders.delete(node)
+    if (sender.hasRestarted || sender.writer === position.writer || hasFaultInEffect(host)) return true
+    this.#senders.set(node, { ...sender, hasRestarted: true })
     replica.inject({ type: 'crash', node, disk: 'synced' })
-    replica.restartNode(node, replica.decodeDisk(replica.encodeDisk(host.disk.durable)), position)
+    replica.restartNode(node, host.disk.durable, position)
     return true
   }
 
