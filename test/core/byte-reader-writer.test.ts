@@ -80,7 +80,7 @@ describe('a reader', () => {
         const value = valueOr(() => from.varInt())
         if (value === null) continue
         const form = from.remaining === 1 ? `${first}` : `${first} ${second}`
-        expect(forms.get(value) ?? form).toBe(form)
+        if ((forms.get(value) ?? form) !== form) expect.fail(`${value} is read from ${form} and ${forms.get(value)}`)
         forms.set(value, form)
       }
     }

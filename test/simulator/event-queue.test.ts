@@ -3,6 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EventQueue, type QueuedEvent } from '../../src/simulator/event-queue.ts'
+import { repetitions } from '../soak.ts'
 
 const eventAt = (atUs: number): QueuedEvent => ({ atUs, sequence: 0, isPending: false })
 
@@ -43,6 +44,7 @@ describe('the event queue', () => {
         for (const event of list) expect(queue.pop()).toBe(event)
         expect(queue.pop()).toBeUndefined()
       }),
+      { numRuns: repetitions(100) },
     )
   })
 

@@ -229,7 +229,7 @@ test('text from a peer stays text, however long it is', async ({ page }) => {
   const picture = pictureIn(page, 'network')
   const text = `<img src=x onerror=alert(1)>${'W'.repeat(5000)}`
   const node = { id: text, caption: text, detail: text }
-  const cells = Array.from({ length: 3000 }, () => ({ text, detail: text, mark: text, previous: text }))
+  const cells = Array(3000).fill({ text, detail: text, mark: text, previous: text }) // one object, which is sent to the page once
   await show(picture, {
     type: 'column',
     title: text,

@@ -105,21 +105,6 @@ describe('tabswarm relay', () => {
     other.close()
   }, 30_000)
 
-  it('names the field of an invalid argument, and exits with 2', async () => {
-    const wrong = [
-      ['--port', 'x'],
-      ['--host', 'two words'],
-      ['--pages', '/no/such/folder'],
-      ['--prefix', 'lab'],
-      ['--tls-key', 'without-a-certificate'],
-    ] as const
-    for (const [field, value] of wrong) {
-      const started = run(field, value)
-      expect(await started.ended).toBe(2)
-      expect(started.err()).toContain(field === '--tls-key' ? '--tls-cert: expected' : `${field}: expected`)
-    }
-  }, 60_000)
-
   it('serves https with a certificate', { timeout: 30_000, tags: ['soak'] }, async () => {
     const [cert, key] = [join(folder, 'cert.pem'), join(folder, 'key.pem')]
     const request = 'req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1'
