@@ -22,8 +22,12 @@ export interface Gauge {
   readonly read: () => number
 }
 
+/** The usual scrape interval. Anybody can read the counters, and live ones would show the time and size of each message. */
+export const snapshotLifetimeMs = 15_000
+
 export class Metrics {
   readonly #counts = new Map<CounterName, number>()
+  #snapshot = { counts: new Map<string, number>(), atMs: -Infinity }
 
   increment(name: CounterName, by = 1): void {
     this.#counts.set(name, this.get(name) + by)
@@ -34,8 +38,10 @@ export class Metrics {
   }
 
   toPrometheusText(gauges: Readonly<Record<string, Gauge>>): string {
+    const atMs = performance.now()
+    if (atMs - this.#snapshot.atMs >= snapshotLifetimeMs) this.#snapshot = { counts: new Map(this.#counts), atMs }
     const counters = Object.entries(counterDescriptions).map(([name, help]) =>
-      prometheusEntry(name, 'counter', help, this.get(name as CounterName)),
+      prometheusEntry(name, 'counter', help, this.#snapshot.counts.get(name) ?? 0),
     )
     const states = Object.entries(gauges).map(([name, { help, read }]) => prometheusEntry(name, 'gauge', help, read()))
     return [...states, ...counters].join('')
