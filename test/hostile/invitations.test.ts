@@ -4,14 +4,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
 import { forwardedBytesMax } from '../../src/swarm/limits/forwarding-limit.ts'
-import { FramedPort, forwardedSenderRate, receivedRate } from '../../src/swarm/message-ports/framed.ts'
+import { arrayOverheadBytes } from '../../src/swarm/limits/memory-budget.ts'
+import { timeSliceMs } from '../../src/swarm/limits/time-slices.ts'
+import { FramedPort, forwardedSenderRate, receivedRate, unreadBytesMax } from '../../src/swarm/message-ports/framed.ts'
 import { portMessageBytesMax } from '../../src/swarm/message-ports/message-port.ts'
 import { TunnelPort } from '../../src/swarm/message-ports/tunnel.ts'
-import {
-  announcementRate,
-  ignoredAnnouncementRate,
-  MessageForwarder,
-} from '../../src/swarm/network-adapters/message-forwarder.ts'
+import { MessageForwarder } from '../../src/swarm/network-adapters/message-forwarder.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())
@@ -20,12 +18,15 @@ const [ann, eve] = [peerId('ann'), peerId('eve')]
 const [small, large, signaling] = [new Uint8Array(1), new Uint8Array(60_000), new Uint8Array(300)]
 
 /** What the sender sends is delivered at once, but counts as unsent while `link.isSlow`. */
-function connect() {
+function connect(handle = () => {}) {
   const link = { isSlow: false, bufferedBytes: 0, isClosed: false }
   const receiver = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
   const lengths: number[] = []
   new FramedPort(receiver).listen({
-    message: ({ length }) => lengths.push(length),
+    message({ length }) {
+      lengths.push(length)
+      handle()
+    },
     closed() {
       link.isClosed = true
     },
@@ -83,31 +84,23 @@ it('the large messages of one guest leave space for signaling to a slow guest, u
   expect(lengths.at(-1)).toBe(large.length)
 })
 
-/** The forwarder of a host, and the message in which a guest announces this neighbour to it. */
-function meet(neighbour: PeerId) {
-  const receive = vi.fn()
-  const host = new MessageForwarder(ann, { receive, peersChanged() {} })
-  const guest = new MessageForwarder(eve, { receive() {}, peersChanged() {} })
-  const sent: Uint8Array[] = []
-  guest.addNeighbour(neighbour, { send: () => undefined, forward() {} })
-  guest.addNeighbour(peerId('host'), { send: bytes => void sent.push(bytes), forward() {} })
-  return { host, receive, announcement: sent.at(-1)! }
-}
-
-it('a guest that sends announcements without end, which are slow to decode, is disconnected', () => {
-  const { host, announcement } = meet(peerId('bob'))
-  const count = announcementRate.capacity + ignoredAnnouncementRate.capacity
-  const results = Array.from({ length: count + 1 }, () => host.receive(eve, announcement))
-  expect(results.indexOf(false)).toBe(count)
+it('a guest whose messages are slow to handle leaves time for other work, and loses those beyond a limit', async () => {
+  const { link, lengths, forward } = connect(() => vi.advanceTimersByTime(timeSliceMs / 5))
+  for (let count = 0; count < 1000; count++) forward(peerId(`eve ${count}`), large)
+  expect(lengths).toHaveLength(5)
+  const keptCount = Math.ceil(unreadBytesMax / (large.length + arrayOverheadBytes))
+  await vi.waitFor(() => expect(lengths).toHaveLength(5 + keptCount), 10_000)
+  forward(ann, signaling)
+  await vi.waitFor(() => expect(lengths.slice(5 + keptCount)).toEqual([signaling.length]))
+  expect(link.isClosed).toBe(false)
 })
 
 it('a guest cannot send a message to its host in the name of that host', () => {
-  const { host, receive, announcement } = meet(ann)
-  host.receive(eve, announcement)
-  const forger = new MessageForwarder(ann, { receive() {}, peersChanged() {} })
-  const send = vi.fn()
-  forger.addNeighbour(ann, { send, forward() {} })
-  forger.send(ann, signaling)
-  host.receive(eve, send.mock.lastCall![0])
+  const receive = vi.fn()
+  const host = new MessageForwarder(ann, { receive, peersChanged() {} })
+  const ofGuest = new MessageForwarder(ann, { receive() {}, peersChanged() {} })
+  const link = { send: (bytes: Uint8Array) => void host.receive(eve, bytes), forward() {} }
+  for (const id of [ann, eve]) ofGuest.addNeighbour(id, link) // which announces the id of the host
+  ofGuest.send(ann, signaling)
   expect(receive).not.toHaveBeenCalled()
 })

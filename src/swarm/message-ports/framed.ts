@@ -4,14 +4,17 @@ import type { PeerId } from '../../core/ids.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { ForwardingLimit } from '../limits/forwarding-limit.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
+import { TimeSlicedQueue } from '../limits/time-sliced-queue.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
 import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from './message-port.ts'
 
 /** An adapter message with the ids of its sender and its receiver. */
 const framedMessageBytesMax = adapterMessageBytesMax + 1024
-/** Of received messages and their parts; above it, the port is closed. So many take a third of a processor. */
+/** Of received messages and their parts; above it, the port is closed. */
 export const receivedRate = { perSecond: 25_000, capacity: 100_000 } as const
-/** Half of that, or others could have the receiver close this port. */
+/** Further messages are dropped. Closing the port would let one guest end the connection of another with their host. */
+export const unreadBytesMax = 16_777_216
+/** Half of the received rate, or others could have the receiver close this port. */
 const forwardedRate = { perSecond: receivedRate.perSecond / 2, capacity: receivedRate.capacity / 2 }
 /** Of one sender: as many as a room accepts of a member. */
 export const forwardedSenderRate = { perSecond: 5000, capacity: 20_000 } as const
@@ -39,18 +42,26 @@ export class FramedPort {
   listen({ message: onMessage, closed }: FramedPortListener): void {
     const decoder = new LengthPrefixDecoder(framedMessageBytesMax)
     const rate = new TokenBucket({ ...receivedRate, nowMs: performance.now() })
+    const unread = new TimeSlicedQueue(message => {
+      try {
+        onMessage(message)
+      } catch {
+        this.close()
+      }
+    })
     this.#port.listen({
       message: bytes => {
         try {
           const messages = decoder.push(bytes)
           if (!rate.take(Math.max(1, messages.length), performance.now())) return this.close()
-          for (const message of messages) onMessage(message)
+          if (unread.bufferedBytes < unreadBytesMax) for (const message of messages) unread.push(message)
         } catch {
           this.close() // an invalid length prefix
         }
       },
       drained: () => this.#notifyDrained(),
       closed: () => {
+        unread.clear()
         this.#notifyDrained()
         closed()
       },

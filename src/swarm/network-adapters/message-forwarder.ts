@@ -20,8 +20,6 @@ type ForwardedMessage = Extract<Infer<typeof forwardingMessage>, { type: 'messag
 export const answerTimeoutMs = 8000
 /** A neighbour announces each change of its own neighbours. For each, this peer compares all that it knows. */
 export const announcementRate = { perSecond: 10, capacity: 2 * adapterPeersMax } as const
-/** Those above that rate are decoded, too, which takes as long as a hundred small messages. Only a page that was frozen gets some. */
-export const ignoredAnnouncementRate = { perSecond: 100, capacity: 1000 } as const
 /** Of the peers that one neighbour adds to its announcements. Each can cost a key exchange, and ids cost nothing. */
 export const announcedPeerRate = { perSecond: 10, capacity: 2 * adapterPeersMax } as const
 /** Of this peer's own announcements: below what its neighbours accept. Changes beyond it are announced together, later. */
@@ -48,7 +46,6 @@ export class MessageForwarder {
   /** What each neighbour announced, which can arrive before this side knows that it is a neighbour. */
   readonly #announced = new Map<PeerId, readonly PeerId[]>()
   readonly #announcementRate = new RateLimiter<PeerId>(announcementRate)
-  readonly #ignoredAnnouncementRate = new RateLimiter<PeerId>(ignoredAnnouncementRate)
   readonly #announcedPeerRate = new RateLimiter<PeerId>(announcedPeerRate)
   readonly #ownAnnouncementRate = new TokenBucket({ ...ownAnnouncementRate, nowMs: performance.now() })
   readonly #routes = new Map<PeerId, Route>()
@@ -82,15 +79,15 @@ export class MessageForwarder {
     return link?.send(encodeWithSchema(forwardingMessage, { type: 'message', from: this.#self, to, bytes }))
   }
 
-  /** To be called with what a neighbour sent; false if it is malformed, or part of a flood of announcements. */
+  /** To be called with what a neighbour sent; false if it is malformed. */
   receive(id: PeerId, bytes: Uint8Array): boolean {
     const message = decodeOrNull(forwardingMessage, bytes, 'forwarding')
     if (message === null) return false
     if (message.type === 'message') this.#forwardOrReceive(id, message)
-    else if (!this.#announcementRate.take(id, 1, performance.now()))
-      return this.#ignoredAnnouncementRate.take(id, 1, performance.now())
-    else if (message.type === 'neighbours') this.#setAnnounced(id, message.peers)
-    else this.#announceTo(id)
+    else if (this.#announcementRate.take(id, 1, performance.now())) {
+      if (message.type === 'neighbours') this.#setAnnounced(id, message.peers)
+      else this.#announceTo(id)
+    }
     return true
   }
 
