@@ -12,7 +12,8 @@ import {
   filesChannelName,
   filesMessage,
 } from '../../src/swarm/file-transfer/messages.ts'
-import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/offer-limits.ts'
+import { offersMax, offersPerMemberMax, placeForOffer } from '../../src/swarm/file-transfer/offer-limits.ts'
+import type { SharedFile } from '../../src/swarm/file-transfer/shared-file.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import type { Room } from '../../src/swarm/room/room.ts'
 import { eventually } from '../swarm/eventually.ts'
@@ -40,6 +41,18 @@ it('files that a member downloads in vain leave its places to those that it shar
   await vi.advanceTimersByTimeAsync(1000)
   expect(bobsList().map(file => file.id)).toContain(id)
   expect(bobsList()).toHaveLength(offersPerMemberMax)
+})
+
+it('a list that is full of stalled downloads, spread evenly over the members, has a place for the own file of each', () => {
+  const memberOf = (number: number) => peerId(`member ${number % 8}`)
+  const downloading = { isComplete: false, isOwn: false }
+  const stalled = Array.from({ length: offersMax }, (_, number) => {
+    const offeredBy = memberOf(number)
+    const members = new Map([[offeredBy, downloading]])
+    return { offeredBy, members, isComplete: false, byteCount: 1, latestPieceMs: number } as SharedFile
+  })
+  expect(placeForOffer(stalled, memberOf(3), { isComplete: true, isOwn: true })).toBe(stalled[3])
+  expect(placeForOffer(stalled, memberOf(3), downloading)).toBe('none')
 })
 
 it('tiny files that a member has downloaded do not hide its own from a newcomer', async () => {

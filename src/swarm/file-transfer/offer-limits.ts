@@ -27,6 +27,7 @@ export function placeForOffer(
   return (
     [...replaceable, ...abandoned].findLast(({ byteCount }) => byteCount === 0) ??
     stalledLongest(replaceable) ??
+    stalledLongest(outrankedBy(offer, offerer, own)) ??
     stalledLongest(lastResort) ??
     'none'
   )
