@@ -1,4 +1,4 @@
-// Goal: an invited guest can neither block its host nor cut another guest off. Method: the two ends of an invited connection, whose
+// Goal: an invited guest can neither block its host nor cut off another guest that keeps reading. Method: the two ends of an invited connection, whose
 // link the test holds up, and a clock that stands still.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
