@@ -7,6 +7,7 @@ import { serializePredictions } from '../../src/elements/classroom/class-report.
 
 it.each([
   ['Eve;=1+1', "Eve;'=1+1"],
+  ['Eve;＝1+1', "Eve;'＝1+1"],
   ['Eve\t=1+1', "Eve\t'=1+1"],
   ['Eve\n=1+1', `"Eve\n'=1+1"`],
   ['Eve;"=1+1"', `"Eve;'""=1+1"""`],

@@ -78,6 +78,7 @@ const timeOf = (ms: number): string => new Date(ms).toISOString()
  * decimal comma, it begins a cell after each semicolon, and some imports do after each tab.
  */
 function csvCell(value: string | number): string {
-  const text = typeof value === 'number' ? `${value}` : value.replace(/(^|[;\t\r\n])(?=[ "]*[=+\-@\t\r])/g, "$1'")
+  const text =
+    typeof value === 'number' ? `${value}` : value.replace(/(^|[;\t\r\n])(?=[ "]*[=+\-@＝＋－＠\t\r])/g, "$1'")
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text
 }
