@@ -12,6 +12,7 @@ import type { PeerId } from '../../src/core/ids.ts'
 import { nextTask } from '../../src/swarm/async/sleep.ts'
 import { messageBudgetBytes } from '../../src/swarm/connections/peer-stream.ts'
 import { type GossipListener, type GossipNetwork, openGossipNetwork } from '../../src/swarm/gossip/gossipsub.ts'
+import { unreadMsMax } from '../../src/swarm/gossip/inbound-queue.ts'
 import { generateKeyPair, peerIdOfKey } from '../../src/swarm/identity/ed25519-key-pair.ts'
 import { eventually } from '../swarm/eventually.ts'
 
@@ -145,6 +146,24 @@ it('the backlog of a neighbour that has left is dropped after some seconds, unle
   await connect(ann, eve)
   await eve.gossip.publish(new Uint8Array(4))
   await eventually(() => ann.receivedSizes).toContain(4)
+})
+
+it('a slow page does not forward what has waited so long that the others would take it for new', async () => {
+  const now = vi.spyOn(performance, 'now')
+  onTestFinished(() => now.mockRestore())
+  const shouldForward = (_author: PeerId, { length }: Uint8Array) => {
+    if (length !== 1) return true
+    now.mockReturnValue(performance.now() + unreadMsMax + 1)
+    write(eve, ann, later!)
+    return true
+  }
+  const [ann, eve] = [await join({ shouldForward }), await join()]
+  await connect(ann, eve)
+  const [first, second, third, later] = await Promise.all([1, 2, 3, 4].map(size => eve.sign(size)))
+  write(eve, ann, first!, second!)
+  write(eve, ann, third!)
+  await eventually(() => ann.receivedSizes).toContain(4)
+  expect(ann.receivedSizes).toEqual([1, 4])
 })
 
 it('a neighbour that has left is not kept as a subscriber for the RPCs that it had sent before', async () => {

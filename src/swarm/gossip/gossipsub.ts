@@ -182,7 +182,8 @@ class GossipsubNetwork implements GossipNetwork {
       if (rpc.control !== undefined && isConnected()) await handle({ control: rpc.control })
     }
     const validate: ValidateMessage = async (from, message) => {
-      if (this.#busyQueues.get(peerId(from.toString()))?.isExpired) throw new Error('the neighbour has left')
+      const queue = this.#busyQueues.get(peerId(from.toString()))
+      if (queue?.isExpired || queue?.isOverdue) throw new Error('the message has waited too long')
       return await validateReceivedMessage.call(this.#gossipsub, from, message)
     }
     this.#gossipsub.validateReceivedMessage = yieldingToEventLoop(penalizingOnlyForgeries(validate))

@@ -9,10 +9,12 @@ import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 const bytesPerTaskMax = 524_288
 /** The last broadcasts of a neighbour that leaves are read for so long. A flood would keep a page busy for minutes after its ban. */
 const drainTimeoutMs = 5000
+/** Others forget after two minutes what they have forwarded: a broadcast that this page passes on later could circulate for good. */
+export const unreadMsMax = 60_000
 
 export class InboundQueue {
   readonly #count: (bytes: number) => void
-  readonly #chunks = new FifoQueue<Uint8Array>()
+  readonly #chunks = new FifoQueue<{ readonly bytes: Uint8Array; readonly arrivedMs: number }>()
   #bufferedBytes = 0
   #expiresMs = Number.POSITIVE_INFINITY
   #wake = () => {}
@@ -31,13 +33,18 @@ export class InboundQueue {
     return performance.now() > this.#expiresMs
   }
 
+  /** Of the chunk that is being handled. */
+  get isOverdue(): boolean {
+    return performance.now() - (this.#chunks.first?.arrivedMs ?? Infinity) > unreadMsMax
+  }
+
   setConnected(isConnected: boolean): void {
     this.#expiresMs = isConnected ? Number.POSITIVE_INFINITY : performance.now() + drainTimeoutMs
   }
 
   push(chunk: Uint8Array): void {
     if (this.#hasEnded || chunk.length === 0) return
-    this.#chunks.push(chunk)
+    this.#chunks.push({ bytes: chunk, arrivedMs: performance.now() })
     this.#addBytes(chunk.length + arrayOverheadBytes)
     this.#wake()
   }
@@ -50,8 +57,9 @@ export class InboundQueue {
       for (;;) {
         for (let readBytes = 0; this.#chunks.length > 0 && readBytes < bytesPerTaskMax; ) {
           if (this.isExpired) return
-          readBytes += this.#chunks.first!.length
-          yield this.#chunks.first!
+          const { bytes } = this.#chunks.first!
+          readBytes += bytes.length
+          yield bytes
           this.#removeFirst() // gossipsub asks for the next chunk when it has handled this one
         }
         await (this.#chunks.length > 0 ? nextTask() : new Promise<void>(resolve => (this.#wake = resolve)))
@@ -63,7 +71,7 @@ export class InboundQueue {
   }
 
   #removeFirst(): void {
-    this.#addBytes(-this.#chunks.shift()!.length - arrayOverheadBytes)
+    this.#addBytes(-this.#chunks.shift()!.bytes.length - arrayOverheadBytes)
   }
 
   #addBytes(bytes: number): void {
