@@ -2,7 +2,7 @@
 
 export const isSoak = process.env.TABSWARM_SOAK !== undefined
 
-/** Why a long test is skipped. In Vitest, such a test has the tag `soak`. */
+/** Why a long test is skipped. Such a test has the tag `soak`; in Playwright, `@soak` at the end of its title. */
 export const soakOnly = 'a long test: TABSWARM_SOAK=1 runs it'
 
 /** Of a test of endurance: a quarter in `npm test`. */

@@ -1,12 +1,18 @@
-// Counts what Playwright ran, beside its own reporter. An error outside any test counts as a failed test.
+// Counts what Playwright ran, beside its own reporter, and skips the tests of the soak run. An error outside any test counts as a failed test.
 
-import type { FullResult, Reporter, Suite, TestCase, TestError } from '@playwright/test/reporter'
+import type { FullResult, Reporter, Suite, TestCase, TestError, TestRun } from '@playwright/test/reporter'
+import { isSoak, soakOnly } from '../soak.ts'
 import { mergeResults, noResults, oneFailed, onePassed, type TestResults } from './test-results.ts'
 import { writeResultsFile } from './test-results-file.ts'
 
 export default class PlaywrightResultsReporter implements Reporter {
   #tests: readonly TestCase[] = []
   #outside: readonly TestResults[] = []
+
+  /** Within a test, `test.skip` would first open its page, which takes a third of a second. */
+  async preprocess({ suite, testRun }: { readonly suite: Suite; readonly testRun: TestRun }): Promise<void> {
+    for (const test of suite.allTests()) if (!isSoak && test.tags.includes('@soak')) testRun.skip(test, soakOnly)
+  }
 
   onBegin(_config: unknown, suite: Suite): void {
     this.#tests = suite.allTests()

@@ -2,7 +2,6 @@
 // some crash, reload and go away; and the editors that others bound to yjs, unchanged.
 
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { serveTestPages, type TestPageServer } from '../swarm/test-page-server.ts'
 import type {} from './pages/document.ts'
@@ -32,10 +31,9 @@ const synced = (tabs: readonly Page[]) =>
     .poll(() => Promise.all(tabs.map(tab => tab.evaluate(() => window.shared.status.peerCount))))
     .toEqual(tabs.map(() => tabs.length - 1))
 
-test('six tabs type at once; one crashes, one reloads, one leaves and comes back: equal bytes, no acknowledged edit lost', async ({
+test('six tabs type at once; one crashes, one reloads, one leaves and comes back: equal bytes, no acknowledged edit lost @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const acknowledged = new Set<string>()
   await context.exposeFunction('acknowledge', (mark: string) => acknowledged.add(mark))
   const crashing = await context.newPage() // before the others: `openWindow` needs the latest page alive
@@ -155,8 +153,7 @@ test('CodeMirror is bound to a document unchanged: text and the others’ cursor
   await expect.poll(textsIn(tabs)).toEqual(Array(2).fill('and the right: hello from the left'))
 })
 
-test('Quill is bound to a document unchanged: text and its formats', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('Quill is bound to a document unchanged: text and its formats @soak', async ({ context }) => {
   const tabs = [await openTab(context, 'quill'), await openTab(context, 'quill')] as const
   await synced(tabs)
   for (const tab of tabs) await tab.evaluate(() => void window.mountQuill())
@@ -169,8 +166,7 @@ test('Quill is bound to a document unchanged: text and its formats', async ({ co
   await expect(tabs[1].locator('.ql-editor')).toHaveText('bold and plain')
 })
 
-test('ProseMirror is bound to a document unchanged: paragraphs, and the others’ cursors', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('ProseMirror is bound to a document unchanged: paragraphs, and the others’ cursors @soak', async ({ context }) => {
   const tabs = [await openTab(context, 'prosemirror'), await openTab(context, 'prosemirror')] as const
   await synced(tabs)
   const [left, right] = tabs.map(tab => tab.locator('.ProseMirror')) as [Locator, Locator]

@@ -3,7 +3,6 @@
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import type { SwarmWallet } from '../../../src/elements/wallet/swarm-wallet.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -89,10 +88,9 @@ const injectFault = (page: Page, fault: object) =>
     cluster.injectFault(fault as Parameters<typeof cluster.injectFault>[0])
   }, fault)
 
-test('three miners agree, write two histories while they are partitioned, and agree again; nothing is lost when all tabs close', async ({
+test('three miners agree, write two histories while they are partitioned, and agree again; nothing is lost when all tabs close @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   test.setTimeout(600_000)
   const pages = await joinAll(context)
   await mineTogether(pages, 1)
@@ -127,10 +125,9 @@ test('three miners agree, write two histories while they are partitioned, and ag
   }
 })
 
-test('the payee stays selected while other nodes come and go, and nobody takes the place of one who leaves', async ({
+test('the payee stays selected while other nodes come and go, and nobody takes the place of one who leaves @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const page = await joinAs('Ann', context)
   await clickAll([page], 'Stop mining')
   const payee = page.locator('swarm-wallet').getByLabel('Pay to')
@@ -146,8 +143,7 @@ test('the payee stays selected while other nodes come and go, and nobody takes t
   await expect(payee.and(page.locator(':invalid'))).toHaveValue('')
 })
 
-test('the wallet is accessible, also translated', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('the wallet is accessible, also translated @soak', async ({ context }) => {
   const page = await joinAs('Ann', context)
   const title = { en: 'Your miner and your coins', es: 'Tu minero y tus monedas', pt: 'Seu minerador e suas moedas' }
   await expectAccessible(page, {

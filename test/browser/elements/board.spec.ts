@@ -3,7 +3,6 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { LitElement } from 'lit'
 import type { SharedDocument } from '../../../src/documents/public-types.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type DocumentsPageFixture, scrollUntilOpen, test } from './documents-page-fixture.ts'
 
@@ -151,10 +150,9 @@ test('who cannot drag opens the menu of a card, and finds every way there', asyn
   await expect(cardIn(page, 'two')).toBeFocused()
 })
 
-test("a card that two tabs move at once is in one place, and undo takes back only one's own move", async ({
+test("a card that two tabs move at once is in one place, and undo takes back only one's own move @soak", async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await add(ann, 'todo', 'milk', 'bread')
   await expectBoard(bob, { todo: ['milk', 'bread'] })
@@ -171,10 +169,9 @@ test("a card that two tabs move at once is in one place, and undo takes back onl
   await expect(cardIn(ann, 'bread')).toBeVisible()
 })
 
-test('a draft keeps its text, caret and focus while another tab edits and moves, and both edits are saved', async ({
+test('a draft keeps its text, caret and focus while another tab edits and moves, and both edits are saved @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const save = async (text: string) => {
     await boardIn(bob).locator('textarea').fill(text)
@@ -204,8 +201,7 @@ test('a draft keeps its text, caret and focus while another tab edits and moves,
   await expect(columnIn(bob, 'done').locator('.column-title')).toHaveText('Well Done today')
 })
 
-test('columns are added, named and removed, and a version brings all of it back', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('columns are added, named and removed, and a version brings all of it back @soak', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const columns = (page: Page) => boardIn(page).locator('.columns .column-title')
   await boardIn(ann).getByRole('button', { name: 'Add a column' }).click()

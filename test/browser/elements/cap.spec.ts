@@ -1,7 +1,6 @@
 // The page of the CAP lab: both stores, and the way to real databases.
 
 import { expect, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 let pages: ServedSite
@@ -23,8 +22,9 @@ test('opens with both stores, and other scenarios with their own comparison or n
   await expect(titles).toHaveCount(0)
 })
 
-test('keeps the comparison that a link asks for, and leads to real databases in its language', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('keeps the comparison that a link asks for, and leads to real databases in its language @soak', async ({
+  page,
+}) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=cap&beside=one-in-both&lang=es`)
   await expect(page.locator('.compared-title')).toHaveText(['Mejor ninguna respuesta', 'Uno en ambas'])
   await page.getByRole('link', { name: '¿Qué eligen las bases de datos reales?' }).click()

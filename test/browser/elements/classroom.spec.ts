@@ -7,7 +7,6 @@ import type { AddressInfo } from 'node:net'
 import { type BrowserContext, expect as impatientExpect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { parseTraceHeader } from '../../../src/trace/json-lines.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -140,8 +139,7 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   })
 })
 
-test('a share link from a class shows its run to somebody who is in none', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a share link from a class shows its run to somebody who is in none @soak', async ({ context }) => {
   const lecturer = await open(context, '?protocol=ping')
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
   await lecturer.getByRole('button', { name: 'Share' }).press('Enter')
@@ -152,8 +150,7 @@ test('a share link from a class shows its run to somebody who is in none', async
   expect(await shownBy(reader)).toEqual(await shownBy(lecturer))
 })
 
-test('the tab of a lecturer keeps its class and records over a visit to another class', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('the tab of a lecturer keeps its class and records over a visit to another class @soak', async ({ context }) => {
   const { lecturer, student } = await startClass(context)
   const url = lecturer.url()
   const code = (await lecturer.locator('.class-code').textContent())!
@@ -195,8 +192,7 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
   expect(await stored()).toBeNull()
 })
 
-test('a restart needs a confirmation, and the recording before it can still be saved', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a restart needs a confirmation, and the recording before it can still be saved @soak', async ({ context }) => {
   const { lecturer, student } = await startClass(context, '?protocol=ping')
   const nodeCount = () => student.locator('swarm-lab').evaluate((lab: SwarmLab) => lab.session?.members.length)
   const nodes = lecturer.locator('#run').getByLabel('Nodes')
@@ -222,8 +218,7 @@ test('a restart needs a confirmation, and the recording before it can still be s
   }
 })
 
-test('a link in the URL changes the lesson only after a click of the lecturer', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a link in the URL changes the lesson only after a click of the lecturer @soak', async ({ context }) => {
   const hash = '#swarm-lab=1&v=1&protocol=byzantine-generals&scenario=four-generals&seed=5&step=9'
   const { lecturer, student } = await startClass(context, hash)
   const offer = lecturer.getByRole('button', { name: /^Show “.*Byzantine.*” to the class/ })
@@ -266,8 +261,7 @@ test('the recovery code is in the page only while the lecturer has opened it', a
   }
 })
 
-test('a frame resumes only a class that was started under the same embedding origin', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a frame resumes only a class that was started under the same embedding origin @soak', async ({ context }) => {
   const lecturer = await open(context)
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
   const frame = lecturer.frameLocator('iframe')
@@ -287,8 +281,9 @@ test('a frame resumes only a class that was started under the same embedding ori
   }
 })
 
-test('a lecturer who reloads after all have left saves the predictions, and waits for no run', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a lecturer who reloads after all have left saves the predictions, and waits for no run @soak', async ({
+  context,
+}) => {
   const { lecturer, student } = await startClass(context, '?protocol=ping')
   await lecturer.getByLabel('Question').fill('Yes, or no?')
   await lecturer.getByLabel('Question').press('Enter')
@@ -305,8 +300,9 @@ test('a lecturer who reloads after all have left saves the predictions, and wait
   expect(await lecturer.locator('.shown > *').count()).toBe(0)
 })
 
-test('an element that is removed and moved keeps the records of its lecturer, and joins once', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('an element that is removed and moved keeps the records of its lecturer, and joins once @soak', async ({
+  context,
+}) => {
   const { lecturer, student } = await startClass(context)
   const moveTwice = (page: Page) =>
     page.locator('swarm-classroom').evaluate(element => {
@@ -324,8 +320,7 @@ test('an element that is removed and moved keeps the records of its lecturer, an
   await expect(seats).toHaveCount(seatCount)
 })
 
-test('a page that has only followed the link to a class mines after a click', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a page that has only followed the link to a class mines after a click @soak', async ({ context }) => {
   const { lecturer, student } = await startClass(context, '?protocol=proof-of-work')
   const miningWorkers = () => student.workers().filter(worker => worker.url().includes('mining-worker'))
   await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
@@ -338,8 +333,7 @@ test('a page that has only followed the link to a class mines after a click', as
   await expect.poll(miningWorkers).not.toEqual([])
 })
 
-test('a lab with a node for each student asks for no number of nodes', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a lab with a node for each student asks for no number of nodes @soak', async ({ context }) => {
   const lecturer = await open(context, '?protocol=ping')
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
   const nodes = lecturer.locator('#run').getByLabel('Nodes')

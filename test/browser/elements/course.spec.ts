@@ -1,7 +1,6 @@
 // The course, in the built pages: its languages, questions and exercises, and the elements that need no lab.
 
 import { expect, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -11,8 +10,7 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('a late read is forbidden until it overlaps the write, or returns what was written', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a late read is forbidden until it overlaps the write, or returns what was written @soak', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/consistency.html`)
   const element = page.locator('swarm-consistency')
   await element.scrollIntoViewIfNeeded()
@@ -44,10 +42,9 @@ test('a late read is forbidden until it overlaps the write, or returns what was 
   await expectAccessible(page, { part: 'swarm-consistency' })
 })
 
-test('a half-seen transaction is linearizable while it overlaps the reader, and no longer once it has ended before', async ({
+test('a half-seen transaction is linearizable while it overlaps the reader, and no longer once it has ended before @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/course/en/consistency.html`)
   const transactions = page.locator('swarm-transactions')
   await transactions.scrollIntoViewIfNeeded()
@@ -61,8 +58,7 @@ test('a half-seen transaction is linearizable while it overlaps the reader, and 
   await expectAccessible(page, { part: 'swarm-transactions' })
 })
 
-test('a second machine for the weakest part opens the shop for days', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a second machine for the weakest part opens the shop for days @soak', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/failures.html`)
   const element = page.locator('swarm-availability')
   await element.scrollIntoViewIfNeeded()
@@ -73,8 +69,7 @@ test('a second machine for the weakest part opens the shop for days', async ({ p
   await expectAccessible(page, { part: 'swarm-availability' })
 })
 
-test('orders that are sharded by product are spread evenly only without a bestseller', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('orders that are sharded by product are spread evenly only without a bestseller @soak', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/sharding.html`)
   const element = page.locator('swarm-shard-keys')
   await element.scrollIntoViewIfNeeded()
@@ -85,8 +80,7 @@ test('orders that are sharded by product are spread evenly only without a bestse
   await expectAccessible(page, { part: 'swarm-shard-keys' })
 })
 
-test('at busy tills, a guest who looks at two queues is done much sooner', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('at busy tills, a guest who looks at two queues is done much sooner @soak', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/sharding.html`)
   const element = page.locator('swarm-queues')
   await element.scrollIntoViewIfNeeded()
@@ -109,10 +103,9 @@ test('the course opens in the language of the reader, and a chapter has a link t
 test.describe('opened by a course platform', () => {
   test.use({ bypassCSP: true }) // the policy of these pages allows no other servers
 
-  test('an answer shows what happens, an exercise says when it is solved, and the course platform hears of both', async ({
+  test('an answer shows what happens, an exercise says when it is solved, and the course platform hears of both @soak', async ({
     page,
   }) => {
-    test.skip(!isSoak, soakOnly)
     const statements: object[] = []
     await page.route('https://platform.example/xapi/statements', async route => {
       expect(await route.request().headerValue('authorization')).toBe('Basic YW5u')
@@ -170,8 +163,7 @@ test('a course platform that names no learner gets an error', async ({ page }) =
   await expect(page.getByRole('alert')).toContainText(/endpoint: expected an https address\W*$/)
 })
 
-test('a chapter is printed with all of its pictures and answers', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a chapter is printed with all of its pictures and answers @soak', async ({ page }) => {
   await page.addInitScript(() => {
     window.print = () => void document.body.classList.add('printed')
   })

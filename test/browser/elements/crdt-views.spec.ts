@@ -2,7 +2,6 @@
 // three languages.
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { findAccessibilityViolations } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -55,8 +54,7 @@ async function choose(page: Page, name: string): Promise<void> {
   await lab(page).locator('swarm-state nav').getByRole('button', { name, exact: true }).click()
 }
 
-test('replicas are synchronized by dragging one onto the other, or by a button', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('replicas are synchronized by dragging one onto the other, or by a button @soak', async ({ page }) => {
   await openUnsynchronized(page)
   await choose(page, 'n3')
   await expect(objectValue(page, 'Text')).toHaveText(/t\s*e\s*a/)
@@ -74,8 +72,7 @@ test('replicas are synchronized by dragging one onto the other, or by a button',
   await expect(objectValue(page, 'Grow-only counter')).toHaveText(/^\s*2/)
 })
 
-test('replicas are synchronized by dragging on a touch screen', async ({ browser }) => {
-  test.skip(!isSoak, soakOnly)
+test('replicas are synchronized by dragging on a touch screen @soak', async ({ browser }) => {
   const context = await browser.newContext({ hasTouch: true })
   const page = await context.newPage()
   await openUnsynchronized(page)
@@ -93,8 +90,7 @@ test('replicas are synchronized by dragging on a touch screen', async ({ browser
   await context.close()
 })
 
-test('a replica that is dropped on itself and foreign content have no effect', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a replica that is dropped on itself and foreign content have no effect @soak', async ({ page }) => {
   await openUnsynchronized(page)
   const besideButton = { x: 6, y: 6 }
   await replica(page, 'n2').dragTo(replica(page, 'n2'), {
@@ -112,10 +108,9 @@ test('a replica that is dropped on itself and foreign content have no effect', a
   await forward(page, 19, /^n1 receives the request synchronize \(node: n3\)/) // an earlier request would be this event
 })
 
-test('the cart shows lost edits; both views are translated and accessible, in light and dark mode', async ({
+test('the cart shows lost edits; both views are translated and accessible, in light and dark mode @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await openUnsynchronized(page)
   await expectAccessible(page, '.crdt')
   await openLab(page, 'protocol=lost-writes&scenario=last-writer-wins')

@@ -4,7 +4,6 @@ import { type BrowserContext, expect, type Page } from '@playwright/test'
 import type { DocumentTrouble, SharedDocument } from '../../../src/documents/public-types.ts'
 import { grantWriting, newDocumentKeys, type WritePermit } from '../../../src/documents/write-permission.ts'
 import type {} from '../../../src/elements/document/events.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { type DocumentsPageFixture, test } from './documents-page-fixture.ts'
 
 let documents: DocumentsPageFixture
@@ -73,8 +72,7 @@ test('of a document with an owner each sees who may write; a reader is told why 
   await expect(textIn(ann)).not.toContainText('script')
 })
 
-test('readers, who do not pass a document on, are told that they wait for a writer', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('readers, who do not pass a document on, are told that they wait for a writer @soak', async ({ context }) => {
   await openAs(context, 'Bob', null)
   const cleo = await openAs(context, 'Cleo', null)
   await expect(badgeIn(cleo)).toContainText('Only readers are here: this copy may be out of date')
@@ -120,10 +118,9 @@ test('a document opens in the previous language when the texts of a new one cann
   expect(new Set(errors)).toEqual(new Set(['Failed to load resource', 'Failed to fetch dynamically imported module']))
 })
 
-test('a permit counts while another element shows the document, and edits stay even without a store', async ({
+test('a permit counts while another element shows the document, and edits stay even without a store @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await context.addInitScript(() => Object.defineProperty(window, 'indexedDB', { value: undefined }))
   const eve = await openAs(context, 'Eve', null)
   const ann = await openAs(context, 'Ann', null)
@@ -152,8 +149,7 @@ test('a permit counts while another element shows the document, and edits stay e
   await expect(textIn(ann)).toHaveText('kept')
 })
 
-test('the undo history outlasts the loss of a permit, and cannot be used without one', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('the undo history outlasts the loss of a permit, and cannot be used without one @soak', async ({ context }) => {
   const permit = { secretKey: owner.secretKey }
   const [eve, ann] = [await openAs(context, 'Eve', null), await openAs(context, 'Ann', permit)]
   const setPermit = async (permit: WritePermit | null) => {
@@ -170,10 +166,9 @@ test('the undo history outlasts the loss of a permit, and cannot be used without
   await expect(textIn(eve)).toHaveText('')
 })
 
-test('the page of documents makes whoever asks the owner of a text, with a link for readers and one for a writer', async ({
+test('the page of documents makes whoever asks the owner of a text, with a link for readers and one for a writer @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const ann = await documents.open(context, 'Ann', '')
   await ann.getByRole('button', { name: 'Create a text with an owner' }).click()
   const notice = (page: Page) => page.locator('swarm-editor[document=notice]')

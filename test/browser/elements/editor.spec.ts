@@ -3,7 +3,6 @@
 import { type BrowserContext, chromium, expect, type Page } from '@playwright/test'
 import { es } from '../../../src/locales/editor/es.ts'
 import { startRelay } from '../../../src/relay/server.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
 import { DocumentsPageFixture, documentOf, scrollUntilOpen, test } from './documents-page-fixture.ts'
 
@@ -58,8 +57,9 @@ test('three tabs that type at once end with the same text, and each sees the cur
   await expect(editorIn(ann).locator('.unseen[aria-live]')).toHaveText('Eve has left.')
 })
 
-test('undo takes back what was typed here and nothing that another typed, by key and by tool', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('undo takes back what was typed here and nothing that another typed, by key and by tool @soak', async ({
+  context,
+}) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await type(ann, 'from Ann.\n')
   await expect.poll(() => written(bob)).toBe('from Ann.\n')
@@ -84,10 +84,9 @@ test('alone in one tab with no room, what is written is there again after a relo
   await expect.poll(() => written(page)).toBe('kept')
 })
 
-test('a name that is given once is the name on every document of the page, and the others hear it', async ({
+test('a name that is given once is the name on every document of the page, and the others hear it @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, ''), await openAs(context, 'Bob')]
   await scrollUntilOpen(ann.locator('swarm-board'), '.badge')
   await editorIn(ann)
@@ -100,10 +99,9 @@ test('a name that is given once is the name on every document of the page, and t
   await expect(editorIn(bob).getByRole('list', { name: 'People in this document' })).toContainText('Ann')
 })
 
-test('the badge tells who is alone, who is offline and who is in step again, to those who do not see it too', async ({
+test('the badge tells who is alone, who is offline and who is in step again, to those who do not see it too @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const ann = await openAs(context, 'Ann')
   const badge = editorIn(ann).locator('.badge')
   await expect(badge).toContainText('No one else is here')
@@ -120,11 +118,10 @@ test('the badge tells who is alone, who is offline and who is in step again, to 
   await expect(badge).toContainText('No one else is here')
 })
 
-test('two browsers that a relay helps to meet write one text, and what one wrote alone comes to the other', async ({
+test('two browsers that a relay helps to meet write one text, and what one wrote alone comes to the other @soak', async ({
   browser,
   pages,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const relay = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder: pages.folder })
   const other = await chromium.launch()
   const contexts = await Promise.all([browser, other].map(one => one.newContext()))
@@ -148,8 +145,9 @@ test('two browsers that a relay helps to meet write one text, and what one wrote
   await relay.stop()
 })
 
-test('two browsers with no server between them meet over a document by what is handed over', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('two browsers with no server between them meet over a document by what is handed over @soak', async ({
+  context,
+}) => {
   const other = await chromium.launch()
   const elsewhere = await other.newContext()
   const ann = await openAs(context, 'Ann')
@@ -175,8 +173,9 @@ test('two browsers with no server between them meet over a document by what is h
   await other.close()
 })
 
-test('an editor that moves to another room no longer shows its invitation to the former one', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('an editor that moves to another room no longer shows its invitation to the former one @soak', async ({
+  context,
+}) => {
   const ann = await openAs(context, 'Ann')
   const openDialog = async () => {
     await tool(ann, 'Invite').click()
@@ -270,8 +269,7 @@ test('presence that lies about places and things that are no text leave the edit
   await expect(ann).not.toHaveTitle('padding was read')
 })
 
-test('the selection of another does not end within a character', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('the selection of another does not end within a character @soak', async ({ context }) => {
   const [ann, eve] = [await openAs(context, 'Ann'), await openAs(context, 'Eve')]
   const shared = await documentOf(eve)
   await shared.evaluate(({ doc, awareness }) => {
@@ -319,10 +317,9 @@ test('a version is kept, looked at beside what is now, and brought back as one m
   await expect.poll(() => written(bob)).toBe('first\nsecond')
 })
 
-test('a version is compared again when it, the text or the language changes, but not for presence', async ({
+test('a version is compared again when it, the text or the language changes, but not for presence @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const comparisons = await (await documentOf(ann)).evaluateHandle(async ({ doc, versions }) => {
     for (const line of ['first', 'second']) {
@@ -358,8 +355,7 @@ test('a version is compared again when it, the text or the language changes, but
   await expect(older).toHaveAttribute('title', es.deletedSince)
 })
 
-test('on a slow computer the names of the others do not get into the text', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('on a slow computer the names of the others do not get into the text @soak', async ({ context }) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   const devTools = await context.newCDPSession(bob)
   await devTools.send('Emulation.setCPUThrottlingRate', { rate: 8 })
@@ -415,8 +411,9 @@ test('a preview that was changed piece by piece is the one that is drawn anew', 
   await expect(preview).toBeEmpty()
 })
 
-test('two editors of one page share a document, and the room is left with the last of them', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('two editors of one page share a document, and the room is left with the last of them @soak', async ({
+  context,
+}) => {
   const [ann, bob] = [await openAs(context, 'Ann'), await openAs(context, 'Bob')]
   await ann.evaluate(() => {
     const editor = document.querySelector('swarm-editor')!

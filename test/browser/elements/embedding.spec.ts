@@ -11,7 +11,6 @@ import sirv from 'sirv'
 import { build } from 'vite'
 import { bundleLibrary } from '../../package/bundle-library.ts'
 import { embeddingSnippet } from '../../package/snippets.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -50,10 +49,9 @@ test('one script tag in a page of another host is a lab, with the words of that 
   await expect(lab.locator('swarm-rules li')).not.toHaveCount(0)
 })
 
-test('a view shows the run of the lab that it names, or stands in, whichever of them is loaded first', async ({
+test('a view shows the run of the lab that it names, or stands in, whichever of them is loaded first @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await openElsewhere(page, embeddingSnippet('Additional views'))
   await expect(page.locator('swarm-charts figure')).not.toHaveCount(0)
   await expect(page.locator('swarm-lab > swarm-event-log .now p').first()).toBeVisible()
@@ -89,8 +87,7 @@ test('an iframe is a lab, and its page hears how high it is', async ({ page }) =
   expect((await heard())[1]).toEqual({ type: 'tabswarm-height', height })
 })
 
-test('a frame that may keep nothing works all the same: stepped, broken, rewound', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a frame that may keep nothing works all the same: stepped, broken, rewound @soak', async ({ page }) => {
   const frame = embeddingSnippet('An iframe').replace('<iframe', '<iframe sandbox="allow-scripts"')
   await openElsewhere(page, frame)
   const inside = page.frameLocator('iframe')
@@ -114,8 +111,7 @@ test('a frame that may keep nothing works all the same: stepped, broken, rewound
   await expect(lab.locator('.node.down')).toHaveCount(1)
 })
 
-test.describe('in a project with a bundler', () => {
-  test.skip(!isSoak, soakOnly)
+test.describe('in a project with a bundler @soak', () => {
   let project: string
   /** As `npm install` leaves it: the package with what it depends on beside it. */
   test.beforeAll(async () => {

@@ -6,7 +6,6 @@ import { automaticBytesMax } from '../../../src/elements/files/automatic-downloa
 import type { SwarmFiles } from '../../../src/elements/files/swarm-files.ts'
 import { fileBytesMax } from '../../../src/swarm/file-transfer/pieces.ts'
 import type { RoomFile } from '../../../src/swarm/file-transfer/room-files.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -91,8 +90,7 @@ async function expectForgerNamed(ann: Page, eve: Page): Promise<void> {
   await expect(warning).toContainText('They came from Ben.')
 }
 
-test('the element gets the room that is joined beside it in a closed shadow root', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('the element gets the room that is joined beside it in a closed shadow root @soak', async ({ context }) => {
   const ann = await joinAs(context, 'Ann')
   const root = await ann.evaluateHandle(() => {
     const root = document.body.appendChild(document.createElement('aside')).attachShadow({ mode: 'closed' })
@@ -106,8 +104,7 @@ test('the element gets the room that is joined beside it in a closed shadow root
     .toBe('Annie')
 })
 
-test('the element stays with its room while the page joins and leaves others', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('the element stays with its room while the page joins and leaves others @soak', async ({ context }) => {
   const ann = await joinAs(context, 'Ann')
   const nameInRoom = () => ann.locator('swarm-files').evaluate((files: SwarmFiles) => files.joinedRoom?.name ?? null)
   await expect.poll(nameInRoom).toBe('Ann')
@@ -160,8 +157,7 @@ test('a resumed download counts towards the limit of downloads without a click',
   expect(downloaded).toEqual(['small'])
 })
 
-test('each file of a drop that cannot be shared is named until files are chosen again', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('each file of a drop that cannot be shared is named until files are chosen again @soak', async ({ context }) => {
   const element = (await joinAs(context, 'Ann')).locator('swarm-files')
   await element.locator('section').evaluate((section, size) => {
     const files = [
@@ -178,8 +174,9 @@ test('each file of a drop that cannot be shared is named until files are chosen 
   await expect(element.getByRole('alert')).toHaveCount(0)
 })
 
-test('a file that is overwritten on the disk is withdrawn, and its owner is told', async ({ context }, testInfo) => {
-  test.skip(!isSoak, soakOnly)
+test('a file that is overwritten on the disk is withdrawn, and its owner is told @soak', async ({
+  context,
+}, testInfo) => {
   const path = testInfo.outputPath('slides.txt')
   await writeFile(path, 'first')
   await utimes(path, 1e9, 1e9) // the browser compares the time of the last change
@@ -196,8 +193,7 @@ test('a file that is overwritten on the disk is withdrawn, and its owner is told
   await expect(received).toContainText('everybody has it')
 })
 
-test('files that are still being read are not shared after Cancel, nor in the next room', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('files that are still being read are not shared after Cancel, nor in the next room @soak', async ({ context }) => {
   const page = await joinAs(context, 'Ann')
   const files = page.locator('swarm-files')
   const choose = (...names: string[]) =>

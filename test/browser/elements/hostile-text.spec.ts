@@ -3,7 +3,6 @@
 import { expect, type Page } from '@playwright/test'
 import { paragraphLengthMax, wordLengthMax } from '../../../src/elements/editor/split-long-text.ts'
 import type { SwarmEditor } from '../../../src/elements/editor/swarm-editor.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { documentOf, test } from './documents-page-fixture.ts'
 
 const textIn = (page: Page) => page.locator('swarm-editor').getByRole('textbox', { name: 'Text', exact: true })
@@ -17,11 +16,10 @@ async function write(page: Page, markdown: string): Promise<void> {
 
 const emphasis = (depth: number) => `${'*'.repeat(2 * depth)}deep${'*'.repeat(2 * depth)}\n\n`
 
-test('emphasis within thousands of others, and a paragraph of a megabyte, leave the page usable', async ({
+test('emphasis within thousands of others, and a paragraph of a megabyte, leave the page usable @soak', async ({
   context,
   documents,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const ann = await documents.open(context, 'Ann', '?room=cs101')
   const eve = await documents.open(context, 'Eve', '?room=cs101')
   await write(eve, `${emphasis(1200)}${emphasis(20_000)}# Title\n\n${'a* '.repeat(330_000)}`)
@@ -55,11 +53,10 @@ test('a very long word can be broken in the preview, also if it spans elements, 
   ])
 })
 
-test('a very long paragraph or code block is laid out in parts, in the preview and in a comparison', async ({
+test('a very long paragraph or code block is laid out in parts, in the preview and in a comparison @soak', async ({
   context,
   documents,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const ann = await documents.open(context, 'Ann', '')
   await expect(textIn(ann)).toBeVisible()
   const shared = await documentOf(ann)

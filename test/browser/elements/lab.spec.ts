@@ -4,7 +4,6 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, type Page, type Route, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { findAccessibilityViolations, languagesAndColorSchemes, runAxe } from './accessibility-checks.ts'
 import { openSection, sectionButton } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -49,8 +48,7 @@ test('a node is selected by its number, its menu opens with Enter, and Escape cl
   await expect(sign).toBeFocused()
 })
 
-test('on a phone, an action in a section below shows its effect in the picture', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('on a phone, an action in a section below shows its effect in the picture @soak', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 })
   await openLab(page, 'protocol=proof-of-work')
   const lab = page.locator('swarm-lab')
@@ -66,8 +64,7 @@ test('on a phone, an action in a section below shows its effect in the picture',
   await expect(picture).toBeInViewport({ ratio: 1 })
 })
 
-test('the page scrolls to a section once it is loaded, unless a button is being pressed', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('the page scrolls to a section once it is loaded, unless a button is being pressed @soak', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
   const slowFiles: Route[] = []
   await page.route(/swarm-timeline/, route => void slowFiles.push(route))
@@ -84,8 +81,7 @@ test('the page scrolls to a section once it is loaded, unless a button is being 
   expect(await page.evaluate(() => scrollY)).toBeGreaterThan(100)
 })
 
-test('the page scrolls to a section after a tap, too', async ({ browser }) => {
-  test.skip(!isSoak, soakOnly)
+test('the page scrolls to a section after a tap, too @soak', async ({ browser }) => {
   const page = await browser.newPage({ hasTouch: true, reducedMotion: 'reduce' })
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
   await sectionButton(page, 'Share').tap()
@@ -123,8 +119,7 @@ test('by keyboard alone: from the start to the split vote, back, and into a bran
   await expect(lab.getByRole('dialog')).toBeHidden()
 })
 
-test('after a click on a moment of the track the arrow keys go on from there', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('after a click on a moment of the track the arrow keys go on from there @soak', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=lost-writes`)
   const lab = page.locator('swarm-lab')
   const [clock, current] = [lab.locator('.clock'), lab.locator('[aria-current=step]')]
@@ -141,8 +136,7 @@ test('after a click on a moment of the track the arrow keys go on from there', a
   await expect(current).toContainText('Eggs lost')
 })
 
-test('keys can be switched off, by the page or by the reader, and on again', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('keys can be switched off, by the page or by the reader, and on again @soak', async ({ page }) => {
   await openLab(page, 'protocol=raft')
   const lab = page.locator('swarm-lab')
   const place = lab.locator('.place .number')
@@ -164,8 +158,7 @@ test('keys can be switched off, by the page or by the reader, and on again', asy
   await expect(place).toHaveText(after!)
 })
 
-test('what stands below the picture comes last, and nothing that comes later moves it', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('what stands below the picture comes last, and nothing that comes later moves it @soak', async ({ page }) => {
   const session = await page.context().newCDPSession(page)
   await session.send('Emulation.setCPUThrottlingRate', { rate: 4 })
   await page.addInitScript(() => {
@@ -199,10 +192,9 @@ test('the bar shows where leaders came, where faults struck, and where a rule fe
   await expect(lab.locator('.ticks .decision')).not.toHaveCount(0)
 })
 
-test('a thousand nodes that all speak to all do not bring the page down: it says what is kept, and what is drawn', async ({
+test('a thousand nodes that all speak to all do not bring the page down: it says what is kept, and what is drawn @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&nodes=1000`)
   const lab = page.locator('swarm-lab')
   await expect(lab.locator('.full')).toContainText('The recording is full', { timeout: 60_000 })
@@ -260,8 +252,9 @@ test('a mutant leads to the rule that it breaks, the page hears of it, and the r
   await expect(lab.locator('.play')).toBeFocused()
 })
 
-test('a laptop is added at the picture, and the player can be used while the picture is pinned', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a laptop is added at the picture, and the player can be used while the picture is pinned @soak', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await openLab(page, 'protocol=sharding')
   const lab = page.locator('swarm-lab')
@@ -277,8 +270,7 @@ test('a laptop is added at the picture, and the player can be used while the pic
   expect(await lab.locator('.play').evaluate(isOnTop)).toBe(true)
 })
 
-test('each broken rule is named, and leads to where it broke', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('each broken rule is named, and leads to where it broke @soak', async ({ page }) => {
   await openLab(page, 'protocol=raft&mutant=commitsOnAppend')
   const lab = page.locator('swarm-lab')
   await lab.locator('.lab').focus()
@@ -291,8 +283,7 @@ test('each broken rule is named, and leads to where it broke', async ({ page }) 
   )
 })
 
-test('a link in the text leads to its moment, again and again, and a bad one is named', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a link in the text leads to its moment, again and again, and a bad one is named @soak', async ({ page }) => {
   await page.goto(`${pages.origin}demo/course/en/failures.html`)
   const lab = page.locator('#ping')
   const link = page.locator('a[href="#ping?moment=silence"]')
@@ -319,8 +310,7 @@ test('runs beside each other show the same time, with one player', async ({ page
   await expect(lab.locator('.compared-verdicts .holds')).toHaveCount(3)
 })
 
-test('a name that a reader types is stored on the nodes closest to it', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a name that a reader types is stored on the nodes closest to it @soak', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=kademlia`)
   const lab = page.locator('swarm-lab')
   await lab.getByLabel('key', { exact: true }).fill('Zoe')
@@ -331,10 +321,9 @@ test('a name that a reader types is stored on the nodes closest to it', async ({
   await expect(lab.locator('swarm-picture .metric').first()).toHaveText(/2\s*have it/)
 })
 
-test('the form asks the leader, and tells that a sale waits, and that its seat is taken, which the picture shows too', async ({
+test('the form asks the leader, and tells that a sale waits, and that its seat is taken, which the picture shows too @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await page.goto(`${pages.origin}demo/lab.html?protocol=raft`)
   const lab = page.locator('swarm-lab')
   await openSection(page, 'Break something')
@@ -352,10 +341,9 @@ test('the form asks the leader, and tells that a sale waits, and that its seat i
   await expect(lab.locator('swarm-picture .cell.lost').first()).toContainText(/Pia\s*Emil has seat C/)
 })
 
-test('another protocol for the same problem stands beside the lab, in the scenario that both have', async ({
+test('another protocol for the same problem stands beside the lab, in the scenario that both have @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await openLab(page, 'protocol=chord')
   const lab = page.locator('swarm-lab')
   await lab.getByRole('button', { name: 'Break something' }).click()
@@ -368,10 +356,9 @@ test('another protocol for the same problem stands beside the lab, in the scenar
   expect(left).toBe(right)
 })
 
-test('the same attributes give the same run in two pages, and another language leaves it as it is', async ({
+test('the same attributes give the same run in two pages, and another language leaves it as it is @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const query = 'protocol=raft&scenario=busy&seed=11'
   const stories: (string | null)[] = []
   for (const language of ['en', 'en', 'pt']) {
@@ -466,8 +453,7 @@ test.describe('accessible', () => {
   }
 
   for (const colorScheme of ['light', 'dark'] as const)
-    test(`what a button says can be read under the pointer, too: ${colorScheme}`, async ({ page }) => {
-      test.skip(!isSoak, soakOnly)
+    test(`what a button says can be read under the pointer, too: ${colorScheme} @soak`, async ({ page }) => {
       await page.emulateMedia({ colorScheme })
       await openLab(page, 'protocol=ping')
       await openSection(page, 'Every message')
@@ -480,8 +466,7 @@ test.describe('accessible', () => {
       }
     })
 
-  test('axe finds nothing in any section of a lab', async ({ page }) => {
-    test.skip(!isSoak, soakOnly)
+  test('axe finds nothing in any section of a lab @soak', async ({ page }) => {
     await openLab(page, 'protocol=raft&scenario=busy')
     const lab = page.locator('swarm-lab')
     for (const section of ['Every message', 'Look inside', 'Break something', 'Share'] as const) {

@@ -4,7 +4,6 @@
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
@@ -135,8 +134,9 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   await expect(ann.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
 })
 
-test('a broken rule is shown, but after a gap in the recording the lab says that it is undecided', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a broken rule is shown, but after a gap in the recording the lab says that it is undecided @soak', async ({
+  page,
+}) => {
   const verdictAfterRestartOfNode = () =>
     page.locator('swarm-lab').evaluate((lab: SwarmLab) => {
       lab.session!.perform({ type: 'fault', fault: { type: 'crash', node: lab.session!.members[0]!, disk: 'synced' } })
@@ -152,8 +152,9 @@ test('a broken rule is shown, but after a gap in the recording the lab says that
   await expect(page.locator('.broken-rules')).toContainText('A round number that a peer has received is never reused')
 })
 
-test('all options that were changed before the confirmation apply, but no cancelled ones', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('all options that were changed before the confirmation apply, but no cancelled ones @soak', async ({
+  context,
+}) => {
   const [ann, bob] = [await openLab(context, 'options'), await openLab(context, 'options')]
   await join(ann, 'Ann')
   await join(bob, 'Bob')
@@ -179,8 +180,9 @@ test('all options that were changed before the confirmation apply, but no cancel
   expect(await options()).not.toContain(second)
 })
 
-test('a problem of the cluster is shown as a translated sentence, without its technical text', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a problem of the cluster is shown as a translated sentence, without its technical text @soak', async ({
+  page,
+}) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&room=problem&lang=es`)
   await join(page, 'Ann')
   await page.locator('swarm-lab').evaluate((lab: SwarmLab) => {
@@ -226,8 +228,9 @@ const raftRecordingOf = (page: Page) =>
     }
   })
 
-test('five overloaded tabs show no violation of correct Raft, and none of its nodes freezes', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('five overloaded tabs show no violation of correct Raft, and none of its nodes freezes @soak', async ({
+  context,
+}) => {
   test.setTimeout(480_000)
   const blocksMs = [200, 700, 1500, 3500, 4500] // some exceed the timeouts of elections and of the merged log
   const [loadMs, patiently] = [45_000, { timeout: 90_000 }]
@@ -275,8 +278,7 @@ test.describe('on laptops', () => {
     await relay.stop()
   })
 
-  test('two browsers that met at the relay run one cluster, say so, and a reload finds its nodes again', async () => {
-    test.skip(!isSoak, soakOnly)
+  test('two browsers that met at the relay run one cluster, say so, and a reload finds its nodes again @soak', async () => {
     const origin = `http://127.0.0.1:${relay.port}/`
     const open = async (browser: Browser) => await openLab(await browser.newContext(), 'class', '', origin)
     const [ann, bob] = [await open(browsers[0]!), await open(browsers[1]!)]
@@ -293,10 +295,9 @@ test.describe('on laptops', () => {
   })
 })
 
-test('the join form and the live cluster are accessible, also translated, light and dark, and fit every width', async ({
+test('the join form and the live cluster are accessible, also translated, light and dark, and fit every width @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const page = await openLab(context, 'axe')
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await expectAccessible(page)

@@ -4,7 +4,6 @@ import { readdir, readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { expect, type Page, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import { compileHintComment } from '../v8-compile-hints-plugin.ts'
 import { openSection } from './lab-sections.ts'
@@ -114,10 +113,9 @@ test('a lab needs less than 400 ms of the main thread until it can be used', asy
   expect(Math.min(...times)).toBeLessThan(mainThreadMsMax)
 })
 
-test('twelve labs on one page load their code once, and none that is out of sight asks for frames', async ({
+test('twelve labs on one page load their code once, and none that is out of sight asks for frames @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const asked: string[] = []
   page.on('request', request => asked.push(new URL(request.url()).pathname))
   await page.addInitScript(() => {

@@ -1,7 +1,6 @@
 // You are the network, in the built pages: held, carried by button and by key alone, counted, judged, and restored by a link.
 
 import { expect, type Page, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection, sectionButton } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -42,8 +41,7 @@ test('by keyboard alone: a leader is elected, message by message, and the price 
   await expect(delivery.locator('.safety')).toContainText('No safety rule is broken')
 })
 
-test('what is dropped never arrives, and the focus stays in the list', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('what is dropped never arrives, and the focus stays in the list @soak', async ({ page }) => {
   await openHand(page, 'protocol=ping&scenario=calm&seed=1')
   const delivery = page.locator('swarm-manual-delivery')
   await delivery.getByRole('button', { name: 'Continue to the next message' }).click()
@@ -59,8 +57,7 @@ test('what is dropped never arrives, and the focus stays in the list', async ({ 
   await expect(rows.nth(1).getByRole('button').first()).toBeFocused()
 })
 
-test('a mistake lets the reader break a rule, and it is named', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a mistake lets the reader break a rule, and it is named @soak', async ({ page }) => {
   await openHand(page, 'protocol=raft&scenario=calm&seed=1&mutant=votesTwice')
   const delivery = page.locator('swarm-manual-delivery')
   for (let round = 0; round < 20 && (await delivery.locator('.safety.broken').count()) === 0; round++) {
@@ -80,8 +77,7 @@ test('of many messages only those of one node are shown, and a picture has them 
   await expect(page.locator('swarm-network .message').first()).toBeVisible()
 })
 
-test('let go, the network does its work', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('let go, the network does its work @soak', async ({ page }) => {
   await openHand(page, 'protocol=raft&scenario=calm&seed=1')
   await page.locator('swarm-manual-delivery').getByRole('button', { name: 'Continue to the next message' }).click()
   await page.locator('swarm-manual-delivery').getByRole('button', { name: 'Stop manual delivery' }).click()

@@ -5,7 +5,6 @@ import { join } from 'node:path'
 import { type Browser, expect, type Page, test } from '@playwright/test'
 import { en } from '../../../src/locales/room/en.ts'
 import { es } from '../../../src/locales/room/es.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { startNostrRelay, type TestNostrRelay } from '../../swarm/nostr/nostr-relay.ts'
 import { builtSiteFolder } from '../build-pages.ts'
 import { serveTestPages, type TestPageServer } from '../swarm/test-page-server.ts'
@@ -58,8 +57,9 @@ test('two computers share a text through the servers that their page names, and 
   await expect(shown(ann, en.publicServersConnected)).toHaveCount(1)
 })
 
-test('each element says once that it contacts third parties, and why a device is not reached', async ({ browser }) => {
-  test.skip(!isSoak, soakOnly)
+test('each element says once that it contacts third parties, and why a device is not reached @soak', async ({
+  browser,
+}) => {
   const room = 'room="cs101" name="Ann" password="secret" meet="anywhere"'
   const ann = await visit(
     browser,

@@ -1,7 +1,6 @@
 // Mining by hand, in the built pages: real workers, under a strict content security policy.
 
 import { expect, type Page, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -37,8 +36,7 @@ test('a harder block takes more hashes, and one that takes too long is stopped',
   await expect(mining.getByRole('status')).toHaveText('Stopped.')
 })
 
-test('another amount in the first block makes all later ones invalid, too', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('another amount in the first block makes all later ones invalid, too @soak', async ({ page }) => {
   const mining = await openMining(page)
   await expect(mining.getByRole('listitem').nth(2)).toContainText('Valid')
   await mining.getByLabel('Payment').first().fill('Ana → Ben: 9')
@@ -51,8 +49,9 @@ test('another amount in the first block makes all later ones invalid, too', asyn
   await expectAccessible(page, { part: { fromShadowDom: ['swarm-lab', 'swarm-mining'] } })
 })
 
-test('the longer a payee waits, and the weaker the attacker is, the fewer payments are undone', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('the longer a payee waits, and the weaker the attacker is, the fewer payments are undone @soak', async ({
+  page,
+}) => {
   await openMining(page)
   const element = page.locator('swarm-double-spend')
   const undone = async () => Number((await element.getByRole('status').textContent())!.match(/^\d+/)![0])

@@ -2,7 +2,6 @@
 // acted upon, by pointer and by keyboard, and nothing moves that should not.
 
 import { expect, type Page, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { serveTestPages, type TestPageServer } from '../swarm/test-page-server.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
 
@@ -179,8 +178,7 @@ test('the list says the same without a picture, and goes there too', async ({ pa
   expect(await position(page)).toBeLessThan(await page.evaluate(() => window.session.history.length - 40))
 })
 
-test('a long run is a few elements: only what is in sight is drawn', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a long run is a few elements: only what is in sight is drawn @soak', async ({ page }) => {
   await open(page, 'lab=raft&scenario=busy&ms=6000')
   expect(await page.evaluate(() => window.session.history.length)).toBeGreaterThan(5_000)
   expect(await events(page).count()).toBeLessThan(150)

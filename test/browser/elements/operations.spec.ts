@@ -1,7 +1,6 @@
 // What clients saw, in the built pages: bars, the verdict at the reader's place, its evidence, and the list that says the same.
 
 import { expect, type Page, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { expectAccessiblePanel } from './accessibility-checks.ts'
 import { openLabAtEnd, openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -20,8 +19,7 @@ async function openOperations(page: Page, query: string): Promise<void> {
   await openSection(page, 'Look inside')
 }
 
-test('[R12] a stale read: its verdict, the way to it, and before it nothing is wrong', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('[R12] a stale read: its verdict, the way to it, and before it nothing is wrong @soak', async ({ page }) => {
   await openOperations(page, stale)
   const panel = page.locator('swarm-operations')
   await expect(panel.getByRole('status')).toHaveText(
@@ -37,8 +35,7 @@ test('[R12] a stale read: its verdict, the way to it, and before it nothing is w
   await expect(panel.locator('.bar.unexplained')).toHaveCount(0)
 })
 
-test('the list is the twin of the bars, is accessible, and leads to the same places', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('the list is the twin of the bars, is accessible, and leads to the same places @soak', async ({ page }) => {
   test.setTimeout(180_000)
   await openOperations(page, stale)
   const panel = page.locator('swarm-operations')
@@ -50,8 +47,9 @@ test('the list is the twin of the bars, is accessible, and leads to the same pla
   await expect(page.locator('swarm-lab .place .number')).not.toHaveText(before!)
 })
 
-test('while it is judged the page answers, and the search can be stopped and taken up again', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('while it is judged the page answers, and the search can be stopped and taken up again @soak', async ({
+  page,
+}) => {
   await openLabAtEnd(page, `${pages.origin}demo/lab.html?protocol=raft&scenario=busy&seed=1`)
   const panel = page.locator('swarm-operations')
   const stop = panel.getByRole('button', { name: 'Stop' })

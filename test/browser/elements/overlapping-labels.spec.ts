@@ -2,7 +2,6 @@
 // not pixels, so that it holds on a machine with other fonts, too.
 
 import { expect, type Locator, type Page, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openSection } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
@@ -79,10 +78,9 @@ test('on a phone twelve nodes are a ring still, and each has its name', async ({
   }).toPass({ timeout: 20_000 })
 })
 
-test('the front page shows a lab at rest, and on every card the whole picture, as large as its frame allows', async ({
+test('the front page shows a lab at rest, and on every card the whole picture, as large as its frame allows @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const errors: string[] = []
   page.on('console', message => message.type() === 'error' && errors.push(message.text()))
   await page.goto(pages.origin)

@@ -3,7 +3,6 @@
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
 import { chatMessagesMax } from '../../../src/elements/room/chat-history.ts'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible, findAccessibilityViolations } from './accessibility-checks.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
@@ -76,8 +75,7 @@ test('a line that displaces the oldest of a full chat leaves the others as they 
   expect(await second!.textContent()).toContain('line 1')
 })
 
-test('two tabs with different passwords are told why they do not meet, and what to do', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('two tabs with different passwords are told why they do not meet, and what to do @soak', async ({ context }) => {
   const tabs = [await openWindow(context), await openWindow(context)]
   for (const [index, page] of tabs.entries()) {
     await page.goto(`${origin}?room=passwords`)
@@ -202,10 +200,9 @@ test('two browsers with no server between them meet through the dialog, by keybo
   await other.close()
 })
 
-test('a link that holds an invitation fills in the room, and gives the answer once it is accepted', async ({
+test('a link that holds an invitation fills in the room, and gives the answer once it is accepted @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const ann = await joinAs(context, origin, 'Ann')
   const invitation = await invitationOf(ann)
   const bob = await joinAs(context, origin, 'Bob', `#invitation=${invitation}`)
@@ -222,8 +219,7 @@ test('who closes the invitation of a link without accepting it can create one', 
   await expect(page.getByLabel('Received invitation or answer')).toHaveValue('')
 })
 
-test('the page hears who joined, came and left, and what went wrong', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('the page hears who joined, came and left, and what went wrong @soak', async ({ context }) => {
   const page = await openWindow(context)
   await page.goto(origin)
   await page.evaluate(() => {
@@ -269,8 +265,7 @@ test.describe('through a relay', () => {
   })
 })
 
-test('an element whose page names another room leaves the one that it has joined', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('an element whose page names another room leaves the one that it has joined @soak', async ({ context }) => {
   const [ann, bob] = [await joinAs(context, origin, 'Ann'), await joinAs(context, origin, 'Bob')]
   await expect(peersIn(bob)).toHaveCount(2)
   await ann.locator('swarm-room').evaluate(element => element.setAttribute('room', 'staff'))

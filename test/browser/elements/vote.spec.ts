@@ -5,7 +5,6 @@ import { readFile } from 'node:fs/promises'
 import { type BrowserContext, expect as impatientExpect, type Locator, type Page, test } from '@playwright/test'
 import type { SwarmVote } from '../../../src/elements/vote/swarm-vote.ts'
 import { en } from '../../../src/locales/vote/en.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
 import { joinRoomsPage } from './join-rooms-page.ts'
@@ -58,10 +57,9 @@ async function check(page: Page, text: string, answer: string): Promise<void> {
   await expect(voteOn(page).getByRole('status')).toContainText(answer)
 }
 
-test('seven tabs agree although one lies, one is closed and one is reloaded; then four of them vote again', async ({
+test('seven tabs agree although one lies, one is closed and one is reloaded; then four of them vote again @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const tabs = await joinAll(context, 'trip', ['Ann', 'Ben', 'Cleo', 'Dan', 'Eve', 'Finn', 'Gina'])
   await start(tabs[0]!, 6, 'Eve')
   for (const tab of tabs) await expect(voteOn(tab)).toContainText('For practice only. Traitors: Eve')
@@ -88,8 +86,7 @@ test('seven tabs agree although one lies, one is closed and one is reloaded; the
   await expect(voteOn(cleo)).toContainText('1 of 4 have voted.')
 })
 
-test('four tabs agree although one is closed, and save the result', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('four tabs agree although one is closed, and save the result @soak', async ({ context }) => {
   const tabs = await joinAll(context, 'outing', ['Ben', 'Cleo', 'Dan', 'Gina'])
   const [ben, cleo, dan, gina] = tabs as [Page, Page, Page, Page]
   await start(cleo, 3)
@@ -168,8 +165,7 @@ test('an element with its own room asks for a name, and keeps secret ballots clo
   await expect(voteOn(ben).getByRole('button', { name: 'Start the vote' })).toBeVisible()
 })
 
-test('a member that the chair has left out is still left out after joining again', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a member that the chair has left out is still left out after joining again @soak', async ({ context }) => {
   const [ann, eve] = (await joinAll(context, 'excluded', ['Ann', 'Eve'])) as [Page, Page]
   const checkbox = voteOn(ann).getByRole('group', { name: 'Who votes with you' }).getByRole('checkbox')
   await checkbox.uncheck()
@@ -179,8 +175,7 @@ test('a member that the chair has left out is still left out after joining again
   await expect(checkbox).not.toBeChecked()
 })
 
-test('a question that is being typed is still there after the vote of another member', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a question that is being typed is still there after the vote of another member @soak', async ({ context }) => {
   const [ann, eve] = (await joinAll(context, 'draft', ['Ann', 'Eve'])) as [Page, Page]
   await voteOn(ann).getByLabel('Question').fill('Tea or')
   await start(eve, 1)
@@ -189,8 +184,9 @@ test('a question that is being typed is still there after the vote of another me
   expect(await voteOn(eve).getByLabel('Question').inputValue()).toBe('')
 })
 
-test('the focus does not pass from the button that admits one latecomer to that for another', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('the focus does not pass from the button that admits one latecomer to that for another @soak', async ({
+  context,
+}) => {
   const [ann] = (await joinAll(context, 'late', ['Ann', 'Ben'])) as [Page, Page]
   await start(ann, 1)
   const admit = (name: string) => voteOn(ann).getByRole('button', { name: `Let ${name} vote` })
@@ -204,10 +200,9 @@ test('the focus does not pass from the button that admits one latecomer to that 
   await impatientExpect(admit('Eve')).not.toBeFocused()
 })
 
-test('options that do not fit on a ballot are refused, and so is a second element for the same vote', async ({
+test('options that do not fit on a ballot are refused, and so is a second element for the same vote @soak', async ({
   context,
 }) => {
-  test.skip(!isSoak, soakOnly)
   const [ann] = (await joinAll(context, 'options', ['Ann', 'Ben'])) as [Page, Page]
   for (const [options, alert] of [
     [[...'abcdefghijk'].join(), 'A vote can have 10 options at most.'],
@@ -223,8 +218,7 @@ test('options that do not fit on a ballot are refused, and so is a second elemen
   await expect(voteOn(ann).last().getByRole('alert')).toHaveText('This page already shows this vote elsewhere.')
 })
 
-test('an element leaves its own room when its page names another password', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('an element leaves its own room when its page names another password @soak', async ({ context }) => {
   const [ann] = (await joinAll(context, 'lobby', ['Ann'])) as [Page]
   const ben = await openWindow(context)
   await ben.goto(`${pages.origin}demo/room.html`)

@@ -3,7 +3,6 @@
 import { expect, type Locator, type Page, test } from '@playwright/test'
 import type { Picture } from '../../../src/pictures/model/parts.ts'
 import type { SwarmPicture } from '../../../src/pictures/swarm-picture.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { findAccessibilityViolations } from '../elements/accessibility-checks.ts'
 import { type ServedSite, serveSite } from '../elements/site-server.ts'
 import { findTextTrouble } from './text-room.ts'
@@ -104,10 +103,9 @@ test('a node that has the focus is marked in all parts, and Enter selects it', a
   await expect(picture.locator('.node.selected')).toHaveAttribute('data-node', 'n3')
 })
 
-test('the nodes of a swarm have names on demand, by pointer and by keyboard, and each has its place', async ({
+test('the nodes of a swarm have names on demand, by pointer and by keyboard, and each has its place @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await open(page)
   const picture = pictureIn(page, 'gossip')
   const slider = picture.getByRole('slider')
@@ -143,8 +141,7 @@ const two = (progress: number, x: number): Picture => ({
 const tipOf = (picture: Locator) =>
   picture.locator('.message-layer .tip').evaluate(tip => Number(tip.getAttribute('transform')!.match(/[\d.]+/)![0]))
 
-test('a message travels on from where it was, and a node glides to its new place', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a message travels on from where it was, and a node glides to its new place @soak', async ({ page }) => {
   await open(page)
   const picture = pictureIn(page, 'network')
   await page.clock.install()
@@ -163,8 +160,7 @@ test('a message travels on from where it was, and a node glides to its new place
   expect(await show(picture, two(0.9, 60))).toBe(1)
 })
 
-test('the focus stays on a node that moves to another row', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('the focus stays on a node that moves to another row @soak', async ({ page }) => {
   await open(page)
   const picture = pictureIn(page, 'network')
   const rows = (ids: readonly string[]): Picture => ({
@@ -179,10 +175,9 @@ test('the focus stays on a node that moves to another row', async ({ page }) => 
   }
 })
 
-test('a table keeps its height when the network is cut once more, and when nodes have a second value', async ({
+test('a table keeps its height when the network is cut once more, and when nodes have a second value @soak', async ({
   page,
 }) => {
-  test.skip(!isSoak, soakOnly)
   await open(page)
   const picture = pictureIn(page, 'network')
   const heightWith = async (lines: readonly (string | null)[], values: number) => {
@@ -199,8 +194,7 @@ test('a table keeps its height when the network is cut once more, and when nodes
     for (const values of [1, 2]) expect(await heightWith(lines, values)).toBeCloseTo(height, 0)
 })
 
-test('a blockchain keeps its height when a fork begins', async ({ page }) => {
-  test.skip(!isSoak, soakOnly)
+test('a blockchain keeps its height when a fork begins @soak', async ({ page }) => {
   await open(page)
   const picture = pictureIn(page, 'network')
   const heightWith = async (...ids: readonly string[]) => {

@@ -2,7 +2,6 @@
 
 import { type Browser, type BrowserContext, chromium, expect, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/relay/server.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
 import { findFirefox, launchFirefox } from '../find-firefox.ts'
 import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
@@ -51,8 +50,7 @@ test('two Firefox tabs connect directly without a server, and detect when the ot
   await context.close()
 })
 
-test('Firefox and Chromium invite each other', async () => {
-  test.skip(!isSoak, soakOnly)
+test('Firefox and Chromium invite each other @soak', async () => {
   const chrome = await chromium.launch()
   const contexts = [await fox.newContext(), await chrome.newContext({ permissions: [...loopbackPermissions] })]
   for (const [room, order] of [contexts, contexts.toReversed()].entries()) {
@@ -67,8 +65,7 @@ test('Firefox and Chromium invite each other', async () => {
   await chrome.close()
 })
 
-test('Firefox and Chromium connect directly through a relay, and run one Raft cluster that both can replay', async () => {
-  test.skip(!isSoak, soakOnly)
+test('Firefox and Chromium connect directly through a relay, and run one Raft cluster that both can replay @soak', async () => {
   test.setTimeout(90_000)
   const chrome = await chromium.launch()
   const contexts: BrowserContext[] = [
@@ -107,8 +104,7 @@ test('Firefox and Chromium connect directly through a relay, and run one Raft cl
   await contexts[0]!.close()
 })
 
-test('Firefox and Chromium play the media of each other', async () => {
-  test.skip(!isSoak, soakOnly)
+test('Firefox and Chromium play the media of each other @soak', async () => {
   const chrome = await chromium.launch()
   const contexts = [await fox.newContext(), await chrome.newContext({ permissions: [...loopbackPermissions] })]
   const options = { room: 'media', relays: [`ws://127.0.0.1:${relay.port}/relay`] }

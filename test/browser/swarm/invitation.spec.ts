@@ -1,7 +1,6 @@
 // Invitations between separate browser processes without a server: the test transfers the texts.
 
 import { type Browser, chromium, expect, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { connectionsOf, eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -56,8 +55,7 @@ test('two browsers connect directly by an invitation, and detect when the other 
   await closeAll([left, right])
 })
 
-test('a page that has lost its server can still invite, though joining has not waited for that code', async () => {
-  test.skip(!isSoak, soakOnly)
+test('a page that has lost its server can still invite, though joining has not waited for that code @soak', async () => {
   const context = await browsers[0]!.newContext()
   const prefetched = context.waitForEvent('requestfinished', request => request.url().includes('invited-connections'))
   const host = await openRoomTab(context, `${pages.origin}/room.html`, { room: 'island' })
@@ -67,8 +65,7 @@ test('a page that has lost its server can still invite, though joining has not w
   await context.close()
 })
 
-test('an answer accepted after twenty seconds, when all connectivity checks have failed, still connects', async () => {
-  test.skip(!isSoak, soakOnly)
+test('an answer accepted after twenty seconds, when all connectivity checks have failed, still connects @soak', async () => {
   test.setTimeout(90_000)
   const [left, right] = (await openLaptops(2)) as [RoomTab, RoomTab]
   await meet(left, right, 20_000)
@@ -108,8 +105,7 @@ test('two guests of one host connect with each other, and stay connected when th
   await closeAll([host, ann, bob])
 })
 
-test('a host closes the invited connection of a guest that it has banned', async () => {
-  test.skip(!isSoak, soakOnly)
+test('a host closes the invited connection of a guest that it has banned @soak', async () => {
   const [host, eve] = (await openLaptops(2)) as [RoomTab, RoomTab]
   const channels = await host.page.evaluateHandle(() => {
     const created: RTCDataChannel[] = []
@@ -128,8 +124,7 @@ test('a host closes the invited connection of a guest that it has banned', async
   await closeAll([host, eve])
 })
 
-test('an invitation does not replace the password of a room', async () => {
-  test.skip(!isSoak, soakOnly)
+test('an invitation does not replace the password of a room @soak', async () => {
   const passwords = ['correct horse', 'correct horse', 'battery staple']
   const [host, ann, eve] = (await openLaptops(3, passwords)) as [RoomTab, RoomTab, RoomTab]
   const errors: Error[] = []

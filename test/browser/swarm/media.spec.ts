@@ -1,7 +1,6 @@
 // Media that members share: a moving picture and a tone of one tab are played in the others, until it stops.
 
 import { expect, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { openRoomTab } from './room-tabs.ts'
 import { mediaShownBy, sharePictureAndTone, showMedia } from './shared-media.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
@@ -27,8 +26,7 @@ test('members see what one shares, also those that join or look later, until it 
   for (const tab of [bob, late]) await expect.poll(() => mediaShownBy(tab)).toEqual([`${ann.id} ended`])
 })
 
-test('a share ends when its tracks are stopped', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a share ends when its tracks are stopped @soak', async ({ context }) => {
   const open = () => openRoomTab(context, `${pages.origin}/room.html`, { room: 'stopped tracks' })
   const [ann, bob] = [await open(), await open()]
   await showMedia(bob)

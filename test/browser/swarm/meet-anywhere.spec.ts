@@ -1,7 +1,6 @@
 // Visitors of a static page meet over Nostr relays. Each browser context is a computer: it shares no channel with the others.
 
 import { type Browser, expect, test } from '@playwright/test'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { startNostrRelay, type TestNostrRelay } from '../../swarm/nostr/nostr-relay.ts'
 import { eventsSeenBy, expectPeers, openRoomTab, type RoomTab } from './room-tabs.ts'
 import { loopbackPermissions, serveTestPages, type TestPageServer } from './test-page-server.ts'
@@ -47,8 +46,7 @@ test('two computers connect directly, and meet again after a reload', async ({ b
   await leave([left, again])
 })
 
-test('a password keeps out those who only know the name of the room', async ({ browser }) => {
-  test.skip(!isSoak, soakOnly)
+test('a password keeps out those who only know the name of the room @soak', async ({ browser }) => {
   const [left, right, stranger] = [
     await visit(browser, 'closed', 'correct horse'),
     await visit(browser, 'closed', 'correct horse'),
@@ -60,8 +58,7 @@ test('a password keeps out those who only know the name of the room', async ({ b
   await leave([left, right, stranger])
 })
 
-test('a newcomer reaches all members, of which only three stay on the relays', async ({ browser }) => {
-  test.skip(!isSoak, soakOnly)
+test('a newcomer reaches all members, of which only three stay on the relays @soak', async ({ browser }) => {
   test.setTimeout(180_000)
   const tabs = await Promise.all(Array.from({ length: 5 }, () => visit(browser, 'mesh')))
   for (const tab of tabs) {

@@ -2,7 +2,6 @@
 
 import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import { type PeerId, peerId } from '../../../src/core/ids.ts'
-import { isSoak, soakOnly } from '../../soak.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
 let pages: TestPageServer
@@ -88,8 +87,7 @@ test('elects a leader, commits, survives the loss of the leader’s tab, and sta
   for (const { page } of left) expect(await page.evaluate(() => window.clusterTroubles)).toEqual([])
 })
 
-test('a reloaded tab hosts its nodes again, with the content of their disks', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a reloaded tab hosts its nodes again, with the content of their disks @soak', async ({ context }) => {
   const [first, second, third] = await openThree(context, 'reload')
   await first.page.evaluate(() => window.startClients(2))
   await expect.poll(() => answeredIn(first)).toBeGreaterThan(10)

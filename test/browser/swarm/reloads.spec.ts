@@ -1,7 +1,7 @@
 // Repeated reloads of one tab in a room of real tabs.
 
 import { expect, test } from '@playwright/test'
-import { isSoak, repetitions, soakOnly } from '../../soak.ts'
+import { repetitions } from '../../soak.ts'
 import { connectionsOf, eventsSeenBy, joinRoomIn } from './room-tabs.ts'
 import { serveTestPages, type TestPageServer } from './test-page-server.ts'
 
@@ -11,8 +11,9 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-test('a tab that reloads again and again is present after each, once and with the same id', async ({ context }) => {
-  test.skip(!isSoak, soakOnly)
+test('a tab that reloads again and again is present after each, once and with the same id @soak', async ({
+  context,
+}) => {
   test.setTimeout(90_000)
   const url = `${pages.origin}/room.html`
   const [left, right] = [
