@@ -10,6 +10,12 @@ import { absenceGraceMs } from '../../src/swarm/cluster/ownership/node-writers.t
 import { NodePlacement } from '../../src/swarm/cluster/placement/node-placement.ts'
 import { LogTransfer, logPageRate } from '../../src/swarm/cluster/routing/log-transfer.ts'
 import { RateLimitedSender } from '../../src/swarm/cluster/routing/rate-limited-sender.ts'
+import {
+  StatusSender,
+  sharedStatusDelayMs,
+  sharedStatusRate,
+  statusIntervalMs,
+} from '../../src/swarm/cluster/routing/status-sender.ts'
 import { TokenBucket } from '../../src/swarm/limits/rate-limiter.ts'
 import { defaultLimits } from '../../src/swarm/room/limits.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
@@ -119,4 +125,20 @@ it('and keeps little for a page that does not read', async () => {
   const runForOneSecond = floodedPage(send)
   for (let second = 0; second < seconds; second++) await runForOneSecond()
   expect(send.mock.calls.length).toBeLessThanOrEqual(defaultLimits.messageBurstMax / 2)
+})
+
+it('a member without a connection that keeps asking for the status causes few broadcasts, and others still get one', () => {
+  vi.useFakeTimers()
+  const broadcast = vi.fn()
+  const sender = new StatusSender({ channel: { broadcast }, status: () => ({}), isConnected: () => false } as never)
+  const durationMs = 60_000
+  for (let atMs = 0; atMs < durationMs; atMs += sharedStatusDelayMs) {
+    sender.send(peerId('eve'), true)
+    vi.advanceTimersByTime(sharedStatusDelayMs)
+  }
+  const { length } = broadcast.mock.calls
+  expect(length).toBeLessThanOrEqual(sharedStatusRate.capacity + durationMs / statusIntervalMs)
+  sender.send(bob, false)
+  vi.advanceTimersByTime(sharedStatusDelayMs)
+  expect(broadcast).toHaveBeenCalledTimes(length + 1)
 })

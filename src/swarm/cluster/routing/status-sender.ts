@@ -3,12 +3,15 @@
 
 import type { PeerId } from '../../../core/ids.ts'
 import { startTimeout } from '../../async/unthrottled-timers.ts'
+import { RateLimiter } from '../../limits/rate-limiter.ts'
 import type { ClusterChannel, ParticipantStatus } from '../messages.ts'
 
 /** A shared broadcast waits this long for further members who need it. */
 export const sharedStatusDelayMs = 500
 /** A page that has a log repeats its status: whoever has missed it, or the latest entries, would otherwise never know. */
 export const statusIntervalMs = 5000
+/** Of the shared broadcasts that one member causes. It can ask all pages at once, and each page verifies all their answers. */
+export const sharedStatusRate = { perSecond: 1000 / statusIntervalMs, capacity: 12 } as const
 
 export interface StatusSenderOptions {
   readonly channel: ClusterChannel
@@ -18,6 +21,7 @@ export interface StatusSenderOptions {
 
 export class StatusSender {
   readonly #options: StatusSenderOptions
+  readonly #sharedRate = new RateLimiter<PeerId>(sharedStatusRate)
   #shared: { expectsReply: boolean; readonly cancel: () => void } | null = null
 
   constructor(options: StatusSenderOptions) {
@@ -27,6 +31,7 @@ export class StatusSender {
   send(peer: PeerId, expectsReply: boolean): void {
     const { channel, status, isConnected } = this.#options
     if (isConnected(peer)) return void channel.send(peer, { type: 'status', expectsReply, ...status() })
+    if (!this.#sharedRate.take(peer, 1, performance.now())) return
     this.#shared ??= { expectsReply, cancel: startTimeout(sharedStatusDelayMs, () => this.broadcast(false)) }
     this.#shared.expectsReply ||= expectsReply
   }
