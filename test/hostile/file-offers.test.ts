@@ -223,3 +223,23 @@ it('an offer that is dropped causes no write to the disk, unless its download ha
   await ann.files.remove(id)
   expect(deleteFile).toHaveBeenCalledOnce()
 })
+
+it('a page answers a greeting with its offers only if it was not broadcast', async () => {
+  const network = new InMemoryNetwork()
+  const [ann, eve] = [join(network, peerId('ann')), join(network, peerId('eve'))]
+  const channel = eve.channel(filesChannelName, { message: filesMessage })
+  const types: string[] = []
+  channel.onMessage((_, { type }) => types.push(type))
+  await ann.files.share(testFile(10))
+  await eventually(() => types).toEqual(expect.arrayContaining(['hello', 'offer']))
+  vi.useFakeTimers()
+  const offerCountAfter = async (send: () => Promise<void>) => {
+    types.length = 0
+    await send()
+    await vi.advanceTimersByTimeAsync(1000)
+    return types.filter(type => type === 'offer').length
+  }
+  await offerCountAfter(async () => {})
+  expect(await offerCountAfter(() => channel.broadcast({ type: 'hello' }))).toBe(0)
+  expect(await offerCountAfter(() => channel.send(ann.self, { type: 'hello' }))).toBe(1)
+})

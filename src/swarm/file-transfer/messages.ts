@@ -10,7 +10,7 @@ const fileKey = { root: textOf(64), size: intBetween(0, fileBytesMax) }
 const number = intBetween(1, piecesMax)
 
 export const filesMessage = variantOf({
-  /** The sender begins to share files, or has missed messages, and wants to know those of the others. */
+  /** The sender begins to share files, or has missed messages, and wants those of the receiver. Ignored as a broadcast: all would connect. */
   hello: {},
   /** The sender has this file, or downloads it. A private one is only for the receiver. */
   offer: {
