@@ -55,6 +55,19 @@ it('a list that is full of stalled downloads, spread evenly over the members, ha
   expect(placeForOffer(stalled, memberOf(3), downloading)).toBe('none')
 })
 
+it('the own file of a member replaces no download from another one, unless that has stalled', () => {
+  vi.useFakeTimers()
+  const own = { isComplete: true, isOwn: true }
+  const files = Array.from({ length: offersMax }, (_, number) => {
+    const offeredBy = peerId(`eve ${number % 8}`)
+    const members = new Map([[offeredBy, { isComplete: false, isOwn: false }]]).set(peerId('ann'), own)
+    return { offeredBy, members, isComplete: false, byteCount: 1, latestPieceMs: performance.now() } as SharedFile
+  })
+  expect(placeForOffer(files, peerId('eve 3'), own)).toBe('none')
+  vi.advanceTimersByTime(11_000)
+  expect(placeForOffer(files, peerId('eve 3'), own)).toBe(files[3])
+})
+
 it('tiny files that a member has downloaded do not hide its own from a newcomer', async () => {
   const network = new InMemoryNetwork()
   const [ann, eve] = [join(network, peerId('ann')), join(network, peerId('eve'))]

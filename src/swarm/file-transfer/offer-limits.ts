@@ -8,6 +8,8 @@ import type { SharedFile } from './shared-file.ts'
 /** Listed because of the offers of one member, and of all. */
 export const offersPerMemberMax = 16
 export const offersMax = 64
+/** A download that got a piece within this time is running. Its offerer may have named the file of another member first. */
+const stallTimeoutMs = 10_000
 
 /** The file that the offer replaces, unless a place is free, or there is none for it. */
 export function placeForOffer(
@@ -24,10 +26,13 @@ export function placeForOffer(
   const replaceable = evictable(offered, ({ offeredBy }) => offeredBy, offerer)
   // The sender of a partial download may return, so that only gives way to a member which would otherwise have no place at all.
   const lastResort = own.length === 0 ? abandoned : []
+  const stalled = own.filter(
+    file => abandoned.includes(file) || performance.now() - file.latestPieceMs > stallTimeoutMs,
+  )
   return (
     [...replaceable, ...abandoned].findLast(({ byteCount }) => byteCount === 0) ??
     stalledLongest(replaceable) ??
-    stalledLongest(outrankedBy(offer, offerer, own)) ??
+    stalledLongest(outrankedBy(offer, offerer, stalled)) ??
     stalledLongest(lastResort) ??
     'none'
   )
