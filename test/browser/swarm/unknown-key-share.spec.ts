@@ -78,6 +78,7 @@ async function passOnSignaling(
   const { adapter } = signaling.adapters((address, signal) => node.libp2p.dial(address, { signal }))[0]!
   const passOn = async (to: PeerId, message: SignalingMessage) => {
     const send = (sent: SignalingMessage) => adapter.send(to, encodeWithSchema(signalingMessage, sent))
+    await expect.poll(() => adapter.peers()).toContain(to) // `join` does not wait for the relay, and this is sent only once
     if (message.type === 'candidate') return send(message)
     if (message.type !== 'offer' && message.type !== 'answer') return
     const { type: role, session, description } = message
