@@ -237,7 +237,7 @@ it('an offer that is dropped causes no write to the disk, unless its download ha
   expect(deleteFile).toHaveBeenCalledOnce()
 })
 
-it('a page answers a greeting with its offers only if it was not broadcast', async () => {
+it('a page answers `hello` with its offers only if it was not broadcast', async () => {
   const network = new InMemoryNetwork()
   const [ann, eve] = [join(network, peerId('ann')), join(network, peerId('eve'))]
   const channel = eve.channel(filesChannelName, { message: filesMessage })

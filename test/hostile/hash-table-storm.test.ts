@@ -1,4 +1,4 @@
-// Goal: members cannot make the messages of the hash table multiply. Method: one node of it, in simulated time.
+// Goal: members cannot make the messages of the hash table multiply. Method: one node of it in simulated time, and rooms in memory.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { encode, schemasOf } from '../../src/core/codec.ts'
@@ -10,9 +10,8 @@ import { dhtMessageBytesMax } from '../../src/swarm/dht/distributed-hash-table.t
 import { RoomKademlia } from '../../src/swarm/dht/kademlia.ts'
 import { messageSchema } from '../../src/swarm/dht/room-protocol.ts'
 import { decodeOrNull } from '../../src/swarm/encoding/schema-codec.ts'
-import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { eventually } from '../swarm/eventually.ts'
-import { join } from '../swarm/room/in-memory-rooms.ts'
+import { joinPair, leaveRooms } from '../swarm/room/in-memory-rooms.ts'
 
 it('members that send a ping whenever they are about to be given up cause no further lookups', async () => {
   vi.useFakeTimers()
@@ -35,9 +34,8 @@ it('members that send a ping whenever they are about to be given up cause no fur
 })
 
 it('a call that is broadcast gets no answers', async () => {
-  const network = new InMemoryNetwork()
-  const [ann, eve] = [join(network, peerId('ann')), join(network, peerId('eve'))]
-  await eventually(() => [ann.peers.size, eve.peers.size]).toEqual([1, 1])
+  onTestFinished(leaveRooms)
+  const [ann, eve] = await joinPair()
   const channel = eve.channel('tabswarm lookup', { message: bytesOf(dhtMessageBytesMax) })
   const answers: unknown[] = []
   channel.onMessage((_, bytes) => answers.push(decodeOrNull(messageSchema, bytes, 'message')))

@@ -1,5 +1,5 @@
 // Goal: an invited guest can neither block its host nor cut off another guest that keeps reading. Method: the two ends of an invited connection, whose
-// link the test holds up, and a clock that stands still.
+// link the test holds up, and a clock that only the test advances.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'

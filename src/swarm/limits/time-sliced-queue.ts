@@ -1,4 +1,5 @@
-// Queue of received messages that are handled in time slices, for a connection whose sender cannot be made to wait.
+// Queue of received messages that are handled in time slices, for a connection whose sender cannot be made to wait. With
+// `TimeSlices`, each would be a promise that wakes after every slice.
 
 import { FifoQueue } from '../../core/fifo-queue.ts'
 import { nextTask } from '../async/sleep.ts'

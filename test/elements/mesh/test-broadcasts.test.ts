@@ -118,10 +118,11 @@ it('a path ends where a report is missing, and a cycle of invented reports has n
 
 it('a member still reports when more ids have sent it a copy than a room has members', async () => {
   const [room, other] = await joinPair()
-  const [own] = [testsIn(room), testsIn(other)]
+  const own = testsIn(room)
+  testsIn(other)
   other.on('delivery', ({ duplicatesFrom }) => {
     for (let number = 0; number < 200; number++) (duplicatesFrom as Set<PeerId>).add(peerId(`eve ${number}`))
   })
-  own!.send()
-  await eventually(() => own!.latest?.reports.get(other.self)?.duplicateCount).toBe(127)
+  own.send()
+  await eventually(() => own.latest?.reports.get(other.self)?.duplicateCount).toBe(127)
 })

@@ -264,7 +264,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   #acceptAgain(replica: LocalReplica<V, Node>, from: PeerId, node: PeerId, position: ClusterLogPosition): boolean {
     if (this.isMoving(node)) return false
     const sender = this.#senders.get(node)
-    if (sender === undefined) return true // this page has reloaded
+    if (sender === undefined) return true // the node has not migrated here since this page was loaded
     if (!isWriterOf(sender.writer, from)) return false // it may be a copy, and `from` would delete the real disk
     const host = replica.environment.hosts.get(node)!
     if (sender.hasRestarted || sender.writer === position.writer || hasFaultInEffect(host)) return true
