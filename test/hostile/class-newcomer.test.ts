@@ -38,10 +38,10 @@ const lateAnn =
       const channel = room.channel(name, schemas)
       const [onMessage, ask] = [channel.onMessage.bind(channel), channel.ask.bind(channel)]
       channel.onMessage = listener =>
-        onMessage((from, message, isBroadcast) =>
+        onMessage((from, message) =>
           from === 'ann' && isLate(message as ClusterMessage)
-            ? void setTimeout(() => room.peers.has(from) && listener(from, message, isBroadcast), 500)
-            : listener(from, message, isBroadcast),
+            ? void setTimeout(() => room.peers.has(from) && listener(from, message), 500)
+            : listener(from, message),
         )
       channel.ask = async (to, ...question) => {
         if (to === 'ann') await sleep(500)

@@ -37,8 +37,8 @@ it('a voter whose ballot was held back keeps the result when the next vote begin
   const { chair, pages, start } = await startVote(channel => {
     const onMessage = channel.onMessage.bind(channel)
     channel.onMessage = handler =>
-      onMessage((from, sent, isBroadcast) => {
-        if (sent.type !== 'agreement' || sent.message.type !== 'request') handler(from, sent, isBroadcast)
+      onMessage((from, sent) => {
+        if (sent.type !== 'agreement' || sent.message.type !== 'request') handler(from, sent)
       })
   })
   pages[0]!.session.vote!.vote(1).catch(() => {}) // it is never executed

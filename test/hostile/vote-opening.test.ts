@@ -30,9 +30,9 @@ async function openVote(evesId: string, isIgnored = (_command: VoteCommand) => f
   const channel: VoteChannel = room.channel(voteChannelName(''), voteChannelSchemas)
   const onMessage = channel.onMessage.bind(channel)
   channel.onMessage = handler =>
-    onMessage((from, sent, isBroadcast) => {
+    onMessage((from, sent) => {
       const request = sent.type === 'agreement' && sent.message.type === 'request' ? sent.message.request : null
-      if (request === null || !isIgnored(request.command as VoteCommand)) handler(from, sent, isBroadcast)
+      if (request === null || !isIgnored(request.command as VoteCommand)) handler(from, sent)
     })
   vi.spyOn(room, 'channel').mockReturnValue(channel as never)
   const eve = new VoteSession(room, { question: '', changed: () => {} })

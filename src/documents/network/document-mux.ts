@@ -2,11 +2,11 @@
 
 import { toHex } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
-import type { Schema } from '../../core/schema.ts'
 import { Semaphore } from '../../swarm/async/semaphore.ts'
 import { waitAtMost } from '../../swarm/async/sleep.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
+import type { ChannelOptions } from '../../swarm/messaging/typed-channel.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
 import {
   announcementRate,
@@ -36,7 +36,7 @@ export interface DocumentRoom {
   readonly id: string
   readonly peers: DocumentRoomPeers
   on(name: 'peer' | 'left', listener: (peer: { readonly id: PeerId }) => void): () => void
-  channel<Message>(name: string, schemas: { readonly message: Schema<Message> }): MuxChannel<Message>
+  channel<Message>(name: string, options: ChannelOptions<never, never, Message>): MuxChannel<Message>
   onLeave(handler: () => Promise<void> | void): void
   /** Disconnects a peer that violates the protocol. */
   ban(peer: PeerId, reason: string): void
@@ -45,7 +45,7 @@ export interface DocumentRoom {
 export interface MuxChannel<Message> {
   send(to: PeerId, message: Message): Promise<void>
   broadcast(message: Message): Promise<void>
-  onMessage(listener: (from: PeerId, message: Message, isBroadcast: boolean) => void): () => void
+  onMessage(listener: (from: PeerId, message: Message) => void): () => void
 }
 
 /** Sends the messages of one open document. */
@@ -121,11 +121,9 @@ class DocumentMux {
 
   constructor(room: DocumentRoom) {
     this.#room = room
-    this.#roomChannel = room.channel(documentsChannelName, { message: muxedMessage })
+    this.#roomChannel = room.channel(documentsChannelName, { message: muxedMessage, mayBeBroadcast })
     const unsubscribes = [
-      this.#roomChannel.onMessage((from, muxed, isBroadcast) => {
-        if (!isBroadcast || mayBeBroadcast(muxed.message)) this.#receive(from, muxed)
-      }),
+      this.#roomChannel.onMessage((from, muxed) => this.#receive(from, muxed)),
       room.on('peer', ({ id }) => {
         this.#tabTransport?.addPeer(id)
         this.#notifyListeners(listener => listener.onPeerJoined(id))
@@ -281,4 +279,4 @@ class DocumentMux {
 }
 
 /** Not a request for edits, in one piece or in chunks: all pages would connect with its sender, and send it the document. */
-const mayBeBroadcast = (message: DocumentMessage): boolean => !('step' in message) || message.step === 'update'
+const mayBeBroadcast = ({ message }: MuxedMessage): boolean => !('step' in message) || message.step === 'update'

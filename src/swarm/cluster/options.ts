@@ -2,9 +2,8 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import type { Protocol, Vocabulary } from '../../core/protocol.ts'
-import type { PartialChannelSchemas } from '../messaging/channel-registry.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
-import type { Channel } from '../messaging/typed-channel.ts'
+import type { Channel, ChannelOptions } from '../messaging/typed-channel.ts'
 import type { ClusterStore } from './hosting/durable-store.ts'
 import type { ClusterPermissions } from './permissions.ts'
 
@@ -12,7 +11,7 @@ export interface ClusterRoom {
   readonly self: PeerId
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
   on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
-  channel<A, B, N>(name: string, schemas: PartialChannelSchemas<A, B, N>): Channel<A, B, N>
+  channel<A, B, N>(name: string, options: ChannelOptions<A, B, N>): Channel<A, B, N>
   onLeave(leaveHandler: () => Promise<void> | void): () => void
 }
 

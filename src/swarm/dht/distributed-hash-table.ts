@@ -2,11 +2,11 @@
 // implementation is loaded with the first request, whether local or remote.
 
 import type { PeerId } from '../../core/ids.ts'
-import { bytesOf, type Schema } from '../../core/schema.ts'
+import { bytesOf } from '../../core/schema.ts'
 import { deadline, raceWithSignal } from '../async/deadline.ts'
 import { loadOnce } from '../async/load-once.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
-import type { Channel } from '../messaging/typed-channel.ts'
+import type { Channel, ChannelOptions } from '../messaging/typed-channel.ts'
 import type { RoomKademlia } from './kademlia.ts'
 
 /** A value as text, and the ids of peers closer to its key. */
@@ -27,7 +27,7 @@ export interface DhtOptions {
 export interface DhtRoom {
   readonly self: PeerId
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
-  channel(name: string, schemas: { message: Schema<Uint8Array> }): DhtChannel
+  channel(name: string, options: ChannelOptions<never, never, Uint8Array>): DhtChannel
   on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
   onLeave(handler: () => void): void
 }
@@ -38,13 +38,15 @@ export class DistributedHashTable {
   readonly #open: () => Promise<RoomKademlia>
 
   constructor(room: DhtRoom) {
-    const channel = room.channel('tabswarm lookup', { message: bytesOf(dhtMessageBytesMax) })
+    const channel = room.channel('tabswarm lookup', {
+      message: bytesOf(dhtMessageBytesMax),
+      mayBeBroadcast: () => false,
+    })
     this.#open = loadOnce(async () => {
       const { RoomKademlia } = await import('./kademlia.ts')
       return new RoomKademlia(room, channel)
     })
-    channel.onMessage((from, message, isBroadcast) => {
-      if (isBroadcast) return // or one message would make all members answer, and connect with its sender
+    channel.onMessage((from, message) => {
       this.#open().then(
         kademlia => kademlia.receive(from, message),
         () => {}, // as if the message was lost; a request of this page reports the error

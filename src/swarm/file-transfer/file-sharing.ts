@@ -25,10 +25,8 @@ import {
   type FilesChannel,
   type FilesMessage,
   filesChannelName,
-  filesMessage,
+  filesChannelOptions,
   idOf,
-  pieceAnswer,
-  pieceRequest,
   piecesIn,
 } from './messages.ts'
 import { hasManyFreePlaces, placeForOffer, reassignOneOffer } from './offer-limits.ts'
@@ -72,8 +70,8 @@ export class FileSharing {
   constructor(options: FileSharingOptions) {
     this.#options = options
     const { room } = options
-    this.#channel = room.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
-    this.#channel.onMessage((from, message, isBroadcast) => this.#receive(from, message, isBroadcast))
+    this.#channel = room.channel(filesChannelName, filesChannelOptions)
+    this.#channel.onMessage((from, message) => this.#receive(from, message))
     this.#channel.answer(({ number, ...key }, context) =>
       this.#semaphores.of(context.from).reads.run(context.signal, () => {
         const file = this.#fileFor(context.from, key) // not earlier: it can become private while the request waits
@@ -214,8 +212,8 @@ export class FileSharing {
     if (this.#partlyListed.delete(offeredBy)) this.#messageLimit.requestOffers(offeredBy)
   }
 
-  #receive(from: PeerId, message: FilesMessage, isBroadcast: boolean): void {
-    if ((isBroadcast && message.type === 'hello') || !this.#messageLimit.take(from, message)) return
+  #receive(from: PeerId, message: FilesMessage): void {
+    if (!this.#messageLimit.take(from, message)) return
     if (message.type === 'hello') return this.#sendOffers(from)
     if (message.type === 'requestOffers') return this.#distantOffers.answer(from)
     if (message.type === 'offer') this.#listOffered(from, message)

@@ -10,7 +10,7 @@ const fileKey = { root: textOf(64), size: intBetween(0, fileBytesMax) }
 const number = intBetween(1, piecesMax)
 
 export const filesMessage = variantOf({
-  /** The sender begins to share files, or has missed messages, and wants those of the receiver. Ignored as a broadcast: all would connect. */
+  /** The sender begins to share files, or has missed messages, and wants those of the receiver. */
   hello: {},
   /** The sender has this file, or downloads it. A private one is only for the receiver. */
   offer: {
@@ -69,6 +69,12 @@ export function piecesIn({
 }
 
 export const filesChannelName = 'tabswarm files'
+export const filesChannelOptions = {
+  ask: pieceRequest,
+  answer: pieceAnswer,
+  message: filesMessage,
+  mayBeBroadcast: ({ type }: FilesMessage) => type !== 'hello',
+}
 export type FilesChannel = Channel<PieceRequest, PieceAnswer, FilesMessage>
 
 export const idOf = ({ root, size }: FileKey): string => `${root} ${size}`

@@ -2,10 +2,10 @@
 // implementation is loaded when the page first uses it; until then, the page ignores the files of others.
 
 import type { PeerId } from '../../core/ids.ts'
-import type { Schema } from '../../core/schema.ts'
 import { loadOnce } from '../async/load-once.ts'
 import { callIsolated } from '../async/throw-later.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
+import type { ChannelOptions } from '../messaging/typed-channel.ts'
 import type { FileSharing } from './file-sharing.ts'
 import type { FileStore } from './file-store.ts'
 import type { FilesChannel, FilesMessage, PieceAnswer, PieceRequest } from './messages.ts'
@@ -51,10 +51,7 @@ export interface FilesRoom {
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
   on(name: 'peer' | 'changed' | 'left', listener: (peer: RoomPeer) => void): () => void
   onLeave(handler: () => void): void
-  channel(
-    name: string,
-    schemas: { ask: Schema<PieceRequest>; answer: Schema<PieceAnswer>; message: Schema<FilesMessage> },
-  ): FilesChannel
+  channel(name: string, options: ChannelOptions<PieceRequest, PieceAnswer, FilesMessage>): FilesChannel
 }
 
 export type OpenFileStore = () => Promise<FileStore>

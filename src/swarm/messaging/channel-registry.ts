@@ -8,14 +8,7 @@ import { jsonOrBytes } from '../encoding/value-schemas.ts'
 import { channelPayloadBytesMax, nameBytesMax, truncateText } from './messages.ts'
 import { multipartBytesMax } from './multipart-payload.ts'
 import type { AskOptions } from './request-response.ts'
-import { Channel, type PeerAskHandler, type PeerMessageListener } from './typed-channel.ts'
-
-/** Schemas of a channel; each of the three defaults to any JSON value or bytes. */
-export interface PartialChannelSchemas<Ask, Answer, Message> {
-  readonly ask?: Schema<Ask>
-  readonly answer?: Schema<Answer>
-  readonly message?: Schema<Message>
-}
+import { Channel, type ChannelOptions, type PeerAskHandler, type PeerMessageListener } from './typed-channel.ts'
 
 export interface ChannelRegistryOptions {
   readonly ask: (to: PeerId, channel: string, question: Uint8Array, options: AskOptions) => Promise<Uint8Array>
@@ -36,7 +29,7 @@ export class ChannelRegistry {
 
   open<Ask, Answer, Message>(
     name: string,
-    schemas: PartialChannelSchemas<Ask, Answer, Message>,
+    options: ChannelOptions<Ask, Answer, Message>,
   ): Channel<Ask, Answer, Message> {
     assert(truncateText(name, nameBytesMax) === name, `a channel name has at most ${nameBytesMax} bytes`)
     const { ask, send, broadcast } = this.#options
@@ -49,9 +42,10 @@ export class ChannelRegistry {
         addMessageListener: listener => this.#messageListeners.on(name, received => listener(...received)),
       },
       {
-        ask: schemas.ask ?? jsonOrBytesUpTo(multipartBytesMax - 8),
-        answer: schemas.answer ?? jsonOrBytesUpTo(multipartBytesMax - 8),
-        message: schemas.message ?? untypedMessage,
+        ask: options.ask ?? jsonOrBytesUpTo(multipartBytesMax - 8),
+        answer: options.answer ?? jsonOrBytesUpTo(multipartBytesMax - 8),
+        message: options.message ?? untypedMessage,
+        mayBeBroadcast: options.mayBeBroadcast ?? (() => true),
       },
     )
   }

@@ -1,6 +1,7 @@
 // Typed channel of a room: questions, answers, messages and broadcasts under one name, encoded and validated by
 // schemas.
 
+import { assert } from '../../core/assert.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { Schema } from '../../core/schema.ts'
 import { decodeIfValid, encodeWithSchema } from '../encoding/schema-codec.ts'
@@ -16,11 +17,16 @@ export interface ChannelTransport {
   addMessageListener(listener: PeerMessageListener): () => void
 }
 
-/** Schemas of the three payload types of a channel. */
-export interface ChannelSchemas<Ask, Answer, Message> {
-  readonly ask: Schema<Ask>
-  readonly answer: Schema<Answer>
-  readonly message: Schema<Message>
+/** Each of the three schemas defaults to any JSON value or bytes. */
+export interface ChannelOptions<Ask, Answer, Message> {
+  readonly ask?: Schema<Ask>
+  readonly answer?: Schema<Answer>
+  readonly message?: Schema<Message>
+  /**
+   * By default all messages. Exclude those that their receiver replies to: one broadcast would make all members reply,
+   * and connect with its sender.
+   */
+  readonly mayBeBroadcast?: (message: Message) => boolean
 }
 
 export type PeerAskHandler = (from: PeerId, question: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>
@@ -37,11 +43,11 @@ const errorsOfQuestions = new WeakSet<AskError>()
 
 export class Channel<Ask, Answer, Message = Uint8Array> {
   readonly #transport: ChannelTransport
-  readonly #schemas: ChannelSchemas<Ask, Answer, Message>
+  readonly #options: Required<ChannelOptions<Ask, Answer, Message>>
 
-  constructor(transport: ChannelTransport, schemas: ChannelSchemas<Ask, Answer, Message>) {
+  constructor(transport: ChannelTransport, options: Required<ChannelOptions<Ask, Answer, Message>>) {
     this.#transport = transport
-    this.#schemas = schemas
+    this.#options = options
   }
 
   /** Rejects with an `AskError`, whose outcome tells whether the question may have been processed. */
@@ -50,7 +56,7 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
       if (error instanceof AskError) errorsOfQuestions.add(error)
       throw error
     })
-    const decoded = decodeIfValid(this.#schemas.answer, answer, 'answer')
+    const decoded = decodeIfValid(this.#options.answer, answer, 'answer')
     if (decoded === null) throw new AskError('unknown', `${to} sent a malformed answer`)
     return decoded.value
   }
@@ -62,7 +68,7 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
   answer(handler: (ask: Ask, context: AskContext) => Answer | Promise<Answer>): () => void {
     const timeSlices = new TimeSlices()
     return this.#transport.setAskHandler(async (from, question, signal) => {
-      const ask = decodeIfValid(this.#schemas.ask, question, 'ask')
+      const ask = decodeIfValid(this.#options.ask, question, 'ask')
       if (ask === null) throw new AskError('refused', 'malformed question')
       try {
         const result = handler(ask.value, { from, signal })
@@ -90,12 +96,14 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
 
   /** Sends to all members, once each. Resolves when the slowest can take more. */
   async broadcast(message: Message): Promise<void> {
-    await this.#transport.broadcast(this.#encode('message', message))
+    const bytes = this.#encode('message', message)
+    assert(this.#options.mayBeBroadcast(message), 'the channel allows this message to be broadcast')
+    await this.#transport.broadcast(bytes)
   }
 
   /** Throws `MalformedError`, which names the field, if the value is not valid. */
   #encode<Type extends 'ask' | 'answer' | 'message'>(type: Type, value: unknown): Uint8Array {
-    const schema = this.#schemas[type] as Schema<unknown>
+    const schema = this.#options[type] as Schema<unknown>
     return encodeWithSchema(schema, schema.check(value, type))
   }
 
@@ -103,10 +111,11 @@ export class Channel<Ask, Answer, Message = Uint8Array> {
    * Receives messages and broadcasts until the returned function is called. Those of one sender arrive in order, except for
    * broadcasts while it has no connection with some member, as in a room of more than 13.
    */
-  onMessage(listener: (from: PeerId, message: Message, isBroadcast: boolean) => void): () => void {
+  onMessage(listener: (from: PeerId, message: Message) => void): () => void {
     return this.#transport.addMessageListener((from, bytes, isBroadcast) => {
-      const message = decodeIfValid(this.#schemas.message, bytes, 'message')
-      if (message !== null) listener(from, message.value, isBroadcast) // else its page uses other schemas
+      const message = decodeIfValid(this.#options.message, bytes, 'message')
+      if (message === null) return // its page uses other schemas
+      if (!isBroadcast || this.#options.mayBeBroadcast(message.value)) listener(from, message.value)
     })
   }
 }

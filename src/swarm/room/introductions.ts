@@ -61,10 +61,11 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
       }
     },
     useConnectionsOf(room) {
-      const channel = room.channel(introductionsChannelName, { message: bytesOf(introductionBytesMax) })
-      channel.onMessage((from, bytes, isBroadcast) => {
-        if (!isBroadcast) forwarder?.receive(from, bytes) // or each neighbour of its receiver would forward a copy
+      const channel = room.channel(introductionsChannelName, {
+        message: bytesOf(introductionBytesMax),
+        mayBeBroadcast: () => false, // each neighbour of its receiver would forward a copy
       })
+      channel.onMessage((from, bytes) => forwarder?.receive(from, bytes))
       const update = () => {
         // A tunnel cannot carry itself.
         const connected = [...room.peers.values()]

@@ -18,11 +18,11 @@ import type { Invitations } from '../invitations/network-adapter.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { SharedMedia } from '../media/shared-media.ts'
 import { StreamError, type StreamOptions } from '../messaging/byte-streams.ts'
-import { ChannelRegistry, type PartialChannelSchemas, untypedMessage } from '../messaging/channel-registry.ts'
+import { ChannelRegistry, untypedMessage } from '../messaging/channel-registry.ts'
 import { nameBytesMax, payloadBytesMax, presenceBytesMax, truncateText } from '../messaging/messages.ts'
 import { AskError, type AskOptions } from '../messaging/request-response.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
-import type { Channel } from '../messaging/typed-channel.ts'
+import type { Channel, ChannelOptions } from '../messaging/typed-channel.ts'
 import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 import type { IceOptions } from '../webrtc/prepared-peer-connection.ts'
 import type { RoomEvents } from './events.ts'
@@ -177,9 +177,9 @@ export class Room {
    */
   channel<Ask = any, Answer = any, Message = any>(
     name: string,
-    schemas: PartialChannelSchemas<Ask, Answer, Message> = {},
+    options: ChannelOptions<Ask, Answer, Message> = {},
   ): Channel<Ask, Answer, Message> {
-    return this.#channels.open(name, schemas)
+    return this.#channels.open(name, options)
   }
 
   /** Opens a byte stream to one peer, with backpressure: `file.stream().pipeTo(room.stream(peer, { name }))`. */

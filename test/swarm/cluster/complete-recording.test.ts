@@ -25,8 +25,8 @@ const losesStatuses =
       const channel = room.channel(name, schemas)
       const onMessage = channel.onMessage.bind(channel)
       channel.onMessage = listener =>
-        onMessage((from, message, isBroadcast) => {
-          if ((message as ClusterMessage).type !== 'status' || !isLost(from)) listener(from, message, isBroadcast)
+        onMessage((from, message) => {
+          if ((message as ClusterMessage).type !== 'status' || !isLost(from)) listener(from, message)
         })
       return channel
     },

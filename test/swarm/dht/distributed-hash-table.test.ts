@@ -137,7 +137,7 @@ class Table {
       channel: () => ({
         send: async (to, message) => queueMicrotask(() => this.#listeners.get(to)!(self, message)),
         onMessage: listener => {
-          this.#listeners.set(self, (from, message) => listener(from, message, false))
+          this.#listeners.set(self, listener)
           return () => {}
         },
       }),

@@ -208,6 +208,17 @@ describe('channel messages', () => {
     expect(received.filter(line => line.includes('>bob'))).toEqual(['ann>bob 1', 'ann>bob 2', 'ann>bob 3'])
     expect(received).toContain('ann>eve 2')
   })
+  it('that may not be broadcast are refused by their sender, and dropped by their receiver', async () => {
+    const [room, other] = await joinPair()
+    const options = { ...schemas, mayBeBroadcast: ({ count }: { count: number }) => count > 1 }
+    const received: number[] = []
+    other.channel('counts', options).onMessage((_, { count }) => received.push(count))
+    await expect(room.channel('counts', options).broadcast({ count: 0 })).rejects.toThrow('to be broadcast')
+    await room.channel('counts', schemas).broadcast({ count: 0 })
+    await room.channel('counts', options).send(bob, { count: 1 })
+    await room.channel('counts', options).broadcast({ count: 2 })
+    await eventually(() => received).toEqual([1, 2])
+  })
   it('reach several listeners, each of which can unsubscribe', async () => {
     const [room, other] = await joinPair()
     const received: string[] = []
