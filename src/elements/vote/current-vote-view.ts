@@ -78,7 +78,10 @@ function renderClosed({ vote, texts, language, save, repeat, leave }: CurrentVot
     </div>`
 }
 
-/** It can always be left: any member can begin a vote, and never end it. */
+/**
+ * It can always be left: any member can begin a vote, and never end it. Latecomers come last, or one could put the button that
+ * admits it where the chair is about to click.
+ */
 function renderOpen(options: CurrentVoteViewOptions, names: (ids: readonly PeerId[]) => string): TemplateResult {
   const { vote, texts, isPresent, leave, latecomers } = options
   const { result, committee, quorum, phase } = vote
@@ -90,14 +93,14 @@ function renderOpen(options: CurrentVoteViewOptions, names: (ids: readonly PeerI
         ${missing.length === 0 ? nothing : html`<span class="quiet">${texts.missing(names(missing.map(({ voter }) => voter.id)))}</span>`}</p>
       ${presentCount < quorum ? html`<p class="warning">${texts.stalled(presentCount, quorum)}</p>` : nothing}
     </div>
+    ${vote.isVoter && vote.ownChoice !== null ? renderEnding(options) : nothing}
+    <div><button type="button" part="button" @click=${leave}>${texts.leave}</button></div>
     ${repeat(
       latecomers,
       ({ id, name }) => `${id} ${name}`, // a member can ask again with another name
       latecomer =>
-        html`<button type="button" part="button" @click=${() => vote.admit(latecomer)}>${texts.admit(latecomer.name)}</button>`,
-    )}
-    ${vote.isVoter && vote.ownChoice !== null ? renderEnding(options) : nothing}
-    <div><button type="button" part="button" @click=${leave}>${texts.leave}</button></div>`
+        html`<div><button type="button" part="button" @click=${() => vote.admit(latecomer)}>${texts.admit(latecomer.name)}</button></div>`,
+    )}`
 }
 
 function renderBallot({ vote, texts, isPresent, join }: CurrentVoteViewOptions): TemplateResult {

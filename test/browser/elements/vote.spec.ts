@@ -184,17 +184,21 @@ test('a question that is being typed is still there after the vote of another me
   expect(await voteOn(eve).getByLabel('Question').inputValue()).toBe('')
 })
 
-test('the focus does not pass from the button that admits one latecomer to that for another @soak', async ({
+test('the button that admits a latecomer moves no other, and does not get the focus from that for another @soak', async ({
   context,
 }) => {
   const [ann] = (await joinAll(context, 'late', ['Ann', 'Ben'])) as [Page, Page]
   await start(ann, 1)
   const admit = (name: string) => voteOn(ann).getByRole('button', { name: `Let ${name} vote` })
+  const leave = voteOn(ann).getByRole('button', { name: en.leave })
+  const offsetOfLeave = async () => (await leave.boundingBox())!.y - (await voteOn(ann).boundingBox())!.y
+  const offset = await offsetOfLeave()
   for (const name of ['Dan', 'Eve']) {
     const page = await joinRoomsPage(context, { origin: pages.origin, room: 'late', name })
     await voteOn(page).getByRole('button', { name: en.askToVote }).press('Enter')
     await expect(admit(name)).toBeVisible()
   }
+  expect(await offsetOfLeave()).toBe(offset)
   await admit('Dan').press('Enter')
   await expect(admit('Dan')).toHaveCount(0)
   await impatientExpect(admit('Eve')).not.toBeFocused()
