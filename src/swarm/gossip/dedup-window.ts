@@ -47,10 +47,18 @@ class SessionWindow {
   addIfNew(number: number): boolean {
     if (this.has(number)) return false
     const word = wordOf(number)
-    this.#highestWord = Math.max(this.#highestWord, word - wordCount)
-    while (this.#highestWord < word) this.#words[++this.#highestWord % wordCount] = 0
+    if (word > this.#highestWord) this.#advanceTo(word)
     this.#words[word % wordCount]! |= bitOf(number)
     return true
+  }
+
+  /** An author can skip a whole window with each broadcast. */
+  #advanceTo(word: number): void {
+    const start = (this.#highestWord + 1) % wordCount
+    const end = start + Math.min(word - this.#highestWord, wordCount)
+    this.#words.fill(0, start, end)
+    if (end > wordCount) this.#words.fill(0, 0, end - wordCount)
+    this.#highestWord = word
   }
 }
 
