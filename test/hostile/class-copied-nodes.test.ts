@@ -1,10 +1,15 @@
 // Goal: a student who hands her node to several devices, or names an offer that she never writes, does not cost these their own nodes.
 // Method: a class in which she is given one node, in simulated time.
 
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/core/ids.ts'
+import { sleep } from '../../src/swarm/async/sleep.ts'
+import { memoryClusterStore } from '../../src/swarm/cluster/hosting/durable-store.ts'
+import { LocalReplica } from '../../src/swarm/cluster/local-replica.ts'
 import { restartTimeoutMs } from '../../src/swarm/cluster/log/merge-queue.ts'
 import { absenceGraceMs } from '../../src/swarm/cluster/ownership/node-writers.ts'
+import { arrivalRate, NodeMigrator } from '../../src/swarm/cluster/placement/node-migration.ts'
+import { StatusSender } from '../../src/swarm/cluster/routing/status-sender.ts'
 import { InMemoryPages } from '../swarm/cluster/in-memory-pages.ts'
 import { advanceTimeUntilSettled } from '../swarm/simulated-time.ts'
 import { entryOf, epoch, faultEntry, joinEve, lecturer, openInClass, startEntry } from './class-pages.ts'
@@ -17,6 +22,7 @@ beforeEach(() => {
 afterEach(async () => {
   await pages.close()
   vi.useRealTimers()
+  vi.restoreAllMocks()
 })
 
 const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms)
@@ -79,4 +85,77 @@ it('the receiver of a node keeps it over a short absence, also while its offer i
   pages.cut()
   await wait(restartTimeoutMs)
   expect(cluster.participantsByNode.get(annsNode)).toBe('bob')
+})
+
+describe('with a single node', () => {
+  const n1 = peerId('n1')
+
+  /** Eve hosts it. */
+  async function openClassOfEve() {
+    const { cluster } = await openInClass(pages, lecturer)
+    const eve = await joinEve(pages)
+    const writers = new Map<PeerId, string>()
+    eve.channel.onMessage((from, message) => message.type === 'status' && writers.set(from, message.writer))
+    eve.channel.answer(() => ({ type: 'nodeAccepted', isTaken: true }))
+    eve.claim([], false)
+    await wait(5000)
+    eve.write([startEntry(n1)])
+    eve.claim([n1])
+    await wait(5000)
+    const handTo = (name: string, index: number) =>
+      eve.channel.ask(peerId(name), {
+        type: 'acceptNode',
+        epoch,
+        node: n1,
+        position: { writer: eve.writer, index },
+        disk: null,
+      })
+    return { cluster, eve, writers, handTo }
+  }
+
+  it.each(['answer', 'status'])(
+    'the %s of a page that has reloaded with a copy does not cost the real disk',
+    async first => {
+      const { cluster, eve, writers, handTo } = await openClassOfEve()
+      const [store, acceptNode] = [memoryClusterStore(), NodeMigrator.prototype.acceptNode]
+      const ann = await openInClass(pages, 'ann')
+      const { room } = await openInClass(pages, 'bob', { store })
+      eve.claim([n1])
+      await wait(100)
+      await advanceTimeUntilSettled(handTo('bob', 999))
+      await room.leave()
+      expect((await openInClass(pages, 'bob', { store })).cluster.participantsByNode.get(n1)).toBe('bob')
+      eve.claim([])
+      const offeredTo = writers.get(peerId('ann'))
+      eve.write([entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo })])
+      await advanceTimeUntilSettled(handTo('ann', 1))
+      await wait(5000)
+      await openInClass(pages, 'cy')
+      const repeat = vi.spyOn(StatusSender.prototype, 'repeat')
+      ann.cluster.ask(n1, { type: 'keep', amount: 7 })
+      await wait(5000)
+      vi.spyOn(NodeMigrator.prototype, 'acceptNode').mockImplementation(async function (this: unknown, ...offer) {
+        if (first === 'status') for (const sender of new Set(repeat.mock.contexts)) (sender as StatusSender).repeat()
+        await sleep(100)
+        return await acceptNode.apply(this, offer)
+      })
+      await advanceTimeUntilSettled(ann.cluster.close())
+      await wait(5000)
+      expect([cluster.participantsByNode.get(n1), cluster.node(n1)?.total]).toEqual(['cy', 7])
+    },
+  )
+
+  it('a page accepts only a few copies of it in a row', async () => {
+    const { cluster, eve, handTo } = await openClassOfEve()
+    await openInClass(pages, 'ann')
+    eve.claim([n1])
+    const restartNode = vi.spyOn(LocalReplica.prototype, 'restartNode')
+    for (let count = 0; count < 200; count++) {
+      const watermarkUs = Math.round(1000 * (cluster.nowMs + 1000))
+      void eve.channel.broadcast({ type: 'logEntries', epoch, writer: eve.writer, first: 1, entries: [], watermarkUs })
+      void handTo('ann', 0)
+      await wait(20)
+    }
+    expect(restartNode).toHaveBeenCalledTimes(arrivalRate.capacity)
+  })
 })

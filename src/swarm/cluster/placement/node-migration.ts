@@ -5,6 +5,7 @@ import { decode, durableBytesMax, schemasOf } from '../../../core/codec.ts'
 import type { PeerId } from '../../../core/ids.ts'
 import type { Durable, Vocabulary } from '../../../core/protocol.ts'
 import { deadline } from '../../async/deadline.ts'
+import { RateLimiter } from '../../limits/rate-limiter.ts'
 import { partBytesMax } from '../../messaging/multipart-payload.ts'
 import { AskError } from '../../messaging/request-response.ts'
 import type { ClusterStore } from '../hosting/durable-store.ts'
@@ -21,6 +22,8 @@ interface NodeMove {
   readonly node: PeerId
   readonly to: PeerId
   readonly stopped: StoppedNode
+  /** That page has claimed the node before the offer: its status is about a copy, and no confirmation. */
+  readonly hadCopy: boolean
   /** How often the question was sent and not answered: the other page may host the node. */
   unansweredCount: number
   readonly startedMs: number
@@ -42,6 +45,9 @@ const joiningMs = 10_000
 /** After this time, a page that leaves gives up when an offer is declined: a member can decline with a new id each time. */
 const closingMsMax = 5000
 
+/** Of one node at this page. Each arrival writes a disk and broadcasts a status, and a host can hand over copy after copy. */
+export const arrivalRate = { perSecond: 0.2, capacity: 12 } as const
+
 export interface NodeMigratorOptions<V extends Vocabulary, Node> extends ParticipantNodesOptions {
   readonly name: string
   readonly hasNodePerParticipant: boolean
@@ -60,6 +66,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   readonly #arrivals = new Map<PeerId, Promise<boolean>>()
   /** By node: the writer whose offer this page has accepted, and whether it has had the node restarted since. */
   readonly #senders = new Map<PeerId, { readonly writer: string; readonly hasRestarted: boolean }>()
+  readonly #arrivalRate = new RateLimiter<PeerId>(arrivalRate)
   readonly #declinedOffers = new DeclinedOffers()
   #isMigrating = false
   /** The latest migration that `balance` has started. */
@@ -99,7 +106,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   /** Whether to believe a participant that claims the node. While an answer is missing, the node may have moved on. */
   mayHaveMovedTo(node: PeerId, participant: PeerId): boolean {
     const move = this.#moves.get(node)
-    return move !== undefined && (move.to === participant || move.unansweredCount > 0)
+    return move !== undefined && (move.to === participant ? !move.hadCopy : move.unansweredCount > 0)
   }
 
   /** Starts the next migration that balances the nodes, unless one is in progress. */
@@ -152,10 +159,12 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       hasDeclined,
     })
     if (to === null) return null
+    const status = placement.statusOf(to)!
     for (const node of hostedNodes.toReversed()) {
       if (!this.#isClosing && hasFaultInEffect(replica.environment.hosts.get(node)!)) continue
-      const stopped = replica.stopNodeForMigration(node, placement.statusOf(to)!.writer)
-      if (stopped !== null) return { node, to, stopped, unansweredCount: 0, startedMs: performance.now() }
+      const stopped = replica.stopNodeForMigration(node, status.writer)
+      const hadCopy = status.hostedNodes.includes(node)
+      if (stopped !== null) return { node, to, stopped, hadCopy, unansweredCount: 0, startedMs: performance.now() }
     }
     return null
   }
@@ -221,6 +230,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       placement.statusOf(from)?.writer === position.writer && isOfSender && writers.mayClaim(node, position.writer)
     const mayMove = !this.#options.hasNodePerParticipant && !this.#options.isObserver && !this.#isClosing
     if (!isOurs || !mayMove || replica.members.indexOf(node) < 0) return false
+    if (!this.#arrivalRate.take(node, 1, performance.now())) return false
     const schema = schemasOf(replica.options.protocol.vocabulary).durable
     let durable: Durable<V> | undefined
     try {
@@ -264,8 +274,8 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   #acceptAgain(replica: LocalReplica<V, Node>, from: PeerId, node: PeerId, position: ClusterLogPosition): boolean {
     if (this.isMoving(node)) return false
     const sender = this.#senders.get(node)
-    if (sender === undefined) return true // the node has not migrated here since this page was loaded
-    if (!isWriterOf(sender.writer, from)) return false // it may be a copy, and `from` would delete the real disk
+    // It may be a copy, and `from` would delete the real disk. After a reload, the status of this page confirms an earlier offer.
+    if (sender === undefined || !isWriterOf(sender.writer, from)) return false
     const host = replica.environment.hosts.get(node)!
     if (sender.hasRestarted || sender.writer === position.writer || hasFaultInEffect(host)) return true
     this.#senders.set(node, { ...sender, hasRestarted: true })
