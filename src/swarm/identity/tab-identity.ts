@@ -9,7 +9,7 @@ export const identitySlotsMax = 64
 /** How long a reloaded page waits for its predecessor to release the slot. */
 export const reloadTimeoutMs = 500
 
-/** Persistent storage of key seeds. */
+/** Persistent storage of key seeds. Each slot needs its own: a key is for one room and one tab. */
 export interface SeedStore {
   load(slot: string): Promise<Uint8Array | undefined>
   save(slot: string, seed: Uint8Array): Promise<void>
