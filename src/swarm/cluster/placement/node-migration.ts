@@ -22,8 +22,6 @@ interface NodeMove {
   readonly node: PeerId
   readonly to: PeerId
   readonly stopped: StoppedNode
-  /** That page has claimed the node before the offer: its status is about a copy, and no confirmation. */
-  readonly hadCopy: boolean
   /** How often the question was sent and not answered: the other page may host the node. */
   unansweredCount: number
   readonly startedMs: number
@@ -103,10 +101,9 @@ export class NodeMigrator<V extends Vocabulary, Node> {
     this.#moves.delete(node)
   }
 
-  /** Whether to believe a participant that claims the node. While an answer is missing, the node may have moved on. */
-  mayHaveMovedTo(node: PeerId, participant: PeerId): boolean {
-    const move = this.#moves.get(node)
-    return move !== undefined && (move.to === participant ? !move.hadCopy : move.unansweredCount > 0)
+  /** Whether to believe a participant that claims the node. Not before an answer was lost: its receiver may run a copy, and decline. */
+  mayHaveMoved(node: PeerId): boolean {
+    return (this.#moves.get(node)?.unansweredCount ?? 0) > 0
   }
 
   /** Starts the next migration that balances the nodes, unless one is in progress. */
@@ -159,12 +156,10 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       hasDeclined,
     })
     if (to === null) return null
-    const status = placement.statusOf(to)!
     for (const node of hostedNodes.toReversed()) {
       if (!this.#isClosing && hasFaultInEffect(replica.environment.hosts.get(node)!)) continue
-      const stopped = replica.stopNodeForMigration(node, status.writer)
-      const hadCopy = status.hostedNodes.includes(node)
-      if (stopped !== null) return { node, to, stopped, hadCopy, unansweredCount: 0, startedMs: performance.now() }
+      const stopped = replica.stopNodeForMigration(node, placement.statusOf(to)!.writer)
+      if (stopped !== null) return { node, to, stopped, unansweredCount: 0, startedMs: performance.now() }
     }
     return null
   }
@@ -230,7 +225,6 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       placement.statusOf(from)?.writer === position.writer && isOfSender && writers.mayClaim(node, position.writer)
     const mayMove = !this.#options.hasNodePerParticipant && !this.#options.isObserver && !this.#isClosing
     if (!isOurs || !mayMove || replica.members.indexOf(node) < 0) return false
-    if (!this.#arrivalRate.take(node, 1, performance.now())) return false
     const schema = schemasOf(replica.options.protocol.vocabulary).durable
     let durable: Durable<V> | undefined
     try {
@@ -240,7 +234,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       return false
     }
     const { nodeMemory, hosts } = replica.environment
-    if (!nodeMemory.reserve(node, durable)) return false
+    if (!this.#arrivalRate.take(node, 1, performance.now()) || !nodeMemory.reserve(node, durable)) return false
     const arrival = this.#startMovedNode(replica, request, durable).finally(() => {
       this.#arrivals.delete(node)
       if (!hosts.has(node)) nodeMemory.delete(node)

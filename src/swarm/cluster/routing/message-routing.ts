@@ -148,7 +148,7 @@ export class MessageRouter<V extends Vocabulary, Node> {
     if (!isWriterOf(status.writer, from)) return this.#options.reportProblem(from, 'status.writer: of another page')
     if (!this.#placement.updateStatus(from, status)) return
     for (const node of new Set(status.hostedNodes)) {
-      if (this.#migrator.mayHaveMovedTo(node, from)) this.#migrator.removeNode(replica, node)
+      if (this.#migrator.mayHaveMoved(node)) this.#migrator.removeNode(replica, node)
       if (!this.#absentNodes.isAbsent(replica, node)) continue // before the claims of all participants are searched for it
       if (replica.environment.hosts.has(node) || this.#placement.participantHosting(node) !== from) continue
       if (previous?.hostedNodes.includes(node)) this.#absentNodes.handleNodeReportedAgain(replica, node)
