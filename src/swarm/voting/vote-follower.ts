@@ -1,5 +1,5 @@
 // The questions of a page: for what it has missed of a vote, and whether others have been shown another result. A question opens a
-// connection, so without an open vote they are repeated only to members that have one.
+// connection, so they are repeated only to members that have one, or between the voters of an open vote.
 
 import type { PeerId } from '../../core/ids.ts'
 import { randomInteger } from '../identity/random-id.ts'
@@ -65,13 +65,11 @@ export class VoteFollower {
     if (signed !== null) this.#options.begin(signed)
   }
 
-  /** Until a vote is closed, its first voters have the latest state. */
+  /** Until a vote is closed, its first voters have the latest state. Who only watches does not connect with them: any member can invent a vote. */
   #sourcesOf(vote: CurrentVote | null): readonly PeerId[] {
     const { peers } = this.#options.room
-    if (vote === null || vote.phase === 'closed')
-      return [...peers.keys()].filter(id => peers.get(id)!.route !== viaOtherPeers)
-    const voters = vote.election.voters.map(({ id }) => id).filter(id => peers.has(id))
-    return voters.length > 0 ? voters : [...peers.keys()]
+    const voters = vote?.isParticipating ? vote.election.voters.map(({ id }) => id).filter(id => peers.has(id)) : []
+    return voters.length > 0 ? voters : [...peers.keys()].filter(id => peers.get(id)!.route !== viaOtherPeers)
   }
 
   /**

@@ -1,13 +1,27 @@
-// Goal: a page that waits for a vote opens no connections. Method: a room and a channel that the test provides.
+// Goal: a page opens connections only to the voters of a vote in which it takes part. Method: a room and a channel that the test provides.
 
 import { expect, it, vi } from 'vitest'
 import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { VoteFollower } from '../../../src/swarm/voting/vote-follower.ts'
 
-it('asks only connected members whether there is a vote', () => {
+const openVote = (voter: string, isParticipating: boolean) => ({
+  phase: 'voting',
+  election: { voters: [{ id: voter }] },
+  isParticipating,
+  repeatUncertifiedCommands() {},
+  openOwnBallot() {},
+  endOpeningWhenDue() {},
+})
+
+it.each([
+  ['a connected member whether there is a vote', null, 'ann'],
+  ['a connected member about a vote that it only watches', openVote('bob', false), 'ann'],
+  ['a connected member if the voters are away', openVote('nobody', true), 'ann'],
+  ['the other voters, also without a connection', openVote('bob', true), 'bob'],
+])('a page asks %s', (_, vote, asked) => {
   const peers = new Map(Object.entries({ ann: { route: 'direct' }, bob: { route: viaOtherPeers } }))
   const ask = vi.fn(async (_member: string) => null)
   const follower = new VoteFollower({ room: { peers }, channel: { ask } } as never)
-  for (let count = 0; count < 50; count++) follower.follow(null, null)
-  expect(new Set(ask.mock.calls.map(([member]) => member))).toEqual(new Set(['ann']))
+  for (let count = 0; count < 50; count++) follower.follow(vote as never, null)
+  expect(new Set(ask.mock.calls.map(([member]) => member))).toEqual(new Set([asked]))
 })
