@@ -10,9 +10,9 @@ import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
 import { randomInteger } from '../../swarm/identity/random-id.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import { AskError } from '../../swarm/messaging/request-response.ts'
-import type { RoomPeer } from '../../swarm/messaging/room-peer.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
+import { neighboursToPoll } from '../../swarm/room/neighbours-to-poll.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import {
   currentQuestionOf,
@@ -172,7 +172,9 @@ export class ClassSession {
     const lesson = this.#verifier.read(signed)
     if (lesson === null || !this.#isNewer(lesson)) return
     // When a class joins at once, the neighbours have asked before there was an answer.
-    if (this.#signed === null) for (const { id } of this.#neighbours) void this.#channel.send(id, signed)
+    if (this.#signed === null)
+      for (const { id, route } of this.#options.room.peers.values())
+        if (route !== viaOtherPeers) void this.#channel.send(id, signed)
     this.#lesson = lesson
     this.#signed = signed
     // The lecturer continues on this page.
@@ -233,14 +235,10 @@ export class ClassSession {
     if (lecturer !== null && !this.isLecturer) void this.#fetchLesson(lecturer)
   }
 
-  get #neighbours(): readonly RoomPeer[] {
-    return [...this.#options.room.peers.values()].filter(({ route }) => route !== viaOtherPeers)
-  }
-
   #repeat(): void {
-    const neighbours = this.#neighbours
+    const neighbours = neighboursToPoll(this.#options.room)
     const neighbour = neighbours[randomInteger(16) % neighbours.length]
-    if (neighbour !== undefined) void this.#fetchLesson(neighbour.id)
+    if (neighbour !== undefined) void this.#fetchLesson(neighbour)
     void this.#sendPrediction()
   }
 }

@@ -1,9 +1,9 @@
 // The questions of a page: for what it has missed of a vote, and whether others have been shown another result. A question opens a
-// connection, so they are repeated only to members that have one, or between the voters of an open vote.
+// connection, so they are repeated only to neighbours, or between the voters of an open vote.
 
 import type { PeerId } from '../../core/ids.ts'
 import { randomInteger } from '../identity/random-id.ts'
-import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
+import { neighboursToPoll } from '../room/neighbours-to-poll.ts'
 import type { Room } from '../room/room.ts'
 import type { CurrentVote } from './current-vote.ts'
 import type { SignedElection } from './election.ts'
@@ -69,7 +69,7 @@ export class VoteFollower {
   #sourcesOf(vote: CurrentVote | null): readonly PeerId[] {
     const { peers } = this.#options.room
     const voters = vote?.isParticipating ? vote.election.voters.map(({ id }) => id).filter(id => peers.has(id)) : []
-    return voters.length > 0 ? voters : [...peers.keys()].filter(id => peers.get(id)!.route !== viaOtherPeers)
+    return voters.length > 0 ? voters : neighboursToPoll(this.#options.room)
   }
 
   /**

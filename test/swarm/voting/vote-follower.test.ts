@@ -1,6 +1,8 @@
 // Goal: a page opens connections only to the voters of a vote in which it takes part. Method: a room and a channel that the test provides.
 
 import { expect, it, vi } from 'vitest'
+import { memberIds } from '../../../src/core/ids.ts'
+import { neighboursOf } from '../../../src/swarm/connections/topology.ts'
 import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { VoteFollower } from '../../../src/swarm/voting/vote-follower.ts'
 
@@ -21,7 +23,16 @@ it.each([
 ])('a page asks %s', (_, vote, asked) => {
   const peers = new Map(Object.entries({ ann: { route: 'direct' }, bob: { route: viaOtherPeers } }))
   const ask = vi.fn(async (_member: string) => null)
-  const follower = new VoteFollower({ room: { peers }, channel: { ask } } as never)
+  const follower = new VoteFollower({ room: { self: 'cy', peers }, channel: { ask } } as never)
   for (let count = 0; count < 50; count++) follower.follow(vote as never, null)
   expect(new Set(ask.mock.calls.map(([member]) => member))).toEqual(new Set([asked]))
+})
+
+it('a page that is connected with all members of a large room asks only its neighbours, so that the other connections close', () => {
+  const [self, ...others] = memberIds(30)
+  const peers = new Map(others.map(id => [id, { route: 'direct' }]))
+  const ask = vi.fn(async (_member: string) => null)
+  const follower = new VoteFollower({ room: { self, peers }, channel: { ask } } as never)
+  for (let count = 0; count < 500; count++) follower.follow(null, null)
+  expect(new Set(ask.mock.calls.map(([member]) => member))).toEqual(neighboursOf(self!, others))
 })
