@@ -1,6 +1,8 @@
 // Documents in a room that is too large for a full mesh.
 
 import { afterEach, expect, it, vi } from 'vitest'
+import { memberIds } from '../../src/core/ids.ts'
+import { documentHeartbeatIntervalMs } from '../../src/documents/limits.ts'
 import { openDocument } from '../../src/documents/open-document.ts'
 import type { SharedDocument } from '../../src/documents/public-types.ts'
 import { newDocumentKeys } from '../../src/documents/write-permission.ts'
@@ -9,6 +11,7 @@ import { eventually } from '../swarm/eventually.ts'
 import { delayed } from '../swarm/network-adapters/delayed-adapter.ts'
 import { enter, leaveLargeRooms, PartialMeshNetwork } from '../swarm/room/large-in-memory-rooms.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../swarm/simulated-time.ts'
+import { InMemoryRooms, insertText, textOf } from './in-memory-rooms.ts'
 
 afterEach(async () => {
   vi.useRealTimers()
@@ -88,3 +91,16 @@ it(
     await ofBob!.close()
   },
 )
+
+it('an open document does not keep the connections of a page that is connected with all members', async () => {
+  vi.useFakeTimers()
+  const keepConnected = vi.fn(() => true)
+  const rooms = new InMemoryRooms(adapter => (adapter.self === 'n1' ? { ...adapter, keepConnected } : adapter))
+  const [ann, ...others] = memberIds(14).map(id => rooms.join(id))
+  await vi.advanceTimersByTimeAsync(5000)
+  keepConnected.mockClear()
+  insertText(ann!, 'hello')
+  await vi.advanceTimersByTimeAsync(documentHeartbeatIntervalMs)
+  expect(others.map(textOf)).toEqual(others.map(() => 'hello'))
+  expect(keepConnected).not.toHaveBeenCalled()
+})

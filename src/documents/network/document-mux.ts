@@ -7,7 +7,7 @@ import { waitAtMost } from '../../swarm/async/sleep.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import type { ChannelOptions } from '../../swarm/messaging/typed-channel.ts'
-import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
+import { fullMeshNeighboursMax, viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
 import {
   announcementRate,
   heartbeatRate,
@@ -59,11 +59,11 @@ export interface DocumentChannel {
   /** Sends to all peers of the room, whether they have the document open or not. */
   broadcast(message: DocumentMessage): Promise<void>
   /**
-   * Sends to these peers, and to others only if one of them has no direct link. All messages of one call take the same route
+   * Sends to these peers, and to others only if these are many, or one has no direct link. All messages of one call take the same route
    * and arrive in order; each is sent when the previous one has been accepted.
    */
   multicast(ids: readonly PeerId[], messages: Iterable<DocumentMessage>): Promise<void>
-  /** False while the room has peers without a direct link: a broadcast can then overtake any message. */
+  /** False while the room is large, or has peers without a direct link: a broadcast can then overtake any message. */
   readonly isOrdered: () => boolean
   /** Receives no more. Peers ignore what follows the message `closed`, so they get it after the last edits have left. */
   close(editsSent: Promise<void>): Promise<void>
@@ -164,7 +164,7 @@ class DocumentMux {
         return this.#multicast(channel, [...this.#room.peers.keys()], [message])
       },
       multicast: (ids, messages) => this.#multicast(channel, ids, messages),
-      isOrdered: () => [...this.#room.peers.keys()].every(peer => this.#isLinked(peer)),
+      isOrdered: () => !this.#needsBroadcast([...this.#room.peers.keys()]),
       close: editsSent => this.#close(channel, editsSent),
     }
   }
@@ -199,7 +199,7 @@ class DocumentMux {
   }
 
   /**
-   * Sends over the direct links, to each peer as fast as it reads, or as a broadcast if a peer has none. Broadcasts arrive in any
+   * Sends over the direct links, to each peer as fast as it reads, or as a broadcast. Broadcasts arrive in any
    * order, so that peers without a link request what is sent in chunks.
    */
   async #multicast(channel: OpenChannel, ids: readonly PeerId[], toSend: Iterable<DocumentMessage>): Promise<void> {
@@ -210,7 +210,7 @@ class DocumentMux {
       for (const message of messages) this.#tabTransport?.send(tabPeers, { document: channel.id, message })
     const linked = roomPeers.filter(id => this.#isLinked(id))
     const first = messages[0]!
-    const isBroadcast = linked.length < roomPeers.length && first.type !== 'chunk'
+    const isBroadcast = this.#needsBroadcast(roomPeers) && first.type !== 'chunk'
     // Who is still sent chunks gets a broadcast edit too early, and again after them.
     const receivers = isBroadcast ? linked.filter(id => first.type === 'sync' && channel.queuedEdits.has(id)) : linked
     const sent = receivers.map(id => this.#sendAfterChunks(channel, id, messages))
@@ -256,6 +256,11 @@ class DocumentMux {
       for (const latest of announcements.values()) void this.#broadcast(channel, latest)
       announcements.clear()
     })
+  }
+
+  /** Also for many peers that have a link: a message to each would keep all these open in a large room. */
+  #needsBroadcast(peers: readonly PeerId[]): boolean {
+    return peers.length > fullMeshNeighboursMax || !peers.every(peer => this.#isLinked(peer))
   }
 
   #isLinked(peer: PeerId): boolean {
