@@ -110,13 +110,19 @@ describe('with a single node', () => {
         position: { writer: eve.writer, index },
         disk: null,
       })
-    return { cluster, eve, writers, handTo }
+    async function moveTo(name: string) {
+      const offeredTo = writers.get(peerId(name))
+      eve.claim([])
+      eve.write([entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo })])
+      await advanceTimeUntilSettled(handTo(name, 1))
+    }
+    return { cluster, eve, handTo, moveTo }
   }
 
   it.each(['answer', 'status'])(
     'the %s of a page that has reloaded with a copy does not cost the real disk',
     async first => {
-      const { cluster, eve, writers, handTo } = await openClassOfEve()
+      const { cluster, eve, handTo, moveTo } = await openClassOfEve()
       const [store, acceptNode] = [memoryClusterStore(), NodeMigrator.prototype.acceptNode]
       const ann = await openInClass(pages, 'ann')
       const { room } = await openInClass(pages, 'bob', { store })
@@ -125,10 +131,7 @@ describe('with a single node', () => {
       await advanceTimeUntilSettled(handTo('bob', 999))
       await room.leave()
       expect((await openInClass(pages, 'bob', { store })).cluster.participantsByNode.get(n1)).toBe('bob')
-      eve.claim([])
-      const offeredTo = writers.get(peerId('ann'))
-      eve.write([entryOf({ type: 'fault', fault: { type: 'crash', node: n1, disk: 'synced' }, offeredTo })])
-      await advanceTimeUntilSettled(handTo('ann', 1))
+      await moveTo('ann')
       await wait(5000)
       await openInClass(pages, 'cy')
       const repeat = vi.spyOn(StatusSender.prototype, 'repeat')
@@ -145,17 +148,23 @@ describe('with a single node', () => {
     },
   )
 
-  it('a page accepts only a few copies of it in a row', async () => {
-    const { cluster, eve, handTo } = await openClassOfEve()
+  it('a page accepts only a few copies of it in a row, and then the real one from another page', async () => {
+    const { cluster, eve, handTo, moveTo } = await openClassOfEve()
     await openInClass(pages, 'ann')
+    const bob = await openInClass(pages, 'bob')
     eve.claim([n1])
     const restartNode = vi.spyOn(LocalReplica.prototype, 'restartNode')
-    for (let count = 0; count < 200; count++) {
+    for (let count = 0; count < 100; count++) {
       const watermarkUs = Math.round(1000 * (cluster.nowMs + 1000))
       void eve.channel.broadcast({ type: 'logEntries', epoch, writer: eve.writer, first: 1, entries: [], watermarkUs })
       void handTo('ann', 0)
       await wait(20)
     }
     expect(restartNode).toHaveBeenCalledTimes(arrivalRate.capacity)
+    await moveTo('bob')
+    await wait(1000)
+    await advanceTimeUntilSettled(bob.cluster.close())
+    await wait(5000)
+    expect(cluster.participantsByNode.get(n1)).toBe('ann')
   })
 })

@@ -43,7 +43,7 @@ const joiningMs = 10_000
 /** After this time, a page that leaves gives up when an offer is declined: a member can decline with a new id each time. */
 const closingMsMax = 5000
 
-/** Of one node at this page. Each arrival writes a disk and broadcasts a status, and a host can hand over copy after copy. */
+/** Of one node from one participant. Each arrival writes a disk and broadcasts a status, and a host can hand over copy after copy. */
 export const arrivalRate = { perSecond: 0.2, capacity: 12 } as const
 
 export interface NodeMigratorOptions<V extends Vocabulary, Node> extends ParticipantNodesOptions {
@@ -64,7 +64,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
   readonly #arrivals = new Map<PeerId, Promise<boolean>>()
   /** By node: the writer whose offer this page has accepted, and whether it has had the node restarted since. */
   readonly #senders = new Map<PeerId, { readonly writer: string; readonly hasRestarted: boolean }>()
-  readonly #arrivalRate = new RateLimiter<PeerId>(arrivalRate)
+  readonly #arrivalRate = new RateLimiter<string>(arrivalRate)
   readonly #declinedOffers = new DeclinedOffers()
   #isMigrating = false
   /** The latest migration that `balance` has started. */
@@ -225,6 +225,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       placement.statusOf(from)?.writer === position.writer && isOfSender && writers.mayClaim(node, position.writer)
     const mayMove = !this.#options.hasNodePerParticipant && !this.#options.isObserver && !this.#isClosing
     if (!isOurs || !mayMove || replica.members.indexOf(node) < 0) return false
+    if (!this.#arrivalRate.take(`${from} ${node}`, 1, performance.now())) return false
     const schema = schemasOf(replica.options.protocol.vocabulary).durable
     let durable: Durable<V> | undefined
     try {
@@ -234,7 +235,7 @@ export class NodeMigrator<V extends Vocabulary, Node> {
       return false
     }
     const { nodeMemory, hosts } = replica.environment
-    if (!this.#arrivalRate.take(node, 1, performance.now()) || !nodeMemory.reserve(node, durable)) return false
+    if (!nodeMemory.reserve(node, durable)) return false
     const arrival = this.#startMovedNode(replica, request, durable).finally(() => {
       this.#arrivals.delete(node)
       if (!hosts.has(node)) nodeMemory.delete(node)
