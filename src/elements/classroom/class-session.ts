@@ -7,12 +7,11 @@ import { compareBytes } from '../../core/bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import { bytesOf, type Infer, nullable, textOf, uint, variantOf } from '../../core/schema.ts'
 import { startInterval } from '../../swarm/async/unthrottled-timers.ts'
-import { randomInteger } from '../../swarm/identity/random-id.ts'
 import { RateLimiter, TokenBucket } from '../../swarm/limits/rate-limiter.ts'
 import { AskError } from '../../swarm/messaging/request-response.ts'
 import type { Channel } from '../../swarm/messaging/typed-channel.ts'
 import { viaOtherPeers } from '../../swarm/network-adapters/network-adapter.ts'
-import { neighboursToPoll } from '../../swarm/room/neighbours-to-poll.ts'
+import { memberToPoll } from '../../swarm/room/member-to-poll.ts'
 import type { Room } from '../../swarm/room/room.ts'
 import {
   currentQuestionOf,
@@ -236,9 +235,8 @@ export class ClassSession {
   }
 
   #repeat(): void {
-    const neighbours = neighboursToPoll(this.#options.room)
-    const neighbour = neighbours[randomInteger(16) % neighbours.length]
-    if (neighbour !== undefined) void this.#fetchLesson(neighbour)
+    const member = memberToPoll(this.#options.room)
+    if (member !== undefined) void this.#fetchLesson(member)
     void this.#sendPrediction()
   }
 }

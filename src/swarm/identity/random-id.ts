@@ -8,3 +8,7 @@ export const randomInteger = (bits: number): number =>
 
 /** Sixteen hexadecimal digits. */
 export const randomId = (): string => toHex(crypto.getRandomValues(new Uint8Array(8)))
+
+/** Undefined for an empty list. */
+export const randomElement = <Element>(list: readonly Element[]): Element | undefined =>
+  list[randomInteger(32) % list.length]

@@ -1,9 +1,9 @@
 // The questions of a page: for what it has missed of a vote, and whether others have been shown another result. A question opens a
-// connection, so they are repeated only to neighbours, or between the voters of an open vote.
+// connection, so they are repeated only to members that have one, or between the voters of an open vote.
 
 import type { PeerId } from '../../core/ids.ts'
-import { randomInteger } from '../identity/random-id.ts'
-import { neighboursToPoll } from '../room/neighbours-to-poll.ts'
+import { randomElement } from '../identity/random-id.ts'
+import { memberToPoll } from '../room/member-to-poll.ts'
 import type { Room } from '../room/room.ts'
 import type { CurrentVote } from './current-vote.ts'
 import type { SignedElection } from './election.ts'
@@ -59,17 +59,17 @@ export class VoteFollower {
   }
 
   async #catchUp(vote: CurrentVote | null): Promise<void> {
-    const members = this.#sourcesOf(vote)
-    if (members.length === 0) return
-    const signed = await this.#ask(members[randomInteger(16) % members.length]!, vote)
+    const member = this.#sourceOf(vote)
+    if (member === undefined) return
+    const signed = await this.#ask(member, vote)
     if (signed !== null) this.#options.begin(signed)
   }
 
   /** Until a vote is closed, its first voters have the latest state. Who only watches does not connect with them: any member can invent a vote. */
-  #sourcesOf(vote: CurrentVote | null): readonly PeerId[] {
-    const { peers } = this.#options.room
-    const voters = vote?.isParticipating ? vote.election.voters.map(({ id }) => id).filter(id => peers.has(id)) : []
-    return voters.length > 0 ? voters : neighboursToPoll(this.#options.room)
+  #sourceOf(vote: CurrentVote | null): PeerId | undefined {
+    const { room } = this.#options
+    const voters = vote?.isParticipating ? vote.election.voters : []
+    return randomElement(voters.filter(({ id }) => room.peers.has(id)))?.id ?? memberToPoll(room)
   }
 
   /**

@@ -28,11 +28,14 @@ it.each([
   expect(new Set(ask.mock.calls.map(([member]) => member))).toEqual(new Set([asked]))
 })
 
-it('a page that is connected with all members of a large room asks only its neighbours, so that the other connections close', () => {
-  const [self, ...others] = memberIds(30)
+it('a page that is connected with all members of a large room asks the others rarely: those connections must close, but its neighbours may be hostile', () => {
+  const [self, ...others] = memberIds(17)
   const peers = new Map(others.map(id => [id, { route: 'direct' }]))
   const ask = vi.fn(async (_member: string) => null)
   const follower = new VoteFollower({ room: { self, peers }, channel: { ask } } as never)
-  for (let count = 0; count < 500; count++) follower.follow(null, null)
-  expect(new Set(ask.mock.calls.map(([member]) => member))).toEqual(neighboursOf(self!, others))
+  for (let count = 0; count < 2000; count++) follower.follow(null, null)
+  const neighbours: ReadonlySet<string> = neighboursOf(self!, others)
+  const otherCount = ask.mock.calls.filter(([member]) => !neighbours.has(member)).length
+  expect(otherCount).toBeGreaterThan(30) // a hundred on average, with a standard deviation of ten
+  expect(otherCount).toBeLessThan(200)
 })
