@@ -23,10 +23,10 @@ async function openLab(context: BrowserContext, room: string, more = '', origin 
   return page
 }
 
-async function join(page: Page, name: string): Promise<void> {
+async function join(page: Page, name: string, wait?: { readonly timeout: number }): Promise<void> {
   await page.locator('swarm-room input[name=name]').fill(name)
   await page.locator('swarm-room button.join').click()
-  await expect(page.locator('swarm-live-cluster .hosts')).toBeVisible()
+  await expect(page.locator('swarm-live-cluster .hosts')).toBeVisible(wait)
 }
 
 /** Each host and its nodes, as the lab shows them: `Ann (you): n1 n2`. */
@@ -242,7 +242,7 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
   for (const _ of blocksMs) tabs.push(await openLab(context, 'overloaded', '&scenario=handover')) // it has clients
   const stopFunctions: (() => Promise<void>)[] = []
   for (const [index, tab] of tabs.entries()) {
-    await join(tab, `Tab ${index}`) // takes nodes from tabs that are overloaded already
+    await join(tab, `Tab ${index}`, patiently) // takes the log and nodes from tabs that are overloaded already
     stopFunctions.push(await overload(tab, blocksMs[index]!))
   }
   await tabs[0]!.waitForTimeout(loadMs)
