@@ -3,7 +3,7 @@
 
 import type { PeerId } from '../../core/ids.ts'
 import { startTimeout } from '../../swarm/async/unthrottled-timers.ts'
-import { randomInteger } from '../../swarm/identity/random-id.ts'
+import { randomElement } from '../../swarm/identity/random-id.ts'
 import { RateLimiter } from '../../swarm/limits/rate-limiter.ts'
 import {
   ownSyncRequestRate,
@@ -209,7 +209,7 @@ export class CatchUpScheduler {
     const hasFailed = [...this.#options.peerStates.values()].some(({ isUnresponsive }) => isUnresponsive)
     if (hasFailed || this.#requestCount % 2 === 1) {
       const others = sources.filter(source => source !== this.#lastSource)
-      return others[randomInteger(32) % others.length] ?? sources[0] ?? null
+      return randomElement(others) ?? sources[0] ?? null
     }
     const nearest = this.#nearestOf(sources.map(({ id }) => id))
     return nearest === null ? null : this.#options.peerStates.get(nearest)!

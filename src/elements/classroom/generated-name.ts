@@ -1,12 +1,11 @@
 // The name of a student who has not chosen one. It stays the same over a reload.
 
 import type { ClassroomTexts } from '../../locales/classroom/texts.ts'
-import { randomInteger } from '../../swarm/identity/random-id.ts'
+import { randomElement, randomInteger } from '../../swarm/identity/random-id.ts'
 import { remember, remembered } from './tab-storage.ts'
 
 export function generatedName({ animals }: ClassroomTexts): string {
-  const name =
-    remembered('generated name') ?? `${animals[randomInteger(16) % animals.length]} ${10 + (randomInteger(16) % 90)}`
+  const name = remembered('generated name') ?? `${randomElement(animals)} ${10 + (randomInteger(16) % 90)}`
   remember('generated name', name)
   return name
 }

@@ -3,7 +3,7 @@
 // connects with some of them, which it draws itself. In an honest room it hears all, and opens no further connection.
 
 import type { PeerId } from '../../core/ids.ts'
-import { randomInteger } from '../identity/random-id.ts'
+import { randomElement } from '../identity/random-id.ts'
 
 /** A peer that was not heard at two checks in a row can be drawn. Longer than the heartbeats of a member take to arrive. */
 export const unheardCheckIntervalMs = 15_000
@@ -35,7 +35,7 @@ export class EclipseProtection {
     const candidates = unheard.filter(peer => this.#unheardBefore.includes(peer))
     this.#unheardBefore = unheard
     const kept = this.#extraPeers.filter(isHeard)
-    const drawn = candidates[randomInteger(32) % candidates.length] ?? []
+    const drawn = randomElement(candidates) ?? []
     this.#extraPeers = kept.concat(drawn).slice(-extraConnectionsMax).filter(keepConnected)
   }
 }

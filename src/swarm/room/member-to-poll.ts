@@ -4,19 +4,14 @@
 import type { PeerId } from '../../core/ids.ts'
 import { neighboursOf } from '../connections/topology.ts'
 import { randomElement, randomInteger } from '../identity/random-id.ts'
-import type { RoomPeer } from '../messaging/room-peer.ts'
 import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
+import type { Room } from './room.ts'
 
 /** Eight chosen ids can be all neighbours. So few questions still let a spare connection close, after about two minutes. */
 const shareOfAnyConnected = 0.1
 
-export interface PolledRoom {
-  readonly self: PeerId
-  readonly peers: ReadonlyMap<PeerId, RoomPeer>
-}
-
 /** Undefined if no member is connected. */
-export function memberToPoll({ self, peers }: PolledRoom): PeerId | undefined {
+export function memberToPoll({ self, peers }: Pick<Room, 'self' | 'peers'>): PeerId | undefined {
   const isConnected = (id: PeerId) => peers.get(id)!.route !== viaOtherPeers
   const isAny = randomInteger(16) < shareOfAnyConnected * 2 ** 16
   const neighbours = isAny ? [] : [...neighboursOf(self, peers.keys())].filter(isConnected)
