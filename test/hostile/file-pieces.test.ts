@@ -12,9 +12,7 @@ import {
   bitfieldOf,
   type FileKey,
   filesChannelName,
-  filesMessage,
-  pieceAnswer,
-  pieceRequest,
+  filesChannelOptions,
   piecesIn,
 } from '../../src/swarm/file-transfer/messages.ts'
 import { offersMax, offersPerMemberMax, placeForOffer } from '../../src/swarm/file-transfer/offer-limits.ts'
@@ -39,7 +37,7 @@ async function downloadOffered({ isPrivate = false } = {}) {
   const saved: FileDescription[] = []
   const store = { ...noFileStore, saveFile: async (description: FileDescription) => void saved.push(description) }
   const [room, attacker] = [join(network, bob, { openFileStore: async () => store }), join(network, peerId('eve'))]
-  const eve = attacker.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
+  const eve = attacker.channel(filesChannelName, filesChannelOptions)
   const list = watchFiles(room)
   await eventually(async () => {
     await eve.broadcast({ ...publicOffer(key), isPrivate })
@@ -114,8 +112,7 @@ it('and can be downloaded from that id again after it was removed', async () => 
 it('the second member to offer a private file gets no piece, and does not learn which have arrived', async () => {
   const { network, room, download } = await interruptedDownload()
   download.catch(() => {}) // it never ends
-  const schemas = { ask: pieceRequest, answer: pieceAnswer, message: filesMessage }
-  const second = join(network, ann).channel(filesChannelName, schemas)
+  const second = join(network, ann).channel(filesChannelName, filesChannelOptions)
   const received: unknown[] = []
   second.onMessage((_, message) => void (message.type !== 'hello' && received.push(message)))
   await eventually(() => room.peers.has(ann)).toBe(true)
@@ -180,8 +177,7 @@ it('a member that refuses a piece again and again, just before it is late, does 
   const network = new InMemoryNetwork()
   const room = join(network, bob)
   const list = watchFiles(room)
-  const schemas = { ask: pieceRequest, answer: pieceAnswer, message: filesMessage }
-  const eve = join(network, peerId('a-eve')).channel(filesChannelName, schemas)
+  const eve = join(network, peerId('a-eve')).channel(filesChannelName, filesChannelOptions)
   let requestCount = 0
   eve.answer(async () => {
     requestCount++
@@ -203,8 +199,7 @@ it('a member that refuses a piece again and again, just before it is late, does 
 it('hundreds of requests that a member cancels cause only a few reads, for which those of others do not wait', async () => {
   const network = new InMemoryNetwork()
   const owner = join(network, ann)
-  const schemas = { ask: pieceRequest, answer: pieceAnswer, message: filesMessage }
-  const [eves, bobs] = [peerId('eve'), bob].map(id => join(network, id).channel(filesChannelName, schemas))
+  const [eves, bobs] = [peerId('eve'), bob].map(id => join(network, id).channel(filesChannelName, filesChannelOptions))
   await owner.files.share(file)
   await eventually(() => owner.peers.size).toBe(2)
   const finishReads: ((bytes: ArrayBuffer) => void)[] = []

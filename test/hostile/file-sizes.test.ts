@@ -7,13 +7,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/core/ids.ts'
 import { fileOf } from '../../src/protocols/files/hash-tree.ts'
 import { browserFileStore, type FileStore } from '../../src/swarm/file-transfer/file-store.ts'
-import {
-  bitfieldOf,
-  filesChannelName,
-  filesMessage,
-  pieceAnswer,
-  pieceRequest,
-} from '../../src/swarm/file-transfer/messages.ts'
+import { bitfieldOf, filesChannelName, filesChannelOptions } from '../../src/swarm/file-transfer/messages.ts'
 import { fileBytesMax, pieceBytesMax } from '../../src/swarm/file-transfer/pieces.ts'
 import { InMemoryNetwork } from '../../src/swarm/network-adapters/in-memory.ts'
 import { publicOffer, testFile, watchFiles } from '../swarm/file-transfer/file-fixtures.ts'
@@ -31,7 +25,7 @@ it('a piece of a wrong length is forged, whatever the hash tree of the file cont
   const list = watchFiles(ann)
   await vi.dynamicImportSettled()
   await vi.advanceTimersByTimeAsync(1000)
-  const channel = eve.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
+  const channel = eve.channel(filesChannelName, filesChannelOptions)
   channel.answer(() => ({ proof: [], bytes: new Uint8Array(pieceBytesMax), isPrivate: false }))
   const key = { root: fileOf(['']).metainfo.root, size: 1 }
   await channel.send(ann.self, publicOffer(key))

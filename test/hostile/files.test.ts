@@ -8,9 +8,8 @@ import {
   bitfieldOf,
   type FilesChannel,
   filesChannelName,
+  filesChannelOptions,
   filesMessage,
-  pieceAnswer,
-  pieceRequest,
 } from '../../src/swarm/file-transfer/messages.ts'
 import { offersMax, offersPerMemberMax } from '../../src/swarm/file-transfer/offer-limits.ts'
 import { digestOf, fileBytesMax, pieceBytesOf, pieceCountOf, piecesMax } from '../../src/swarm/file-transfer/pieces.ts'
@@ -36,7 +35,7 @@ afterEach(leaveRooms)
 
 function joinAsAttacker(network: InMemoryNetwork, name = 'eve', options: Partial<RoomOptions> = {}): FilesChannel {
   const room = join(network, peerId(name), options)
-  return room.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
+  return room.channel(filesChannelName, filesChannelOptions)
 }
 
 const offer = (root: string, size = file.size) => publicOffer({ root, size })
@@ -269,7 +268,7 @@ it('half-sent files of members that have left leave their places to the files of
   const [digest, size] = [await digestOf(bytes), bytes.length + 1]
   while (list().length < offersMax) {
     const room = join(network, peerId(`eve ${list().length}`))
-    const eve = room.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
+    const eve = room.channel(filesChannelName, filesChannelOptions)
     const files = Array.from({ length: offersPerMemberMax }, (_, number) => fileOf([digest, `${room.self} ${number}`]))
     eve.answer(({ root }) => ({
       bytes,

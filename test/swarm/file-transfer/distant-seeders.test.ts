@@ -3,13 +3,7 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { memberIds } from '../../../src/core/ids.ts'
 import { contactSeeders } from '../../../src/swarm/file-transfer/distant-seeders.ts'
-import {
-  bitfieldOf,
-  filesChannelName,
-  filesMessage,
-  pieceAnswer,
-  pieceRequest,
-} from '../../../src/swarm/file-transfer/messages.ts'
+import { bitfieldOf, filesChannelName, filesChannelOptions } from '../../../src/swarm/file-transfer/messages.ts'
 import { viaOtherPeers } from '../../../src/swarm/network-adapters/network-adapter.ts'
 import { enter, leaveLargeRooms, PartialMeshNetwork } from '../room/large-in-memory-rooms.ts'
 import { testFile, watchFiles } from './file-fixtures.ts'
@@ -39,7 +33,7 @@ it('also after a neighbour has delivered the first piece as a private one', { ta
   const { ann, bob, others, id } = await shareWithDistantMember(size)
   const eve = others.find(({ self }) => bob.peers.get(self)?.route === 'memory')!
   const key = { root: id.split(' ')[0]!, size }
-  const channel = eve.channel(filesChannelName, { ask: pieceRequest, answer: pieceAnswer, message: filesMessage })
+  const channel = eve.channel(filesChannelName, filesChannelOptions)
   const answer = vi.fn().mockReturnValue({ ...(await channel.ask(ann.self, { ...key, number: 1 })), isPrivate: true })
   channel.answer(answer)
   channel.onMessage(from => void channel.send(from, { type: 'have', ...key, bitfield: bitfieldOf(new Set([1])) }))
