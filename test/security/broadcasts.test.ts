@@ -138,7 +138,7 @@ it('broadcasts from before a page joined, repeated, neither get their author ban
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob], { messageBurstMax: 100 })
   const events: (number | string)[] = []
   room.on('broadcast', ({ message }) => events.push(...message))
-  room.on('banned', ({ peer }) => events.push(peer))
+  room.on('peer-ban', ({ peer }) => events.push(peer))
   const heard = [(await nextHeartbeat()).session]
   const forwarded = Array.from({ length: 200 }, (_, number) => forward(1, number))
   forward(1, 200, heard)
@@ -231,7 +231,7 @@ it('broadcasts in the names of many ids that have left neither hide nor double t
 it('a member that is banned on arrival does not get its first broadcast through', async () => {
   const { room, hear } = await joinLargeRoom([bob, eve])
   const authors: PeerId[] = []
-  room.on('peer', ({ id }) => id === eve && room.ban(id, 'not on the list'))
+  room.on('peer-join', ({ id }) => id === eve && room.ban(id, 'not on the list'))
   room.on('broadcast', ({ from }) => authors.push(from))
   for (const author of [eve, bob])
     hear(author, 1, { type: 'broadcast', channel: '', bytes: encodeWithSchema(untypedMessage, 'hello') })
@@ -258,13 +258,13 @@ it('a connection that somebody keeps alive after a reload does not hide the broa
   expect(received).toEqual([0])
 })
 
-/** Bob's first session has proven itself. Returns the later `left` and `peer` events. */
+/** Bob's first session has proven itself. Returns the later `peer-leave` and `peer-join` events. */
 async function watchBob() {
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob])
   const heard = [(await nextHeartbeat()).session]
   forward(1, 0, heard)
   const events: string[] = []
-  for (const name of ['left', 'peer'] as const) room.on(name, () => events.push(name))
+  for (const name of ['peer-leave', 'peer-join'] as const) room.on(name, () => events.push(name))
   await vi.advanceTimersByTimeAsync(1)
   return { events, forward, heard }
 }
@@ -274,7 +274,7 @@ it('a reload is reported once, whatever is repeated or held back of other sessio
   forward(9, 0)
   expect(events).toEqual([])
   for (const number of [1, 2]) for (const session of [2, 1]) forward(session, number, heard)
-  expect(events).toEqual(['left', 'peer'])
+  expect(events).toEqual(['peer-leave', 'peer-join'])
 })
 
 it('a member that names a new session in each broadcast causes few events', async () => {

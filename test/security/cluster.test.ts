@@ -134,7 +134,7 @@ describe('a member that claims', () => {
     pages.cut('dan', 'a-eve') // or the others would follow Dan
     await eventually(() => [...room.peers.keys()]).toEqual([dan.room.self])
     for (const generation of [third, twoThirds]) await leadTo(dan, generation)
-    const connected = new Promise(resolve => room.on('peer', () => room.peers.size === 4 && resolve(null)))
+    const connected = new Promise(resolve => room.on('peer-join', () => room.peers.size === 4 && resolve(null)))
     pages.cut()
     await connected
     await leadTo(cleo, third)
@@ -393,7 +393,7 @@ describe('newcomers take part, and the others see their nodes, although a member
     const ann = await pages.open('ann', raft)
     await eventually(() => room.peers.size).toBe(1)
     const ownStatus = { ...status, isObserver: true, epoch: epochOf(ann) }
-    room.on('peer', ({ id }) => void channel.send(id, ownStatus)) // before the others
+    room.on('peer-join', ({ id }) => void channel.send(id, ownStatus)) // before the others
     channel.onRequest(async question =>
       question.type === 'time' ? { type: 'time', nowUs: runTimeUsMax } : await channel.request(ann.room.self, question),
     )
@@ -453,7 +453,7 @@ it('a page that reloads into a full cluster of other nodes does not start its st
   await first.room.leave()
   const { room, channel } = joinEve()
   const members = Array.from({ length: clusterNodesMax }, (_, number) => peerId(`other ${number}`))
-  room.on('peer', ({ id }) => void channel.send(id, { ...status, epoch }))
+  room.on('peer-join', ({ id }) => void channel.send(id, { ...status, epoch }))
   channel.onRequest(question => respondWithEmptyLog(question, epoch, members))
   const { cluster } = await pages.open('ann', { ...raft, store: first.store })
   expect([cluster.members, cluster.node(peerId('n1'))]).toEqual([members, undefined])

@@ -217,7 +217,7 @@ it('many participants that are nearest and answer nothing do not keep a newcomer
   for (let number = 0; number < 10; number++) {
     const eve = rooms.room(`eve ${number}`)
     const channel = eve.channel(documentsChannelName, { message: muxedMessage })
-    eve.on('peer', ({ id }) => void channel.send(id, { document: documentId, message: heartbeat }))
+    eve.on('peer-join', ({ id }) => void channel.send(id, { document: documentId, message: heartbeat }))
   }
   const bob = rooms.join('bob')
   insertText(bob, 'lesson')
@@ -262,7 +262,7 @@ it('a participant that is nearest, and always claims another state, does not hid
     const bytes = updateOf(doc => doc.getMap('claims').set(`${claims}`, claims)) // it answers each request with something new
     await channel.send(ann, { document: documentId, message: { type: 'sync', step: 'missing', bytes } })
   })
-  eve.on('peer', ({ id }) => void channel.send(id, { document: documentId, message: heartbeat }))
+  eve.on('peer-join', ({ id }) => void channel.send(id, { document: documentId, message: heartbeat }))
   const newcomer = rooms.join('ann')
   await vi.advanceTimersByTimeAsync(5000)
   expect(claims).toBeGreaterThan(0)

@@ -63,7 +63,7 @@ function shareWithMember() {
       await vi.advanceTimersByTimeAsync(0)
     },
     leaveAndReturn() {
-      for (const event of ['left', 'peer']) listeners.get(event)!(eve)
+      for (const event of ['peer-leave', 'peer-join']) listeners.get(event)!(eve)
     },
   }
 }

@@ -37,7 +37,7 @@ describe('a member of a real room that sends far more than its burst', () => {
     await eventually(() => [ann.peers.size, bob.peers.size]).toEqual([1, 1])
     const events: unknown[] = []
     ann.channel<[number, string]>('numbers').onMessage((_, [number]) => events.push(number))
-    for (const name of ['banned', 'left'] as const) ann.on(name, () => events.push(name))
+    for (const name of ['peer-ban', 'peer-leave'] as const) ann.on(name, () => events.push(name))
     const send = (number: number, padding = '') => bob.channel('numbers').send(ann.self, [number, padding])
     return { bob, send, events }
   }
@@ -55,7 +55,7 @@ describe('a member of a real room that sends far more than its burst', () => {
     const { bob, send, events } = await joinTwo({ messagesPerSecondMax: 10, messageBurstMax: 350 })
     for (const number of numbersUpTo(1000)) void send(number)
     await bob.leave()
-    await eventually(() => events.at(-1)).toBe('left')
+    await eventually(() => events.at(-1)).toBe('peer-leave')
     expect(events.slice(0, 250)).toEqual(numbersUpTo(250))
   })
 })

@@ -25,7 +25,7 @@ it.each(Array.from({ length: seedCount }, (_, index) => index + 1))('seed %i', a
   const honest = [ann.room.self, bob.room.self]
   const left: PeerId[] = []
   for (const { room } of [ann, bob]) {
-    room.on('left', ({ id }) => left.push(id))
+    room.on('peer-leave', ({ id }) => left.push(id))
     room.files.watch(() => {})
   }
   insertText(ann, 'lesson')

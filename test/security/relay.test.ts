@@ -69,7 +69,7 @@ describe('others still meet at the relay while strangers', () => {
     const refused = new Set<number>()
     for (let number = 0; number < 8; number++) {
       const eve = await joinAsRealPeer({ relay, room: `${number}`, address: securityTestNetwork })
-      eve.on('relay', ({ isJoined }) => isJoined || refused.add(number))
+      eve.on('relay-change', ({ isJoined }) => isJoined || refused.add(number))
     }
     const health = async () => await (await fetch(new URL('/health', relay.replace('ws', 'http')))).json()
     await eventually(() => refused.size).toBe(2)

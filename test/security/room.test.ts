@@ -154,7 +154,7 @@ describe('the others notice nothing of a member that', () => {
     const network = new InMemoryNetwork()
     const ann = join(network, peerId('ann'))
     const events: string[] = []
-    for (const event of ['peer', 'left', 'changed'] as const)
+    for (const event of ['peer-join', 'peer-leave', 'peer-change'] as const)
       ann.on(event, ({ name }) => events.push(`${event} ${name}`))
     const adapter = network.adapter(peerId('eve'))
     adapter.open({ receive: () => {}, peersChanged: () => {} })
@@ -162,10 +162,10 @@ describe('the others notice nothing of a member that', () => {
     send({ type: 'hello', name: 'Eve 0', presence: '', session: 0, number: 0, expectsReply: true })
     for (let number = 1; number < 3000; number++)
       send({ type: 'heartbeat', name: `Eve ${number}`, presence: '', session: 0, number, heard: [] })
-    await eventually(() => events.at(-1)).toBe('changed Eve 2999')
-    expect(events[0]).toBe('peer Eve 0')
+    await eventually(() => events.at(-1)).toBe('peer-change Eve 2999')
+    expect(events[0]).toBe('peer-join Eve 0')
     expect(events.length).toBeLessThan(100)
-    expect(events.filter(event => !event.startsWith('changed'))).toHaveLength(1)
+    expect(events.filter(event => !event.startsWith('peer-change'))).toHaveLength(1)
   })
 })
 
@@ -176,7 +176,7 @@ it.each<{ name: string; message: RoomMessage }>([
   const network = new InMemoryNetwork()
   const ann = join(network, peerId('ann'))
   const banned: string[] = []
-  ann.on('banned', ({ peer }) => banned.push(peer))
+  ann.on('peer-ban', ({ peer }) => banned.push(peer))
   const adapter = network.adapter(peerId('eve'))
   adapter.open({ receive: () => {}, peersChanged: () => {} })
   for (let count = 0; count < 3000; count++) adapter.send(ann.self, encodeWithSchema(roomMessage, message))
@@ -212,7 +212,7 @@ it('a member that leaves and returns has no more messages than before, and is ba
   const limits = { messagesPerSecondMax: 0, messageBurstMax: 350 }
   const ann = await joinAsRealPeer({ relay, room, limits })
   const banned: string[] = []
-  ann.on('banned', ({ peer }) => banned.push(peer))
+  ann.on('peer-ban', ({ peer }) => banned.push(peer))
   const seed = newSeed()
   for (let visit = 0; visit < 2; visit++) {
     const eve = await joinAsRealPeer({ relay, room, seed, address: securityTestNetwork })

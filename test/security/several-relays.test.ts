@@ -48,7 +48,7 @@ async function meetAtFirst(firstRelay: string, secondRelay: string) {
   const rooms = [await join(), await join()]
   await eventually(() => routesOf(rooms)).toEqual(['relay', 'relay'])
   const lostRelays = new Set<string>()
-  for (const room of rooms) room.on('relay', ({ url, isJoined }) => isJoined || lostRelays.add(url))
+  for (const room of rooms) room.on('relay-change', ({ url, isJoined }) => isJoined || lostRelays.add(url))
   return { first, second, rooms, lostRelays }
 }
 

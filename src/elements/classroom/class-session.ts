@@ -89,12 +89,12 @@ export class ClassSession {
       }),
       this.#channel.onRequest((question, { from }) => this.#respond(from, question)),
       // Others are asked over the members in between.
-      room.on('peer', ({ id, route }) => void (route !== viaOtherPeers && this.#fetchLesson(id))),
+      room.on('peer-join', ({ id, route }) => void (route !== viaOtherPeers && this.#fetchLesson(id))),
       // A new tab of the lecturer can have the same id, but no predictions.
-      room.on('peer', ({ id }) => {
+      room.on('peer-join', ({ id }) => {
         if (this.#own?.receiver === id) this.#own.receiver = null
       }),
-      ...(['peer', 'left', 'changed'] as const).map(event => room.on(event, changed)),
+      ...(['peer-join', 'peer-leave', 'peer-change'] as const).map(event => room.on(event, changed)),
       startInterval(repeatIntervalMs, () => this.#repeat()),
       startInterval(keepAliveIntervalMs, () => this.#keepLecturerConnected()),
     ]

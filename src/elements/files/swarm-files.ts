@@ -74,8 +74,8 @@ export class SwarmFiles extends LitElement {
     const room = this.joinedRoom
     const stops = room && [
       room.files.watch(files => this.#show(files, room)),
-      room.on('left', peer => this.#forgerNames.recordDeparture(peer)),
-      ...(['peer', 'left'] as const).map(name => room.on(name, () => this.requestUpdate())),
+      room.on('peer-leave', peer => this.#forgerNames.recordDeparture(peer)),
+      ...(['peer-join', 'peer-leave'] as const).map(name => room.on(name, () => this.requestUpdate())),
     ]
     this.#stopWatching = () => {
       for (const stop of stops ?? []) stop()

@@ -26,15 +26,15 @@ export class ConnectionStatus extends EventTarget {
     this.#room = room
     this.meetsAnywhere = meetsAnywhere
     const changed = () => void this.dispatchEvent(new Event('change'))
-    room.on('relay', ({ url, isJoined }) => void this.#isJoinedByUrl.set(url, isJoined))
-    room.on('left', ({ id }) => this.#failures.remove(id))
+    room.on('relay-change', ({ url, isJoined }) => void this.#isJoinedByUrl.set(url, isJoined))
+    room.on('peer-leave', ({ id }) => this.#failures.remove(id))
     room.on('warning', ({ subject, failure }) => {
       if (failure === null) return
       this.#failures.add(subject, failure, performance.now())
       clearTimeout(this.#expiryTimer)
       this.#expiryTimer = setTimeout(changed, failureLifetimeMs + 1000) // clocks and timers are rounded
     })
-    for (const event of ['relay', 'left', 'warning', 'peer'] as const) room.on(event, changed)
+    for (const event of ['relay-change', 'peer-leave', 'warning', 'peer-join'] as const) room.on(event, changed)
     room.onLeave(() => clearTimeout(this.#expiryTimer))
   }
 

@@ -148,20 +148,20 @@ export class SwarmRoom extends LitElement {
       this.peers = [...room.peers.values()]
       dispatchRoomEvent(this, 'swarm-status', { relay: this.relayState, peers: this.peers })
     }
-    room.on('peer', peer => {
+    room.on('peer-join', peer => {
       updatePeers()
       this.announcement = this.t('{name} has joined.', { name: this.#nameOf(peer) })
       dispatchRoomEvent(this, 'swarm-peer', { peer, isHere: true })
     })
-    room.on('left', peer => {
+    room.on('peer-leave', peer => {
       updatePeers()
       this.announcement = this.t('{name} has left.', { name: this.#nameOf(peer) })
       dispatchRoomEvent(this, 'swarm-peer', { peer, isHere: false })
     })
-    room.on('changed', updatePeers)
+    room.on('peer-change', updatePeers)
     const status = connectionStatusOf(room)
     status.addEventListener('change', () => this.requestUpdate())
-    room.on('relay', () => {
+    room.on('relay-change', () => {
       this.relayState = status.servers === 'joined' ? 'joined' : 'sought'
       updatePeers()
     })

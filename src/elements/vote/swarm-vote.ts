@@ -139,7 +139,7 @@ export class SwarmVote extends LitElement {
       this.errorText = t => t('This page already shows this vote elsewhere.')
       return
     }
-    this.#stopListening = [room.on('peer', update), room.on('left', update), room.on('changed', update)]
+    this.#stopListening = [room.on('peer-join', update), room.on('peer-leave', update), room.on('peer-change', update)]
     update()
   }
 

@@ -51,8 +51,9 @@ export function meetAnywhere({
     start(room) {
       introductions.useConnectionsOf(room)
       stayConnectedWithHosts(room, introductions.peers)
-      for (const event of ['peer', 'left'] as const) room.on(event, () => nostr.setMembers([...room.peers.keys()]))
-      room.on('network', ({ isOnline }) => isOnline && nostr.retryNow())
+      for (const event of ['peer-join', 'peer-leave'] as const)
+        room.on(event, () => nostr.setMembers([...room.peers.keys()]))
+      room.on('network-change', ({ isOnline }) => isOnline && nostr.retryNow())
     },
   }
 }

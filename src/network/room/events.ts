@@ -7,11 +7,12 @@ import type { IncomingStream } from '../messaging/byte-streams.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
 import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 
+/** Event names are nouns: either the thing that arrived, or a subject and what happened to it. */
 export interface RoomEvents {
-  peer: RoomPeer
-  left: RoomPeer
+  'peer-join': RoomPeer
+  'peer-leave': RoomPeer
   /** The name, presence, route or round-trip time of a peer changed. */
-  changed: RoomPeer
+  'peer-change': RoomPeer
   /** JSON or bytes of `room.send`. The type is not checked. */
   message: { readonly from: PeerId; readonly message: any }
   broadcast: { readonly from: PeerId; readonly message: any }
@@ -21,11 +22,11 @@ export interface RoomEvents {
   /** A peer shares a camera, microphone or screen. */
   media: IncomingMedia
   /** A peer exceeded a limit, or violated a protocol. */
-  banned: { readonly peer: PeerId; readonly reason: string }
+  'peer-ban': { readonly peer: PeerId; readonly reason: string }
   /** A relay was joined or lost, or could not be reached. */
-  relay: { readonly url: string; readonly isJoined: boolean; readonly error: string | null }
+  'relay-change': { readonly url: string; readonly isJoined: boolean; readonly error: string | null }
   /** The browser went online or offline. When it goes online, pending retries start at once. */
-  network: { readonly isOnline: boolean }
+  'network-change': { readonly isOnline: boolean }
   /** A connection attempt failed. */
   warning: { readonly subject: string; readonly reason: string; readonly failure: DirectConnectionFailure | null }
 }

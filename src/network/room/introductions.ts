@@ -76,7 +76,7 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
         for (const id of before.keys()) if (!links.has(id)) forwarder?.removeNeighbour(id)
         for (const [id, link] of links) if (!before.has(id)) forwarder?.addNeighbour(id, link)
       }
-      for (const event of ['peer', 'changed', 'left'] as const) room.on(event, update)
+      for (const event of ['peer-join', 'peer-change', 'peer-leave'] as const) room.on(event, update)
     },
   }
 }

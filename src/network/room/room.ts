@@ -66,7 +66,7 @@ export class Room {
   readonly files: RoomFiles
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */
-  readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('changed', peer))
+  readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('peer-change', peer))
   readonly #membership: RoomMembership
   readonly #channels: ChannelRegistry
   readonly #defaultChannel: Channel<never, never, unknown>
@@ -111,11 +111,11 @@ export class Room {
       limits: { ...defaultLimits, ...limits },
       now,
       openGossip: openGossip ?? null,
-      joined: peer => this.#events.emit('peer', peer),
+      joined: peer => this.#events.emit('peer-join', peer),
       changed: peer => this.#changes.receive(peer.id, peer),
       left: peer => {
         this.#changes.forget(peer.id)
-        this.#events.emit('left', peer)
+        this.#events.emit('peer-leave', peer)
       },
       limitExceeded: (peer, reason) => this.ban(peer, reason),
       failed: (subject, reason) => this.reportConnectionProblem(subject, reason),
@@ -253,7 +253,7 @@ export class Room {
   ban(peer: PeerId, reason: string): void {
     this.#membership.ban(peer, reason)
     this.#invitations?.disconnect(peer)
-    this.#events.emit('banned', { peer, reason })
+    this.#events.emit('peer-ban', { peer, reason })
   }
 
   /** Emits a failed connection attempt. @internal */
@@ -263,12 +263,12 @@ export class Room {
 
   /** @internal */
   networkChanged(isOnline: boolean): void {
-    this.#events.emit('network', { isOnline })
+    this.#events.emit('network-change', { isOnline })
   }
 
   /** @internal */
   relayChanged(url: string, error: string | null): void {
-    this.#events.emit('relay', { url, isJoined: error === null, error })
+    this.#events.emit('relay-change', { url, isJoined: error === null, error })
   }
 
   #member(id: PeerId): MemberSession | undefined {

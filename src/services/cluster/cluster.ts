@@ -96,11 +96,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> implements 
         if (maySend(options.permissions, from, message)) this.#router.handleMessage(from, message)
       }),
       channel.onRequest((request, { from }) => this.#router.handleRequest(from, request)),
-      room.on('peer', ({ id }) => this.#router.status.send(id, true)),
+      room.on('peer-join', ({ id }) => this.#router.status.send(id, true)),
       () => this.#statuses.stop(),
       () => this.#router.stop(),
       () => this.#bootstrap.stop(),
-      room.on('left', ({ id }) => this.#removeParticipant(id, { hasClosed: false })),
+      room.on('peer-leave', ({ id }) => this.#removeParticipant(id, { hasClosed: false })),
       startInterval(logIntervalMs, () => this.#router.tick()),
       startInterval(statusIntervalMs, () => this.#router.status.repeat()),
       room.onLeave(() => this.#stop()),

@@ -10,7 +10,7 @@ import type { ClusterPermissions } from './permissions.ts'
 export interface ClusterRoom {
   readonly self: PeerId
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
-  on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
+  on(name: 'peer-join' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
   channel<A, B, N>(name: string, options: ChannelOptions<A, B, N>): Channel<A, B, N>
   onLeave(leaveHandler: () => Promise<void> | void): () => void
 }

@@ -28,7 +28,7 @@ export interface DhtRoom {
   readonly self: PeerId
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
   channel(name: string, options: ChannelOptions<never, never, Uint8Array>): DhtChannel
-  on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
+  on(name: 'peer-join' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
   onLeave(handler: () => void): void
 }
 

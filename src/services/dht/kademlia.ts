@@ -78,7 +78,10 @@ export class RoomKademlia {
       callbackFailed: error => globalThis.reportError?.(error),
     })
     this.#start()
-    const stopListening = [room.on('peer', () => this.#membersChanged()), room.on('left', () => this.#membersChanged())]
+    const stopListening = [
+      room.on('peer-join', () => this.#membersChanged()),
+      room.on('peer-leave', () => this.#membersChanged()),
+    ]
     room.onLeave(() => {
       for (const stop of stopListening) stop()
       this.#handOvers.clear()

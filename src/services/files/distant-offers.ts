@@ -25,7 +25,7 @@ export class DistantOffers {
     this.#room = room
     this.#channel = channel
     this.#files = files
-    room.on('peer', ({ id, route }) => {
+    room.on('peer-join', ({ id, route }) => {
       if (route !== viaOtherPeers) return
       this.#request()
       this.#connectIfReader(id)

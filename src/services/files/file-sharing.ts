@@ -89,9 +89,9 @@ export class FileSharing {
       }),
     )
     this.#distantOffers = new DistantOffers(room, this.#channel, () => this.#files.values())
-    room.on('peer', () => this.greetPeers())
-    room.on('changed', () => this.greetPeers())
-    room.on('left', ({ id }) => {
+    room.on('peer-join', () => this.greetPeers())
+    room.on('peer-change', () => this.greetPeers())
+    room.on('peer-leave', ({ id }) => {
       this.#partlyListed.delete(id)
       for (const file of this.#files.values()) this.#memberLeft(file, id)
       this.greetPeers()

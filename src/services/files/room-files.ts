@@ -49,7 +49,7 @@ export interface ShareOptions {
 export interface FilesRoom {
   readonly self: PeerId
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
-  on(name: 'peer' | 'changed' | 'left', listener: (peer: RoomPeer) => void): () => void
+  on(name: 'peer-join' | 'peer-change' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
   onLeave(handler: () => void): void
   channel(name: string, options: ChannelOptions<PieceRequest, PieceResponse, FilesMessage>): FilesChannel
 }

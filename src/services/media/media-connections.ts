@@ -48,7 +48,7 @@ export class MediaConnections {
     this.#options = options
     this.#channel = channel
     this.#closeHandlers = closeHandlers
-    options.room.on('left', ({ id }) => this.#closeIncoming(key => key.startsWith(`${id} `)))
+    options.room.on('peer-leave', ({ id }) => this.#closeIncoming(key => key.startsWith(`${id} `)))
     closeHandlers.add(() => this.#closeIncoming(() => true))
   }
 
@@ -90,8 +90,8 @@ export class MediaConnections {
       if (isSharing) for (const peer of room.peers.keys()) void connect(peer)
     }
     const stopListening = [
-      room.on('peer', ({ id }) => void connect(id)),
-      room.on('left', ({ id }) => connections.get(id)?.close()),
+      room.on('peer-join', ({ id }) => void connect(id)),
+      room.on('peer-leave', ({ id }) => connections.get(id)?.close()),
       startInterval(inviteIntervalMs, update),
     ]
     const stop = () => {

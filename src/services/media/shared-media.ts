@@ -30,7 +30,7 @@ export type MediaRequest = Infer<typeof mediaRequest>
 
 interface MediaRoom {
   readonly peers: ReadonlyMap<PeerId, RoomPeer>
-  on(name: 'peer' | 'left', listener: (peer: RoomPeer) => void): () => void
+  on(name: 'peer-join' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
   channel(
     name: string,
     schemas: { request: Schema<MediaRequest>; answer: Schema<Uint8Array> },

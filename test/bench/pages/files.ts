@@ -29,8 +29,8 @@ window.filesBench = {
         const direct = [...room.peers.values()].filter(({ route }) => route === 'direct')
         if (direct.length === otherCount) resolve()
       }
-      room.on('peer', check)
-      room.on('changed', check)
+      room.on('peer-join', check)
+      room.on('peer-change', check)
       check()
     })
   },

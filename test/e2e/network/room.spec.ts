@@ -220,7 +220,7 @@ test('many joins and leaves do not leak connections, listeners or memory', async
     page.evaluate(async count => {
       for (let number = 0; number < count; number++) {
         await window.join({ room: 'leak' })
-        while (window.room.peers.size === 0) await new Promise(resolve => window.room.on('peer', resolve))
+        while (window.room.peers.size === 0) await new Promise(resolve => window.room.on('peer-join', resolve))
         await window.room.leave()
       }
     }, count)

@@ -191,7 +191,7 @@ test('two Node processes exchange messages through a relay', async () => {
     const [name, relay] = process.argv.slice(2)
     const options = { room: 'cs101', name, relays: [relay] }
     const room = await joinRoom({ ...options, openWebSocket: url => new WebSocket(url) })
-    room.on('peer', ({ id }) => room.send(id, 'hello from ' + name))
+    room.on('peer-join', ({ id }) => room.send(id, 'hello from ' + name))
     const { from, message } = await new Promise(resolve => room.on('message', resolve))
     console.log(message, 'via', room.peers.get(from).route)
     await room.leave()

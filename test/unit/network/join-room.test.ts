@@ -77,7 +77,7 @@ describe('joinRoom', () => {
       relays: ['./relay'],
       openWebSocket: url => new WebSocket(url),
     })
-    const url = await new Promise(resolve => room.on('relay', ({ url }) => resolve(url)))
+    const url = await new Promise(resolve => room.on('relay-change', ({ url }) => resolve(url)))
     expect(url).toBe('http://127.0.0.1:1/course/relay')
   })
   it('keeps the id of a page that joins again while a handler of its last room still runs', async () => {
@@ -123,7 +123,7 @@ describe('joinRoom', () => {
     await eventually(() => ann.peers.size + bob.peers.size).toBe(2)
     const errors = catchErrorsOfMicrotasks()
     const heard: unknown[] = []
-    bob.on('left', () => heard.push('left'))
+    bob.on('peer-leave', () => heard.push('left'))
     bob.channel('chat').onMessage((_from, { text }) => heard.push(text))
     bob.channel('chat').onMessage((_from, message) => heard.push(message))
     for (const message of [null, { text: 'next' }]) void ann.channel('chat').send(bob.self, message)

@@ -35,7 +35,7 @@ export interface DocumentRoom {
   /** Equal for all members of the room, and different for other rooms. */
   readonly id: string
   readonly peers: DocumentRoomPeers
-  on(name: 'peer' | 'left', listener: (peer: { readonly id: PeerId }) => void): () => void
+  on(name: 'peer-join' | 'peer-leave', listener: (peer: { readonly id: PeerId }) => void): () => void
   channel<Message>(name: string, options: ChannelOptions<never, never, Message>): MuxChannel<Message>
   onLeave(handler: () => Promise<void> | void): void
   /** Disconnects a peer that violates the protocol. */
@@ -124,11 +124,11 @@ class DocumentMux {
     this.#roomChannel = room.channel(documentsChannelName, { message: muxedMessage, mayBeBroadcast })
     const unsubscribes = [
       this.#roomChannel.onMessage((from, muxed) => this.#receive(from, muxed)),
-      room.on('peer', ({ id }) => {
+      room.on('peer-join', ({ id }) => {
         this.#tabTransport?.addPeer(id)
         this.#notifyListeners(listener => listener.onPeerJoined(id))
       }),
-      room.on('left', ({ id }) => {
+      room.on('peer-leave', ({ id }) => {
         this.#tabTransport?.removePeer(id)
         this.#responseSemaphores.delete(id)
         this.#notifyListeners(listener => listener.onPeerLeft(id))

@@ -19,8 +19,8 @@ export const openConnections: OpenConnections = async ({ name, count }) => {
       const there = [...room.peers.values()].filter(peer => peer.route === route)
       if (there.length === count - 1) resolve()
     }
-    room.on('peer', look)
-    room.on('changed', look)
+    room.on('peer-join', look)
+    room.on('peer-change', look)
     look()
   })
   return {

@@ -37,13 +37,13 @@ window.join = async options => {
   const room = await joinRoom(options)
   window.room = room
   const tell = (line: string) => window.told.push(line)
-  room.on('peer', ({ id, route }) => tell(`peer ${id} ${route}`))
-  room.on('left', ({ id }) => tell(`left ${id}`))
-  room.on('changed', ({ id, route }) => tell(`changed ${id} ${route}`))
+  room.on('peer-join', ({ id, route }) => tell(`peer ${id} ${route}`))
+  room.on('peer-leave', ({ id }) => tell(`left ${id}`))
+  room.on('peer-change', ({ id, route }) => tell(`changed ${id} ${route}`))
   room.on('message', ({ from, message }) => tell(`message ${from} ${message}`))
   room.on('broadcast', ({ from, message }) => tell(`broadcast ${from} ${message.length}`))
-  room.on('relay', ({ isJoined }) => tell(`relay ${isJoined ? 'joined' : 'lost'}`))
-  room.on('network', ({ isOnline }) => tell(`network ${isOnline ? 'back' : 'lost'}`))
+  room.on('relay-change', ({ isJoined }) => tell(`relay ${isJoined ? 'joined' : 'lost'}`))
+  room.on('network-change', ({ isOnline }) => tell(`network ${isOnline ? 'back' : 'lost'}`))
   room.on('warning', ({ subject, reason, failure }) => tell(`warning ${subject} ${reason} ${failure ?? ''}`))
   const received = new Promise<string>(resolve => {
     room.on('stream', async ({ readable }) => resolve(await digest(await new Response(readable).arrayBuffer())))

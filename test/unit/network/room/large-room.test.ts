@@ -105,7 +105,7 @@ describe('a room of thirty', longSimulation, () => {
   it('a leaving member is missed by unconnected ones sooner than a silent one, and nobody else is missed meanwhile', async () => {
     const [first, ...rest] = (await enterLarge()) as [Guest, ...Guest[]]
     const left: string[] = []
-    for (const { room } of rest) room.on('left', ({ id }) => left.push(id))
+    for (const { room } of rest) room.on('peer-leave', ({ id }) => left.push(id))
     await advanceTimeUntilSettled(first.room.leave())
     expect(await msUntilMissed(rest)).toBeLessThan(6000)
     expect(new Set(left)).toEqual(new Set([first.room.self]))
@@ -117,7 +117,7 @@ describe('a room of thirty', longSimulation, () => {
     const other = linksOf(rest[0]!).find(id => id !== first.room.self)!
     const left: PeerId[] = []
     for (const { room } of rest)
-      if (room.self !== one && room.self !== other) room.on('left', ({ id }) => left.push(id))
+      if (room.self !== one && room.self !== other) room.on('peer-leave', ({ id }) => left.push(id))
     place.broken = [one, other]
     first.fallSilent()
     expect(await msUntilMissed(rest)).toBeLessThan(20_000)
@@ -145,7 +145,7 @@ it('broadcasts above the limit are dropped, and their author stays', longSimulat
   await advanceTimeUntil(() => seen(all).every(count => count === size - 1))
   const [first, ...rest] = all as [Guest, ...Guest[]]
   const onBanned = vi.fn()
-  for (const { room } of rest) room.on('banned', onBanned)
+  for (const { room } of rest) room.on('peer-ban', onBanned)
   for (let number = 0; number < 1000; number++) void first.room.broadcast(new Uint8Array(1))
   await advanceTimeUntil(() => rest.every(({ broadcasts }) => broadcasts.length > 100))
   first.room.setPresence('later') // each heartbeat repeats it
@@ -178,7 +178,7 @@ it(
     expect(linksOf(before).length).toBeLessThan(others.length)
     const events = others.map(({ room }) => {
       const names: string[] = []
-      for (const name of ['left', 'peer', 'broadcast'] as const) room.on(name, () => names.push(name))
+      for (const name of ['peer-leave', 'peer-join', 'broadcast'] as const) room.on(name, () => names.push(name))
       return names
     })
     await before.room.leave()
@@ -186,7 +186,7 @@ it(
     await advanceTimeUntil(() => room.peers.size === others.length)
     await room.broadcast(Uint8Array.of(1))
     await advanceTimeUntil(() => events.every(names => names.includes('broadcast')))
-    expect(events).toEqual(others.map(() => ['left', 'peer', 'broadcast']))
+    expect(events).toEqual(others.map(() => ['peer-leave', 'peer-join', 'broadcast']))
   },
 )
 
@@ -201,7 +201,7 @@ it(
     const bob = all[0]!
     const adapterOfEve = adapters.mock.results.find(({ value }) => value.self === linksOf(bob)[0])!.value
     const [peer, left] = [farFrom(bob), vi.fn()]
-    bob.room.on('left', left)
+    bob.room.on('peer-leave', left)
     for (let number = 0; number < suspicionRate.capacity; number++) {
       const suspicion = { type: 'suspect', peer, session: 1, number, heard: [], name: '' } as const
       adapterOfEve.send(bob.room.self, encodeWithSchema(roomMessage, suspicion))

@@ -119,9 +119,11 @@ class RandomChurn {
     this.events.push(`${performance.now()} ms: join ${room.name}`)
     this.documents.set(page, openDocument(room, 'notes', { storage: 'memory' }))
     const listed = new Set(room.peers.keys())
-    room.on('peer', ({ id, name }) => (listed.has(id) ? this.problems.push(`${name} joined twice`) : listed.add(id)))
-    room.on('left', ({ id, name }) => listed.delete(id) || this.problems.push(`${name} left twice`))
-    room.on('banned', ({ reason }) => this.problems.push(reason))
+    room.on('peer-join', ({ id, name }) =>
+      listed.has(id) ? this.problems.push(`${name} joined twice`) : listed.add(id),
+    )
+    room.on('peer-leave', ({ id, name }) => listed.delete(id) || this.problems.push(`${name} left twice`))
+    room.on('peer-ban', ({ reason }) => this.problems.push(reason))
     room.channel('echo').onRequest(value => value)
     return page
   }

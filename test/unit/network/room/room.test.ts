@@ -27,8 +27,8 @@ describe('membership', () => {
     const network = new InMemoryNetwork()
     const room = join(network, ann)
     const log: string[] = []
-    room.on('peer', peer => log.push(`+${peer.id} ${peer.name} ${peer.route}`))
-    room.on('left', peer => log.push(`-${peer.id}`))
+    room.on('peer-join', peer => log.push(`+${peer.id} ${peer.name} ${peer.route}`))
+    room.on('peer-leave', peer => log.push(`-${peer.id}`))
     const other = join(network, bob)
     await eventually(() => room.peers.get(bob)?.roundTripMs).toBeGreaterThanOrEqual(0)
     await other.leave()
@@ -102,7 +102,7 @@ describe('membership', () => {
     await vi.advanceTimersByTimeAsync(2 * pingIntervalMs)
     expect(room.peers.size).toBe(1)
     const left = vi.fn()
-    room.on('left', left)
+    room.on('peer-leave', left)
     await vi.advanceTimersByTimeAsync(5 * pingIntervalMs * silentIntervalsMax)
     expect(left).not.toHaveBeenCalled()
   })
@@ -114,7 +114,7 @@ describe('membership', () => {
     join(network, bob)
     await vi.advanceTimersByTimeAsync(10)
     const left = vi.fn()
-    room.on('left', left)
+    room.on('peer-leave', left)
     vi.advanceTimersByTime(pingIntervalMs * (silentIntervalsMax + 3))
     expect(left).not.toHaveBeenCalled()
     expect(room.peers.size).toBe(1)
@@ -340,7 +340,7 @@ describe('a hostile member', () => {
       pauseReading: (_, delayMs) => delaysMs.push(delayMs),
     }
     const room = join(network, ann, { adapter, limits })
-    room.on('banned', ({ reason }) => bans.push(reason))
+    room.on('peer-ban', ({ reason }) => bans.push(reason))
     return { room, bans, delaysMs }
   }
   it('that floods is read more slowly', async () => {

@@ -30,7 +30,7 @@ it('all readers get the long document of the only writer, who is connected with 
   const all = await enter(new PartialMeshNetwork(), count)
   await eventually(() => all.map(({ room }) => room.peers.size), timeout).toEqual(all.map(() => count - 1))
   const bans: string[] = []
-  for (const { room } of all) room.on('banned', ({ reason }) => bans.push(reason))
+  for (const { room } of all) room.on('peer-ban', ({ reason }) => bans.push(reason))
   const { secretKey, publicKey: owner } = newDocumentKeys()
   const [teacher, ...students] = all
   const lesson = openDocument(teacher!.room, 'lesson', { storage: 'memory', owner, permit: { secretKey } })

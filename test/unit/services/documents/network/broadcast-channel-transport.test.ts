@@ -61,7 +61,7 @@ function open(self: string, others: readonly string[]): Tab {
     id: roomId,
     peers,
     on(name, listener) {
-      if (name === 'peer') notifyJoined = listener
+      if (name === 'peer-join') notifyJoined = listener
       return () => {}
     },
     channel: () => ({
