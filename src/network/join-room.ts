@@ -143,7 +143,7 @@ async function openRoom({
   preparedConnection,
 }: OpenRoomOptions): Promise<Room> {
   const { rendezvousId, roomId, passwordKey } = keys
-  const { name, meet, nostrRelays, limits, openWebSocket, storage = 'browser' } = options
+  const { name, meet, nostrRelays, limits, openWebSocket } = options
   const { privateKey } = identity
   const self = peerIdOfKey(privateKey)
   const invitations = invitationAdapter({ self, privateKey, room: roomName, ice })
@@ -183,12 +183,6 @@ async function openRoom({
   const opened = new Room({
     adapter,
     id: roomId,
-    ...(storage === 'browser' && {
-      openFileStore: async () => {
-        const { browserFileStore } = await import('../services/files/file-store.ts')
-        return browserFileStore(`${roomId} ${self}`)
-      },
-    }),
     ice,
     invitations,
     openGossip: async listener => {

@@ -4,7 +4,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import type { Room } from '../../src/network/room/room.ts'
 import { noFileStore } from '../../src/services/files/file-store.ts'
 import { MessageLimit, messageRate } from '../../src/services/files/message-limit.ts'
 import {
@@ -16,6 +15,7 @@ import {
 } from '../../src/services/files/messages.ts'
 import { offersMax, offersPerMemberMax, placeForOffer } from '../../src/services/files/offer-limits.ts'
 import type { SharedFile } from '../../src/services/files/shared-file.ts'
+import type { RoomWithServices } from '../../src/services/join-room.ts'
 import { eventually } from '../unit/network/eventually.ts'
 import { join, leaveRooms } from '../unit/network/room/in-memory-rooms.ts'
 import { publicOffer, testFile, watchFiles } from '../unit/services/files/file-fixtures.ts'
@@ -119,7 +119,7 @@ it('tiny files that are counted for a member who passes them on do not become it
   const annsList = watchFiles(ann)
   await vi.dynamicImportSettled()
   await vi.advanceTimersByTimeAsync(1000)
-  const offerToAnn = async (room: Room, root: string, count: number, possession: FilePossession) => {
+  const offerToAnn = async (room: RoomWithServices, root: string, count: number, possession: FilePossession) => {
     const channel = room.channel(filesChannelName, { message: filesMessage })
     for (let size = 0; size < count; size++)
       await channel.send(ann.self, { ...publicOffer({ root, size }), ...possession })
@@ -137,7 +137,7 @@ it('files beyond the limit of a member, and those that they replace, are listed 
   const network = new InMemoryNetwork()
   const [ann, dan] = [join(network, peerId('ann')), join(network, peerId('dan'))]
   const annsList = watchFiles(ann)
-  const shareMany = (room: Room, count: number) =>
+  const shareMany = (room: RoomWithServices, count: number) =>
     Promise.all(Array.from({ length: count }, (_, number) => room.files.share(new Blob([`${room.self} ${number}`]))))
   const passedOn = await shareMany(dan, offersPerMemberMax)
   await eventually(() => annsList().length).toBe(offersPerMemberMax)

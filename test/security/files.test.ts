@@ -5,7 +5,6 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/engine/core/ids.ts'
 import { RequestResponse } from '../../src/network/messaging/request-response.ts'
 import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import type { Room, RoomOptions } from '../../src/network/room/room.ts'
 import { fileOf } from '../../src/protocols/files/hash-tree.ts'
 import {
   bitfieldOf,
@@ -17,6 +16,7 @@ import {
 import { offersMax, offersPerMemberMax } from '../../src/services/files/offer-limits.ts'
 import { digestOf, fileBytesMax, pieceBytesOf, pieceCountOf, piecesMax } from '../../src/services/files/pieces.ts'
 import type { RoomFile } from '../../src/services/files/room-files.ts'
+import type { RoomWithServices } from '../../src/services/join-room.ts'
 import { eventually } from '../unit/network/eventually.ts'
 import { join, leaveRooms } from '../unit/network/room/in-memory-rooms.ts'
 import { bytesIn, offerIn, publicOffer, testFile, watchFiles } from '../unit/services/files/file-fixtures.ts'
@@ -33,7 +33,11 @@ const keyOfFile = (async () => {
 
 afterEach(leaveRooms)
 
-function joinAsAttacker(network: InMemoryNetwork, name = 'eve', options: Partial<RoomOptions> = {}): FilesChannel {
+function joinAsAttacker(
+  network: InMemoryNetwork,
+  name = 'eve',
+  options: Parameters<typeof join>[2] = {},
+): FilesChannel {
   const room = join(network, peerId(name), options)
   return room.channel(filesChannelName, filesChannelOptions)
 }
@@ -46,7 +50,7 @@ const allPieces = new Set(Array.from({ length: pieceCountOf(file.size) }, (_, in
 async function downloadFrom(
   eve: FilesChannel,
   network: InMemoryNetwork,
-): Promise<{ room: Room; list: () => readonly RoomFile[]; download: Promise<Blob> }> {
+): Promise<{ room: RoomWithServices; list: () => readonly RoomFile[]; download: Promise<Blob> }> {
   const room = join(network, ann)
   const list = watchFiles(room)
   const { root, size } = await keyOfFile

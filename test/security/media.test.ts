@@ -3,7 +3,6 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/engine/core/ids.ts'
-import { CleanupStack } from '../../src/network/async/cleanup-stack.ts'
 import { encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
 import { RequestError } from '../../src/network/messaging/request-response.ts'
 import { inviteIntervalMs, MediaConnections, offerRate } from '../../src/services/media/media-connections.ts'
@@ -40,6 +39,8 @@ afterEach(() => {
   replacedTracks.length = 0
 })
 
+const { signal } = new AbortController()
+
 /** A page that shares an empty stream with one member. */
 function shareWithMember() {
   vi.useFakeTimers()
@@ -52,9 +53,9 @@ function shareWithMember() {
   const questions: { type: string; resolve: (answer: Uint8Array) => void; reject: (error: Error) => void }[] = []
   const request = (_: unknown, { type }: { type: string }) =>
     new Promise((resolve, reject) => questions.push({ type, resolve, reject }))
-  const room = { peers: new Map([[eve.id, eve]]), on }
+  const room = { peers: new Map([[eve.id, eve]]), on, signal }
   return {
-    stop: new MediaConnections({ room } as never, { request } as never, new CleanupStack()).share({
+    stop: new MediaConnections(room as never, { request } as never, () => {}).share({
       getTracks: () => [],
     } as never),
     offers: () => questions.filter(({ type }) => type === 'offer'),
@@ -70,8 +71,8 @@ function shareWithMember() {
 
 it('a page that leaves stops sending before the handlers of its application have ended', async () => {
   const [ann, eve] = await joinPair()
-  eve.on('media', () => {})
-  await ann.share({ getTracks: () => [] } as never)
+  eve.media.subscribe(() => {})
+  await ann.media.share({ getTracks: () => [] } as never)
   await eventually(() => parsed.length).toBe(2) // the offer and its answer
   const [camera] = openConnections
   const wasOpen: boolean[] = [openConnections.has(camera!)]
@@ -136,9 +137,9 @@ const candidate = 'candidate:1 1 udp 1 192.0.2.1 9 typ host'
 
 function offer(changes: Partial<MediaOffer>, { isMember = true } = {}): Promise<Uint8Array> {
   const eve = peerId('eve')
-  const room = { peers: new Map(isMember ? [[eve, {}]] : []), on: () => {}, onLeave: () => {} }
+  const room = { peers: new Map(isMember ? [[eve, {}]] : []), on: () => {}, signal }
   const description = encodeWithSchema(mediaOffer, { session, candidates: [], tracks: [video], ...changes })
-  return new MediaConnections({ room } as never, {} as never, new CleanupStack()).accept(eve, 1, description)
+  return new MediaConnections(room as never, {} as never, () => {}).accept(eve, 1, description)
 }
 
 it.each<{ name: string; changes: Partial<MediaOffer> }>([
@@ -166,7 +167,7 @@ it('the offer of a member that has left meanwhile opens no connection, which not
 })
 
 it('a stream with two videos, which all members would refuse, is not shared', () => {
-  const media = new MediaConnections({ room: { on() {} } } as never, {} as never, new CleanupStack())
+  const media = new MediaConnections({ on() {}, signal } as never, {} as never, () => {})
   const getTracks = () => [{ kind: 'video' }, { kind: 'video' }]
   expect(() => media.share({ getTracks } as never)).toThrow('at most one track of video')
 })

@@ -12,6 +12,7 @@ import { documentsChannelName } from '../../src/services/documents/network/docum
 import { type MuxedMessage, muxedMessage } from '../../src/services/documents/network/messages.ts'
 import { documentIdOf } from '../../src/services/documents/write-permission.ts'
 import { filesChannelName, filesMessage, pieceRequest } from '../../src/services/files/messages.ts'
+import { withServices } from '../../src/services/join-room.ts'
 import { eventually } from '../unit/network/eventually.ts'
 import { InMemoryRooms, insertText, textOf } from '../unit/services/documents/in-memory-rooms.ts'
 
@@ -26,7 +27,7 @@ it.each(Array.from({ length: seedCount }, (_, index) => index + 1))('seed %i', a
   const left: PeerId[] = []
   for (const { room } of [ann, bob]) {
     room.on('peer-leave', ({ id }) => left.push(id))
-    room.files.watch(() => {})
+    withServices(room).files.watch(() => {})
   }
   insertText(ann, 'lesson')
   await eventually(() => textOf(bob)).toBe('lesson')

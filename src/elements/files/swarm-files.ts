@@ -3,9 +3,9 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import type { Translator } from '../../locales/translator.ts'
-import type { Room } from '../../network/room/room.ts'
 import { fileBytesMax } from '../../services/files/pieces.ts'
 import type { RoomFile } from '../../services/files/room-files.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { cardStyles } from '../card-styles.ts'
 import { downloadFile } from '../download-file.ts'
@@ -36,7 +36,7 @@ export class SwarmFiles extends LitElement {
   }
 
   /** The room whose files are shown; by default the one that a `<swarm-room>` beside it joins. */
-  declare joinedRoom: Room | null
+  declare joinedRoom: RoomWithServices | null
   declare private files: readonly RoomFile[]
   declare private message: string
   declare private readingCount: number
@@ -82,7 +82,7 @@ export class SwarmFiles extends LitElement {
     }
   }
 
-  #show(files: readonly RoomFile[], room: Room): void {
+  #show(files: readonly RoomFile[], room: RoomWithServices): void {
     this.#forgerNames.update(files, room.peers)
     for (const file of files) {
       const { name, status } = file
@@ -238,7 +238,7 @@ export class SwarmFiles extends LitElement {
     }
   }
 
-  async #shareFile(room: Room, file: File, signal: AbortSignal): Promise<void> {
+  async #shareFile(room: RoomWithServices, file: File, signal: AbortSignal): Promise<void> {
     const { t, code } = this.#language
     const percent = new Intl.NumberFormat(code, { style: 'percent' })
     const progress = ({ bytes, size }: { bytes: number; size: number }) => {

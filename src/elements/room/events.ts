@@ -1,6 +1,7 @@
 // DOM events of <swarm-room>.
 
-import type { Room, RoomPeer } from '../../network/room/room.ts'
+import type { RoomPeer } from '../../network/room/room.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import type { RelayState } from './connectivity-steps.ts'
 
 interface RoomStatus {
@@ -10,7 +11,7 @@ interface RoomStatus {
 
 export interface RoomEventDetails {
   /** The room was joined; `room` sends and receives messages. */
-  'swarm-joined': { readonly room: Room }
+  'swarm-joined': { readonly room: RoomWithServices }
   /** The visitor wants to leave. The room is left when what was passed to `waitUntil` is done. */
   'swarm-leaving': { readonly waitUntil: (work: Promise<unknown>) => void }
   'swarm-left': { readonly name: string }

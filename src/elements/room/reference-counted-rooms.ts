@@ -1,6 +1,6 @@
 // Reference-counted rooms: elements on a page that join the same room are one member of it, until the last one releases it.
 
-import type { Room } from '../../network/room/room.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import { joinRoomOfElement, type RoomAttributes } from './room-from-attributes.ts'
 
 export interface CountedReference<T> {
@@ -38,10 +38,10 @@ export class ReferenceCountedMap<T> {
   }
 }
 
-const roomsOfThisPage = new ReferenceCountedMap<Room>(room => void room.leave())
+const roomsOfThisPage = new ReferenceCountedMap<RoomWithServices>(room => void room.leave())
 
 export const roomKeyOf = ({ room, password, relays, meet }: RoomAttributes): string =>
   JSON.stringify([room, password, relays, meet])
 
-export const acquireRoom = (attributes: RoomAttributes): Promise<CountedReference<Room>> =>
+export const acquireRoom = (attributes: RoomAttributes): Promise<CountedReference<RoomWithServices>> =>
   roomsOfThisPage.acquire(roomKeyOf(attributes), () => joinRoomOfElement(attributes))

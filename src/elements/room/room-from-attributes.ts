@@ -1,6 +1,6 @@
 // Joins the room that the attributes of an element describe. Loads the network code.
 
-import type { Room } from '../../network/room/room.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import { trackConnectionStatus } from './connection-status.ts'
 import { RoomSettingError } from './join-error.ts'
 import { usePageRoomOptions } from './page-room-options.ts'
@@ -19,8 +19,18 @@ export interface RoomAttributes {
   readonly site?: string
 }
 
-export async function joinRoomOfElement({ room, name, password, relays, meet, site }: RoomAttributes): Promise<Room> {
-  const { joinRoom, roomNameLengthMax } = await import('../../network/join-room.ts')
+export async function joinRoomOfElement({
+  room,
+  name,
+  password,
+  relays,
+  meet,
+  site,
+}: RoomAttributes): Promise<RoomWithServices> {
+  const [{ joinRoom }, { roomNameLengthMax }] = await Promise.all([
+    import('../../services/join-room.ts'),
+    import('../../network/join-room.ts'),
+  ])
   if (room === '' || room.length > roomNameLengthMax)
     throw new RoomSettingError(t =>
       t('the name of the room must have 1 to {lengthMax} characters.', { lengthMax: roomNameLengthMax }),

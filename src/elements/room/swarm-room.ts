@@ -4,7 +4,8 @@ import { html, LitElement, nothing, type PropertyValues, type TemplateResult } f
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { truncateText } from '../../network/messaging/messages.ts'
-import type { Room, RoomPeer } from '../../network/room/room.ts'
+import type { RoomPeer } from '../../network/room/room.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { textAttribute } from '../text-attribute.ts'
@@ -23,7 +24,7 @@ import { roomStyles } from './styles.ts'
 type JoinState =
   | { readonly type: 'outside'; readonly error: Error | null }
   | { readonly type: 'joining' }
-  | { readonly type: 'inside'; readonly room: Room; readonly roomName: string; readonly password: string }
+  | { readonly type: 'inside'; readonly room: RoomWithServices; readonly roomName: string; readonly password: string }
 
 const connectionMethodMessages = {
   tabs: msg('Tabs of this browser'),
@@ -143,7 +144,7 @@ export class SwarmRoom extends LitElement {
     this.#invitation.offer(handed)
   }
 
-  #subscribe(room: Room): void {
+  #subscribe(room: RoomWithServices): void {
     const updatePeers = () => {
       this.peers = [...room.peers.values()]
       dispatchRoomEvent(this, 'swarm-status', { relay: this.relayState, peers: this.peers })
@@ -185,7 +186,7 @@ export class SwarmRoom extends LitElement {
     this.#invitation.reset()
   }
 
-  #sendChatMessage(event: SubmitEvent, room: Room): void {
+  #sendChatMessage(event: SubmitEvent, room: RoomWithServices): void {
     event.preventDefault()
     const form = event.target as HTMLFormElement
     const text = String(new FormData(form).get('line') ?? '').trim()
@@ -261,7 +262,7 @@ export class SwarmRoom extends LitElement {
       </div>`
   }
 
-  #renderPeers(room: Room): TemplateResult {
+  #renderPeers(room: RoomWithServices): TemplateResult {
     const { t } = this
     return html`<h3>${t('People in this room')}</h3>
       <ul class="peers" part="peers">
@@ -281,7 +282,7 @@ export class SwarmRoom extends LitElement {
     return this.t('{ms} ms', { ms: roundTripMs < 10 ? roundTripMs.toFixed(1) : roundTripMs.toFixed(0) })
   }
 
-  #renderConnectivity(room: Room): TemplateResult {
+  #renderConnectivity(room: RoomWithServices): TemplateResult {
     const { t, relayState } = this
     const { meetsAnywhere, failures } = connectionStatusOf(room)
     const steps = connectivitySteps(

@@ -1,7 +1,6 @@
 // Events of a room, with their payloads.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { IncomingMedia } from '../../services/media/shared-media.ts'
 import type { BroadcastCopies } from '../gossip/gossipsub.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
@@ -19,8 +18,6 @@ export interface RoomEvents {
   /** A broadcast arrived, and over whom; emitted before its content. The channel is empty for `room.broadcast`. */
   delivery: BroadcastCopies & { readonly author: PeerId; readonly channel: string }
   stream: IncomingStream & { readonly from: PeerId }
-  /** A peer shares a camera, microphone or screen. */
-  media: IncomingMedia
   /** A peer exceeded a limit, or violated a protocol. */
   'peer-ban': { readonly peer: PeerId; readonly reason: string }
   /** A relay was joined or lost, or could not be reached. */

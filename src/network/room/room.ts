@@ -1,14 +1,8 @@
-// Room: the API for messages, channels, streams, files, the distributed hash table and clusters among its members, over
-// any network adapter. It does not depend on browsers, keys or libp2p.
+// Room: membership, messages, channels and streams over any network adapter. It does not depend on browsers, keys or
+// libp2p. Files, media and other services are built on this API in `src/services`.
 
 import { utf8Length } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
-import type { RoomCluster } from '../../services/cluster/cluster.ts'
-import type { OpenClusterOptions } from '../../services/cluster/open-cluster.ts'
-import { DistributedHashTable } from '../../services/dht/distributed-hash-table.ts'
-import { type OpenFileStore, RoomFiles } from '../../services/files/room-files.ts'
-import { SharedMedia } from '../../services/media/shared-media.ts'
 import { CleanupStack } from '../async/cleanup-stack.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import { decodeIfValid } from '../encoding/schema-codec.ts'
@@ -51,8 +45,6 @@ export interface RoomOptions {
   readonly invitations?: Invitations
   /** For the connections that carry media. */
   readonly ice?: IceOptions
-  /** Persists shared files across reloads. */
-  readonly openFileStore?: OpenFileStore
   /** Monotonic, in milliseconds. */
   readonly now?: () => number
 }
@@ -60,19 +52,17 @@ export interface RoomOptions {
 export class Room {
   readonly self: PeerId
   readonly id: string
-  /** Distributed hash table: values stored by the members, each found by its key. */
-  readonly dht: DistributedHashTable
-  /** Files that the members share with each other. */
-  readonly files: RoomFiles
+  /** The room's STUN and TURN settings, for opening further WebRTC connections to its members. */
+  readonly ice: IceOptions
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */
   readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('peer-change', peer))
   readonly #membership: RoomMembership
   readonly #channels: ChannelRegistry
   readonly #defaultChannel: Channel<never, never, unknown>
-  readonly #media: SharedMedia
   readonly #invitations: Invitations | null
   readonly #leaveHandlers = new CleanupStack()
+  readonly #left = new AbortController()
   #leaving: Promise<void> | null = null
 
   constructor({
@@ -80,7 +70,6 @@ export class Room {
     name = '',
     id = '',
     limits = {},
-    openFileStore,
     ice = { iceServers: [] },
     invitations,
     openGossip,
@@ -88,6 +77,7 @@ export class Room {
   }: RoomOptions) {
     this.self = adapter.self
     this.id = id
+    this.ice = ice
     this.#invitations = invitations ?? null
     this.#channels = new ChannelRegistry({
       request: (to, channel, question, options) => this.#request(to, channel, question, options),
@@ -97,14 +87,6 @@ export class Room {
         await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes) }),
     })
     this.#defaultChannel = this.channel(defaultChannelName)
-    this.#media = new SharedMedia({
-      room: this,
-      ice,
-      hasListener: () => this.#events.has('media'),
-      received: media => this.#events.emit('media', media),
-    })
-    this.dht = new DistributedHashTable(this)
-    this.files = new RoomFiles(this, openFileStore ?? null)
     this.#membership = new RoomMembership({
       adapter,
       name: truncateText(name, nameBytesMax),
@@ -189,23 +171,6 @@ export class Room {
     return member.streams.open({ ...options, name: truncateText(options.name, nameBytesMax) })
   }
 
-  /**
-   * Shows a camera, microphone or screen to all members, also to those that join later, until the returned function is
-   * called. It needs a direct connection or a TURN server: a relay carries no media.
-   */
-  share(stream: MediaStream): Promise<() => void> {
-    return this.#media.share(stream)
-  }
-
-  /** Runs the protocol on the pages of all members, which host its nodes. */
-  async cluster<V extends ProtocolSchema, Node>(
-    protocol: Protocol<V, Node>,
-    options?: OpenClusterOptions,
-  ): Promise<RoomCluster<V, Node>> {
-    const { openProtocolCluster } = await import('../../services/cluster/open-cluster.ts')
-    return await openProtocolCluster(this, protocol, options)
-  }
-
   /** Creates an invitation, as text or for a QR code, for one peer that no server connects with this one. It contains no password. */
   async invite(): Promise<string> {
     return await this.#requireInvitations().invite()
@@ -232,6 +197,11 @@ export class Room {
     return this.#leaveHandlers.add(handler)
   }
 
+  /** Aborted as soon as `leave()` is called, before any `onLeave` handler runs. */
+  get signal(): AbortSignal {
+    return this.#left.signal
+  }
+
   leave(): Promise<void> {
     this.#leaving ??= this.#leave()
     return this.#leaving
@@ -239,7 +209,7 @@ export class Room {
 
   async #leave(): Promise<void> {
     const closed = this.#membership.close('this peer left the room')
-    this.#media.close()
+    this.#left.abort()
     this.#changes.clear()
     this.#events.clear()
     await closed

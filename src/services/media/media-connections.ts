@@ -2,13 +2,13 @@
 // which authenticate them.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { CleanupStack } from '../../network/async/cleanup-stack.ts'
 import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { encodeWithSchema } from '../../network/encoding/schema-codec.ts'
 import { randomInteger } from '../../network/identity/random-id.ts'
 import { RateLimiter } from '../../network/limits/rate-limiter.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Channel } from '../../network/messaging/typed-channel.ts'
+import type { Room } from '../../network/room/room.ts'
 import { closePeerConnection } from '../../network/webrtc/close-peer-connection.ts'
 import { iceGatheringCompleted } from '../../network/webrtc/ice-gathering.ts'
 import { PreparedPeerConnection } from '../../network/webrtc/prepared-peer-connection.ts'
@@ -25,7 +25,7 @@ import {
   mediaAnswer,
   mediaOffer,
 } from './media-description.ts'
-import type { MediaRequest, SharedMediaOptions } from './shared-media.ts'
+import type { IncomingMedia, MediaRequest } from './room-media.ts'
 
 /** A camera and a screen. */
 const sharesPerMemberMax = 2
@@ -35,21 +35,21 @@ export const offerRate = { perSecond: 0.5, capacity: 10 }
 export const inviteIntervalMs = 3000
 
 export class MediaConnections {
-  readonly #options: SharedMediaOptions
+  readonly #room: Room
   readonly #channel: Channel<MediaRequest, Uint8Array>
-  readonly #closeHandlers: CleanupStack
+  readonly #received: (media: IncomingMedia) => void
   /** By sender and share. */
   readonly #incoming = new Map<string, MediaConnection>()
   readonly #incomingOfferRate = new RateLimiter<PeerId>(offerRate)
   /** A member could otherwise leave and return without end. */
   readonly #outgoingOfferRate = new RateLimiter<PeerId>(offerRate)
 
-  constructor(options: SharedMediaOptions, channel: Channel<MediaRequest, Uint8Array>, closeHandlers: CleanupStack) {
-    this.#options = options
+  constructor(room: Room, channel: Channel<MediaRequest, Uint8Array>, received: (media: IncomingMedia) => void) {
+    this.#room = room
     this.#channel = channel
-    this.#closeHandlers = closeHandlers
-    options.room.on('peer-leave', ({ id }) => this.#closeIncoming(key => key.startsWith(`${id} `)))
-    closeHandlers.add(() => this.#closeIncoming(() => true))
+    this.#received = received
+    room.on('peer-leave', ({ id }) => this.#closeIncoming(key => key.startsWith(`${id} `)))
+    room.signal.addEventListener('abort', () => this.#closeIncoming(() => true))
   }
 
   /** Shows the stream to all members until the returned function is called, or all its tracks have ended. */
@@ -59,7 +59,7 @@ export class MediaConnections {
       throw new RangeError(
         'stream: expected at most one track of video and one of audio; share further ones separately',
       )
-    const { room } = this.#options
+    const room = this.#room
     const share = randomInteger(32)
     let isSharing = true
     /** Null for a member that has been invited. */
@@ -72,7 +72,7 @@ export class MediaConnections {
         await this.#channel.request(peer, { type: 'invite', share })
         if (!isSharing) return
         if (!this.#outgoingOfferRate.take(peer, 1, performance.now())) return void connections.delete(peer)
-        connection = new MediaConnection(this.#options.ice, () => connections.delete(peer))
+        connection = new MediaConnection(this.#room.ice, () => connections.delete(peer))
         connections.set(peer, connection)
         const offer = await connection.offer(stream)
         const description = encodeWithSchema(mediaOffer, offer)
@@ -86,7 +86,7 @@ export class MediaConnections {
     }
     // Also called periodically: `track.stop()` causes no event.
     const update = () => {
-      if (tracks.length > 0 && tracks.every(({ readyState }) => readyState === 'ended')) stop()
+      if (room.signal.aborted || (tracks.length > 0 && tracks.every(({ readyState }) => readyState === 'ended'))) stop()
       if (isSharing) for (const peer of room.peers.keys()) void connect(peer)
     }
     const stopListening = [
@@ -100,14 +100,16 @@ export class MediaConnections {
       for (const connection of [...connections.values()]) connection?.close()
     }
     for (const track of tracks) track.addEventListener('ended', update)
-    stopListening.push(this.#closeHandlers.add(stop))
+    // An `onLeave` handler would keep the camera on until the application's own handlers have finished.
+    room.signal.addEventListener('abort', stop)
+    stopListening.push(() => room.signal.removeEventListener('abort', stop))
     update()
     return stop
   }
 
   /** Returns the answer to an offer. */
   async accept(from: PeerId, share: number, description: Uint8Array): Promise<Uint8Array> {
-    if (!this.#options.room.peers.has(from)) throw new RequestError('refused', 'its sender has left') // while this module loaded
+    if (!this.#room.peers.has(from)) throw new RequestError('refused', 'its sender has left') // while this module loaded
     const offer = decodeOffer(description)
     const key = `${from} ${share}`
     this.#incoming.get(key)?.close() // its sender has lost it
@@ -115,13 +117,13 @@ export class MediaConnections {
     if (count >= sharesPerMemberMax || !this.#incomingOfferRate.take(from, 1, performance.now()))
       throw new RequestError('refused', 'too many offers of media')
     const ended = new AbortController()
-    const connection = new MediaConnection(this.#options.ice, () => {
+    const connection = new MediaConnection(this.#room.ice, () => {
       this.#incoming.delete(key)
       ended.abort()
     })
     this.#incoming.set(key, connection)
     try {
-      const received = (stream: MediaStream) => this.#options.received({ from, stream, ended: ended.signal })
+      const received = (stream: MediaStream) => this.#received({ from, stream, ended: ended.signal })
       return encodeWithSchema(mediaAnswer, await connection.answer(offer, received))
     } catch (error) {
       connection.close()
@@ -140,7 +142,7 @@ class MediaConnection {
   readonly #closed: () => void
   #isClosed = false
 
-  constructor(ice: SharedMediaOptions['ice'], closed: () => void) {
+  constructor(ice: Room['ice'], closed: () => void) {
     this.#closed = closed
     this.#prepared = new PreparedPeerConnection(ice)
     const { connection, channel } = this.#prepared

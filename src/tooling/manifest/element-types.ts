@@ -10,6 +10,7 @@ const propertyTypes = {
   LabSession: '../lab/interactive/session.ts',
   PeerId: '../engine/core/ids.ts',
   Room: '../network/room/room.ts',
+  RoomWithServices: '../services/join-room.ts',
   RoomCluster: '../services/cluster/cluster.ts',
   Wallet: '../algorithms/blockchain/wallet.ts',
   WritePermit: '../services/documents/write-permission.ts',

@@ -4,12 +4,12 @@ import { type KeyValueCommand, keyValue } from '../../../src/algorithms/replicat
 import type { PeerId, RequestId } from '../../../src/engine/core/ids.ts'
 import type { Protocol, Request } from '../../../src/engine/core/protocol.ts'
 import { empty, peer } from '../../../src/engine/core/schema.ts'
-import { joinRoom } from '../../../src/network/join-room.ts'
-import type { Room } from '../../../src/network/room/room.ts'
 import { hotStuff } from '../../../src/protocols/hotstuff/protocol.ts'
 import { pbft } from '../../../src/protocols/pbft/protocol.ts'
 import { raft } from '../../../src/protocols/raft/protocol.ts'
 import type { RoomCluster } from '../../../src/services/cluster/cluster.ts'
+import type { RoomWithServices } from '../../../src/services/join-room.ts'
+import { joinRoom } from '../../../src/services/join-room.ts'
 
 const roundTripSchema = {
   messages: { there: {}, back: {} },
@@ -92,7 +92,7 @@ declare global {
   }
 }
 
-let room: Room
+let room: RoomWithServices
 let cluster: RoomCluster
 let current: Measured
 

@@ -1,7 +1,7 @@
 // Page that shares a file with others, or downloads theirs.
 
-import { joinRoom } from '../../../src/network/join-room.ts'
-import type { Room } from '../../../src/network/room/room.ts'
+import type { RoomWithServices } from '../../../src/services/join-room.ts'
+import { joinRoom } from '../../../src/services/join-room.ts'
 import { limitUplink } from './limited-uplink.ts'
 
 declare global {
@@ -17,7 +17,7 @@ declare global {
   }
 }
 
-let room: Room
+let room: RoomWithServices
 let sentBytes: () => number
 
 window.filesBench = {

@@ -17,7 +17,7 @@ export const sharePictureAndTone = ({ page }: RoomTab): Promise<void> =>
     tone.connect(output)
     tone.start()
     const stream = new MediaStream([...output.stream.getTracks(), ...canvas.captureStream().getTracks()])
-    addEventListener('stop sharing', await window.room.share(stream))
+    addEventListener('stop sharing', await window.room.media.share(stream))
     for (const track of stream.getTracks()) addEventListener('stop tracks', () => track.stop())
   })
 
@@ -25,7 +25,7 @@ export const sharePictureAndTone = ({ page }: RoomTab): Promise<void> =>
 export const showMedia = ({ page }: RoomTab): Promise<void> =>
   page.evaluate(() => {
     const context = new AudioContext()
-    window.room.on('media', ({ from, stream, ended }) => {
+    window.room.media.subscribe(({ from, stream, ended }) => {
       const video = document.body.appendChild(document.createElement('video'))
       Object.assign(video, { muted: true, srcObject: stream, title: `${from} waiting` })
       const analyser = new AnalyserNode(context)

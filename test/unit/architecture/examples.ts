@@ -46,6 +46,8 @@ export const tidyRuleExamples: readonly TidyRuleExamples[] = [
       ['src/engine/checkers/a.ts', `import '../simulator/simulator.ts'`, 'checkers may not import simulator'],
       ['src/engine/simulator/a.ts', `import '../../network/host.ts'`, 'simulator may not import network'],
       ['src/network/a.ts', `import '../engine/simulator/simulator.ts'`, 'network may not import simulator'],
+      ['src/network/a.ts', `import '../services/files/room-files.ts'`, 'network may not import services'],
+      ['src/network/a.ts', `import '../protocols/raft/protocol.ts'`, 'network may not import state machine'],
       ['src/lab/a.ts', `import '../network/room.ts'`, 'lab may not import network'],
       ['src/lab/a.ts', `new Worker(new URL('../network/clock.ts', import.meta.url))`, 'lab may not import network'],
       ['src/lab/a.ts', `const labs = import.meta.glob('../protocols/*/lab.ts')`, 'lab may not import lab content'],

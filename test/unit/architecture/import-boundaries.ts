@@ -62,7 +62,7 @@ const codeModules: readonly CodeModule[] = [
   {
     name: 'network',
     path: 'src/network',
-    mayImport: ['core', 'algorithms', 'faults', 'trace', 'host', 'services'],
+    mayImport: ['core', 'algorithms', 'faults', 'trace', 'host'],
     packages: ['platform', 'arithmetic'],
   },
   {

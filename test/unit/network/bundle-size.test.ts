@@ -21,7 +21,7 @@ it('joinRoom and its static imports are smaller than 200 kB gzipped', { timeout:
     build: {
       write: false,
       modulePreload: false,
-      rolldownOptions: { input: join(root, 'src/network/join-room.ts'), preserveEntrySignatures: 'strict' },
+      rolldownOptions: { input: join(root, 'src/services/join-room.ts'), preserveEntrySignatures: 'strict' },
     },
   })) as Rolldown.RolldownOutput
   const chunks = built.output.filter(part => part.type === 'chunk')

@@ -1,7 +1,7 @@
 // Our rooms, by the function that a page calls.
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { joinRoom } from '../../../../src/network/join-room.ts'
+import { joinRoom } from '../../../../src/services/join-room.ts'
 import { type MeasuredConnection, makeConnection, type OpenConnections } from './measured-connection.ts'
 
 export const openConnections: OpenConnections = async ({ name, count }) => {

@@ -10,14 +10,14 @@ import { initProseMirrorDoc, yCursorPlugin, ySyncPlugin, yUndoPlugin } from 'y-p
 import { QuillBinding } from 'y-quill'
 import { encodeStateAsUpdate } from 'yjs'
 import { sha256Hex } from '../../../../src/algorithms/crypto/hash.ts'
-import { type JoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
-import type { Room } from '../../../../src/network/room/room.ts'
+import type { JoinOptions } from '../../../../src/network/join-room.ts'
 import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { DocumentWarning, SharedDocument } from '../../../../src/services/documents/public-types.ts'
+import { joinRoom, type RoomWithServices } from '../../../../src/services/join-room.ts'
 
 declare global {
   interface Window {
-    room: Room
+    room: RoomWithServices
     shared: SharedDocument
     warnings: DocumentWarning[]
     /** Joins, opens, and resolves when what was stored is there. */

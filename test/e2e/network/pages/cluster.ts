@@ -1,10 +1,11 @@
 // Test page that joins a Raft cluster in a room and reports its state to a test.
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { type JoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
+import type { JoinOptions } from '../../../../src/network/join-room.ts'
 import raftLab from '../../../../src/protocols/raft/lab.ts'
 import { keyValueWorkload } from '../../../../src/protocols/raft/workload.ts'
 import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
+import { joinRoom } from '../../../../src/services/join-room.ts'
 import { brokenPropertiesOf, recordedRunOf } from '../../../unit/services/cluster/recorded-run.ts'
 
 export interface ClusterVerdict {

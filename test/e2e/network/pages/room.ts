@@ -2,15 +2,16 @@
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
 import { startInterval, startTimeout } from '../../../../src/network/async/unthrottled-timers.ts'
-import { type JoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
-import type { Room } from '../../../../src/network/room/room.ts'
+import type { JoinOptions } from '../../../../src/network/join-room.ts'
 import { failureDetector } from '../../../../src/protocols/failure-detector/protocol.ts'
 import { sha256Of } from '../../../../src/services/files/pieces.ts'
 import type { RoomFile } from '../../../../src/services/files/room-files.ts'
+import type { RoomWithServices } from '../../../../src/services/join-room.ts'
+import { joinRoom } from '../../../../src/services/join-room.ts'
 
 declare global {
   interface Window {
-    room: Room
+    room: RoomWithServices
     /** One line for each event. */
     told: string[]
     join(options: JoinOptions): Promise<PeerId>

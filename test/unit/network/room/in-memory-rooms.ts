@@ -4,6 +4,7 @@ import { vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
+import { type RoomWithServices, type ServiceOptions, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../eventually.ts'
 
 const rooms: Room[] = []
@@ -13,15 +14,19 @@ export async function leaveRooms(): Promise<void> {
   await Promise.all(rooms.splice(0).map(room => room.leave()))
 }
 
-export function join(network: InMemoryNetwork, id: PeerId, options: Partial<RoomOptions> = {}): Room {
-  const room = new Room({ adapter: network.adapter(id), name: `${id}'s name`, ...options })
+export function join(
+  network: InMemoryNetwork,
+  id: PeerId,
+  options: Partial<RoomOptions> & ServiceOptions = {},
+): RoomWithServices {
+  const room = withServices(new Room({ adapter: network.adapter(id), name: `${id}'s name`, ...options }), options)
   rooms.push(room)
   return room
 }
 
-export async function joinPair(): Promise<[Room, Room]> {
+export async function joinPair(): Promise<[RoomWithServices, RoomWithServices]> {
   const network = new InMemoryNetwork()
-  const pair: [Room, Room] = [join(network, peerId('ann')), join(network, peerId('bob'))]
+  const pair: [RoomWithServices, RoomWithServices] = [join(network, peerId('ann')), join(network, peerId('bob'))]
   await eventually(() => pair.map(room => room.peers.size)).toEqual([1, 1])
   return pair
 }

@@ -16,6 +16,7 @@ import { introductionAdapter, senderRate } from '../../../../src/network/room/in
 import { pingIntervalMs, silentIntervalsMax } from '../../../../src/network/room/membership.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import type { RoomFile } from '../../../../src/services/files/room-files.ts'
+import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../eventually.ts'
 
 const rooms: Room[] = []
@@ -164,9 +165,9 @@ it('two peers whose connection is tunnelled through a member download files from
     rooms.push(room)
     room.onLeave(() => node.stop())
     meeting.start(room)
-    return room
+    return withServices(room)
   })
-  const [sender, , receiver] = (await Promise.all(joining)) as [Room, Room, Room]
+  const [sender, , receiver] = (await Promise.all(joining)) as [RoomWithServices, RoomWithServices, RoomWithServices]
   let listed: readonly RoomFile[] = []
   receiver.files.watch(files => (listed = files))
   await eventually(() => receiver.peers.get(sender.self)?.route).toBe('member')

@@ -9,9 +9,10 @@ import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-mem
 import type { NetworkAdapterListener } from '../../../../src/network/network-adapters/network-adapter.ts'
 import { Room, type RoomOptions } from '../../../../src/network/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
+import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 
 export interface Guest {
-  readonly room: Room
+  readonly room: RoomWithServices
   readonly broadcasts: string[]
   gossips: number
   /** Fails silently: neither sends nor receives anything. */
@@ -92,7 +93,12 @@ export function enterWithKey(
     },
     ...options,
   })
-  const guest: Guest = { room, broadcasts: [], gossips: 0, fallSilent: () => void place.silent.add(self) }
+  const guest: Guest = {
+    room: withServices(room),
+    broadcasts: [],
+    gossips: 0,
+    fallSilent: () => void place.silent.add(self),
+  }
   room.on('broadcast', ({ from, message }) => guest.broadcasts.push(`${from} ${message}`))
   guests.push(guest)
   return guest

@@ -6,6 +6,7 @@ import { sleep } from '../../../../src/network/async/sleep.ts'
 import raftLab from '../../../../src/protocols/raft/lab.ts'
 import { memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
 import { clusterRequest, clusterResponse } from '../../../../src/services/cluster/messages.ts'
+import { withServices } from '../../../../src/services/join-room.ts'
 import { collectGarbage } from '../../../support/collect-garbage.ts'
 import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
 import { type ClusterPage, InMemoryPages, lateLog, nodePlacementOf } from './in-memory-pages.ts'
@@ -62,7 +63,7 @@ it('a node whose receiver closes during the offer goes to a third page, although
 })
 
 it('a closed cluster is not kept in memory by its room', async () => {
-  const room = pages.join('ann')
+  const room = withServices(pages.join('ann'))
   const closedCluster = async () => {
     const cluster = await settled(room.cluster(raftLab.protocol({})))
     await settled(cluster.close())

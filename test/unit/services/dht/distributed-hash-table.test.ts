@@ -21,27 +21,28 @@ import { idOf } from '../../../../src/protocols/shared/distributed-hash-tables/h
 import { DistributedHashTable } from '../../../../src/services/dht/distributed-hash-table.ts'
 import { dhtKeyBytesMax, dhtValueBytesMax, valuesPerMemberMax } from '../../../../src/services/dht/kademlia.ts'
 import { replicationFactor } from '../../../../src/services/dht/room-protocol.ts'
+import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../../network/eventually.ts'
 
-const rooms: Room[] = []
+const rooms: RoomWithServices[] = []
 afterEach(async () => void (await Promise.all(rooms.splice(0).map(room => room.leave()))))
 
 async function join(
   network: InMemoryNetwork,
   passwordKey: Uint8Array | null = null,
   wrap = (adapter: NetworkAdapter) => adapter,
-): Promise<Room> {
+): Promise<RoomWithServices> {
   const privateKey = await generateKeyPair()
   const { local } = await signalingProtection({ privateKey, passwordKey, hasServers: false, onWrongPassword: () => {} })
   const signalingAdapters = () => [{ name: 'hub', adapter: local(wrap(network.adapter(peerIdOfKey(privateKey)))) }]
   const node = await createLibp2pNode({ privateKey, signalingAdapters })
-  const room = new Room({ adapter: libp2pNetworkAdapter({ node }) })
+  const room = withServices(new Room({ adapter: libp2pNetworkAdapter({ node }) }))
   room.onLeave(() => node.stop())
   rooms.push(room)
   return room
 }
 
-async function meet(count: number): Promise<Room[]> {
+async function meet(count: number): Promise<RoomWithServices[]> {
   const network = new InMemoryNetwork()
   const met = await Promise.all(Array.from({ length: count }, () => join(network)))
   await eventually(() => met.map(({ peers }) => peers.size)).toEqual(met.map(() => count - 1))
@@ -52,7 +53,7 @@ const bytesOf = (text: string): Uint8Array => new TextEncoder().encode(text)
 
 describe('a distributed hash table of ten nodes', () => {
   it('returns every stored value on every node, and the latest one after a replacement', async () => {
-    const [first, ...others] = (await meet(10)) as [Room, ...Room[]]
+    const [first, ...others] = (await meet(10)) as [RoomWithServices, ...RoomWithServices[]]
     await first.dht.put('lesson', bytesOf('raft'))
     for (const room of others) expect(await room.dht.get('lesson')).toEqual(bytesOf('raft'))
     await others[4]!.dht.put('lesson', bytesOf('gossip'))
@@ -73,7 +74,7 @@ describe('a distributed hash table of ten nodes', () => {
   })
 })
 
-const byDistanceTo = (key: string) => (left: Pick<Room, 'self'>, right: Pick<Room, 'self'>) =>
+const byDistanceTo = (key: string) => (left: Pick<RoomWithServices, 'self'>, right: Pick<RoomWithServices, 'self'>) =>
   ((idOf(left.self) ^ idOf(key)) >>> 0) - ((idOf(right.self) ^ idOf(key)) >>> 0)
 
 describe('a distributed hash table', () => {
@@ -106,7 +107,7 @@ describe('a distributed hash table', () => {
     expect(said.filter(bytes => Buffer.from(bytes).includes(Buffer.from(value)))).toEqual([])
   })
   it('reports whether the key or the value is too large', async () => {
-    const [room] = (await meet(1)) as [Room]
+    const [room] = (await meet(1)) as [RoomWithServices]
     const key = 'k'.repeat(dhtKeyBytesMax)
     const value = new Uint8Array(dhtValueBytesMax)
     await room.dht.put(key, value)

@@ -9,6 +9,7 @@ import { documentHeartbeatIntervalMs } from '../../../../src/services/documents/
 import { openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
 import { newDocumentKeys } from '../../../../src/services/documents/write-permission.ts'
+import type { RoomWithServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../../network/eventually.ts'
 import { delayed } from '../../network/network-adapters/delayed-adapter.ts'
 import { enter, leaveLargeRooms, PartialMeshNetwork } from '../../network/room/large-in-memory-rooms.ts'
@@ -48,7 +49,7 @@ it('an edit made just before closing does not reach the document that is opened 
 }, async () => {
   const all = await enter(new PartialMeshNetwork(), count)
   await eventually(() => all.map(({ room }) => room.peers.size), timeout).toEqual(all.map(() => count - 1))
-  const [ann, ...others] = all.map(({ room }) => room) as [Room, ...Room[]]
+  const [ann, ...others] = all.map(({ room }) => room) as [RoomWithServices, ...RoomWithServices[]]
   const openOn = (rooms: readonly Room[], name: string) =>
     rooms.map(room => openDocument(room, name, { storage: 'memory' }))
   const [[first], firsts, seconds] = [openOn([ann], 'first'), openOn(others, 'first'), openOn(others, 'second')]

@@ -1,8 +1,8 @@
 // Files for tests, and what a room lists.
 
-import type { Room } from '../../../../src/network/room/room.ts'
 import type { FileKey, FileOffer } from '../../../../src/services/files/messages.ts'
 import type { RoomFile } from '../../../../src/services/files/room-files.ts'
+import type { RoomWithServices } from '../../../../src/services/join-room.ts'
 
 /** Without two equal pieces. */
 export const testFile = (length: number, seed = 7): Blob =>
@@ -23,7 +23,7 @@ export const publicOffer = (key: FileKey): FileOffer => ({
 })
 
 /** Reads the latest list of the room. */
-export function watchFiles(room: Room): () => readonly RoomFile[] {
+export function watchFiles(room: RoomWithServices): () => readonly RoomFile[] {
   let latest: readonly RoomFile[] = []
   room.files.watch(files => {
     latest = files
@@ -32,5 +32,5 @@ export function watchFiles(room: Room): () => readonly RoomFile[] {
 }
 
 /** The first file that the room lists. */
-export const offerIn = (room: Room): Promise<RoomFile> =>
+export const offerIn = (room: RoomWithServices): Promise<RoomFile> =>
   new Promise(resolve => room.files.watch(([file]) => file !== undefined && resolve(file)))

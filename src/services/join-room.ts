@@ -1,0 +1,49 @@
+// The public `joinRoom`: a room from the network layer with files, a hash table, media and clusters attached. Each
+// service uses only the room's public API and loads its implementation on first use.
+
+import type { Protocol, ProtocolSchema } from '../engine/core/protocol.ts'
+import { type JoinOptions, joinRoom as joinCoreRoom } from '../network/join-room.ts'
+import type { Room } from '../network/room/room.ts'
+import type { RoomCluster } from './cluster/cluster.ts'
+import type { OpenClusterOptions } from './cluster/open-cluster.ts'
+import { DistributedHashTable } from './dht/distributed-hash-table.ts'
+import { type OpenFileStore, RoomFiles } from './files/room-files.ts'
+import { RoomMedia } from './media/room-media.ts'
+
+export interface RoomWithServices extends Room {
+  /** Files that the members share with each other. */
+  readonly files: RoomFiles
+  /** A distributed hash table whose values are stored by the members. */
+  readonly dht: DistributedHashTable
+  /** Cameras, microphones and screens that the members share. */
+  readonly media: RoomMedia
+  /** Runs a protocol on the members' pages. */
+  cluster<V extends ProtocolSchema, Node>(
+    protocol: Protocol<V, Node>,
+    options?: OpenClusterOptions,
+  ): Promise<RoomCluster<V, Node>>
+}
+
+export interface ServiceOptions {
+  /** Keeps shared files across reloads. */
+  readonly openFileStore?: OpenFileStore
+}
+
+export async function joinRoom(options: JoinOptions): Promise<RoomWithServices> {
+  const room = await joinCoreRoom(options)
+  const openFileStore = async () => (await import('./files/file-store.ts')).browserFileStore(`${room.id} ${room.self}`)
+  return withServices(room, (options.storage ?? 'browser') === 'browser' ? { openFileStore } : {})
+}
+
+export function withServices(room: Room, { openFileStore }: ServiceOptions = {}): RoomWithServices {
+  const cluster: RoomWithServices['cluster'] = async (protocol, options) => {
+    const { openProtocolCluster } = await import('./cluster/open-cluster.ts')
+    return await openProtocolCluster(room, protocol, options)
+  }
+  return Object.assign(room, {
+    files: new RoomFiles(room, openFileStore ?? null),
+    dht: new DistributedHashTable(room),
+    media: new RoomMedia(room),
+    cluster,
+  })
+}
