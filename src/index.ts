@@ -34,6 +34,7 @@ export { type IncomingStream, StreamError, type StreamOptions } from './network/
 export { type JsonRpcEndpoint, type JsonRpcMethods, openJsonRpc } from './network/messaging/json-rpc-endpoint.ts'
 export { RequestError, type RequestOptions } from './network/messaging/request-response.ts'
 export type { Channel, ChannelOptions } from './network/messaging/typed-channel.ts'
+export type { Records } from './network/records/records.ts'
 export type { RoomEvents, RoomPeer } from './network/room/room.ts'
 export type { RoomCluster, RoomClusterEvents } from './services/cluster/cluster.ts'
 export type { OpenClusterOptions } from './services/cluster/open-cluster.ts'

@@ -5,7 +5,7 @@ import { assert } from '../engine/core/assert.ts'
 import type { PeerId } from '../engine/core/ids.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
 import type { RelaySignaling, RelaySignalingOptions } from './connections/relay-signaling.ts'
-import { peerIdOfKey } from './identity/ed25519-key-pair.ts'
+import { isSignedBy, peerIdOfKey } from './identity/ed25519-key-pair.ts'
 import {
   browserSeedStore,
   claimIdentity,
@@ -19,6 +19,7 @@ import type { WebSocketFactory } from './libp2p/web-socket-transport.ts'
 import { broadcastChannelAdapter } from './network-adapters/broadcast-channel.ts'
 import type { MeetAnywhereOptions, MeetingAnywhere } from './nostr/meet-anywhere.ts'
 import { type SignalingProtection, signalingProtection } from './password/signaling-protection.ts'
+import { RecordStore } from './records/store.ts'
 import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
 import type { RoomLimits } from './room/limits.ts'
 import { lingeringAdapter } from './room/lingering-adapter.ts'
@@ -185,6 +186,11 @@ async function openRoom({
     id: roomId,
     ice,
     invitations,
+    recordStore: new RecordStore({
+      self,
+      roomId: rendezvousId,
+      signer: { sign: statement => privateKey.sign(statement), verify: isSignedBy },
+    }),
     openGossip: async listener => {
       const { openGossipNetwork } = await import('./gossip/gossipsub.ts')
       return await openGossipNetwork({ privateKey, topic: rendezvousId, listener })

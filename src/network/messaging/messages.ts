@@ -29,6 +29,9 @@ export const streamChunkBytesMax = 64_512
 /** It carries the signaling and the tunnels that members forward for each other. */
 export const introductionsChannelName = 'tabswarm introductions'
 
+/** Record replication uses the links that are open anyway: its messages neither open a connection nor keep one open. */
+export const recordsChannelName = 'tabswarm records'
+
 const payload = bytesOf(payloadBytesMax)
 /** Not copied: its channel decodes it at once. */
 const payloadView: typeof payload = { ...payload, read: from => from.view(payloadBytesMax) }

@@ -7,7 +7,7 @@ import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import type { SequenceNumber } from '../gossip/dedup-window.ts'
 import { ByteStreams, type IncomingStream } from '../messaging/byte-streams.ts'
-import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
+import { type RoomMessage, recordsChannelName, roomMessage } from '../messaging/messages.ts'
 import { Outbox } from '../messaging/outbox.ts'
 import { type RequestHandler, RequestResponse } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
@@ -76,7 +76,8 @@ export class MemberSession {
 
   /** Sends a message to this member only; without a connection it is queued until there is one. */
   send(message: RoomMessage): Promise<void> | undefined {
-    const canConnect = this.#options.keepConnected()
+    if (isBackground(message) && !this.isConnected) return
+    const canConnect = isBackground(message) || this.#options.keepConnected()
     const bytes = encodeWithSchema(roomMessage, message)
     if (this.isConnected) return this.#options.send(bytes)
     const queued = this.#outbox.enqueue(bytes)
@@ -140,7 +141,7 @@ export class MemberSession {
   receive(message: RoomMessage): boolean {
     if (message.type === 'ping') this.#handlePing(message.number)
     else if (message.type === 'pong') return this.#handlePong(message.number)
-    else {
+    else if (!isBackground(message)) {
       this.#options.keepConnected() // traffic keeps the connection
       this.requests.receive(message)
       this.streams.receive(message)
@@ -203,6 +204,9 @@ export class MemberSession {
     return true
   }
 }
+
+const isBackground = (message: RoomMessage): boolean =>
+  message.type === 'message' && message.channel === recordsChannelName
 
 function parseJsonOrNull(text: string): unknown {
   try {

@@ -3,6 +3,7 @@
 
 import { utf8Length } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Schema } from '../../engine/core/schema.ts'
 import { CleanupStack } from '../async/cleanup-stack.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
 import { decodeIfValid } from '../encoding/schema-codec.ts'
@@ -17,6 +18,9 @@ import { nameBytesMax, payloadBytesMax, presenceBytesMax, truncateText } from '.
 import { RequestError, type RequestOptions } from '../messaging/request-response.ts'
 import type { RoomPeer } from '../messaging/room-peer.ts'
 import type { Channel, ChannelOptions } from '../messaging/typed-channel.ts'
+import { Records } from '../records/records.ts'
+import { RecordReplication } from '../records/replication.ts'
+import { RecordStore } from '../records/store.ts'
 import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 import type { IceOptions } from '../webrtc/prepared-peer-connection.ts'
 import type { RoomEvents } from './events.ts'
@@ -45,6 +49,8 @@ export interface RoomOptions {
   readonly invitations?: Invitations
   /** For the connections that carry media. */
   readonly ice?: IceOptions
+  /** Defaults to a store without signatures, which suits in-memory rooms. */
+  readonly recordStore?: RecordStore
   /** Monotonic, in milliseconds. */
   readonly now?: () => number
 }
@@ -61,6 +67,8 @@ export class Room {
   readonly #channels: ChannelRegistry
   readonly #defaultChannel: Channel<never, never, unknown>
   readonly #invitations: Invitations | null
+  readonly #recordStore: RecordStore
+  readonly #replication: RecordReplication
   readonly #leaveHandlers = new CleanupStack()
   readonly #left = new AbortController()
   #leaving: Promise<void> | null = null
@@ -73,6 +81,7 @@ export class Room {
     ice = { iceServers: [] },
     invitations,
     openGossip,
+    recordStore = new RecordStore({ self: adapter.self, roomId: id }),
     now = () => performance.now(),
   }: RoomOptions) {
     this.self = adapter.self
@@ -87,6 +96,8 @@ export class Room {
         await this.#membership.broadcast({ type: 'broadcast', channel, bytes: assertPayloadFits(bytes) }),
     })
     this.#defaultChannel = this.channel(defaultChannelName)
+    this.#recordStore = recordStore
+    this.#replication = new RecordReplication(this, recordStore)
     this.#membership = new RoomMembership({
       adapter,
       name: truncateText(name, nameBytesMax),
@@ -164,6 +175,11 @@ export class Room {
     return this.#channels.open(name, options)
   }
 
+  /** Opens a topic on which each member can publish one signed value for all others, present and future. */
+  records<Value>(topic: string, schema: Schema<Value>): Records<Value> {
+    return new Records(this.#recordStore, this.self, topic, schema)
+  }
+
   /** Opens a byte stream to one peer, with backpressure: `file.stream().pipeTo(room.stream(peer, { name }))`. */
   stream(to: PeerId, options: StreamOptions): WritableStream<Uint8Array> {
     const member = this.#member(to)
@@ -210,6 +226,7 @@ export class Room {
   async #leave(): Promise<void> {
     const closed = this.#membership.close('this peer left the room')
     this.#left.abort()
+    this.#replication.close()
     this.#changes.clear()
     this.#events.clear()
     await closed

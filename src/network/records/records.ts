@@ -1,0 +1,60 @@
+// The typed view of one topic's records that `room.records` returns.
+
+import { assert } from '../../engine/core/assert.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Schema } from '../../engine/core/schema.ts'
+import { decodeIfValid, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { nameBytesMax, truncateText } from '../messaging/messages.ts'
+import type { RecordStore, StoredRecord } from './store.ts'
+
+/**
+ * One value per author, replicated to every member, including those that join later. A record outlives its author's
+ * presence, so check `room.peers` where that matters.
+ */
+export class Records<Value> {
+  readonly #store: RecordStore
+  readonly #author: PeerId
+  readonly #topic: string
+  readonly #schema: Schema<Value>
+  readonly #decoded = new WeakMap<StoredRecord, { readonly value: Value } | null>()
+
+  /** @internal */
+  constructor(store: RecordStore, author: PeerId, topic: string, schema: Schema<Value>) {
+    assert(truncateText(topic, nameBytesMax) === topic, `a record's topic has at most ${nameBytesMax} bytes`)
+    this.#store = store
+    this.#author = author
+    this.#topic = topic
+    this.#schema = schema
+  }
+
+  /** Replaces this peer's record. Others may skip intermediate values, but they always end up with the last one. */
+  publish(value: Value): void {
+    const bytes = encodeWithSchema(this.#schema, this.#schema.check(value, this.#topic))
+    this.#store.publish({ author: this.#author, topic: this.#topic }, bytes)
+  }
+
+  /** Undefined if the author has no record, or one that does not match the schema. */
+  get(author: PeerId): Value | undefined {
+    const stored = this.#store.get({ author, topic: this.#topic })
+    if (stored === undefined) return undefined
+    if (!this.#decoded.has(stored)) this.#decoded.set(stored, decodeIfValid(this.#schema, stored.value, this.#topic))
+    return this.#decoded.get(stored)?.value
+  }
+
+  /** Every author's value, including this peer's. */
+  get all(): ReadonlyMap<PeerId, Value> {
+    const values = new Map<PeerId, Value>()
+    for (const { author, topic } of this.#store.all()) {
+      const value = topic === this.#topic ? this.get(author) : undefined
+      if (value !== undefined) values.set(author, value)
+    }
+    return values
+  }
+
+  /** Calls the listener after an author's record has changed, including this peer's. Returns a function that unsubscribes. */
+  subscribe(listener: (author: PeerId) => void): () => void {
+    return this.#store.subscribe(({ author, topic }) => {
+      if (topic === this.#topic) listener(author)
+    })
+  }
+}

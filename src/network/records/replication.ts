@@ -1,0 +1,192 @@
+// Replicates records over a room's open links. An author pushes its changes. Peers announce what they receive and fetch
+// what they lack, which spreads a record across a room that is not a full mesh. Anti-entropy repairs the rest: peers
+// exchange headers when a link opens, and compare digests at a slow interval.
+
+import { utf8Encode } from '../../engine/core/bytes.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import { type Infer, list, textOf, variantOf } from '../../engine/core/schema.ts'
+import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
+import { randomElement } from '../identity/random-id.ts'
+import { recordsChannelName } from '../messaging/messages.ts'
+import type { Channel } from '../messaging/typed-channel.ts'
+import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
+import type { Room } from '../room/room.ts'
+import {
+  absentBytesMax,
+  costOf,
+  hashOf,
+  type RecordChange,
+  type RecordHeader,
+  type RecordName,
+  type RecordStore,
+  recordHeader,
+  recordName,
+  type SignedRecord,
+  type StoredRecord,
+  signedRecord,
+} from './store.ts'
+
+export const reconcileIntervalMs = 5000
+/** Changes within this time leave together. */
+export const coalesceMs = 20
+/** Several neighbors usually announce the same record. We ask a second one only after this time. */
+const refetchMs = 1000
+const headersPerMessage = 512
+
+export const recordsMessage = variantOf({
+  record: { record: signedRecord },
+  have: { headers: list(recordHeader, headersPerMessage) },
+  want: { names: list(recordName, headersPerMessage) },
+  digest: { digest: textOf(32) },
+  /** The reply to a digest that does not match. It asks for all headers. */
+  differs: {},
+})
+type RecordsMessage = Infer<typeof recordsMessage>
+
+/** The queues hold names rather than values, so a slow link gets only the latest version of each record. */
+class Link {
+  readonly toPush = new Map<string, RecordName>()
+  readonly toAnnounce = new Map<string, RecordName>()
+  readonly toVerify: SignedRecord[] = []
+  isSending = false
+}
+
+export class RecordReplication {
+  readonly #room: Room
+  readonly #store: RecordStore
+  readonly #channel: Channel<never, never, RecordsMessage>
+  readonly #links = new Map<PeerId, Link>()
+  /** When we asked for each version that has not arrived yet. */
+  readonly #wantedMs = new Map<string, number>()
+  readonly #stopReconciling = startInterval(reconcileIntervalMs, () => this.#reconcile())
+  #cancelFlush: (() => void) | null = null
+  #flushedMs = Number.NEGATIVE_INFINITY
+
+  constructor(room: Room, store: RecordStore) {
+    this.#room = room
+    this.#store = store
+    this.#channel = room.channel(recordsChannelName, { message: recordsMessage, mayBeBroadcast: () => false })
+    this.#channel.onMessage((from, message) => this.#receive(from, message))
+    store.isPresent = author => room.peers.has(author)
+    store.subscribe(change => this.#spread(change))
+    room.on('peer-join', ({ id }) => this.#linkTo(id))
+    room.on('peer-change', ({ id }) => this.#linkTo(id))
+    room.on('peer-leave', ({ id }) => {
+      this.#links.delete(id)
+      store.evict()
+    })
+  }
+
+  close(): void {
+    this.#stopReconciling()
+    this.#cancelFlush?.()
+    this.#links.clear()
+  }
+
+  /** Null unless the peer is connected. A link that has just opened learns everything we hold. */
+  #linkTo(peer: PeerId): Link | null {
+    if ((this.#room.peers.get(peer)?.route ?? viaOtherPeers) === viaOtherPeers) {
+      this.#links.delete(peer)
+      return null
+    }
+    const known = this.#links.get(peer)
+    if (known !== undefined) return known
+    const link = new Link()
+    this.#links.set(peer, link)
+    this.#announceAll(peer, link)
+    return link
+  }
+
+  #receive(from: PeerId, message: RecordsMessage): void {
+    const link = this.#linkTo(from)
+    if (link === null) return
+    switch (message.type) {
+      case 'record':
+        return void this.#verify(link, message.record)
+      case 'have':
+        return this.#fetchMissing(from, message.headers)
+      case 'want':
+        for (const name of message.names) if (this.#store.get(name)) link.toPush.set(keyOf(name), name)
+        return void this.#drain(from, link)
+      case 'digest':
+        if (message.digest !== this.#digest()) void this.#channel.send(from, { type: 'differs' })
+        return
+      case 'differs':
+        return this.#announceAll(from, link)
+    }
+  }
+
+  /** Verifies one record per link at a time. Anti-entropy fetches again whatever overflows the queue. */
+  async #verify({ toVerify }: Link, record: SignedRecord): Promise<void> {
+    if (costOf(toVerify) > absentBytesMax / 4 || toVerify.push(record) > 1) return
+    for (; toVerify.length > 0; toVerify.shift()) await this.#store.receive(toVerify[0]!)
+  }
+
+  #fetchMissing(from: PeerId, headers: readonly RecordHeader[]): void {
+    const nowMs = performance.now()
+    const names: RecordName[] = []
+    for (const header of headers) {
+      const key = `${keyOf(header)} ${header.version}`
+      if (nowMs - (this.#wantedMs.get(key) ?? -refetchMs) < refetchMs || !this.#store.wants(header)) continue
+      if (this.#wantedMs.size < headersPerMessage) this.#wantedMs.set(key, nowMs)
+      names.push({ author: header.author, topic: header.topic })
+    }
+    if (names.length > 0) void this.#channel.send(from, { type: 'want', names })
+  }
+
+  #spread({ cause, ...name }: RecordChange): void {
+    if (cause === 'evicted' || this.#links.size === 0) return
+    for (const [peer, link] of this.#links)
+      if (cause === 'published') link.toPush.set(keyOf(name), name)
+      else if (peer !== name.author) link.toAnnounce.set(keyOf(name), name)
+    // An announcement always waits, so that it rarely overtakes the author's own push.
+    const delayMs = cause === 'published' ? this.#flushedMs + coalesceMs - performance.now() : coalesceMs
+    this.#cancelFlush ??= startTimeout(Math.max(0, delayMs), () => this.#flush())
+  }
+
+  #flush(): void {
+    this.#cancelFlush = null
+    this.#flushedMs = performance.now()
+    for (const [peer, link] of this.#links) void this.#drain(peer, link)
+  }
+
+  #announceAll(peer: PeerId, link: Link): void {
+    for (const { author, topic } of this.#store.all()) link.toAnnounce.set(keyOf({ author, topic }), { author, topic })
+    void this.#drain(peer, link)
+  }
+
+  async #drain(peer: PeerId, link: Link): Promise<void> {
+    if (link.isSending) return
+    link.isSending = true
+    while (this.#links.get(peer) === link && link.toPush.size + link.toAnnounce.size > 0) {
+      for (const stored of this.#take(link.toPush, 1))
+        await this.#channel.send(peer, { type: 'record', record: await this.#store.sign(stored) })
+      const headers = this.#take(link.toAnnounce, headersPerMessage).map(headerOf)
+      if (headers.length > 0) await this.#channel.send(peer, { type: 'have', headers })
+    }
+    link.isSending = false
+  }
+
+  #take(queue: Map<string, RecordName>, count: number): StoredRecord[] {
+    return [...queue].slice(0, count).flatMap(([key, name]) => {
+      queue.delete(key)
+      return this.#store.get(name) ?? []
+    })
+  }
+
+  #reconcile(): void {
+    this.#wantedMs.clear()
+    const peer = randomElement([...this.#links.keys()])
+    if (peer !== undefined && this.#store.all().length > 0)
+      void this.#channel.send(peer, { type: 'digest', digest: this.#digest() })
+  }
+
+  #digest(): string {
+    const lines = this.#store.all().map(stored => `${keyOf(stored)} ${stored.version} ${stored.hash}`)
+    return hashOf(utf8Encode(lines.sort().join('\n')))
+  }
+}
+
+const keyOf = ({ author, topic }: RecordName): string => JSON.stringify([author, topic])
+
+const headerOf = ({ author, topic, version, hash }: StoredRecord): RecordHeader => ({ author, topic, version, hash })

@@ -1,0 +1,176 @@
+// The records a peer holds. A record is a signed, versioned value with one author, and the highest version wins.
+
+import { sha256 } from '@noble/hashes/sha2.js'
+import { toHex } from '../../engine/core/bytes.ts'
+import { type PeerId, peerId } from '../../engine/core/ids.ts'
+import { bytesOf, type Infer, peer, record, text, textOf, uint } from '../../engine/core/schema.ts'
+import { EventEmitter } from '../async/event-emitter.ts'
+import { encodeWithSchema } from '../encoding/schema-codec.ts'
+import { nameBytesMax } from '../messaging/messages.ts'
+
+export const recordBytesMax = 200_000
+/** Every record counts as this much more than its value, so one byte limit also bounds the number of records. */
+const overheadBytes = 4096
+export const authorBytesMax = 1_310_720
+/** Shared by all authors that are not in the room. */
+export const absentBytesMax = 8_388_608
+
+/** The author of records signed with the owner's key, which belongs to no particular tab. */
+export const ownerAuthor = peerId('owner')
+
+const identity = { author: peer, topic: textOf(nameBytesMax) }
+export const recordName = record(identity)
+export type RecordName = Infer<typeof recordName>
+
+/** Enough to tell which of two copies of a record is newer. */
+export const recordHeader = record({ ...identity, version: uint, hash: textOf(32) })
+export type RecordHeader = Infer<typeof recordHeader>
+
+export const signedRecord = record({
+  ...identity,
+  version: uint,
+  value: bytesOf(recordBytesMax),
+  signature: bytesOf(128),
+})
+export type SignedRecord = Infer<typeof signedRecord>
+
+const statement = record({ purpose: text, room: text, header: recordHeader })
+
+export interface RecordSigner {
+  sign(statement: Uint8Array): Uint8Array | Promise<Uint8Array>
+  verify(author: PeerId, statement: Uint8Array, signature: Uint8Array): boolean | Promise<boolean>
+}
+
+/** For in-memory rooms, whose peers have no keys and trust each other. */
+const unsigned: RecordSigner = { sign: () => new Uint8Array(), verify: author => author !== ownerAuthor }
+
+export interface StoredRecord extends RecordHeader {
+  readonly value: Uint8Array
+  /** Our own records are signed when they are first sent, so a burst of changes costs one signature. */
+  signature: Uint8Array | Promise<Uint8Array> | null
+}
+
+export interface RecordChange extends RecordName {
+  readonly cause: 'published' | 'received' | 'evicted'
+}
+
+export interface RecordStoreOptions {
+  readonly self: PeerId
+  /** Signatures cover it, so that a record cannot be replayed in another room. */
+  readonly roomId: string
+  readonly signer?: RecordSigner | undefined
+  /** Only in a room that has an owner. */
+  readonly ownerSigner?: RecordSigner | undefined
+}
+
+export class RecordStore {
+  /** Authors that are present have their own allowance. The others share one. */
+  isPresent: (author: PeerId) => boolean = () => false
+  readonly #options: RecordStoreOptions
+  readonly #authors = new Map<PeerId, Map<string, StoredRecord>>()
+  readonly #publishedTopics = new Set<string>()
+  readonly #events = new EventEmitter<{ change: RecordChange }>()
+
+  constructor(options: RecordStoreOptions) {
+    this.#options = options
+  }
+
+  get({ author, topic }: RecordName): StoredRecord | undefined {
+    return this.#authors.get(author)?.get(topic)
+  }
+
+  all(): StoredRecord[] {
+    return [...this.#authors.values()].flatMap(topics => [...topics.values()])
+  }
+
+  subscribe(listener: (change: RecordChange) => void): () => void {
+    return this.#events.on('change', listener)
+  }
+
+  /** Versions follow the clock, so an author that reloads usually starts above its earlier ones without having seen them. */
+  publish(name: RecordName, value: Uint8Array, versionMin = Date.now()): void {
+    if (value.length > recordBytesMax)
+      throw new RangeError(
+        `record: expected at most ${recordBytesMax} bytes, got ${value.length}; share a file instead`,
+      )
+    if (!this.#fitsAuthor(name, value))
+      throw new RangeError(`record: one peer's records may take at most ${authorBytesMax} bytes; reuse a topic`)
+    if (name.author === this.#options.self) this.#publishedTopics.add(name.topic)
+    const version = Math.max(versionMin, (this.get(name)?.version ?? 0) + 1)
+    this.#set({ ...name, version, value, hash: hashOf(value), signature: null }, 'published')
+  }
+
+  async sign(stored: StoredRecord): Promise<SignedRecord> {
+    const { author, topic, version, value } = stored
+    stored.signature ??= this.#signerOf(author).sign(this.#statementOf(stored))
+    return { author, topic, version, value, signature: await stored.signature }
+  }
+
+  wants(header: RecordHeader): boolean {
+    const held = this.get(header)
+    if (held === undefined) return !this.#isAbsent(header.author) || costOf(this.#absentRecords()) < absentBytesMax
+    return header.version > held.version || (header.version === held.version && header.hash > held.hash)
+  }
+
+  /** Keeps the record if it is authentic and newer than ours. */
+  async receive(signed: SignedRecord): Promise<void> {
+    const received = { ...signed, hash: hashOf(signed.value) }
+    const { author, topic, value, version, signature } = received
+    if (!this.wants(received)) return
+    if (!(await this.#signerOf(author).verify(author, this.#statementOf(received), signature))) return
+    if (!this.wants(received) || !this.#fitsAuthor(received, value)) return
+    // We signed it before a reload, with a clock that was ahead. What we have published since then must win.
+    if (author === this.#options.self && this.#publishedTopics.has(topic))
+      this.publish({ author, topic }, this.get(received)!.value, version + 1)
+    else this.#set(received, 'received')
+  }
+
+  /** Drops the oldest records of absent authors while there are too many. `wants` then declines to fetch them again. */
+  evict(): void {
+    const absent = this.#absentRecords().sort((one, other) => one.version - other.version)
+    let total = costOf(absent)
+    for (const oldest of absent) {
+      total -= costOf([oldest])
+      if (total < absentBytesMax) return
+      const { author, topic } = oldest
+      const topics = this.#authors.get(author)!
+      topics.delete(topic)
+      if (topics.size === 0) this.#authors.delete(author)
+      this.#events.emit('change', { author, topic, cause: 'evicted' })
+    }
+  }
+
+  #set(stored: StoredRecord, cause: RecordChange['cause']): void {
+    const { author, topic } = stored
+    this.#authors.set(author, (this.#authors.get(author) ?? new Map()).set(topic, stored))
+    this.#events.emit('change', { author, topic, cause })
+    if (this.#isAbsent(author)) this.evict()
+  }
+
+  #fitsAuthor({ author, topic }: RecordName, value: Uint8Array): boolean {
+    const others = [...(this.#authors.get(author)?.values() ?? [])].filter(other => other.topic !== topic)
+    return costOf([...others, { value }]) <= authorBytesMax
+  }
+
+  #isAbsent(author: PeerId): boolean {
+    return author !== this.#options.self && author !== ownerAuthor && !this.isPresent(author)
+  }
+
+  #absentRecords(): StoredRecord[] {
+    return [...this.#authors].flatMap(([author, topics]) => (this.#isAbsent(author) ? [...topics.values()] : []))
+  }
+
+  #signerOf(author: PeerId): RecordSigner {
+    const { signer = unsigned, ownerSigner = signer } = this.#options
+    return author === ownerAuthor ? ownerSigner : signer
+  }
+
+  #statementOf(header: RecordHeader): Uint8Array {
+    return encodeWithSchema(statement, { purpose: 'tabswarm record 1', room: this.#options.roomId, header })
+  }
+}
+
+export const hashOf = (bytes: Uint8Array): string => toHex(sha256(bytes).subarray(0, 16))
+
+export const costOf = (records: readonly { readonly value: Uint8Array }[]): number =>
+  records.reduce((sum, { value }) => sum + value.length + overheadBytes, 0)

@@ -1,0 +1,168 @@
+// Records reach every member and converge on each author's latest value.
+
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { bytesOf, int, text } from '../../../../src/engine/core/schema.ts'
+import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { reconcileIntervalMs } from '../../../../src/network/records/replication.ts'
+import { absentBytesMax, RecordStore, recordBytesMax } from '../../../../src/network/records/store.ts'
+import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
+import { join, leaveRooms } from '../room/in-memory-rooms.ts'
+
+const [ann, bob, cleo, dan] = ['ann', 'bob', 'cleo', 'dan'].map(peerId) as [PeerId, PeerId, PeerId, PeerId]
+const settle = () => vi.advanceTimersByTimeAsync(200)
+let network: InMemoryNetwork
+
+beforeEach(() => {
+  vi.useFakeTimers()
+  network = new InMemoryNetwork()
+})
+afterEach(leaveRooms)
+
+const motto = (id: PeerId, adapter: RoomNetworkAdapter = network.adapter(id)) => {
+  const room = join(network, id, { adapter })
+  return { room, records: room.records('motto', text) }
+}
+
+it('pushes a change to everyone and tells subscribers', async () => {
+  const [first, second] = [motto(ann), motto(bob)]
+  const authors: PeerId[] = []
+  second.records.subscribe(author => authors.push(author))
+  await settle()
+  first.records.publish('hello')
+  expect(first.records.get(ann)).toBe('hello')
+  await settle()
+  expect([...second.records.all]).toEqual([[ann, 'hello']])
+  expect(authors).toEqual([ann])
+})
+
+it('reaches a newcomer after its author has left, through a member that never opened the topic', async () => {
+  const author = motto(ann)
+  join(network, bob)
+  author.records.publish('hello')
+  await settle()
+  await author.room.leave()
+  const newcomer = motto(cleo)
+  await settle()
+  expect(newcomer.records.get(ann)).toBe('hello')
+})
+
+it('spreads hop by hop along a chain of links', async () => {
+  const chain = [ann, bob, cleo, dan]
+  const peers = chain.map((id, index) => {
+    const inner = network.adapter(id)
+    const linked = (peers: readonly PeerId[]) => peers.filter(peer => Math.abs(chain.indexOf(peer) - index) === 1)
+    return motto(id, {
+      ...inner,
+      open: ({ receive, peersChanged }) => inner.open({ receive, peersChanged: all => peersChanged(linked(all)) }),
+    })
+  })
+  await settle()
+  peers[0]!.records.publish('hello')
+  await settle()
+  expect(peers[3]!.room.peers.has(ann)).toBe(false)
+  expect(peers[3]!.records.get(ann)).toBe('hello')
+})
+
+it('coalesces a burst of changes', async () => {
+  const [first, second] = [motto(ann), motto(bob)]
+  const changed = vi.fn()
+  second.records.subscribe(changed)
+  await settle()
+  for (let count = 1; count <= 100; count++) {
+    first.records.publish(`${count}`)
+    await vi.advanceTimersByTimeAsync(1)
+  }
+  await settle()
+  expect(second.records.get(ann)).toBe('100')
+  expect(changed.mock.calls.length).toBeLessThan(10)
+})
+
+it('repairs a lost push by comparing digests', async () => {
+  const inner = network.adapter(ann)
+  let isLossy = false
+  const [first, second] = [
+    motto(ann, { ...inner, send: (to, bytes) => (isLossy ? undefined : inner.send(to, bytes)) }),
+    motto(bob),
+  ]
+  await settle()
+  isLossy = true
+  first.records.publish('hello')
+  await settle()
+  isLossy = false
+  expect(second.records.get(ann)).toBeUndefined()
+  await vi.advanceTimersByTimeAsync(reconcileIntervalMs)
+  expect(second.records.get(ann)).toBe('hello')
+})
+
+it('gives an author its record back after a reload', async () => {
+  const before = motto(ann)
+  motto(bob)
+  before.records.publish('before')
+  await settle()
+  await before.room.leave()
+  await settle()
+  const after = motto(ann)
+  await settle()
+  expect(after.records.get(ann)).toBe('before')
+})
+
+it('continues above earlier versions after a reload, even if the clock went back', async () => {
+  const [before, other] = [motto(ann), motto(bob)]
+  before.records.publish('before')
+  await settle()
+  await before.room.leave()
+  await settle()
+  vi.setSystemTime(Date.now() - 3_600_000)
+  const after = motto(ann)
+  after.records.publish('after')
+  await settle()
+  expect([after.records.get(ann), other.records.get(ann)]).toEqual(['after', 'after'])
+})
+
+it('breaks a tie between equal versions the same way in any order', async () => {
+  const name = { author: ann, topic: 'motto' }
+  const twins = [1, 2].map(byte => ({ ...name, version: 7, value: Uint8Array.of(byte), signature: new Uint8Array() }))
+  const winners = [twins, twins.toReversed()].map(async order => {
+    const store = new RecordStore({ self: bob, roomId: '' })
+    for (const twin of order) await store.receive(twin)
+    return store.get(name)!.value
+  })
+  expect(await winners[0]).toEqual(await winners[1])
+})
+
+it('hides a value that does not match the schema, and refuses to publish one', async () => {
+  const [first, second] = [motto(ann), motto(bob)]
+  first.records.publish('hello')
+  await settle()
+  const numbers = second.room.records('motto', int)
+  expect(numbers.all.size).toBe(0)
+  expect(() => numbers.publish('hello' as never)).toThrow('motto')
+})
+
+it('limits the size of a record and of all records of one author', () => {
+  const room = join(network, ann)
+  const publish = (topic: string, length: number) =>
+    room.records(topic, bytesOf(2 * recordBytesMax)).publish(new Uint8Array(length))
+  const largest = recordBytesMax - 3 // The length prefix takes three bytes.
+  expect(() => publish('0', largest + 1)).toThrow('share a file instead')
+  for (const topic of '012345') publish(topic, largest)
+  expect(() => publish('6', largest)).toThrow('reuse a topic')
+  publish('5', largest)
+})
+
+it('evicts the oldest records of absent authors, and does not fetch them again', async () => {
+  const store = new RecordStore({ self: ann, roomId: '' })
+  const value = new Uint8Array(recordBytesMax)
+  store.isPresent = () => true
+  for (let version = 1; version <= 60; version++)
+    await store.receive({ author: peerId(`peer${version}`), topic: 'large', version, value, signature: value })
+  const [oldest] = store.all()
+  store.isPresent = () => false
+  store.evict()
+  const kept = store.all()
+  expect(kept.length * recordBytesMax).toBeLessThan(absentBytesMax + recordBytesMax)
+  expect(kept.at(-1)!.version).toBe(60)
+  expect(store.get(oldest!)).toBeUndefined()
+  expect(store.wants(oldest!)).toBe(false)
+})
