@@ -10,6 +10,7 @@ import { peerId } from '../../src/engine/core/ids.ts'
 import { LabSession } from '../../src/lab/interactive/session.ts'
 import { serializeShareLink, shareLinkPositionMax } from '../../src/lab/interactive/share-link.ts'
 import { SimulatedRun } from '../../src/lab/simulated-run.ts'
+import { Account } from '../../src/network/limits/budget.ts'
 import { RequestResponse } from '../../src/network/messaging/request-response.ts'
 import { Channel } from '../../src/network/messaging/typed-channel.ts'
 import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
@@ -51,11 +52,13 @@ it('a student with many ids has few forged lessons verified, and does not delay 
 
 it('a page does not collect huge answers to its questions for the lesson', async () => {
   const asks = vi.spyOn(RequestResponse.prototype, 'request')
+  const retain = vi.spyOn(Account.prototype, 'retain')
   open('ann')
   const responses = { isSlow: (name: string) => name === 'class', intervalMs: 9000, firstParts: 20 }
   join(network, peerId('eve'), { adapter: respondSlowly(network.adapter(peerId('eve')), responses) })
   await vi.advanceTimersByTimeAsync(20_000)
-  expect((asks.mock.contexts[0] as RequestResponse).bufferedBytes).toBe(0)
+  expect(asks).toHaveBeenCalled()
+  expect(retain).not.toHaveBeenCalled()
 })
 
 it('a student with as many ids as a room holds does not keep the lecturer from cutting the class', async () => {

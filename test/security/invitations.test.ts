@@ -4,14 +4,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../src/engine/core/ids.ts'
 import { forwardedBytesMax } from '../../src/network/limits/forwarding-limit.ts'
-import { arrayOverheadBytes } from '../../src/network/limits/memory-budget.ts'
-import { timeSliceMs } from '../../src/network/limits/time-slices.ts'
-import {
-  FramedPort,
-  forwardedSenderRate,
-  receivedRate,
-  unreadBytesMax,
-} from '../../src/network/message-ports/framed.ts'
+import { FramedPort, forwardedSenderRate, receivedRate } from '../../src/network/message-ports/framed.ts'
 import { portMessageBytesMax } from '../../src/network/message-ports/message-port.ts'
 import { TunnelPort } from '../../src/network/message-ports/tunnel.ts'
 import { MessageForwarder } from '../../src/network/network-adapters/message-forwarder.ts'
@@ -23,14 +16,13 @@ const [ann, eve] = [peerId('ann'), peerId('eve')]
 const [small, large, signaling] = [new Uint8Array(1), new Uint8Array(60_000), new Uint8Array(300)]
 
 /** What the sender sends is delivered at once, but counts as unsent while `link.isSlow`. */
-function connect(handle = () => {}) {
+function connect() {
   const link = { isSlow: false, bufferedBytes: 0, isClosed: false }
   const receiver = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
   const lengths: number[] = []
   new FramedPort(receiver).listen({
     message({ length }) {
       lengths.push(length)
-      handle()
     },
     closed() {
       link.isClosed = true
@@ -87,17 +79,6 @@ it('the large messages of one guest leave space for signaling to a slow guest, u
   link.bufferedBytes = 0
   forward(eve, large)
   expect(lengths.at(-1)).toBe(large.length)
-})
-
-it('a guest whose messages are slow to handle leaves time for other work, and loses those beyond a limit', async () => {
-  const { link, lengths, forward } = connect(() => vi.advanceTimersByTime(timeSliceMs / 5))
-  for (let count = 0; count < 1000; count++) forward(peerId(`eve ${count}`), large)
-  expect(lengths).toHaveLength(5)
-  const keptCount = Math.ceil(unreadBytesMax / (large.length + arrayOverheadBytes))
-  await vi.waitFor(() => expect(lengths).toHaveLength(5 + keptCount), 10_000)
-  forward(ann, signaling)
-  await vi.waitFor(() => expect(lengths.slice(5 + keptCount)).toEqual([signaling.length]))
-  expect(link.isClosed).toBe(false)
 })
 
 it('a guest cannot send a message to its host in the name of that host', () => {

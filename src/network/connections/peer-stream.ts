@@ -3,7 +3,6 @@
 
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
-import { nextTask } from '../async/sleep.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { LengthPrefixDecoder, lengthPrefixBytes, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { DataChannelStream, flowControlWindowBytes } from '../libp2p/data-channel-stream.ts'
@@ -11,7 +10,7 @@ import { routeOf } from '../libp2p/dialer-transport.ts'
 import { resumeStream } from '../libp2p/unpause-stream.ts'
 import { sendWithBackpressure } from '../libp2p/when-writable.ts'
 import { forwardedBytesMax } from '../limits/forwarding-limit.ts'
-import { timeSliceMs } from '../limits/time-slices.ts'
+import { TimeSlice } from '../limits/time-slice.ts'
 import { adapterMessageBytesMax, directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
 
 /**
@@ -21,10 +20,6 @@ import { adapterMessageBytesMax, directRoute, type PeerRoute } from '../network-
 export const messageBudgetBytes = 8 * flowControlWindowBytes
 /** With more, the peer is disconnected: it does not read. */
 export const writeBufferBytesMax = messageBudgetBytes + forwardedBytesMax
-/** A time slice also ends after so many, so that readers of byte streams can run: two messages make one, and 1,024 may be unread. */
-const messagesPerTimeSliceMax = 2000
-/** The next slice is longer by the time of the page's other work, up to this: a page that draws slowly would otherwise fall ever further behind. */
-export const timeSliceExtensionMsMax = 75
 /** A closing stream that is idle for this long has lost its connection: no more data will arrive on it. */
 const closingIntervalMs = 2000
 /** The next stream waits for a closing one, whose carrier could release the messages that it has held back one by one. */
@@ -56,7 +51,7 @@ export class PeerStream {
   /** Of chunks and of messages. */
   #receivedCount = 0
   #receivedBytes = 0
-  #timeSlice = newTimeSlice(0)
+  readonly #timeSlice = new TimeSlice()
   #resolveEnded = (_isComplete: boolean) => {}
   /** Resolves after the last message. True if none is missing: the remote peer has closed its writing side, as it migrated or left. */
   readonly ended = new Promise<boolean>(resolve => (this.#resolveEnded = resolve))
@@ -159,21 +154,13 @@ export class PeerStream {
         this.#receivedCount++
         const startMs = performance.now()
         this.#listener.received(message)
-        this.#timeSlice.remainingMs -= performance.now() - startMs
-        if (--this.#timeSlice.remainingCount <= 0 || this.#timeSlice.remainingMs <= 0) this.#endTimeSlice()
+        this.#timeSlice.spend(performance.now() - startMs)
+        const { pause } = this.#timeSlice
+        if (pause !== null) void this.pauseUntil(() => pause)
       }
     } catch (error) {
       this.abort((error as Error).message)
     }
-  }
-
-  #endTimeSlice(): void {
-    const endMs = performance.now()
-    this.#timeSlice = newTimeSlice(0)
-    void this.pauseUntil(async () => {
-      await nextTask()
-      this.#timeSlice = newTimeSlice(Math.min(performance.now() - endMs, timeSliceExtensionMsMax))
-    })
   }
 
   #report(...reports: (() => void)[]): void {
@@ -188,8 +175,3 @@ export class PeerStream {
     this.#resolveEnded(isComplete)
   }
 }
-
-const newTimeSlice = (extensionMs: number) => ({
-  remainingMs: timeSliceMs + extensionMs,
-  remainingCount: messagesPerTimeSliceMax,
-})

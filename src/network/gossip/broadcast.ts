@@ -7,16 +7,15 @@ import { waitAtMost } from '../async/sleep.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomInteger } from '../identity/random-id.ts'
-import { TokenBucket } from '../limits/rate-limiter.ts'
 import { roomMessage } from '../messaging/messages.ts'
 import type { MemberProfile } from '../messaging/room-peer.ts'
-import { adapterPeersMax, fullMeshNeighboursMax } from '../network-adapters/network-adapter.ts'
-import { type BroadcastContent, type BroadcastMessage, decodeBroadcast, envelopeBytes } from './broadcast-message.ts'
+import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
+import { type BroadcastContent, type BroadcastMessage, decodeBroadcast } from './broadcast-message.ts'
 import { DedupWindow, type SequenceNumber } from './dedup-window.ts'
 import type { GossipChunk } from './emulated-connection.ts'
 import { FailureDetector, HeartbeatSchedule } from './failure-detector.ts'
 import type { BroadcastCopies, GossipListener, GossipNetwork } from './gossipsub.ts'
-import { type BroadcastPath, SessionProofs } from './session-proofs.ts'
+import { SessionProofs } from './session-proofs.ts'
 
 /** Loads gossipsub and joins the room's topic as this peer. */
 export type OpenGossipNetwork = (listener: GossipListener) => Promise<GossipNetwork>
@@ -31,8 +30,6 @@ export const slowestHopTimeoutMs = 10_000
 const bufferedBroadcastsMax = 256
 /** Of each neighbour, in that time. An honest one only opens its stream and subscribes. */
 const bufferedChunksMax = 16
-/** In bytes. A small room needs gossip only while it shrinks, but any member can begin it, to have others send copies. */
-const smallRoomForwardingRate = { perSecond: 32_768, capacity: 262_144 } as const
 
 export interface BroadcasterOptions {
   readonly self: PeerId
@@ -44,7 +41,7 @@ export interface BroadcasterOptions {
   /** Whether the author has been discovered. Broadcasts of others are invented: anyone can sign with a new key. */
   readonly hasMet: (author: PeerId) => boolean
   /** Whether a broadcast of this author is delivered and forwarded: it exceeds no limit, and the room is not full. */
-  readonly accepts: (author: PeerId, length: number, path: BroadcastPath) => boolean
+  readonly accepts: (author: PeerId, length: number) => boolean
   readonly received: (author: PeerId, message: BroadcastMessage, copies: BroadcastCopies) => void
   /** A member without a connection has been silent for too long. */
   readonly peerFailed: (peer: PeerId) => void
@@ -71,11 +68,9 @@ export class Broadcaster {
   #checkedMs = 0
   readonly #session = randomInteger(32)
   #nextNumber = 0
-  readonly #smallRoomForwarding: TokenBucket
 
   constructor(options: BroadcasterOptions) {
     this.#options = options
-    this.#smallRoomForwarding = new TokenBucket({ ...smallRoomForwardingRate, nowMs: options.now() })
   }
 
   /** Neighbours to which gossipsub forwards the broadcasts of others; null in a full mesh, where all send directly. */
@@ -227,7 +222,7 @@ export class Broadcaster {
       send: (to, { isFirst, bytes }) =>
         this.#options.send(to, encodeWithSchema(roomMessage, { type: 'gossip', isFirst, bytes })),
       hasMet: author => this.#connectedPeers.has(author) || hasMet(author),
-      shouldForward: (author, bytes, from) => this.#shouldForward(author, bytes, from),
+      shouldForward: (author, bytes) => this.#shouldForward(author, bytes),
       received: (author, bytes, copies) => {
         const message = decodeBroadcast(bytes)
         if (message !== null) this.receiveBroadcast(author, message, copies)
@@ -240,18 +235,11 @@ export class Broadcaster {
       })
   }
 
-  #shouldForward(author: PeerId, bytes: Uint8Array, firstFrom: PeerId): boolean {
+  #shouldForward(author: PeerId, bytes: Uint8Array): boolean {
     const message = decodeBroadcast(bytes)
     // Gossipsub forgets after two minutes what it has forwarded, and would forward it again, at the cost of its author.
     if (message === null || this.#dedupWindow.has(author, message)) return false
-    const isNew = this.#isProof(author, message, firstFrom) || this.#proofs.isNew(author, message)
-    const path = firstFrom === author ? 'direct' : isNew ? 'forwarded' : 'repeated'
-    if (!this.#options.accepts(author, bytes.length, path)) return false
-    const isSmallRoom = this.#isFullMesh() && this.#connectedPeers.size <= fullMeshNeighboursMax
-    if (!isSmallRoom || this.#smallRoomForwarding.take(bytes.length + envelopeBytes, this.#options.now())) return true
-    // Gossipsub delivers only what it forwards.
-    this.receiveBroadcast(author, message, firstCopy(firstFrom))
-    return false
+    return this.#options.accepts(author, bytes.length)
   }
 
   async #gossipStarted(gossip: GossipNetwork): Promise<void> {

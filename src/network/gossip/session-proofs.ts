@@ -15,9 +15,6 @@ interface HeardSession {
   latestProfile: number
 }
 
-/** How a broadcast has arrived. Others choose when what they forward arrives, and can repeat what is old. */
-export type BroadcastPath = 'direct' | 'forwarded' | 'repeated'
-
 export class SessionProofs {
   readonly #sessions: AuthorSessions<HeardSession>
 

@@ -5,9 +5,7 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { nextTask } from '../async/sleep.ts'
 import { setAsLatest } from './least-recently-used.ts'
 import { limitedSendersMax } from './rate-limiter.ts'
-
-/** When the messages of a peer have taken so long, the page does other work, and serves other peers. */
-export const timeSliceMs = 25
+import { timeSliceMs } from './time-slice.ts'
 
 export class TimeSlices {
   readonly #slices = new Map<PeerId, { usedMs: number; pause: Promise<void> | null }>()

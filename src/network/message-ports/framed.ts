@@ -4,7 +4,6 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
 import { ForwardingLimit } from '../limits/forwarding-limit.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
-import { TimeSlicedQueue } from '../limits/time-sliced-queue.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
 import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from './message-port.ts'
 
@@ -12,8 +11,6 @@ import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from './me
 const framedMessageBytesMax = adapterMessageBytesMax + 1024
 /** Of received messages and their parts; above it, the port is closed. */
 export const receivedRate = { perSecond: 25_000, capacity: 100_000 } as const
-/** Further messages are dropped. Closing the port would let one guest end the connection of another with their host. */
-export const unreadBytesMax = 16_777_216
 /** Half of the received rate, or others could have the receiver close this port. */
 const forwardedRate = { perSecond: receivedRate.perSecond / 2, capacity: receivedRate.capacity / 2 }
 /** Of one sender: as many as a room accepts of a member. */
@@ -42,26 +39,18 @@ export class FramedPort {
   listen({ message: onMessage, closed }: FramedPortListener): void {
     const decoder = new LengthPrefixDecoder(framedMessageBytesMax)
     const rate = new TokenBucket({ ...receivedRate, nowMs: performance.now() })
-    const unread = new TimeSlicedQueue(message => {
-      try {
-        onMessage(message)
-      } catch {
-        this.close()
-      }
-    })
     this.#port.listen({
       message: bytes => {
         try {
           const messages = decoder.push(bytes)
           if (!rate.take(Math.max(1, messages.length), performance.now())) return this.close()
-          if (unread.bufferedBytes < unreadBytesMax) for (const message of messages) unread.push(message)
+          for (const message of messages) onMessage(message)
         } catch {
-          this.close() // an invalid length prefix
+          this.close() // The length prefix or the message is invalid.
         }
       },
       drained: () => this.#notifyDrained(),
       closed: () => {
-        unread.clear()
         this.#notifyDrained()
         closed()
       },

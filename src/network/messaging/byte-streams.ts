@@ -4,11 +4,9 @@ import { ByteWriter } from '../../engine/core/byte-reader-writer.ts'
 import { uint } from '../../engine/core/schema.ts'
 import { raceWithSignal } from '../async/deadline.ts'
 import { randomInteger } from '../identity/random-id.ts'
+import type { Account } from '../limits/budget.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { type RoomMessage, reasonBytesMax, streamChunkBytesMax, truncateText } from './messages.ts'
-
-/** So many times more streams may be unread than unfinished: a page that was busy receives them in one turn, before any reader runs. */
-export const unreadStreamsFactor = 32
 
 /** The flow control window, which both sides must agree on: the bandwidth-delay product of 30 ms at 30 MB/s. */
 export const streamCreditBytes = 1_048_576
@@ -35,6 +33,7 @@ export interface IncomingStream {
 
 export interface ByteStreamsOptions {
   readonly send: (message: RoomMessage) => Promise<void> | undefined
+  readonly account: Account
   readonly opened: (stream: IncomingStream) => void
   readonly concurrentStreamsMax: number
 }
@@ -46,21 +45,96 @@ interface OutgoingStreamState {
   fail(reason: string): void
 }
 
-interface IncomingStreamState {
-  readonly chunks: Uint8Array[]
-  /** Bytes that may be sent before the receiver grants more. */
-  creditBytes: number
-  isFinished: boolean
-  changed(): void
-  fail(reason: string): void
+/** The receiving end of a stream. What it buffers is charged to the sender's account until it is read, even after a disconnection. */
+class StreamReceiver {
+  readonly readable: ReadableStream<Uint8Array>
+  readonly #name: string
+  readonly #account: Account
+  readonly #grantCredit: (bytes: number) => void
+  #controller!: ReadableStreamDefaultController<Uint8Array>
+  #chunks: Uint8Array[] = []
+  #retainedBytes = 0
+  /** What the sender may still send, and what has been read since the last grant. */
+  #creditBytes = streamCreditBytes
+  #readBytes = 0
+  #isReaderWaiting = false
+  #isFinished = false
+
+  constructor(
+    name: string,
+    account: Account,
+    grantCredit: (bytes: number) => void,
+    cancelled: (reason: string) => void,
+  ) {
+    this.#name = name
+    this.#account = account
+    this.#grantCredit = grantCredit
+    this.readable = new ReadableStream<Uint8Array>(
+      {
+        start: controller => void (this.#controller = controller),
+        pull: () => {
+          this.#isReaderWaiting = true
+          this.#deliver()
+        },
+        cancel: reason => {
+          this.#dropChunks()
+          if (!this.#isFinished) cancelled(reasonText(reason))
+        },
+      },
+      { highWaterMark: 0 },
+    )
+  }
+
+  /** Returns why the chunk was refused, or null. */
+  push(chunk: Uint8Array): string | null {
+    if (chunk.length > this.#creditBytes || chunk.length === 0) return 'the sender exceeded its credit'
+    const occupiedBytes = chunk.length + (this.#chunks.length === 0 ? streamOverheadBytes : arrayOverheadBytes)
+    if (!this.#account.retain(occupiedBytes)) return 'too much is unread'
+    this.#retainedBytes += occupiedBytes
+    this.#creditBytes -= chunk.length
+    this.#chunks.push(chunk)
+    this.#deliver()
+    return null
+  }
+
+  finish(): void {
+    this.#isFinished = true
+    if (this.#chunks.length === 0) this.#controller.close()
+  }
+
+  fail(reason: string): void {
+    this.#dropChunks()
+    this.#controller.error(new StreamError(`${this.#name}: ${reason}`))
+  }
+
+  /** Hands over all chunks at once, because reading a million one-byte chunks would block the page. */
+  #deliver(): void {
+    if (!this.#isReaderWaiting || this.#chunks.length === 0) return
+    this.#isReaderWaiting = false
+    const received = new ByteWriter()
+    for (const chunk of this.#chunks) received.rawBytes(chunk)
+    this.#dropChunks()
+    this.#readBytes += received.length
+    this.#controller.enqueue(received.finish())
+    if (this.#isFinished) return this.#controller.close()
+    if (this.#readBytes < streamCreditBytes / 2) return
+    this.#creditBytes += this.#readBytes
+    this.#grantCredit(this.#readBytes)
+    this.#readBytes = 0
+  }
+
+  #dropChunks(): void {
+    this.#account.release(this.#retainedBytes)
+    this.#retainedBytes = 0
+    this.#chunks = []
+  }
 }
 
 export class ByteStreams {
   readonly #options: ByteStreamsOptions
   readonly #outgoing = new Map<number, OutgoingStreamState>()
-  readonly #incoming = new Map<number, IncomingStreamState>()
-  /** Finished before the connection was lost. They have no number any more, but count until they are read. */
-  readonly #unread = new Set<IncomingStreamState>()
+  /** Unfinished streams only. */
+  readonly #incoming = new Map<number, StreamReceiver>()
   /** Random: credits and resets for an earlier session on this connection can still arrive. */
   #nextStream = randomInteger(32)
 
@@ -112,37 +186,15 @@ export class ByteStreams {
       outgoing.creditBytes += message.bytes
       outgoing.wake?.()
     } else if (message.type === 'finish') {
-      const incoming = this.#incoming.get(message.stream)
-      if (incoming === undefined) return // it was reset before the end arrived
-      incoming.isFinished = true
-      incoming.changed()
+      this.#incoming.get(message.stream)?.finish()
+      this.#incoming.delete(message.stream)
     } else if (message.type === 'reset') this.#handleReset(message)
-  }
-
-  /** Received and not read yet. */
-  get bufferedBytes(): number {
-    return [...this.#incoming.values(), ...this.#unread].reduce(
-      (sum, { chunks }) => sum + streamOverheadBytes + occupiedBytes(chunks),
-      0,
-    )
-  }
-
-  /** Ends the streams that the other member opened, and tells it. */
-  rejectIncoming(reason: string): void {
-    for (const [stream, { fail }] of [...this.#incoming]) {
-      fail(reason)
-      this.#reset(this.#incoming, stream, false, reason)
-    }
-    for (const { fail } of this.#unread) fail(reason)
-    this.#unread.clear()
   }
 
   /** Streams that have arrived completely can still be read. */
   close(reason: string): void {
     for (const { fail } of this.#outgoing.values()) fail(reason)
-    for (const incoming of this.#incoming.values())
-      if (incoming.isFinished) this.#unread.add(incoming)
-      else incoming.fail(reason)
+    for (const incoming of this.#incoming.values()) incoming.fail(reason)
     this.#outgoing.clear()
     this.#incoming.clear()
   }
@@ -168,79 +220,26 @@ export class ByteStreams {
   }
 
   #handleOpen({ stream, name, size }: Extract<RoomMessage, { type: 'open' }>): void {
-    const { send, opened, concurrentStreamsMax } = this.#options
-    const isRefused =
-      this.#incoming.has(stream) ||
-      this.#incoming.size + this.#unread.size >= unreadStreamsFactor * concurrentStreamsMax ||
-      [...this.#incoming.values()].filter(({ isFinished }) => !isFinished).length >= concurrentStreamsMax
-    if (isRefused) {
-      send({ type: 'reset', stream, isSender: false, reason: 'too many streams' })
-      return
-    }
-    let pulled: (() => void) | null = null
-    let readBytes = 0
-    const incoming: IncomingStreamState = {
-      chunks: [],
-      creditBytes: streamCreditBytes,
-      isFinished: false,
-      changed: () => pulled?.(),
-      fail: () => {},
-    }
-    this.#incoming.set(stream, incoming)
-    const isListed = () => this.#incoming.get(stream) === incoming
-    const grantCredit = (bytes: number) => {
-      readBytes += bytes
-      if (readBytes < streamCreditBytes / 2 || incoming.isFinished) return
-      incoming.creditBytes += readBytes
-      send({ type: 'credit', stream, bytes: readBytes })
-      readBytes = 0
-    }
-    const readable = new ReadableStream<Uint8Array>(
-      {
-        start(controller) {
-          incoming.fail = reason => {
-            incoming.chunks.length = 0 // the stack of the error refers to them
-            controller.error(new StreamError(`${name}: ${reason}`))
-            pulled?.()
-          }
-        },
-        pull: async controller => {
-          while (incoming.chunks.length === 0 && !incoming.isFinished && isListed()) {
-            await new Promise<void>(resolve => {
-              pulled = resolve
-            })
-          }
-          if (incoming.chunks.length > 0) {
-            const received = new ByteWriter() // all at once: reading a million chunks of one byte would block the page
-            for (const chunk of incoming.chunks.splice(0)) received.rawBytes(chunk)
-            controller.enqueue(received.finish())
-            grantCredit(received.length)
-          } else if (incoming.isFinished) {
-            if (isListed()) this.#incoming.delete(stream)
-            this.#unread.delete(incoming)
-            controller.close()
-          }
-        },
-        cancel: reason => {
-          this.#unread.delete(incoming)
-          if (isListed()) this.#reset(this.#incoming, stream, false, reasonText(reason))
-        },
-      },
-      { highWaterMark: 0 },
+    const { send, account, opened, concurrentStreamsMax } = this.#options
+    if (this.#incoming.has(stream) || this.#incoming.size >= concurrentStreamsMax)
+      return void send({ type: 'reset', stream, isSender: false, reason: 'too many streams' })
+    const incoming = new StreamReceiver(
+      name,
+      account,
+      bytes => void send({ type: 'credit', stream, bytes }),
+      reason => this.#reset(this.#incoming, stream, false, reason),
     )
-    opened({ name, size, readable })
+    this.#incoming.set(stream, incoming)
+    opened({ name, size, readable: incoming.readable })
   }
 
   #handleChunk({ stream, bytes }: Extract<RoomMessage, { type: 'chunk' }>): void {
     const incoming = this.#incoming.get(stream)
-    if (incoming === undefined || incoming.isFinished) return // it was reset while the chunk was in transit
-    if (bytes.length > incoming.creditBytes || bytes.length === 0) {
-      incoming.fail('the sender exceeded its credit')
-      return this.#reset(this.#incoming, stream, false, 'credit exceeded')
-    }
-    incoming.creditBytes -= bytes.length
-    incoming.chunks.push(bytes)
-    incoming.changed()
+    if (incoming === undefined) return // It was reset while the chunk was in transit.
+    const refusal = incoming.push(bytes)
+    if (refusal === null) return
+    incoming.fail(refusal)
+    this.#reset(this.#incoming, stream, false, refusal)
   }
 
   #handleReset({ stream, isSender, reason }: Extract<RoomMessage, { type: 'reset' }>): void {
@@ -260,9 +259,6 @@ export class ByteStreams {
     this.#options.send({ type: 'reset', stream, isSender, reason: truncateText(reason, reasonBytesMax) })
   }
 }
-
-const occupiedBytes = (chunks: readonly Uint8Array[]): number =>
-  chunks.reduce((sum, { length }) => sum + length + arrayOverheadBytes, 0)
 
 const reasonText = (reason: unknown): string =>
   reason instanceof Error ? reason.message : String(reason ?? 'cancelled')

@@ -8,9 +8,16 @@ import { jsonOrBytes } from '../encoding/value-schemas.ts'
 import { channelPayloadBytesMax, nameBytesMax, truncateText } from './messages.ts'
 import { multipartBytesMax } from './multipart-payload.ts'
 import type { RequestOptions } from './request-response.ts'
-import { Channel, type ChannelOptions, type PeerMessageListener, type PeerRequestHandler } from './typed-channel.ts'
+import {
+  Channel,
+  type ChannelOptions,
+  type ChannelTransport,
+  type PeerMessageListener,
+  type PeerRequestHandler,
+} from './typed-channel.ts'
 
 export interface ChannelRegistryOptions {
+  readonly charge: ChannelTransport['charge']
   readonly request: (to: PeerId, channel: string, question: Uint8Array, options: RequestOptions) => Promise<Uint8Array>
   readonly send: (to: PeerId, channel: string, message: Uint8Array) => Promise<void> | undefined
   readonly broadcast: (channel: string, message: Uint8Array) => Promise<void>
@@ -32,9 +39,10 @@ export class ChannelRegistry {
     options: ChannelOptions<Request, Response, Message>,
   ): Channel<Request, Response, Message> {
     assert(truncateText(name, nameBytesMax) === name, `a channel name has at most ${nameBytesMax} bytes`)
-    const { request, send, broadcast } = this.#options
+    const { charge, request, send, broadcast } = this.#options
     return new Channel(
       {
+        charge,
         request: (to, question, options) => request(to, name, question, options),
         setRequestHandler: handler => this.#setRequestHandler(name, handler),
         send: (to, message) => send(to, name, message),

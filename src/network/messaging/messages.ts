@@ -74,8 +74,6 @@ export const roomMessage = variantOf({
   finish: { stream: uint },
   /** Either side aborts a stream. */
   reset: { stream: uint, isSender: bool, reason: textOf(reasonBytesMax) },
-  /** Keeps a connection open that the topology does not need. */
-  keepAlive: {},
   /** Others suspect these peers. The author asks them for a heartbeat. */
   probe: { ...broadcastFields, peers: list(peer, adapterPeersMax) },
 })

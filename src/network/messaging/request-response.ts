@@ -6,14 +6,11 @@ import { Semaphore } from '../async/semaphore.ts'
 import { callIsolated } from '../async/throw-later.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { randomInteger } from '../identity/random-id.ts'
+import type { Account } from '../limits/budget.ts'
 import { type RoomMessage, reasonBytesMax, truncateText } from './messages.ts'
-import { MultipartPayload, splitPayload } from './multipart-payload.ts'
+import { MultipartPayload, partBytesMax, splitPayload } from './multipart-payload.ts'
 
 const responseTimeoutMs = 10_000
-/** Limit of the announced sizes of one peer's incomplete requests. */
-const incompleteQuestionBytesMax = 67_108_864
-/** Limit of the responses to one peer that it has not read completely. */
-const unreadResponseBytesMax = 67_108_864
 /** Of all answers to one peer. With one of each, so much would be unsent that even a fast reader is disconnected. */
 const unsentPartsMax = 32
 /** A handler can go on after its request was cancelled. It counts as a concurrent one until it ends, or for this time. */
@@ -52,6 +49,7 @@ export type RequestHandler = (bytes: Uint8Array, signal: AbortSignal) => Promise
 export interface RequestResponseOptions {
   /** A returned promise asks to wait before more is sent. */
   readonly send: (message: RoomMessage) => Promise<void> | undefined
+  readonly account: Account
   readonly handlerOf: (channel: string) => RequestHandler | undefined
   readonly concurrentRequestsMax: number
 }
@@ -73,8 +71,6 @@ interface IncomingRequest {
   readonly channel: string
   readonly question: MultipartPayload
   readonly controller: AbortController
-  /** While the response is being sent. */
-  responseBytes: number
   /** Stops the timeout of an aborted handler, which would retain the request where no limit counts it. */
   stopWaiting: () => void
 }
@@ -113,6 +109,7 @@ export class RequestResponse {
       const settle = () => {
         stopWaiting()
         signal?.removeEventListener('abort', abort)
+        this.#release(this.#pendingRequests.get(call)?.response?.size ?? 0)
         this.#pendingRequests.delete(call)
         rest.length = 0 // neither sent nor kept
       }
@@ -151,29 +148,6 @@ export class RequestResponse {
     }
   }
 
-  /** Of requests and responses that are incomplete, being answered, or unread by the other member. */
-  get bufferedBytes(): number {
-    const payloads = [
-      ...[...this.#incomingRequests.values()].map(({ question }) => question),
-      ...[...this.#pendingRequests.values()].flatMap(({ response }) => response ?? []),
-    ]
-    return payloads.reduce((sum, { receivedBytes }) => sum + receivedBytes, this.#unreadResponseBytes)
-  }
-
-  get #unreadResponseBytes(): number {
-    return [...this.#incomingRequests.values()].reduce((sum, { responseBytes }) => sum + responseBytes, 0)
-  }
-
-  /** Aborts the handlers of the other member's requests, drops its incomplete responses, and tells it. */
-  rejectIncoming(reason: string): void {
-    for (const { response, giveUp } of [...this.#pendingRequests.values()]) if (response !== null) giveUp(reason)
-    for (const [call, { controller }] of [...this.#incomingRequests]) {
-      if (controller.signal.aborted) continue
-      controller.abort()
-      this.#refuse(call, reason, false)
-    }
-  }
-
   /** The connection was lost: pending requests fail as unknown, and the handlers of incoming ones are aborted. */
   close(reason: string): void {
     for (const { reject } of [...this.#pendingRequests.values()]) reject(new RequestError('unknown', reason))
@@ -198,20 +172,19 @@ export class RequestResponse {
 
   #handleQuestion({ call, channel, size, bytes }: MessageOfType<'request'>): void {
     const { handlerOf, concurrentRequestsMax } = this.#options
-    const unfinished = [...this.#incomingRequests.values()].reduce((sum, { question }) => sum + question.size, size)
     const question = new MultipartPayload(size)
     const reason =
       handlerOf(channel) === undefined
         ? 'no handler on this channel'
-        : this.#incomingRequests.size >= concurrentRequestsMax ||
-            this.#incomingRequests.has(call) ||
-            unfinished > incompleteQuestionBytesMax
-          ? 'too many questions at once'
-          : question.add(bytes)
-            ? null
-            : 'the question does not have its announced size'
+        : !question.add(bytes)
+          ? 'the question does not have its announced size'
+          : this.#incomingRequests.size >= concurrentRequestsMax ||
+              this.#incomingRequests.has(call) ||
+              !this.#retain(size)
+            ? 'too many questions at once'
+            : null
     if (reason !== null) return this.#refuse(call, reason, true)
-    const incoming = { channel, question, controller: new AbortController(), responseBytes: 0, stopWaiting: () => {} }
+    const incoming = { channel, question, controller: new AbortController(), stopWaiting: () => {} }
     this.#incomingRequests.set(call, incoming)
     incoming.controller.signal.addEventListener('abort', () => {
       const forget = () => this.#forget(call, incoming)
@@ -225,6 +198,7 @@ export class RequestResponse {
     const pending = this.#pendingRequests.get(call)
     if (pending === undefined || pending.response !== null) return // late or duplicate
     if (size > pending.responseBytesMax) return pending.giveUp(`the answer exceeds ${pending.responseBytesMax} bytes`)
+    if (!this.#retain(size)) return pending.giveUp('too many large answers at once')
     pending.response = new MultipartPayload(size)
     this.#addResponsePart(pending, pending.response, bytes)
   }
@@ -254,29 +228,42 @@ export class RequestResponse {
 
   async #runHandler(call: number, incoming: IncomingRequest): Promise<void> {
     const { channel, question, controller } = incoming
-    const { send, handlerOf } = this.#options
+    const { send, account, handlerOf } = this.#options
     const { signal } = controller
     const sendUnlessAborted = (message: RoomMessage) =>
       this.#unsentParts.run(signal, () => raceWithSignal(signal, Promise.resolve(send(message))))
+    let responseBytes = 0
     try {
       const response = await handlerOf(channel)!(question.bytes, signal)
-      incoming.responseBytes = response.length
-      if (this.#unreadResponseBytes > unreadResponseBytesMax)
-        throw new RequestError('unknown', 'too many answers are unread')
       const [first, ...rest] = splitPayload(response)
+      if (!this.#retain(response.length)) throw new RequestError('unknown', 'too many answers are unread')
+      responseBytes = response.length
+      account.chargeReply(responseBytes)
       await sendUnlessAborted({ type: 'response', call, size: response.length, bytes: first })
       for (const bytes of rest) await sendUnlessAborted({ type: 'part', call, isResponse: true, bytes })
     } catch (error) {
       const isDefinite = error instanceof RequestError && error.outcome === 'refused'
       if (!signal.aborted) this.#refuse(call, error instanceof Error ? error.message : String(error), isDefinite)
     } finally {
+      this.#release(responseBytes)
       this.#forget(call, incoming)
     }
   }
 
   #forget(call: number, incoming: IncomingRequest): void {
     incoming.stopWaiting()
-    if (this.#incomingRequests.get(call) === incoming) this.#incomingRequests.delete(call)
+    if (this.#incomingRequests.get(call) !== incoming) return
+    this.#incomingRequests.delete(call)
+    this.#release(incoming.question.size)
+  }
+
+  /** Single-part payloads are already bounded by the number of requests, so they get through even when the account is full. */
+  #retain(size: number): boolean {
+    return size <= partBytesMax || this.#options.account.retain(size)
+  }
+
+  #release(size: number): void {
+    if (size > partBytesMax) this.#options.account.release(size)
   }
 
   #refuse(call: number, reason: string, isDefinite: boolean): void {

@@ -5,11 +5,11 @@ import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
 import { decodeIfValid, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { TimeSlices } from '../limits/time-slices.ts'
 import { RequestError, type RequestOptions } from './request-response.ts'
 
 /** What a channel needs of its room. */
 export interface ChannelTransport {
+  charge<Result>(member: PeerId, work: () => Result): Promise<Result>
   request(to: PeerId, question: Uint8Array, options: RequestOptions): Promise<Uint8Array>
   setRequestHandler(handler: PeerRequestHandler): () => void
   send(to: PeerId, message: Uint8Array): Promise<void> | undefined
@@ -66,7 +66,6 @@ export class Channel<Request, Response, Message = Uint8Array> {
    * do not change it.
    */
   onRequest(handler: (request: Request, context: RequestContext) => Response | Promise<Response>): () => void {
-    const timeSlices = new TimeSlices()
     return this.#transport.setRequestHandler(async (from, question, signal) => {
       const request = decodeIfValid(this.#options.request, question, 'request')
       if (request === null) throw new RequestError('refused', 'malformed question')
@@ -74,7 +73,7 @@ export class Channel<Request, Response, Message = Uint8Array> {
         const result = handler(request.value, { from, signal })
         if (!isThenable(result)) return this.#encode('response', result)
         const response = await result
-        return await timeSlices.run(from, () => {
+        return await this.#transport.charge(from, () => {
           signal.throwIfAborted()
           return this.#encode('response', response)
         })

@@ -6,6 +6,7 @@ import { controlCharacters } from '../encoding/control-characters.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
 import type { SequenceNumber } from '../gossip/dedup-window.ts'
+import type { Account } from '../limits/budget.ts'
 import { ByteStreams, type IncomingStream } from '../messaging/byte-streams.ts'
 import { type RoomMessage, recordsChannelName, roomMessage } from '../messaging/messages.ts'
 import { Outbox } from '../messaging/outbox.ts'
@@ -22,6 +23,7 @@ export interface MemberSessionOptions {
   /** What this peer sends in its hello. */
   readonly ownHello: () => MemberProfile & SequenceNumber
   readonly limits: RoomLimits
+  readonly account: Account
   readonly now: () => number
   readonly route: () => PeerRoute
   readonly send: (bytes: Uint8Array) => Promise<void> | undefined
@@ -34,6 +36,7 @@ export interface MemberSessionOptions {
 }
 
 export class MemberSession {
+  readonly account: Account
   readonly requests: RequestResponse
   readonly streams: ByteStreams
   /** Null until its hello arrives. */
@@ -56,7 +59,8 @@ export class MemberSession {
 
   constructor(options: MemberSessionOptions) {
     this.#options = options
-    const { limits, requestHandlerOf } = options
+    const { limits, account, requestHandlerOf } = options
+    this.account = account
     this.#outbox = new Outbox(reason => {
       this.close(reason)
       options.sendFailed(reason)
@@ -64,11 +68,13 @@ export class MemberSession {
     const send = (message: RoomMessage) => this.send(message)
     this.requests = new RequestResponse({
       send,
+      account,
       handlerOf: requestHandlerOf,
       concurrentRequestsMax: limits.concurrentRequestsMax,
     })
     this.streams = new ByteStreams({
       send,
+      account,
       opened: options.streamOpened,
       concurrentStreamsMax: limits.concurrentStreamsMax,
     })
@@ -164,17 +170,6 @@ export class MemberSession {
     this.silentIntervalCount++
     this.#pingedMs = this.#options.now()
     this.#sendNow({ type: 'ping', number: ++this.#lastPingNumber })
-  }
-
-  /** What the member has sent and this page has not processed yet. */
-  get bufferedBytes(): number {
-    return this.requests.bufferedBytes + this.streams.bufferedBytes
-  }
-
-  /** Ends the questions, incomplete answers and streams of the member, and tells it. */
-  rejectIncoming(reason: string): void {
-    this.requests.rejectIncoming(reason)
-    this.streams.rejectIncoming(reason)
   }
 
   /** The connection was lost: fails all questions and streams in progress. */

@@ -1,55 +1,22 @@
 // Membership of a room: tracks connected members by hellos and pings, and the others by the heartbeats that they
 // broadcast.
 
-import { groupBy } from '../../engine/core/group-by.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from '../gossip/broadcast-message.ts'
 import type { BroadcastCopies } from '../gossip/gossipsub.ts'
-import type { BroadcastPath } from '../gossip/session-proofs.ts'
+import type { Budget } from '../limits/budget.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
-import { largestAbove } from '../limits/memory-budget.ts'
 import type { IncomingStream } from '../messaging/byte-streams.ts'
-import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
+import { introductionsChannelName, type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { RequestHandler } from '../messaging/request-response.ts'
 import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
-import { EclipseProtection, unheardCheckIntervalMs } from './eclipse-protection.ts'
-import { exceededRates, MemberRates, type RoomLimits, readDelayMsMax, readDelayMsMin } from './limits.ts'
+import type { RoomLimits } from './limits.ts'
 import { MemberSession } from './member-session.ts'
 import type { RoomNetworkAdapter } from './room-network-adapter.ts'
-
-// Limits the unprocessed questions and streams of all members, also of former ones, whose finished streams can still be read.
-
-const formerSessionsPerIdMax = 8
-
-class BufferLimit {
-  #former: MemberSession[] = []
-
-  addFormer(session: MemberSession): void {
-    this.#former.push(session)
-  }
-
-  /** All visits of an id count together, so that many small ones displace nobody else. */
-  enforce(present: Iterable<MemberSession>, bytesMax: number): void {
-    this.#empty(byId(this.#former).flatMap(sessions => sessions.slice(0, -formerSessionsPerIdMax)))
-    this.#empty(this.#former.slice(0, -adapterPeersMax))
-    const ids = byId([...present, ...this.#former]).map(sessions => ({
-      sessions,
-      bufferedBytes: sessions.reduce((sum, { bufferedBytes }) => sum + bufferedBytes, 0),
-    }))
-    this.#empty(largestAbove(ids, bytesMax).flatMap(({ sessions }) => sessions))
-  }
-
-  #empty(sessions: readonly MemberSession[]): void {
-    for (const session of sessions) session.rejectIncoming('this page has no memory left')
-    this.#former = this.#former.filter(({ bufferedBytes }) => bufferedBytes > 0)
-  }
-}
-
-const byId = (sessions: readonly MemberSession[]) => [...groupBy(sessions, ({ peer }) => peer?.id).values()]
 
 export const pingIntervalMs = 2000
 /**
@@ -62,6 +29,7 @@ export interface RoomMembershipOptions {
   readonly adapter: RoomNetworkAdapter
   readonly name: string
   readonly limits: RoomLimits
+  readonly budget: Budget
   readonly now: () => number
   readonly openGossip: OpenGossipNetwork | null
   readonly joined: (peer: RoomPeer) => void
@@ -83,31 +51,29 @@ export class RoomMembership {
   readonly #options: RoomMembershipOptions
   readonly #adapter: RoomNetworkAdapter
   readonly #members = new Map<PeerId, MemberSession>()
-  readonly #bufferLimit = new BufferLimit()
   readonly #broadcaster: Broadcaster
-  readonly #rates: MemberRates
   /** Broadcasts of banned peers are not accepted through others either. */
   readonly #bannedPeers = new Set<PeerId>()
   readonly #closeAdapter: () => void
-  readonly #stopTimers: readonly (() => void)[]
+  readonly #stopPings: () => void
   #profile: MemberProfile
   #pingedMs = Number.NEGATIVE_INFINITY
 
   constructor(options: RoomMembershipOptions) {
     this.#options = options
-    const { adapter, name, limits, now, openGossip } = options
+    const { adapter, name, budget, now, openGossip } = options
     this.#profile = { name, presence: '' }
     this.#adapter = adapter
-    this.#rates = new MemberRates(limits)
     this.#broadcaster = new Broadcaster({
       self: adapter.self,
       profile: () => this.#profile,
       now,
       openGossip,
-      send: (to, bytes) => adapter.send(to, bytes),
+      send: (to, bytes) => this.#send(to, bytes),
       hasMet: author => adapter.hasMet?.(author) ?? true,
-      accepts: (author, length, path) => this.#acceptsBroadcast(author, length, path),
-      received: (author, message, copies) => this.#handleBroadcast(author, message, copies),
+      accepts: (author, length) => this.#acceptsBroadcast(author, length),
+      received: (author, message, copies) =>
+        budget.measure(budget.accountOf(author), () => this.#handleBroadcast(author, message, copies)),
       peerFailed: peer => this.#removeMember(peer, 'it was silent'),
       failed: reason => options.failed('gossip', reason),
     })
@@ -115,18 +81,7 @@ export class RoomMembership {
       receive: (from, bytes) => this.#receive(from, bytes),
       peersChanged: peers => this.#connectionsChanged(peers),
     })
-    const eclipseProtection = new EclipseProtection({
-      unconnectedPeers: () => adapter.unconnectedPeers?.() ?? [],
-      isHeard: peer => Boolean(this.#members.get(peer)?.peer) && this.#broadcaster.currentSessionOf(peer) !== undefined,
-      keepConnected: peer => {
-        if (this.#members.get(peer)?.isConnected) void this.#members.get(peer)!.send({ type: 'keepAlive' })
-        return adapter.keepConnected?.(peer) ?? false
-      },
-    })
-    this.#stopTimers = [
-      startInterval(pingIntervalMs, () => this.#pingAll()),
-      startInterval(unheardCheckIntervalMs, () => eclipseProtection.check()),
-    ]
+    this.#stopPings = startInterval(pingIntervalMs, () => this.#pingAll())
   }
 
   /** Every member that sent its name, by id. */
@@ -165,7 +120,7 @@ export class RoomMembership {
   }
 
   close(reason: string): Promise<void> {
-    for (const stop of this.#stopTimers) stop()
+    this.#stopPings()
     for (const member of this.#members.values()) member.close(reason)
     this.#members.clear()
     const closed = this.#broadcaster.close() // first: it sends what it has collected
@@ -185,14 +140,15 @@ export class RoomMembership {
   }
 
   #addMember(id: PeerId): MemberSession {
-    const { adapter, limits, now, requestHandlerOf, streamOpened, failed } = this.#options
+    const { adapter, limits, budget, now, requestHandlerOf, streamOpened, failed } = this.#options
     const member = new MemberSession({
       id,
       ownHello: () => ({ ...this.#profile, ...this.#broadcaster.sequenceNumber }),
       limits,
+      account: budget.accountOf(id),
       now,
       route: () => adapter.routeTo?.(id) ?? 'link',
-      send: bytes => adapter.send(id, bytes),
+      send: bytes => this.#send(id, bytes),
       keepConnected: () => adapter.keepConnected?.(id) ?? true,
       sendFailed: reason => failed(id, reason),
       requestHandlerOf: channel => requestHandlerOf(id, channel),
@@ -214,22 +170,31 @@ export class RoomMembership {
     this.#broadcaster.removePeer(id)
     this.#members.delete(id)
     member?.close(`the connection to ${id} was lost: ${reason}`)
-    if (member?.bufferedBytes) this.#bufferLimit.addFormer(member)
     if (member?.peer) this.#options.left(member.peer)
+  }
+
+  #send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined {
+    this.#options.budget.sent(bytes.length)
+    return this.#adapter.send(to, bytes)
   }
 
   #receive(from: PeerId, bytes: Uint8Array): void {
     if (this.#bannedPeers.has(from)) return // received before its connection closed
     const member = this.#members.get(from) ?? this.#addMember(from)
     if (!member.isConnected) member.connected() // its first message can precede the adapter's notification
-    const message = decodeOrNull(roomMessage, bytes, 'room')
-    const { limits, limitExceeded, now } = this.#options
-    const delayMs = this.#rates.countMessage(from, message, bytes.length, now())
-    if (delayMs > readDelayMsMax) return limitExceeded(from, exceededRates(limits))
-    if (message !== null) this.#handleMessage(from, member, message)
-    else if (!this.#rates.takeMalformed(from))
-      limitExceeded(from, `more than ${limits.malformedMax} malformed messages`)
-    if (delayMs > 0) this.#adapter.pauseReading?.(from, Math.max(delayMs, readDelayMsMin))
+    const { account } = member
+    const { budget, limits, limitExceeded } = this.#options
+    budget.measure(account, () => {
+      const message = decodeOrNull(roomMessage, bytes, 'room')
+      if (!account.chargeMessage(bytes.length, isForwarded(message)))
+        limitExceeded(
+          from,
+          `more than ${limits.messagesPerSecondMax} messages or ${limits.bytesPerSecondMax} bytes a second`,
+        )
+      else if (message !== null) this.#handleMessage(from, member, message)
+    })
+    const { pauseMs } = account
+    if (pauseMs > 0) this.#adapter.pauseReading?.(from, pauseMs)
   }
 
   #handleMessage(from: PeerId, member: MemberSession, message: RoomMessage): void {
@@ -254,7 +219,7 @@ export class RoomMembership {
   #setSession(member: MemberSession, session: number): void {
     const { peer, session: former } = member
     member.session = session
-    if (peer === null || former === session || !this.#rates.takeReload(peer.id, this.#options.now())) return
+    if (peer === null || former === session) return
     member.peer = null
     this.#options.left(peer)
   }
@@ -268,21 +233,10 @@ export class RoomMembership {
     if (isChanged) (isNew ? joined : changed)(member.peer!)
   }
 
-  #acceptsBroadcast(author: PeerId, length: number, path: BroadcastPath): boolean {
+  #acceptsBroadcast(author: PeerId, length: number): boolean {
     if (this.#bannedPeers.has(author)) return false
-    if (!this.#members.has(author) && !this.#findSlotFor(author)) return false
-    // No reason for a ban: gossip does not make its author wait, and others can cause its use.
-    return this.#rates.takeBroadcast(author, path, length, this.#options.now())
-  }
-
-  /** A discovered peer always has one, if possible that of one that is only heard: anybody can sign heartbeats for ids that have left. */
-  #findSlotFor(author: PeerId): boolean {
-    if (this.#members.size < adapterPeersMax) return true
-    const discovered = this.#adapter.unconnectedPeers?.() ?? []
-    if (!discovered.includes(author)) return false
-    const replaced = [...this.#members].findLast(([id, { isConnected }]) => !isConnected && !discovered.includes(id))
-    if (replaced !== undefined) this.#removeMember(replaced[0], 'the room is full')
-    return true
+    if (!this.#members.has(author) && this.#members.size >= adapterPeersMax) return false
+    return this.#options.budget.accountOf(author).chargeGossip(length)
   }
 
   #handleBroadcast(author: PeerId, message: BroadcastMessage, copies: BroadcastCopies): void {
@@ -304,7 +258,6 @@ export class RoomMembership {
     const nowMs = this.#options.now()
     if (nowMs - this.#pingedMs < pingIntervalMs / 2) return
     this.#pingedMs = nowMs
-    this.#bufferLimit.enforce(this.#members.values(), this.#options.limits.bufferedBytesMax)
     for (const [id, member] of this.#members) {
       if (!member.isConnected) continue
       if (member.silentIntervalCount === silentIntervalsMax - 1) this.#broadcaster.suspect(id)
@@ -316,3 +269,7 @@ export class RoomMembership {
     }
   }
 }
+
+/** Gossip and introductions carry the traffic of other members. */
+const isForwarded = (message: RoomMessage | null): boolean =>
+  message?.type === 'gossip' || (message?.type === 'message' && message.channel === introductionsChannelName)

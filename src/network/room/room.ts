@@ -11,6 +11,7 @@ import { json } from '../encoding/value-schemas.ts'
 import type { OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { InvitationError } from '../invitations/invitation-error.ts'
 import type { Invitations } from '../invitations/network-adapter.ts'
+import { Budget } from '../limits/budget.ts'
 import { Throttle } from '../limits/throttle.ts'
 import { StreamError, type StreamOptions } from '../messaging/byte-streams.ts'
 import { ChannelRegistry, untypedMessage } from '../messaging/channel-registry.ts'
@@ -63,6 +64,7 @@ export class Room {
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */
   readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('peer-change', peer))
+  readonly #budget: Budget
   readonly #membership: RoomMembership
   readonly #channels: ChannelRegistry
   readonly #defaultChannel: Channel<never, never, unknown>
@@ -88,7 +90,9 @@ export class Room {
     this.id = id
     this.ice = ice
     this.#invitations = invitations ?? null
+    this.#budget = new Budget({ ...defaultLimits, ...limits }, now)
     this.#channels = new ChannelRegistry({
+      charge: (member, work) => this.charge(member, work),
       request: (to, channel, question, options) => this.#request(to, channel, question, options),
       send: (to, channel, bytes) =>
         this.#member(to)?.send({ type: 'message', channel, bytes: assertPayloadFits(bytes) }),
@@ -102,6 +106,7 @@ export class Room {
       adapter,
       name: truncateText(name, nameBytesMax),
       limits: { ...defaultLimits, ...limits },
+      budget: this.#budget,
       now,
       openGossip: openGossip ?? null,
       joined: peer => this.#events.emit('peer-join', peer),
@@ -178,6 +183,15 @@ export class Room {
   /** Opens a topic on which each member can publish one signed value for all others, present and future. */
   records<Value>(topic: string, schema: Schema<Value>): Records<Value> {
     return new Records(this.#recordStore, this.self, topic, schema)
+  }
+
+  /**
+   * Runs expensive synchronous work on behalf of a member, and charges it to that member's budget. Message and request
+   * handlers are charged automatically, so this is only for work that follows an `await` or a timer. The work may be put
+   * off to a later task to keep the page responsive.
+   */
+  charge<Result>(member: PeerId, work: () => Result): Promise<Result> {
+    return this.#budget.charge(member, work)
   }
 
   /** Opens a byte stream to one peer, with backpressure: `file.stream().pipeTo(room.stream(peer, { name }))`. */

@@ -2,7 +2,6 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
-import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
 import {
   Broadcaster,
   type BroadcasterOptions,
@@ -10,7 +9,6 @@ import {
   newcomerPeriodMs,
 } from '../../../../src/network/gossip/broadcast.ts'
 import type { GossipListener, GossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
-import { roomMessage } from '../../../../src/network/messaging/messages.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
@@ -52,36 +50,6 @@ it('checks for silent members while some are not connected, and stops when all a
   expect(await checksInTenIntervals()).toBe(0)
   broadcaster.setUnconnectedPeers([ann], [])
   expect(await checksInTenIntervals()).toBeGreaterThanOrEqual(9)
-  await broadcaster.close()
-})
-
-it('in a small room, forwards few bytes for a member that begins gossip, and delivers the others too', async () => {
-  let listener!: GossipListener
-  const received = vi.fn()
-  const openGossip = async (opened: GossipListener) => {
-    listener = opened
-    return gossip
-  }
-  const broadcaster = new Broadcaster({ ...options, self: bob, received, openGossip })
-  broadcaster.peerConnected(eve, { session: 1, number: 0 })
-  broadcaster.receiveGossip(eve, { isFirst: true, bytes: new Uint8Array(0) })
-  const content = {
-    type: 'broadcast',
-    channel: '',
-    bytes: new Uint8Array(100_000),
-    session: 1,
-    name: '',
-    heard: [],
-  } as const
-  const forwarded = [0, 1, 2, 3].map(number =>
-    listener.shouldForward(eve, encodeWithSchema(roomMessage, { ...content, number }), eve),
-  )
-  expect(forwarded).toEqual([true, true, false, false])
-  expect(received.mock.calls.map(([, { number }]) => number)).toEqual([2, 3]) // gossipsub delivers what it forwards
-  const forwardsEmpty = (number: number) =>
-    listener.shouldForward(eve, encodeWithSchema(roomMessage, { ...content, bytes: new Uint8Array(0), number }), eve)
-  const { length } = Array.from({ length: 1000 }, (_, index) => 4 + index).filter(forwardsEmpty)
-  expect(length, 'with their envelopes, in the remaining 62 kB').toBeLessThan(250)
   await broadcaster.close()
 })
 

@@ -159,14 +159,14 @@ describe('a multipart payload that differs from its announced size', () => {
     send({ type: 'part', call: 2, isResponse: false, bytes: new Uint8Array(3) })
     send({ type: 'request', call: 3, channel: 'a', size: partBytesMax + 2, bytes: new Uint8Array(partBytesMax) })
     send({ type: 'part', call: 3, isResponse: false, bytes: new Uint8Array(1) }) // a byte at a time would never end
-    for (let call = 10; call < 16; call++)
+    for (let call = 10; call < 28; call++)
       send({ type: 'request', call, channel: 'a', size: 16_000_000, bytes: new Uint8Array(partBytesMax) })
     await eventually(() => refusals()).toEqual([
       '1 the question does not have its announced size',
       '2 the question does not have its announced size',
       '3 the question does not have its announced size',
-      '14 too many questions at once',
-      '15 too many questions at once',
+      '26 too many questions at once',
+      '27 too many questions at once',
     ])
     expect(asked).not.toHaveBeenCalled()
   })

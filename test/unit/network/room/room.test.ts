@@ -333,38 +333,21 @@ describe('a hostile member', () => {
   }
   const guarded = (network: InMemoryNetwork, limits: RoomOptions['limits'] = {}) => {
     const bans: string[] = []
-    const delaysMs: number[] = []
     const adapter: RoomNetworkAdapter = {
       ...network.adapter(ann),
       ban: peer => bans.push(`banned ${peer}`),
-      pauseReading: (_, delayMs) => delaysMs.push(delayMs),
     }
     const room = join(network, ann, { adapter, limits })
     room.on('peer-ban', ({ reason }) => bans.push(reason))
-    return { room, bans, delaysMs }
+    return { room, bans }
   }
-  it('that floods is read more slowly', async () => {
+  it('that sends malformed messages is ignored, and charged for them', async () => {
     const network = new InMemoryNetwork()
-    const { bans, delaysMs } = guarded(network, { messagesPerSecondMax: 1, messageBurstMax: 50 })
-    const send = openRawMember(network)
-    for (let number = 0; number < 52; number++) send({ type: 'ping', number })
-    await eventually(() => delaysMs.map(ms => Math.ceil(ms / 1000))).toEqual([1, 2])
-    expect(bans).toEqual([])
-  })
-  it('that floods although it is paused is banned, and the page is notified', async () => {
-    const network = new InMemoryNetwork()
-    const { bans } = guarded(network, { messagesPerSecondMax: 10, messageBurstMax: 50 })
-    const send = openRawMember(network)
-    for (let number = 0; number < 120; number++) send({ type: 'ping', number })
-    await eventually(() => bans).toEqual(['banned eve', 'more than 10 messages or 134217728 bytes a second'])
-  })
-  it('that sends malformed messages is banned after a few', async () => {
-    const network = new InMemoryNetwork()
-    const { bans } = guarded(network)
+    const { bans } = guarded(network, { messagesPerSecondMax: 1, messageBurstMax: 10 })
     const adapter = network.adapter(eve)
     adapter.open({ receive: () => {}, peersChanged: () => {} })
     for (let number = 0; number < 22; number++) adapter.send(ann, Uint8Array.of(250, number))
-    await eventually(() => bans).toContain('more than 20 malformed messages')
+    await eventually(() => bans).toEqual(['banned eve', 'more than 1 messages or 134217728 bytes a second'])
   })
   it('is ignored before it sends its hello', async () => {
     const network = new InMemoryNetwork()

@@ -1,12 +1,12 @@
-// A relay delays the messages between two members, until one of them gives up on the other and begins a new session on the same
-// connection. What they receive must not change.
+// Guarantee: a relay cannot forge messages. Here it delays them until the members give up on each other and start a new
+// session on the same connection. Data from the old session must not leak into the new one.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { pingIntervalMs, silentIntervalsMax } from '../../src/network/room/membership.ts'
-import { join, leaveRooms } from '../unit/network/room/in-memory-rooms.ts'
-import { advanceTimeUntil, advanceTimeUntilSettled } from '../unit/network/simulated-time.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { pingIntervalMs, silentIntervalsMax } from '../../../src/network/room/membership.ts'
+import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled } from '../../unit/network/simulated-time.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(leaveRooms)
@@ -43,7 +43,7 @@ async function joinTwo() {
   return { ann, ben }
 }
 
-it('an interrupted stream fails, and is not continued by the next, after each member has given up on the other', async () => {
+it('an interrupted stream fails instead of being continued by the next one', async () => {
   const { ann, ben } = await joinTwo()
   await ann.holdFor(timeoutMs)
   await ann.releaseUntil()
@@ -62,7 +62,7 @@ it('an interrupted stream fails, and is not continued by the next, after each me
   expect(received).toEqual({ first: 'failed', second: 'BBB' })
 })
 
-it('a question does not get the answer to one of an earlier session', async () => {
+it('a request does not get a response from an earlier session', async () => {
   const { ann, ben } = await joinTwo()
   ben.room.channel('echo').onRequest(question => question)
   const requestInNewSession = async (question: string) => {

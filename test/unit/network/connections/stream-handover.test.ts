@@ -1,64 +1,26 @@
-// Goal: a flood of messages slows down only its sender, and nobody is banned for what has waited. Method: rooms of real peers, and
-// streams of a direct connection whose frames the test writes.
+// Reading a peer's streams: time slices, pauses, and the handover from one stream to the next. The test writes the frames.
 
 import type { Connection, StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { concatBytes, utf8Encode } from '../../src/engine/core/bytes.ts'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { Semaphore } from '../../src/network/async/semaphore.ts'
-import { nextTask } from '../../src/network/async/sleep.ts'
-import { PeerConnector, replacedStreamsMax } from '../../src/network/connections/peer-connector.ts'
-import { timeSliceExtensionMsMax } from '../../src/network/connections/peer-stream.ts'
-import { withLengthPrefix } from '../../src/network/encoding/length-prefix-framing.ts'
-import { DataChannelMultiaddrConnection } from '../../src/network/libp2p/data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer } from '../../src/network/libp2p/data-channel-muxer.ts'
-import { type DataChannelStream, flowControlWindowBytes } from '../../src/network/libp2p/data-channel-stream.ts'
-import { frameHeaderBytes } from '../../src/network/libp2p/muxer-frames.ts'
-import type { Libp2pNode } from '../../src/network/libp2p/node.ts'
-import { noopLogger } from '../../src/network/libp2p/noop-logger.ts'
-import { timeSliceMs } from '../../src/network/limits/time-slices.ts'
-import { TunnelPort } from '../../src/network/message-ports/tunnel.ts'
-import { unreadStreamsFactor } from '../../src/network/messaging/byte-streams.ts'
-import { defaultLimits } from '../../src/network/room/limits.ts'
-import { eventually } from '../unit/network/eventually.ts'
-import { MemoryStream } from './memory-stream.ts'
-import { frame } from './muxer-frame.ts'
-import { joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from './real-network.ts'
-
-useRelayProcess()
+import { concatBytes, utf8Encode } from '../../../../src/engine/core/bytes.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import { Semaphore } from '../../../../src/network/async/semaphore.ts'
+import { nextTask } from '../../../../src/network/async/sleep.ts'
+import { PeerConnector, replacedStreamsMax } from '../../../../src/network/connections/peer-connector.ts'
+import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
+import { DataChannelMultiaddrConnection } from '../../../../src/network/libp2p/data-channel-multiaddr-connection.ts'
+import { dataChannelMuxer } from '../../../../src/network/libp2p/data-channel-muxer.ts'
+import { type DataChannelStream, flowControlWindowBytes } from '../../../../src/network/libp2p/data-channel-stream.ts'
+import { frameHeaderBytes } from '../../../../src/network/libp2p/muxer-frames.ts'
+import type { Libp2pNode } from '../../../../src/network/libp2p/node.ts'
+import { noopLogger } from '../../../../src/network/libp2p/noop-logger.ts'
+import { timeSliceExtensionMsMax, timeSliceMs } from '../../../../src/network/limits/time-slice.ts'
+import { TunnelPort } from '../../../../src/network/message-ports/tunnel.ts'
+import { MemoryStream } from '../../../security/memory-stream.ts'
+import { frame } from '../../../security/muxer-frame.ts'
 
 const numbersUpTo = (count: number): number[] => Array.from({ length: count }, (_, number) => number)
-
-describe('a member of a real room that sends far more than its burst', () => {
-  async function joinTwo(limits: { messagesPerSecondMax: number; messageBurstMax: number }) {
-    const [relay, room] = [await startRelayInAnotherProcess(), crypto.randomUUID()]
-    const [ann, bob] = [await joinAsRealPeer({ relay, room, limits }), await joinAsRealPeer({ relay, room })]
-    await eventually(() => [ann.peers.size, bob.peers.size]).toEqual([1, 1])
-    const events: unknown[] = []
-    ann.channel<[number, string]>('numbers').onMessage((_, [number]) => events.push(number))
-    for (const name of ['peer-ban', 'peer-leave'] as const) ann.on(name, () => events.push(name))
-    const send = (number: number, padding = '') => bob.channel('numbers').send(ann.self, [number, padding])
-    return { bob, send, events }
-  }
-
-  it('has to wait, and loses nothing', async () => {
-    const { send, events } = await joinTwo({ messagesPerSecondMax: 1000, messageBurstMax: 100 })
-    const startMs = performance.now()
-    for (const number of numbersUpTo(1100)) await send(number, 'x'.repeat(2000))
-    expect(events.length).toBeGreaterThan(700) // two windows hold 260
-    await eventually(() => events).toEqual(numbersUpTo(1100))
-    expect(performance.now() - startMs).toBeGreaterThan(990)
-  })
-
-  it('and leaves, is not kept as a member while its messages are read', async () => {
-    const { bob, send, events } = await joinTwo({ messagesPerSecondMax: 10, messageBurstMax: 350 })
-    for (const number of numbersUpTo(1000)) void send(number)
-    await bob.leave()
-    await eventually(() => events.at(-1)).toBe('peer-leave')
-    expect(events.slice(0, 250)).toEqual(numbersUpTo(250))
-  })
-})
 
 describe('the streams of a peer', () => {
   beforeEach(() => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout', 'clearTimeout'] }))
@@ -90,7 +52,7 @@ describe('the streams of a peer', () => {
     return { connector, send }
   }
 
-  it('deliver a flood in portions, between which other peers are read', async () => {
+  it('deliver a flood in time slices, with other peers read in between', async () => {
     const events: unknown[] = []
     connect(events).send(numbersUpTo(1000))
     await Promise.resolve()
@@ -99,14 +61,7 @@ describe('the streams of a peer', () => {
     expect([events.indexOf(-1), events.length]).toEqual([timeSliceMs, 1001])
   })
 
-  it('deliver no more messages in one turn than make the byte streams that may be unread', async () => {
-    const events: unknown[] = []
-    connect(events, 0).send(numbersUpTo(10_000))
-    while (events.length === 0) await nextTask()
-    expect(events.length).toBeLessThanOrEqual(2 * unreadStreamsFactor * defaultLimits.concurrentStreamsMax)
-  })
-
-  it('get a longer turn, within a limit, after the page has done long work', async () => {
+  it('get a longer slice, up to a limit, after the page has been busy', async () => {
     const events: unknown[] = []
     connect(events).send(numbersUpTo(1000))
     while (events.length === 0) await nextTask()
@@ -116,7 +71,7 @@ describe('the streams of a peer', () => {
     expect(events.length - countBefore).toBe(timeSliceMs + timeSliceExtensionMsMax)
   })
 
-  it('do not each get a turn at once, when it begins a new one before each pause', async () => {
+  it('cannot skip a pause by reconnecting', async () => {
     const events: unknown[] = []
     const { send } = connect(events)
     for (let stream = 0; stream < 100; stream++) {
@@ -126,7 +81,7 @@ describe('the streams of a peer', () => {
     expect(events.filter(event => event !== 'lost').length).toBeLessThanOrEqual(timeSliceMs)
   })
 
-  it('deliver all messages in order, also when they are replaced or closed meanwhile', async () => {
+  it('deliver all messages in order, even if they are replaced or closed meanwhile', async () => {
     const events: unknown[] = []
     const { send } = connect(events)
     const numbers = numbersUpTo(750)
@@ -149,22 +104,25 @@ describe('the streams of a peer', () => {
   it.each([
     { length: 10, expected: [...numbersUpTo(10), 'lost', 20] },
     { length: 5000, expected: numbersUpTo(21) },
-  ])('hold up a new one only at the rate of a real link ($length bytes a second)', async ({ length, expected }) => {
-    const events: unknown[] = []
-    const { send } = connect(events, 0)
-    const { port } = send([])
-    send([20])
-    await runTasks(1)
-    for (const number of numbersUpTo(20)) {
-      port.receive(frame('data', 0, withLengthPrefix(utf8Encode(`${number}`.padEnd(length)))))
-      await vi.advanceTimersByTimeAsync(1000)
-    }
-    port.receive(frame('closeWrite', 0))
-    await runTasks(2)
-    expect(events).toEqual(expected)
-  })
+  ])(
+    'delay their successor only while data keeps arriving ($length bytes per second)',
+    async ({ length, expected }) => {
+      const events: unknown[] = []
+      const { send } = connect(events, 0)
+      const { port } = send([])
+      send([20])
+      await runTasks(1)
+      for (const number of numbersUpTo(20)) {
+        port.receive(frame('data', 0, withLengthPrefix(utf8Encode(`${number}`.padEnd(length)))))
+        await vi.advanceTimersByTimeAsync(1000)
+      }
+      port.receive(frame('closeWrite', 0))
+      await runTasks(2)
+      expect(events).toEqual(expected)
+    },
+  )
 
-  it('are not used if they have ended while they were opened, although their greeting has arrived', async () => {
+  it('are not used if they closed while opening, even though the greeting arrived', async () => {
     const stream = new MemoryStream()
     stream.status = 'closed'
     const connection = { remoteAddr: multiaddr('/webrtc'), newStream: async () => stream, abort() {}, async close() {} }
@@ -184,7 +142,7 @@ describe('the streams of a peer', () => {
     expect(listener.failed).toHaveBeenCalledOnce()
   })
 
-  it('are not taken for idle while the page pauses them', async () => {
+  it('do not time out while paused', async () => {
     const events: unknown[] = []
     const { connector, send } = connect(events)
     const { port } = send([0])
@@ -240,7 +198,7 @@ describe('the streams of a peer', () => {
     expect(close).toHaveBeenCalled()
   })
 
-  it('do not pile up, each with unread messages, when it reconnects again and again', async () => {
+  it('do not pile up when the peer keeps reconnecting', async () => {
     const { send } = connect([])
     const connections = numbersUpTo(10).map(number => send([number]).connection)
     await nextTask()

@@ -1,26 +1,26 @@
-// Goal: a peer that reads nothing can neither block a page nor fill its memory, whatever window it returns. Method: a direct
-// connection whose port only records what is sent.
+// Guarantee: one member's traffic is bounded. A peer that reads nothing cannot fill a page's memory, whatever window
+// updates it sends.
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Connection, StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it, vi } from 'vitest'
-import { concatBytes } from '../../src/engine/core/bytes.ts'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { messageBudgetBytes, PeerStream, writeBufferBytesMax } from '../../src/network/connections/peer-stream.ts'
-import { withLengthPrefix } from '../../src/network/encoding/length-prefix-framing.ts'
-import { encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
-import { messagesPerCompaction } from '../../src/network/libp2p/buffer-compaction.ts'
-import { DataChannelMultiaddrConnection } from '../../src/network/libp2p/data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer, portBufferedBytesMax } from '../../src/network/libp2p/data-channel-muxer.ts'
-import { type DataChannelStream, flowControlWindowBytes } from '../../src/network/libp2p/data-channel-stream.ts'
-import { frameHeaderBytes, writeFrameHeader } from '../../src/network/libp2p/muxer-frames.ts'
-import { noopLogger } from '../../src/network/libp2p/noop-logger.ts'
-import { forwardedBytesMax } from '../../src/network/limits/forwarding-limit.ts'
-import { TunnelPort } from '../../src/network/message-ports/tunnel.ts'
-import { relayAdapter } from '../../src/network/network-adapters/relay.ts'
-import { relayServerMessage } from '../../src/network/network-adapters/relay-protocol.ts'
+import { concatBytes } from '../../../src/engine/core/bytes.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { messageBudgetBytes, PeerStream, writeBufferBytesMax } from '../../../src/network/connections/peer-stream.ts'
+import { withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
+import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
+import { messagesPerCompaction } from '../../../src/network/libp2p/buffer-compaction.ts'
+import { DataChannelMultiaddrConnection } from '../../../src/network/libp2p/data-channel-multiaddr-connection.ts'
+import { dataChannelMuxer, portBufferedBytesMax } from '../../../src/network/libp2p/data-channel-muxer.ts'
+import { type DataChannelStream, flowControlWindowBytes } from '../../../src/network/libp2p/data-channel-stream.ts'
+import { frameHeaderBytes, writeFrameHeader } from '../../../src/network/libp2p/muxer-frames.ts'
+import { noopLogger } from '../../../src/network/libp2p/noop-logger.ts'
+import { forwardedBytesMax } from '../../../src/network/limits/forwarding-limit.ts'
+import { TunnelPort } from '../../../src/network/message-ports/tunnel.ts'
+import { relayAdapter } from '../../../src/network/network-adapters/relay.ts'
+import { relayServerMessage } from '../../../src/network/network-adapters/relay-protocol.ts'
 
 async function connect({ isPortStalled = false } = {}) {
   const send = () => (isPortStalled ? new Promise<void>(() => {}) : undefined)
@@ -50,7 +50,7 @@ async function queueSmallMessages(count: number) {
   return { ...connected, messages, waits, sendData: vi.spyOn(stream, 'sendData') }
 }
 
-it('answers that wait, such as those to pings, add no listeners, which each window update would have to call', async () => {
+it('queued messages share one drain listener', async () => {
   const { stream, peerStream, waits, returnWindow } = await queueSmallMessages(1)
   const listenerCount = stream.listenerCount('drain')
   for (let count = 0; count < 100; count++) waits.push(peerStream.send(Uint8Array.of(1)))
@@ -59,7 +59,7 @@ it('answers that wait, such as those to pings, add no listeners, which each wind
   await Promise.all(waits)
 })
 
-it('answers that wait are not kept as an array each, and are sent in order', async () => {
+it('queued messages are compacted and sent in order', async () => {
   const { messages, sendData, returnWindow } = await queueSmallMessages(4 * messagesPerCompaction + 10)
   await returnWindow(flowControlWindowBytes)
   const sent = new Uint8ArrayList(...sendData.mock.calls.map(([bytes]) => bytes))
@@ -67,7 +67,7 @@ it('answers that wait are not kept as an array each, and are sent in order', asy
   expect(sent.slice()).toEqual(concatBytes(...messages.map(message => withLengthPrefix(message))))
 })
 
-it('answers that wait for a relay, which slows this peer down, are not kept as an array each', async () => {
+it('messages queued for a slow relay are compacted', async () => {
   const { stream, sendData, returnWindow } = await queueSmallMessages(0)
   const [self, eve] = [peerId('ann'), peerId('eve')]
   const connection = { newStream: async () => stream, abort() {} } as unknown as Connection
@@ -83,7 +83,7 @@ it('answers that wait for a relay, which slows this peer down, are not kept as a
   expect([...sent].length).toBeLessThan(messagesPerCompaction)
 })
 
-it('a window that is returned byte by byte does not split what waits', async () => {
+it('a window returned byte by byte does not fragment the queue', async () => {
   const { stream, sendData, returnWindow } = await queueSmallMessages(100)
   for (let count = 0; count < 10; count++) await returnWindow(1)
   expect(sendData).not.toHaveBeenCalled()
@@ -91,7 +91,7 @@ it('a window that is returned byte by byte does not split what waits', async () 
   expect(stream.writeBufferLength).toBe(0)
 })
 
-it('a peer that returns the window for data that has not left is disconnected', async () => {
+it('a peer that acknowledges unsent data is disconnected', async () => {
   const { connection, port, stream, returnWindow } = await connect({ isPortStalled: true })
   const bytes = new Uint8Array(60_000)
   for (let count = 0; count < 200 && connection.status === 'open'; count++) {
@@ -102,14 +102,14 @@ it('a peer that returns the window for data that has not left is disconnected', 
   expect(port.bufferedBytes).toBeLessThan(portBufferedBytesMax + flowControlWindowBytes)
 })
 
-it('a slow peer stays connected while others fill the shares of both gossip and signaling', async () => {
+it('a slow peer stays connected with a full backlog of gossip and signaling', async () => {
   const { stream, peerStream } = await connect()
   stream.send(new Uint8Array(messageBudgetBytes + forwardedBytesMax))
   void peerStream.send(Uint8Array.of(1))
   expect(peerStream.isOpen).toBe(true)
 })
 
-it('a peer that is disconnected by an answer leaves only after its message is handled, which could list it again for good', async () => {
+it('a disconnection caused by a reply is reported only after the current message is handled', async () => {
   const { stream, peerStream, listener } = await connect()
   stream.send(new Uint8Array(flowControlWindowBytes + writeBufferBytesMax + 1))
   void peerStream.send(Uint8Array.of(1))

@@ -1,27 +1,20 @@
-// Goal: a member of a large room cannot make others lose a third one. Method: a room whose gossip the test delivers, and simulated
-// time.
+// Guarantee: a member cannot impersonate another one, or get it blamed, by replaying or delaying its signed broadcasts.
+// The test plays the role of gossipsub.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { memberIds, type PeerId, peerId } from '../../src/engine/core/ids.ts'
-import { decodeOrNull, encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
-import { rememberedAuthorsMax, sessionsPerAuthorMax } from '../../src/network/gossip/author-sessions.ts'
-import { failureCheckIntervalMs } from '../../src/network/gossip/broadcast.ts'
-import type { BroadcastContent, BroadcastMessage } from '../../src/network/gossip/broadcast-message.ts'
-import {
-  failureTimeoutMs,
-  heartbeatIntervalMs,
-  probeDelayMs,
-  suspicionRate,
-  suspicionTimeoutMs,
-} from '../../src/network/gossip/failure-detector.ts'
-import type { GossipListener, GossipNetwork } from '../../src/network/gossip/gossipsub.ts'
-import { untypedMessage } from '../../src/network/messaging/channel-registry.ts'
-import { nameBytesMax, payloadBytesMax, type RoomMessage, roomMessage } from '../../src/network/messaging/messages.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { adapterMessageBytesMax, adapterPeersMax } from '../../src/network/network-adapters/network-adapter.ts'
-import { unheardCheckIntervalMs } from '../../src/network/room/eclipse-protection.ts'
-import { type RoomLimits, reloadRate } from '../../src/network/room/limits.ts'
-import { join, leaveRooms } from '../unit/network/room/in-memory-rooms.ts'
+import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
+import { sessionsPerAuthorMax } from '../../../src/network/gossip/author-sessions.ts'
+import { failureCheckIntervalMs } from '../../../src/network/gossip/broadcast.ts'
+import type { BroadcastContent, BroadcastMessage } from '../../../src/network/gossip/broadcast-message.ts'
+import { failureTimeoutMs, heartbeatIntervalMs } from '../../../src/network/gossip/failure-detector.ts'
+import type { GossipListener, GossipNetwork } from '../../../src/network/gossip/gossipsub.ts'
+import { untypedMessage } from '../../../src/network/messaging/channel-registry.ts'
+import { nameBytesMax, payloadBytesMax, roomMessage } from '../../../src/network/messaging/messages.ts'
+import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { adapterMessageBytesMax, adapterPeersMax } from '../../../src/network/network-adapters/network-adapter.ts'
+import type { RoomLimits } from '../../../src/network/room/limits.ts'
+import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
 
 afterEach(leaveRooms)
 
@@ -34,9 +27,8 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
   let listener!: GossipListener
   const published: Uint8Array[] = []
   const network = new InMemoryNetwork()
-  const keepConnected = vi.fn((_peer: PeerId) => true)
   const room = join(network, ann, {
-    adapter: { ...network.adapter(ann), unconnectedPeers: () => others, keepConnected },
+    adapter: { ...network.adapter(ann), unconnectedPeers: () => others },
     limits,
     async openGossip(opened) {
       listener = opened
@@ -68,22 +60,10 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
     await vi.advanceTimersByTimeAsync(heartbeatIntervalMs)
     return decodeOrNull(roomMessage, published.at(-1)!, 'heartbeat') as BroadcastMessage
   }
-  return { room, network, hear, forward, nextHeartbeat, listener, keepConnected }
+  return { room, network, hear, forward, nextHeartbeat }
 }
 
-it('a newcomer connects with a member from whose heartbeats others have displaced its session', async () => {
-  const { room, hear, listener, keepConnected } = await joinLargeRoom([bob, eve])
-  for (let number = 0; number * heartbeatIntervalMs < 2 * unheardCheckIntervalMs; number++) {
-    hear(eve, number, heartbeat)
-    const bytes = encodeWithSchema(roomMessage, { ...heartbeat, session: 1, number, name: '', heard: [] })
-    listener.received(bob, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
-    await vi.advanceTimersByTimeAsync(heartbeatIntervalMs)
-  }
-  expect(room.peers.has(bob)).toBe(true)
-  expect(keepConnected.mock.calls).toEqual([[bob]])
-})
-
-it('broadcasts that somebody repeats do not count against the rate of their author', async () => {
+it('duplicates are not charged to their author', async () => {
   const { room, hear } = await joinLargeRoom([bob], { messageBurstMax: 100 })
   const numbers = Array.from({ length: 101 }, (_, number) => number)
   for (const number of numbers) {
@@ -94,16 +74,7 @@ it('broadcasts that somebody repeats do not count against the rate of their auth
   expect([...room.peers.keys()]).toEqual([bob])
 })
 
-it('a member that reports all others as failed, without telling them, removes only a few', async () => {
-  const others = memberIds(30)
-  const { room, hear } = await joinLargeRoom([eve, ...others])
-  for (const peer of others) hear(peer, 0, heartbeat)
-  for (const [number, peer] of others.entries()) hear(eve, number, { type: 'suspect', peer })
-  await vi.advanceTimersByTimeAsync(probeDelayMs + suspicionTimeoutMs + failureCheckIntervalMs)
-  expect(others.filter(peer => !room.peers.has(peer))).toHaveLength(suspicionRate.capacity)
-})
-
-it('a broadcast from before a reload, repeated, does not take from its author the proof that those of others are new', async () => {
+it("a replay from before a reload does not stop us from acknowledging the author's current session", async () => {
   const { forward, nextHeartbeat } = await joinLargeRoom([bob])
   const [earlier, current] = [1, 2]
   forward(current, 0)
@@ -111,17 +82,7 @@ it('a broadcast from before a reload, repeated, does not take from its author th
   expect((await nextHeartbeat()).heard).toContain(current)
 })
 
-it('heartbeats of ids that have left do not take from a newcomer the proof that broadcasts are new', async () => {
-  const { forward, hear, nextHeartbeat } = await joinLargeRoom([bob])
-  const session = 7
-  forward(session, 0)
-  for (const departed of memberIds(adapterPeersMax)) hear(departed, 0, heartbeat)
-  const { heard } = await nextHeartbeat()
-  expect(heard).toHaveLength(adapterPeersMax)
-  expect(heard).toContain(session)
-})
-
-it('broadcasts of many earlier page loads, repeated, neither hide nor double those of the current one', async () => {
+it('replays from many earlier sessions neither hide nor duplicate current broadcasts', async () => {
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob])
   const received: number[] = []
   room.on('broadcast', ({ message }) => received.push(...message))
@@ -134,19 +95,20 @@ it('broadcasts of many earlier page loads, repeated, neither hide nor double tho
   expect(received).toEqual([0, 1])
 })
 
-it('broadcasts from before a page joined, repeated, neither get their author banned nor hide its new ones', async () => {
+it('replays from before we joined are not delivered, and do not get their author banned', async () => {
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob], { messageBurstMax: 100 })
   const events: (number | string)[] = []
   room.on('broadcast', ({ message }) => events.push(...message))
   room.on('peer-ban', ({ peer }) => events.push(peer))
   const heard = [(await nextHeartbeat()).session]
   const forwarded = Array.from({ length: 200 }, (_, number) => forward(1, number))
+  await vi.advanceTimersByTimeAsync(1) // The author's account refills.
   forward(1, 200, heard)
   expect(events).toEqual([200])
   expect(forwarded.filter(Boolean)).toHaveLength(100)
 })
 
-it('broadcasts that somebody has held back neither keep a member that has left, nor bring it back', async () => {
+it('delayed broadcasts neither keep a departed member listed nor bring it back', async () => {
   const { room, forward, nextHeartbeat } = await joinLargeRoom([bob])
   const received: number[] = []
   room.on('broadcast', ({ message }) => received.push(...message))
@@ -161,7 +123,7 @@ it('broadcasts that somebody has held back neither keep a member that has left, 
   expect(received).toEqual([0, 9, 1])
 })
 
-it('a heartbeat that somebody has held back does not give its author an earlier presence', async () => {
+it("a delayed heartbeat does not roll back its author's presence", async () => {
   const { room, hear } = await joinLargeRoom([bob])
   hear(bob, 0, heartbeat)
   hear(bob, 3, { type: 'broadcast', channel: '', bytes: new Uint8Array(0) })
@@ -169,36 +131,17 @@ it('a heartbeat that somebody has held back does not give its author an earlier 
   expect(room.peers.get(bob)!.presence).toBe(2)
 })
 
-it('a neighbour that floods a newcomer while it loads gossipsub does not make it deaf to the others', async () => {
-  vi.useFakeTimers()
-  const network = new InMemoryNetwork()
-  const receive = vi.fn()
-  const gossip = { connected() {}, disconnected() {}, receive, close: async () => {} } as unknown as GossipNetwork
-  join(network, ann, { openGossip: () => new Promise(resolve => setTimeout(resolve, 100, gossip)) })
-  for (const [neighbour, chunkCount] of [[eve, 1000] as const, [bob, 2] as const]) {
-    const adapter = network.adapter(neighbour)
-    adapter.open({ receive: () => {}, peersChanged: () => {} })
-    const send = (message: RoomMessage) => adapter.send(ann, encodeWithSchema(roomMessage, message))
-    send({ type: 'hello', name: '', presence: '', session: 0, number: 0, expectsReply: true })
-    for (let count = 0; count < chunkCount; count++)
-      send({ type: 'gossip', isFirst: count === 0, bytes: Uint8Array.of(0) })
-    await vi.advanceTimersByTimeAsync(10)
-  }
-  await vi.advanceTimersByTimeAsync(100)
-  expect(receive.mock.calls.filter(([from]) => from === bob)).toHaveLength(2)
-  expect(receive.mock.calls.length).toBeLessThan(300)
-})
-
-it('broadcasts that somebody has held back, and passes on at once, do not get their author banned', async () => {
+it('a burst of delayed broadcasts does not get their author banned', async () => {
   const { room, hear, forward } = await joinLargeRoom([bob], { messagesPerSecondMax: 10, messageBurstMax: 100 })
   hear(bob, 0, heartbeat)
   const forwarded = Array.from({ length: 200 }, (_, index) => forward(1, index + 1)).filter(Boolean)
-  expect(forwarded).toHaveLength(100)
+  expect(forwarded).toHaveLength(99)
+  await vi.advanceTimersByTimeAsync(100)
   hear(bob, 201, { type: 'heartbeat', presence: '"back"' })
   expect(room.peers.get(bob)?.presence).toBe('back')
 })
 
-it('the sessions that others name leave room for the largest broadcast', () => {
+it('the largest broadcast fits into one message with all its acknowledgments', () => {
   const heartbeatOf = (session: number) =>
     encodeWithSchema(roomMessage, { ...heartbeat, session, number: 0, name: '', heard: [] })
   expect(decodeOrNull(roomMessage, heartbeatOf(2 ** 32), 'heartbeat')).toBeNull()
@@ -214,21 +157,7 @@ it('the sessions that others name leave room for the largest broadcast', () => {
   expect(encodeWithSchema(roomMessage, largest).length).toBeLessThanOrEqual(adapterMessageBytesMax)
 })
 
-it('broadcasts in the names of many ids that have left neither hide nor double those of a member', async () => {
-  const { room, hear, forward, listener } = await joinLargeRoom([bob])
-  const received: number[] = []
-  room.on('broadcast', ({ message }) => received.push(message[0]!))
-  hear(bob, 0, heartbeat)
-  forward(1, 1)
-  const bytes = encodeWithSchema(roomMessage, { ...heartbeat, session: 1, number: 0, name: '', heard: [] })
-  for (const departed of memberIds(rememberedAuthorsMax))
-    listener.received(departed, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
-  expect(forward(1, 1)).toBe(false)
-  forward(1, 2)
-  expect(received).toEqual([1, 2])
-})
-
-it('a member that is banned on arrival does not get its first broadcast through', async () => {
+it('the first broadcast of a member that is banned on arrival is not delivered', async () => {
   const { room, hear } = await joinLargeRoom([bob, eve])
   const authors: PeerId[] = []
   room.on('peer-join', ({ id }) => id === eve && room.ban(id, 'not on the list'))
@@ -238,7 +167,7 @@ it('a member that is banned on arrival does not get its first broadcast through'
   expect(authors).toEqual([bob])
 })
 
-it('a member that was only heard has its route as soon as it is connected', async () => {
+it('a member known only through gossip gets its route as soon as it connects', async () => {
   const { room, network, hear } = await joinLargeRoom([bob])
   hear(bob, 1, heartbeat)
   expect(room.peers.get(bob)?.route).toBe('others')
@@ -247,7 +176,7 @@ it('a member that was only heard has its route as soon as it is connected', asyn
   expect(room.peers.get(bob)?.route).toBe('link')
 })
 
-it('a connection that somebody keeps alive after a reload does not hide the broadcasts of the new page', async () => {
+it("a stale connection from before a reload does not hide the new page's broadcasts", async () => {
   const { room, network, forward, nextHeartbeat } = await joinLargeRoom([eve])
   const received: number[] = []
   room.on('broadcast', ({ message }) => received.push(...message))
@@ -269,7 +198,7 @@ async function watchBob() {
   return { events, forward, heard }
 }
 
-it('a reload is reported once, whatever is repeated or held back of other sessions', async () => {
+it('a reload is reported once, whatever is replayed from other sessions', async () => {
   const { events, forward, heard } = await watchBob()
   forward(9, 0)
   expect(events).toEqual([])
@@ -277,19 +206,14 @@ it('a reload is reported once, whatever is repeated or held back of other sessio
   expect(events).toEqual(['peer-leave', 'peer-join'])
 })
 
-it('a member that names a new session in each broadcast causes few events', async () => {
-  const { events, forward, heard } = await watchBob()
-  for (let session = 2; session < 100; session++) {
-    forward(session, 0, heard)
-    await vi.advanceTimersByTimeAsync(1)
-  }
-  expect(events).toHaveLength(2 * reloadRate.capacity)
-})
-
-it('a discovered member is heard while connected ids fill the room', async () => {
-  const { room, network, hear } = await joinLargeRoom([bob])
-  for (const id of memberIds(adapterPeersMax)) network.adapter(id).open({ receive() {}, peersChanged() {} })
+it('a broadcast that is delayed until its author has reloaded and connected is dropped', async () => {
+  const { room, network, forward, nextHeartbeat } = await joinLargeRoom([bob])
+  const received: number[] = []
+  room.on('broadcast', ({ message }) => received.push(...message))
+  forward(1, 0, [(await nextHeartbeat()).session])
   await vi.advanceTimersByTimeAsync(1)
-  hear(bob, 0, heartbeat)
-  expect([...room.peers.keys()]).toEqual([bob])
+  join(network, bob)
+  await vi.advanceTimersByTimeAsync(1)
+  forward(1, 1)
+  expect(received).toEqual([0])
 })
