@@ -3,6 +3,7 @@
 
 import { assert } from '../engine/core/assert.ts'
 import type { PeerId } from '../engine/core/ids.ts'
+import type { Schema } from '../engine/core/schema.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
 import type { RelaySignaling, RelaySignalingOptions } from './connections/relay-signaling.ts'
 import { isSignedBy, peerIdOfKey } from './identity/ed25519-key-pair.ts'
@@ -25,6 +26,8 @@ import type { RoomLimits } from './room/limits.ts'
 import { lingeringAdapter } from './room/lingering-adapter.ts'
 import { Room } from './room/room.ts'
 import { baseUrlOfPage, siteOfPage } from './room/site.ts'
+import type { OwnerKey } from './roster/owner-key.ts'
+import type { Ownership } from './roster/ownership.ts'
 import type { SignalingAdapter } from './webrtc/dialer.ts'
 import {
   type IceOptions,
@@ -43,7 +46,7 @@ const publicStunServers: readonly RTCIceServer[] = [
   { urls: ['stun:stun.l.google.com:19302', 'stun:stun.cloudflare.com:3478'] },
 ]
 
-export type JoinOptions = CommonJoinOptions & (RoomByName | RoomByInvitation)
+export type JoinOptions<Presence = unknown> = CommonJoinOptions<Presence> & (RoomByName | RoomByInvitation)
 
 interface RoomByName {
   /** Peers that join a room of the same name on the same site meet. */
@@ -55,11 +58,18 @@ interface RoomByInvitation {
   readonly invitation: string
 }
 
-export interface CommonJoinOptions {
+export interface CommonJoinOptions<Presence = unknown> {
   /** Shown to the other members. */
   readonly name?: string
+  /** The type of what members pass to `setPresence`. Values that do not match arrive as null. Default: any JSON. */
+  readonly presence?: Schema<Presence>
   /** Required to join the room and to read its messages. */
   readonly password?: string
+  /**
+   * Gives the room an owner and a `roster`. The owner passes its `ownerKey()`, and everyone else passes that key's `id`.
+   * Rooms of the same name with different owners are separate.
+   */
+  readonly owner?: OwnerKey | string
   /** Rooms of the same name on different sites are separate. Default: the origin and folder of the page. */
   readonly site?: string
   /** Addresses such as `wss://school.example/relay`. Default: the relay that serves this page, if any. */
@@ -88,7 +98,7 @@ export interface CommonJoinOptions {
 /** Of the rooms that this page is leaving. Joining one of them again waits, as it could otherwise not claim the same identity. */
 const closingRooms = new Map<string, Promise<void>>()
 
-export async function joinRoom(options: JoinOptions): Promise<Room> {
+export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence>): Promise<Room<Presence>> {
   const { password, site = siteOfPage(), storage = 'browser' } = options
   const room = await roomNameIn(options)
   const relays = (options.relays ?? relaysInPageHead()).map(absoluteUrl)
@@ -102,10 +112,11 @@ export async function joinRoom(options: JoinOptions): Promise<Room> {
   const preparedConnection = preparePeerConnection(ice)
   let identity: TabIdentity | undefined
   try {
-    const keys = await deriveRoomKeys({ site, room, password })
+    const ownership = options.owner === undefined ? null : await loadOwnership(options.owner, storage === 'browser')
+    const keys = await deriveRoomKeys({ site, room, password, owner: ownership?.shortId })
     await closingRooms.get(keys.roomId)
     identity = seeds === 'memory' ? await temporaryIdentity() : await claimIdentity({ scope: keys.roomId, seeds })
-    return await openRoom({ options, ice, room, relays, keys, identity, preparedConnection })
+    return await openRoom({ options, ice, room, relays, keys, ownership, identity, preparedConnection })
   } catch (error) {
     identity?.release()
     preparedConnection?.connection.close()
@@ -124,25 +135,27 @@ async function roomNameIn(options: Partial<RoomByName & RoomByInvitation>): Prom
   return room
 }
 
-interface OpenRoomOptions {
-  readonly options: CommonJoinOptions
+interface OpenRoomOptions<Presence> {
+  readonly options: CommonJoinOptions<Presence>
   readonly ice: IceOptions
   readonly room: string
   readonly relays: readonly string[]
   readonly keys: RoomKeys
+  readonly ownership: Ownership | null
   readonly identity: TabIdentity
   readonly preparedConnection: PreparedPeerConnection | null
 }
 
-async function openRoom({
+async function openRoom<Presence>({
   options,
   ice,
   room: roomName,
   relays,
   keys,
+  ownership,
   identity,
   preparedConnection,
-}: OpenRoomOptions): Promise<Room> {
+}: OpenRoomOptions<Presence>): Promise<Room<Presence>> {
   const { rendezvousId, roomId, passwordKey } = keys
   const { name, meet, nostrRelays, limits, openWebSocket } = options
   const { privateKey } = identity
@@ -181,16 +194,16 @@ async function openRoom({
     }),
     () => closingRooms.set(roomId, adapter.closed),
   )
+  const signer = { sign: (statement: Uint8Array) => privateKey.sign(statement), verify: isSignedBy }
   const opened = new Room({
-    adapter,
+    ...((await ownership?.open({ adapter, roomId: rendezvousId, signer })) ?? {
+      adapter,
+      recordStore: new RecordStore({ self, roomId: rendezvousId, signer }),
+    }),
     id: roomId,
+    presence: options.presence,
     ice,
     invitations,
-    recordStore: new RecordStore({
-      self,
-      roomId: rendezvousId,
-      signer: { sign: statement => privateKey.sign(statement), verify: isSignedBy },
-    }),
     openGossip: async listener => {
       const { openGossipNetwork } = await import('./gossip/gossipsub.ts')
       return await openGossipNetwork({ privateKey, topic: rendezvousId, listener })
@@ -209,6 +222,11 @@ async function openRoom({
   })
   opened.onLeave(() => adapter.closed.then(node.stop))
   return opened
+}
+
+async function loadOwnership(owner: OwnerKey | string, isPersistent: boolean): Promise<Ownership> {
+  const { browserRosterStorage, parseOwner } = await import('./roster/ownership.ts')
+  return parseOwner(owner, isPersistent ? browserRosterStorage : undefined)
 }
 
 /** Loaded only by rooms that have relays. */

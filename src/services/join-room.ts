@@ -10,7 +10,7 @@ import { DistributedHashTable } from './dht/distributed-hash-table.ts'
 import { type OpenFileStore, RoomFiles } from './files/room-files.ts'
 import { RoomMedia } from './media/room-media.ts'
 
-export interface RoomWithServices extends Room {
+export interface RoomWithServices<Presence = unknown> extends Room<Presence> {
   /** Files that the members share with each other. */
   readonly files: RoomFiles
   /** A distributed hash table whose values are stored by the members. */
@@ -29,13 +29,18 @@ export interface ServiceOptions {
   readonly openFileStore?: OpenFileStore
 }
 
-export async function joinRoom(options: JoinOptions): Promise<RoomWithServices> {
+export async function joinRoom<Presence = unknown>(
+  options: JoinOptions<Presence>,
+): Promise<RoomWithServices<Presence>> {
   const room = await joinCoreRoom(options)
   const openFileStore = async () => (await import('./files/file-store.ts')).browserFileStore(`${room.id} ${room.self}`)
   return withServices(room, (options.storage ?? 'browser') === 'browser' ? { openFileStore } : {})
 }
 
-export function withServices(room: Room, { openFileStore }: ServiceOptions = {}): RoomWithServices {
+export function withServices<Presence>(
+  room: Room<Presence>,
+  { openFileStore }: ServiceOptions = {},
+): RoomWithServices<Presence> {
   const cluster: RoomWithServices['cluster'] = async (protocol, options) => {
     const { openProtocolCluster } = await import('./cluster/open-cluster.ts')
     return await openProtocolCluster(room, protocol, options)

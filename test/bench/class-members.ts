@@ -4,14 +4,13 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import type { Page } from '@playwright/test'
 import { WebSocket } from 'ws'
-import { roomOfClass } from '../../src/elements/classroom/class-room.ts'
-import { ClassSession } from '../../src/elements/classroom/class-session.ts'
-import { currentQuestionOf, type Question } from '../../src/elements/classroom/signed-lesson.ts'
 import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
 import { LabClusterConfigReader } from '../../src/elements/live-cluster/cluster-config.ts'
 import { joinRoom } from '../../src/network/join-room.ts'
 import type { WebSocketLike } from '../../src/network/message-ports/web-socket.ts'
 import ping from '../../src/protocols/ping/lab.ts'
+import { ClassSession, classRoomName } from '../../src/services/classroom/class-session.ts'
+import { currentQuestionOf, type Question } from '../../src/services/classroom/lesson.ts'
 import type { RoomCluster } from '../../src/services/cluster/cluster.ts'
 import { openCluster } from '../../src/services/cluster/open-cluster.ts'
 
@@ -107,12 +106,14 @@ export async function startMembersProcess(): Promise<MembersProcess> {
 /** Resolves once it has the lesson. */
 export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): Promise<ClassMember> {
   const room = await joinRoom({
-    ...roomOfClass(classCode, site),
+    room: classRoomName,
+    owner: classCode,
+    site,
     relays: [relayUrl],
     storage: 'memory',
     openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
   })
-  const session = new ClassSession({ room, keyHashPrefix: classCode, secretKey: null, changed: () => {} })
+  const session = new ClassSession({ room, changed: () => {} })
   await until(() => session.lesson.shown !== null)
   let cluster: RoomCluster
   return {

@@ -9,8 +9,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Page } from '@playwright/test'
-import { classCodeOf } from '../../src/elements/classroom/class-keys.ts'
 import { siteMetaName } from '../../src/network/room/site.ts'
+import { shortIdOf } from '../../src/network/roster/owner-key.ts'
 import { launchOnLoopback, openPage } from '../e2e/lesson/class-network.ts'
 import { runRelayCommand } from '../e2e/lesson/relay-command.ts'
 import { atMost } from './at-most.ts'
@@ -108,7 +108,7 @@ async function measureLesson(tabs: readonly Page[], url: string): Promise<boolea
 async function joinAtOnce(lecturer: Page, tabs: readonly Page[], inNode: MembersProcess) {
   const link = new URL((await lecturer.getByRole('link', { name: 'QR code' }).getAttribute('href'))!)
   const site = (await lecturer.locator(`meta[name="${siteMetaName}"]`).getAttribute('content'))!
-  const address = { site, relayUrl: `ws://${link.host}/relay`, classCode: classCodeOf(link.searchParams.get('class')!) }
+  const address = { site, relayUrl: `ws://${link.host}/relay`, classCode: shortIdOf(link.searchParams.get('class')!) }
   const joinInTab = async (tab: Page) => {
     await tab.getByLabel('Class code').fill(address.classCode)
     await press(tab, 'Join a class')

@@ -1,8 +1,8 @@
 // The roles of students that have an effect in a lab.
 
 import type { LabSession } from '../../lab/interactive/session.ts'
+import { type StudentRole, studentRoles } from '../../services/classroom/lesson.ts'
 import { traitorFaults } from '../faults/node-fault-actions.ts'
-import { type StudentRole, studentRoles } from './signed-lesson.ts'
 
 export function rolesIn(session: LabSession | null): readonly StudentRole[] {
   const node = session?.members[0]

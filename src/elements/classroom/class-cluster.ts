@@ -7,6 +7,7 @@ import type { LabSession } from '../../lab/interactive/session.ts'
 import { deadline } from '../../network/async/deadline.ts'
 import { viaOtherPeers } from '../../network/network-adapters/network-adapter.ts'
 import type { Room } from '../../network/room/room.ts'
+import { type Lesson, mayUseLab, type RunAttributes, type ShownRun } from '../../services/classroom/lesson.ts'
 import type { RoomCluster } from '../../services/cluster/cluster.ts'
 import type { ClusterPermissions } from '../../services/cluster/permissions.ts'
 import { pageMiner } from '../../services/mining/page-miner.ts'
@@ -15,7 +16,6 @@ import { leadersOf } from '../faults/send-request.ts'
 import { requireLab } from '../lab/session/open-from-attributes.ts'
 import { LiveLabSession } from '../live-cluster/live-lab-session.ts'
 import { rolesIn } from './available-roles.ts'
-import { type Lesson, mayUseLab, type RunAttributes, type ShownRun } from './signed-lesson.ts'
 
 /** How long students look for the page that founds the run, or for others who are in it. */
 const discoveryMs = 10_000

@@ -3,8 +3,8 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, nullable, peer, record, text, uint } from '../../engine/core/schema.ts'
+import { emptyLesson, type Lesson, type LessonContent, lessonContent } from '../../services/classroom/lesson.ts'
 import { Attendance, seatsMax } from './attendance.ts'
-import { emptyLesson, type Lesson, lesson } from './signed-lesson.ts'
 import { remember, remembered } from './tab-storage.ts'
 
 export interface ClassRecords {
@@ -12,12 +12,13 @@ export interface ClassRecords {
   /** By question: the option of each student. */
   readonly predictions: Map<string, Map<PeerId, number>>
   /** As the previous page of this tab left it. */
-  readonly storedLesson: Lesson
+  readonly storedLesson: LessonContent & Pick<Lesson, 'revision'>
 }
 
 const storedRecords = record({
   classCode: text,
-  lesson,
+  lesson: lessonContent,
+  revision: uint,
   seats: list(record({ student: peer, joinedMs: uint, leftMs: nullable(uint) }), seatsMax),
   questions: list(record({ id: text, predictions: list(record({ student: peer, option: uint })) })),
 })
@@ -25,10 +26,12 @@ type StoredRecords = Infer<typeof storedRecords>
 
 export function storeRecords(classCode: string, records: ClassRecords, latest: Lesson): void {
   const { attendance, predictions, storedLesson } = records
+  const { shown, questions, sides, mayExplore } = latest
   const stored: StoredRecords = {
     classCode,
+    lesson: { shown, questions, sides, mayExplore },
     // A restored lesson is one revision lower: each reload would let a student replay an older one.
-    lesson: { ...latest, revision: Math.max(latest.revision, storedLesson.revision) },
+    revision: Math.max(latest.revision, storedLesson.revision),
     seats: attendance.all.slice(0, seatsMax).map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),
     questions: [...predictions].map(([id, options]) => ({
       id,
@@ -44,10 +47,11 @@ export function loadRecords(classCode: string): ClassRecords {
   const {
     seats = [],
     questions = [],
-    lesson: storedLesson = emptyLesson,
+    lesson = emptyLesson,
+    revision = 0,
   } = stored?.classCode === classCode ? stored : {}
   return {
-    storedLesson,
+    storedLesson: { ...lesson, revision },
     attendance: new Attendance(seats),
     predictions: new Map(
       questions.map(({ id, predictions }) => [

@@ -1,8 +1,8 @@
 // Files that the lecturer saves after a class: predictions as CSV, and a report as JSON. Names are in them only on request.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Question } from '../../services/classroom/lesson.ts'
 import type { Seat } from './attendance.ts'
-import type { Question } from './signed-lesson.ts'
 
 /** A question with the prediction of each student. */
 interface AnsweredQuestion {

@@ -4,10 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { serializeTrace } from '../../engine/trace/json-lines.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { downloadFile } from '../download-file.ts'
 import type { Seat } from './attendance.ts'
 import { type ClassReport, serializePredictions, serializeReport } from './class-report.ts'
-import type { ClassSession } from './class-session.ts'
 import type { LabSynchronizer } from './lab-synchronizer.ts'
 
 export interface SavingOptions {

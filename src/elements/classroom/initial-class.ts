@@ -1,6 +1,6 @@
 // The class that a page enters without a click: that of its attribute or URL, or the one in which its tab has been.
 
-import { classCodeOf, keysFromRecoveryCode, parseKeyHash } from './class-keys.ts'
+import { ownerKey, parseOwnerId, shortIdOf } from '../../network/roster/owner-key.ts'
 import { classCodeInUrl } from './join-link.ts'
 import { remembered } from './tab-storage.ts'
 
@@ -8,9 +8,9 @@ import { remembered } from './tab-storage.ts'
 export function initialClass(code: string): { readonly keyHash: string; readonly recoveryCode: string | null } | null {
   const recoveryCode = remembered('recovery code')
   const attended = recoveryCode === null ? remembered('class code') : null // a lecturer returns to their own class
-  const keyHash = parseKeyHash(code || classCodeInUrl() || (attended ?? ''))
-  const ownKeyHash = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).keyHash
+  const keyHash = parseOwnerId(code || classCodeInUrl() || (attended ?? ''))
+  const ownKeyHash = recoveryCode === null ? null : ownerKey(recoveryCode).id
   // Only the code names the room: with another rest of the hash, the lecturer's id would attend it as a student.
-  if (ownKeyHash?.startsWith(classCodeOf(keyHash ?? ''))) return { keyHash: ownKeyHash, recoveryCode }
+  if (ownKeyHash?.startsWith(shortIdOf(keyHash ?? ''))) return { keyHash: ownKeyHash, recoveryCode }
   return keyHash === null ? null : { keyHash, recoveryCode: null }
 }

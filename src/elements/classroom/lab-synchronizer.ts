@@ -7,13 +7,13 @@ import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import { randomId } from '../../network/identity/random-id.ts'
 import { Throttle } from '../../network/limits/throttle.ts'
 import type { Room } from '../../network/room/room.ts'
+import type { ClassSession } from '../../services/classroom/class-session.ts'
+import { mayUseLab, type ShownRun } from '../../services/classroom/lesson.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
 import { openFromAttributes } from '../lab/session/open-from-attributes.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import { ClassCluster, type ClassClusterOptions } from './class-cluster.ts'
-import type { ClassSession } from './class-session.ts'
 import { followClassRun, followSimulatedRun, goToFirstKeyMoment, isNews, shownRunOf } from './shown-run.ts'
-import { mayUseLab, type ShownRun } from './signed-lesson.ts'
 
 /** Between two changes of the lesson, while the lecturer drags the track of the player. */
 const publishIntervalMs = 100

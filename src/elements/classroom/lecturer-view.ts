@@ -4,18 +4,19 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
 import type { Translator } from '../../locales/translator.ts'
 import type { Room } from '../../network/room/room.ts'
+import { formatCode } from '../../network/roster/owner-key.ts'
+import type { ClassSession } from '../../services/classroom/class-session.ts'
+import { isRecordingPaused } from '../../services/classroom/lesson.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
+import { renderAdmission } from './admission-view.ts'
 import type { Attendance } from './attendance.ts'
 import { rolesIn } from './available-roles.ts'
-import { formatCode } from './class-keys.ts'
-import type { ClassSession } from './class-session.ts'
 import { renderSaving, saveRecording } from './export-view.ts'
 import type { LabChoice } from './lab-choice.ts'
 import type { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLobby, renderRecoveryCode } from './lobby-view.ts'
 import { renderPredictions } from './prediction-poll-view.ts'
 import type { SeatMap } from './seat-map.ts'
-import { isRecordingPaused, type StudentRole } from './signed-lesson.ts'
 import { renderRunWallet } from './wallet-view.ts'
 
 /** One for each device, unless that is more than a run on real devices can bear. */
@@ -64,7 +65,8 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
       <div class="shown">${options.labSynchronizer.isJoiningRun ? html`<p class="lead">${t('Joining the run of the class…')}</p>` : nothing}
         ${options.lab} ${renderRunWallet(options.labSynchronizer.run, options.room, session.lesson, t)}</div>
       <div class="class">
-        <section aria-labelledby="seats"><h3 id="seats">${t('Seats')}</h3>${renderSeats(options)}</section>
+        <section aria-labelledby="seats"><h3 id="seats">${t('Seats')}</h3>${renderSeats(options)}
+          ${renderAdmission(session.roster, t)}</section>
         <section aria-labelledby="prediction"><h3 id="prediction">${t('Prediction')}</h3>
           ${renderPredictions(session, students, t)}</section>
         ${renderSaving({ classCode, session, seats: attendance.all, recordings: options.labSynchronizer, t })}
@@ -148,13 +150,6 @@ function renderSeats({
   seatMap,
   t,
 }: LecturerViewOptions): TemplateResult {
-  const setRole = (student: string, role: StudentRole | null) => {
-    const others = session.lesson.roles.filter(assigned => assigned.student !== student)
-    const seat = attendance.all.find(seat => seat.student === student)
-    session.change({
-      roles: role === null || seat === undefined ? others : [...others, { student: seat.student, role }],
-    })
-  }
   const { lesson, predictions } = session
   return seatMap.render({
     seats: attendance.all,
@@ -163,7 +158,7 @@ function renderSeats({
     roles: rolesIn(labElement()?.session ?? null),
     predictions,
     t,
-    setRole,
+    roster: session.roster,
     cut: sides => session.change({ sides }),
   })
 }

@@ -2,9 +2,9 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
+import { formatCode, shortIdOf } from '../../network/roster/owner-key.ts'
 import { qrCode } from '../qr-code.ts'
 import { isLocalUrl } from '../room/shared-page-url.ts'
-import { classCodeOf, formatCode } from './class-keys.ts'
 import { classLink, typedAddress } from './join-link.ts'
 
 export function renderLobby(keyHash: string, t: Translator): TemplateResult {
@@ -16,7 +16,7 @@ export function renderLobby(keyHash: string, t: Translator): TemplateResult {
       <p class="lead">${t('Or open this address')}</p>
       <p class="address">${typedAddress()}</p>
       <p class="lead">${t('and type the class code:')}</p>
-      <p class="class-code">${formatCode(classCodeOf(keyHash))}</p>
+      <p class="class-code">${formatCode(shortIdOf(keyHash))}</p>
       ${isLocalUrl(link) ? html`<p class="error">${t('This link works on this computer only. For a class, open this page at the address that the relay has printed.')}</p>` : nothing}
     </div>
   </section>`

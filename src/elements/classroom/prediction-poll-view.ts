@@ -5,10 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { utf8Length } from '../../engine/core/bytes.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { randomId } from '../../network/identity/random-id.ts'
-import { barOf } from '../vote/result-view.ts'
-import { voteOptions } from '../vote/vote-options.ts'
-import { countPredictions } from './class-report.ts'
-import type { ClassSession } from './class-session.ts'
+import type { ClassSession } from '../../services/classroom/class-session.ts'
 import {
   currentQuestionOf,
   optionBytesMax,
@@ -16,7 +13,10 @@ import {
   type Question,
   questionBytesMax,
   questionsMax,
-} from './signed-lesson.ts'
+} from '../../services/classroom/lesson.ts'
+import { barOf } from '../vote/result-view.ts'
+import { voteOptions } from '../vote/vote-options.ts'
+import { countPredictions } from './class-report.ts'
 
 /** A character has up to four bytes. */
 const questionLengthMax = Math.floor(questionBytesMax / 4)

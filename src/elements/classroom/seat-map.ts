@@ -4,11 +4,12 @@ import { html, type LitElement, nothing, svg, type TemplateResult } from 'lit'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { Roster } from '../../network/roster/roster.ts'
+import { type Lesson, roleOf, type StudentRole, sideOf, studentRoles } from '../../services/classroom/lesson.ts'
 import { routeMessages, stepOfPeerConnection } from '../room/connectivity-steps.ts'
 import type { Seat } from './attendance.ts'
 import type { ClassCluster } from './class-cluster.ts'
 import { type Line, middleLine, type PlacedSeat, type Point, sidesOf } from './partition-line.ts'
-import { type Lesson, roleOf, type StudentRole, sideOf, studentRoles } from './signed-lesson.ts'
 
 /** A shorter line is a click on a seat. */
 const lineLengthMin = 16
@@ -22,7 +23,7 @@ export interface SeatMapOptions {
   /** Those who have answered the current question. */
   readonly predictions: ReadonlyMap<PeerId, number>
   readonly t: Translator
-  readonly setRole: (student: PeerId, role: StudentRole | null) => void
+  readonly roster: Roster
   /** None reconnect all. */
   readonly cut: (sides: Lesson['sides']) => void
 }
@@ -133,8 +134,9 @@ const roleMessages = {
 function wordsOf(
   { student, leftMs, peer }: Seat,
   side: string | null,
-  { lesson, run, predictions, t }: SeatMapOptions,
+  { lesson, run, predictions, roster, t }: SeatMapOptions,
 ): readonly string[] {
+  if (roster.removed.includes(student)) return [t('removed')]
   if (leftMs !== null || peer === null) return [t('has left')]
   const role = roleOf(lesson, student)
   const { roundTripMs, route } = peer
@@ -149,11 +151,14 @@ function wordsOf(
 }
 
 function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions): TemplateResult {
-  const { lesson, run, roles, t, setRole } = options
+  const { lesson, run, roles, t, roster } = options
+  if (roster.removed.includes(student))
+    return html`<div class="details" role="group" aria-label=${name}><strong>${name}</strong>
+      <button type="button" @click=${() => roster.admit(student)}>${t('Admit again')}</button></div>`
   const nodes = run?.nodesOf(student) ?? []
   const isAsleep = run?.isAsleep(student) === true
   const current = roleOf(lesson, student)
-  const choose = (event: Event) => setRole(student, ((event.target as HTMLSelectElement).value || null) as StudentRole)
+  const choose = (event: Event) => roster.setRole(student, (event.target as HTMLSelectElement).value || null)
   return html`<div class="details" role="group" aria-label=${name}>
     <strong>${name}</strong>
     ${nodes.length === 0 ? nothing : html`<span class="quiet">${t('runs {nodes}', { nodes: nodes.join(', ') })}</span>`}
@@ -167,6 +172,7 @@ function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions)
         <option value="">${t('Student')}</option>
         ${studentRoles.filter(role => role === current || roles.includes(role)).map(role => html`<option value=${role} .selected=${role === current}>${t(roleMessages[role])}</option>`)}
       </select></label>
+    <button type="button" @click=${() => roster.remove(student)}>${t('Remove from the class')}</button>
   </div>`
 }
 

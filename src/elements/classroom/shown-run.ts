@@ -6,12 +6,12 @@ import { parseShareLink, serializeShareLink } from '../../lab/interactive/share-
 import { keyMomentsOf } from '../../lab/key-moments.ts'
 import { momentsOf } from '../../lab/player-moments.ts'
 import { SimulatedRun } from '../../lab/simulated-run.ts'
+import { besideBytesMax, linkBytesMax, type ShownRun } from '../../services/classroom/lesson.ts'
 import { lecturerActions } from '../lab/panels/lecturer-actions.ts'
 import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
 import { openFromShareLink } from '../lab/session/open-from-share-link-or-trace.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
 import type { ClassCluster } from './class-cluster.ts'
-import { besideBytesMax, linkBytesMax, type ShownRun } from './signed-lesson.ts'
 
 /** Null while the lab loads, and for a run that the others cannot have: a recording, or one with too many manual actions. */
 export function shownRunOf(

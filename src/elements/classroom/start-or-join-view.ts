@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
-import { classCodeLength, parseCode, recoveryCodeLength } from './class-keys.ts'
+import { parseCode, recoveryCodeLength, shortIdLength } from '../../network/roster/owner-key.ts'
 
 type CodeErrorKey = 'badClassCode' | 'badRecoveryCode'
 
@@ -31,7 +31,7 @@ export function renderEntrance(options: EntranceOptions): TemplateResult {
     <p class="lead">${t('The lecturer chooses what all screens show. The laptops of the class can also run a protocol together. Nobody needs an account.')}</p>
     ${error === null ? nothing : html`<p class="error" role="alert">${error}</p>`}
     <div class="ways">
-      <form @submit=${submit(classCodeLength, join, 'badClassCode')}>
+      <form @submit=${submit(shortIdLength, join, 'badClassCode')}>
         <label>${t('Class code')}<input name="code" class="code" required autocomplete="off" autocapitalize="characters" spellcheck="false" /></label>
         <button class=${labTitle === null ? 'primary' : nothing} part="button">${t('Join a class')}</button>
       </form>

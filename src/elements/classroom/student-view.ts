@@ -6,13 +6,14 @@ import type { LabSession } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { nameBytesMax } from '../../network/messaging/messages.ts'
 import type { Room } from '../../network/room/room.ts'
+import type { Standing } from '../../network/roster/member-list.ts'
+import { formatCode } from '../../network/roster/owner-key.ts'
+import type { ClassSession } from '../../services/classroom/class-session.ts'
+import { isRecordingPaused, mayUseLab, roleOf, sideOf } from '../../services/classroom/lesson.ts'
 import { routeMessages, stepOfPeerConnection } from '../room/connectivity-steps.ts'
 import { rolesIn } from './available-roles.ts'
 import type { ClassCluster } from './class-cluster.ts'
-import { formatCode } from './class-keys.ts'
-import type { ClassSession } from './class-session.ts'
 import { renderBallot } from './prediction-poll-view.ts'
-import { isRecordingPaused, mayUseLab, roleOf, sideOf } from './signed-lesson.ts'
 import { renderRunWallet } from './wallet-view.ts'
 
 /** Most letters have one or two bytes. The room shortens a name with more. */
@@ -40,16 +41,25 @@ const roleHintMessages = {
   miner: msg('You are a miner: in a blockchain with proof of work, only the devices of the miners search for blocks.'),
 }
 
+const refusalMessages: Partial<Record<Standing, ReturnType<typeof msg>>> = {
+  waiting: msg('Waiting for the lecturer to admit you. Keep this page open.'),
+  'locked-out': msg('This class is locked. Ask the lecturer to let you in.'),
+  removed: msg('The lecturer has removed you from this class.'),
+}
+
 export function renderStudentView(options: StudentViewOptions): TemplateResult {
   const { room, session, run, t, error, lab, shown, returnToClass, setName, leave } = options
+  const refusal = refusalMessages[session.roster.standing ?? 'member']
   const role = roleOf(session.lesson, room.self)
   const nodes = run?.nodesOf(room.self) ?? []
-  return html`<header class="bar">
+  const header = html`<header class="bar">
       <label>${t('Your name')}
         <input name="name" maxlength=${nameLengthMax} autocomplete="nickname" .value=${room.name}
           @change=${(event: Event) => setName((event.target as HTMLInputElement).value.trim())} /></label>
       <button type="button" part="button" @click=${leave}>${t('Leave')}</button>
-    </header>
+    </header>`
+  if (refusal !== undefined) return html`${header}<p class="news" role="alert">${t(refusal)}</p>`
+  return html`${header}
     <p role="status">${connectionText(options)}</p>
     ${role === null || !rolesIn(shown).includes(role) ? nothing : html`<p class="news">${t(roleHintMessages[role])}</p>`}
     ${nodes.length === 0 ? nothing : html`<p class="quiet">${t('This device runs {nodes}. Keep the page open.', { nodes: nodes.join(', ') })}</p>`}

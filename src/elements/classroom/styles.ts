@@ -57,6 +57,9 @@ export const classroomStyles = css`
   swarm-lab.joining { visibility: hidden; }
   swarm-lab[compact] { pointer-events: none; }
   swarm-lab[compact]::part(action) { display: none; }
+  .waiting { display: grid; gap: var(--space-2); }
+  .waiting .row { align-items: center; }
+  .waiting span { flex: 1; font-weight: 600; overflow-wrap: anywhere; }
   .seat-map { position: relative; margin: calc(-1 * var(--space-3)); padding: var(--space-3); touch-action: none; user-select: none; }
   .seat-map ul { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 8.5rem), 1fr)); gap: var(--space-3); }
   .seat { display: grid; align-content: start; inline-size: 100%; block-size: 100%; min-block-size: 4rem; padding: var(--space-2); border-width: 2px; text-align: start; line-height: 1.3; overflow-wrap: anywhere; }

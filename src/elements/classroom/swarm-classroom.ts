@@ -5,6 +5,9 @@ import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import { randomElement, randomInteger } from '../../network/identity/random-id.ts'
 import type { Room } from '../../network/room/room.ts'
+import { ownerKey, shortIdOf } from '../../network/roster/owner-key.ts'
+import { ClassSession, classRoomName } from '../../services/classroom/class-session.ts'
+import { mayMine, mayUseLab } from '../../services/classroom/lesson.ts'
 import { baseStyles } from '../base-styles.ts'
 import { saveDisplayName, savedDisplayName, setDisplayNameOfPage } from '../document/saved-display-name.ts'
 import { loadElement } from '../element-loaders.ts'
@@ -16,11 +19,8 @@ import { joinErrorText } from '../room/join-error.ts'
 import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { textAttribute } from '../text-attribute.ts'
-import { classCodeOf, keysFromRecoveryCode, newRecoveryCode } from './class-keys.ts'
 import { type FirstLab, renderClassLab, renderSharedRun } from './class-lab-view.ts'
 import { type ClassRecords, loadRecords, storeRecords } from './class-records.ts'
-import { roomOfClass } from './class-room.ts'
-import { ClassSession } from './class-session.ts'
 import { ClassJoinedEvent } from './events.ts'
 import { initialClass } from './initial-class.ts'
 import { LabChoice } from './lab-choice.ts'
@@ -29,7 +29,6 @@ import { renderLecturerView } from './lecturer-view.ts'
 import { LinkedRun } from './linked-run.ts'
 import { SeatMap } from './seat-map.ts'
 import { protocolOf } from './shown-run.ts'
-import { mayMine, mayUseLab } from './signed-lesson.ts'
 import { renderEntrance } from './start-or-join-view.ts'
 import { renderStudentView } from './student-view.ts'
 import { classroomStyles } from './styles.ts'
@@ -160,11 +159,11 @@ export class SwarmClassroom extends LitElement {
 
   #lead(recoveryCode: string): Promise<void> {
     remember('recovery code', recoveryCode)
-    return this.#join(keysFromRecoveryCode(recoveryCode).keyHash, recoveryCode)
+    return this.#join(ownerKey(recoveryCode).id, recoveryCode)
   }
 
   async #join(keyHash: string, recoveryCode: string | null): Promise<void> {
-    const [classCode, attempt] = [classCodeOf(keyHash), ++this.#joinCount]
+    const [classCode, attempt] = [shortIdOf(keyHash), ++this.#joinCount]
     this.errorText = null
     this.isJoining = true
     remember('class code', keyHash)
@@ -173,7 +172,8 @@ export class SwarmClassroom extends LitElement {
       const name = recoveryCode === null ? this.name || savedDisplayName() || generatedName(this.#language.t) : ''
       if (name !== '') setDisplayNameOfPage(name)
       const relays = parseRelaysAttribute(this.relays)
-      const attributes = { ...roomOfClass(classCode), name, password: '', relays, meet: this.meet }
+      const owner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
+      const attributes = { room: classRoomName, owner, name, password: '', relays, meet: this.meet }
       const [room] = await Promise.all([joinRoomOfElement(attributes), loadElement('swarm-lab')])
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
       this.joined = this.#openClass(room, keyHash, recoveryCode)
@@ -187,12 +187,11 @@ export class SwarmClassroom extends LitElement {
   }
 
   #openClass(room: Room, keyHash: string, recoveryCode: string | null): JoinedClass {
-    const classCode = classCodeOf(keyHash)
+    const classCode = shortIdOf(keyHash)
     const records = loadRecords(classCode)
     const { predictions, storedLesson } = records
-    const secretKey = recoveryCode === null ? null : keysFromRecoveryCode(recoveryCode).secretKey
     const changed = () => this.requestUpdate()
-    const session = new ClassSession({ room, keyHashPrefix: keyHash, secretKey, predictions, storedLesson, changed })
+    const session = new ClassSession({ room, predictions, storedLesson, changed })
     const lab = new LabSynchronizer({
       host: this,
       room,
@@ -275,7 +274,7 @@ export class SwarmClassroom extends LitElement {
         if (protocol !== '') this.#firstLab = this.#namedLab
         this.#isNamedLabOffered = false
         this.isLobbyOpen = true
-        void this.#lead(newRecoveryCode())
+        void this.#lead(ownerKey().recoveryCode)
       },
       join: classCode => void this.#join(classCode, null),
       recover: recoveryCode => void this.#lead(recoveryCode),

@@ -3,9 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { Translator } from '../../locales/translator.ts'
 import type { Room } from '../../network/room/room.ts'
+import type { Lesson } from '../../services/classroom/lesson.ts'
 import { loadElement } from '../element-loaders.ts'
 import type { ClassCluster } from './class-cluster.ts'
-import type { Lesson } from './signed-lesson.ts'
 
 export function renderRunWallet(
   run: ClassCluster | null,

@@ -1,5 +1,6 @@
 // Joins the room that the attributes of an element describe. Loads the network code.
 
+import type { OwnerKey } from '../../network/roster/owner-key.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import { trackConnectionStatus } from './connection-status.ts'
 import { RoomSettingError } from './join-error.ts'
@@ -16,7 +17,7 @@ export interface RoomAttributes {
   /** `anywhere`, or empty. */
   readonly meet: string
   /** No attribute sets it. */
-  readonly site?: string
+  readonly owner?: OwnerKey | string
 }
 
 export async function joinRoomOfElement({
@@ -25,7 +26,7 @@ export async function joinRoomOfElement({
   password,
   relays,
   meet,
-  site,
+  owner,
 }: RoomAttributes): Promise<RoomWithServices> {
   const [{ joinRoom }, { roomNameLengthMax }] = await Promise.all([
     import('../../services/join-room.ts'),
@@ -43,7 +44,7 @@ export async function joinRoomOfElement({
     ...parsePageRoomOptions(usePageRoomOptions()),
     room,
     name,
-    ...(site !== undefined && { site }),
+    ...(owner !== undefined && { owner }),
     ...(password !== '' && { password }),
     ...(relays !== null && { relays }),
     ...(meet === 'anywhere' && { meet }),

@@ -10,6 +10,7 @@ import { concurrentDialsMax, type Libp2pNode, largeRoomConcurrentDialsMax } from
 import { addAsLatest } from '../limits/least-recently-used.ts'
 import {
   adapterPeersMax,
+  type DialRule,
   directRoute,
   fullMeshNeighboursMax,
   type NetworkAdapterListener,
@@ -56,6 +57,9 @@ export class ConnectionManager {
   readonly #closeDialer: () => void
   readonly #stopMaintenance: () => void
   readonly #bannedPeers: ReadonlySet<PeerId>
+  readonly #dialRuleFor: (peer: PeerId) => DialRule
+  /** Peers that the dial rule wants connected regardless of the topology. */
+  #pinned: ReadonlySet<PeerId> = new Set()
   readonly #metPeers = new Set<PeerId>()
   /** Peers that are connected on demand, with the time of their last message. */
   readonly #onDemand = new Map<PeerId, number>()
@@ -71,7 +75,9 @@ export class ConnectionManager {
     listener: NetworkAdapterListener,
     onConnectError: (peer: PeerId, error: ConnectError) => void,
     bannedPeers: ReadonlySet<PeerId>,
+    dialRuleFor: (peer: PeerId) => DialRule = () => 'topology',
   ) {
+    this.#dialRuleFor = dialRuleFor
     this.#node = node
     this.#bannedPeers = bannedPeers
     this.#listener = listener
@@ -153,7 +159,9 @@ export class ConnectionManager {
   }
 
   get #neighbours(): ReadonlySet<PeerId> {
-    return this.#selection.neighbours
+    return this.#pinned.size === 0
+      ? this.#selection.neighbours
+      : new Set([...this.#pinned, ...this.#selection.neighbours])
   }
 
   /** Peers that a signaling adapter reports, and connected peers that it no longer reports. Also banned ones: all must compute one topology. */
@@ -163,22 +171,32 @@ export class ConnectionManager {
 
   #peersChanged(peers: readonly PeerId[]): void {
     for (const peer of peers) addAsLatest(this.#metPeers, peer, metPeersMax)
-    if (peers.length <= immediateDialsMax) this.#selectNeighbours()
+    this.#dialPinned()
+    if (peers.length <= immediateDialsMax) this.selectNeighbours()
     else
       this.#cancelJoinBurstDelay ??= startTimeout(joinBurstDelayMs, () => {
         this.#cancelJoinBurstDelay = null
-        this.#selectNeighbours()
+        this.selectNeighbours()
       })
     for (const peer of this.connectors.keys()) if (!peers.includes(peer)) this.#removeIfUnreachable(peer)
   }
 
-  #selectNeighbours(): void {
+  /** The other side may have no reason to dial, so it is asked to at once. */
+  #dialPinned(): void {
+    const before = this.#pinned
+    this.#pinned = new Set(this.#knownPeers().filter(peer => this.#dialRuleFor(peer) === 'always'))
+    for (const peer of this.#pinned) if (!before.has(peer)) this.#connectOrRequestDial(peer)
+  }
+
+  selectNeighbours(): void {
+    this.#dialPinned()
     // Peers that are no longer discovered may be known to this one only: they must not make a small room large.
     const discovered = this.#node.dialer.peers()
     const members = discovered.length <= fullMeshNeighboursMax ? discovered : this.#knownPeers()
     this.#node.dialSemaphore.permits =
       members.length <= fullMeshNeighboursMax ? concurrentDialsMax : largeRoomConcurrentDialsMax
-    this.#selection.select(this.#node.self, members, this.peers(), performance.now())
+    const candidates = members.filter(peer => this.#dialRuleFor(peer) === 'topology')
+    this.#selection.select(this.#node.self, candidates, this.peers(), performance.now())
     for (const peer of this.#neighbours) void this.#connectorFor(peer)?.connect()
     this.#prune()
     this.#listener.peersChanged(this.peers())
@@ -205,7 +223,7 @@ export class ConnectionManager {
       if (performance.now() - usedMs >= onDemandIdleTimeoutMs) this.#onDemand.delete(peer)
     this.#closeUnusedConnections()
     if (this.#knownPeers().length <= fullMeshNeighboursMax) return this.#requestMissingDials()
-    this.#selectNeighbours()
+    this.selectNeighbours()
     for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)
   }
 

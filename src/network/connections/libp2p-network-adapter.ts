@@ -9,6 +9,7 @@ import {
   adapterMessageBytesMax,
   adapterPeersMax,
   assertMessageFits,
+  type DialRule,
   type NetworkAdapter,
   type NetworkAdapterListener,
   type PeerRoute,
@@ -31,6 +32,7 @@ export interface Libp2pNetworkAdapter extends NetworkAdapter {
   hasMet(peer: PeerId): boolean
   /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
   keepConnected(peer: PeerId): boolean
+  setDialRule(ruleFor: (peer: PeerId) => DialRule): void
   /** Closes all connections until `resume`. */
   suspend(): void
   resume(): void
@@ -49,8 +51,10 @@ export function libp2pNetworkAdapter({
   let listener: NetworkAdapterListener | null = null
   let manager: ConnectionManager | null = null
   const bannedPeers = new Set<PeerId>()
+  let dialRuleFor = (_peer: PeerId): DialRule => 'topology'
   const connect = () => {
-    if (listener !== null) manager ??= new ConnectionManager(node, listener, onConnectError, bannedPeers)
+    if (listener !== null)
+      manager ??= new ConnectionManager(node, listener, onConnectError, bannedPeers, peer => dialRuleFor(peer))
   }
   const disconnect = () => {
     manager?.close()
@@ -69,6 +73,10 @@ export function libp2pNetworkAdapter({
     unconnectedPeers: () => manager?.unconnectedPeers() ?? [],
     hasMet: peer => manager?.hasMet(peer) ?? false,
     keepConnected: peer => manager?.keepConnected(peer) ?? false,
+    setDialRule(ruleFor) {
+      dialRuleFor = ruleFor
+      manager?.selectNeighbours()
+    },
     routeTo: peer => manager?.connectors.get(peer)?.route ?? null,
     send(to, bytes) {
       assertMessageFits(bytes)

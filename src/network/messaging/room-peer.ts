@@ -10,11 +10,11 @@ export interface MemberProfile {
   readonly presence: string
 }
 
-export interface RoomPeer {
+export interface RoomPeer<Presence = unknown> {
   readonly id: PeerId
   readonly name: string
-  /** What the member has passed to `setPresence`, not validated; null if nothing. */
-  readonly presence: unknown
+  /** What the member last passed to `setPresence`; null if nothing, or if it does not match the room's `presence` schema. */
+  readonly presence: Presence | null
   readonly route: PeerRoute
   /** Null until the first ping is answered. */
   readonly roundTripMs: number | null

@@ -22,6 +22,9 @@ export const viaMember: PeerRoute = 'member'
 /** Up to thirteen members form a full mesh, with twelve connections each: nobody is reached `viaOtherPeers`. */
 export const fullMeshNeighboursMax = 12
 
+/** Whether to open a connection to a discovered peer: in any case, if the room's topology calls for it, or not at all. */
+export type DialRule = 'always' | 'topology' | 'never'
+
 export interface NetworkAdapterListener {
   receive(from: PeerId, bytes: Uint8Array): void
   /** Called with all other members whenever they change. */

@@ -102,14 +102,18 @@ export class RecordReplication {
     if (link === null) return
     switch (message.type) {
       case 'record':
-        return void this.#verify(link, message.record)
+        if (this.#store.mayExchange(from, message.record)) void this.#verify(link, message.record)
+        return
       case 'have':
-        return this.#fetchMissing(from, message.headers)
+        return this.#fetchMissing(
+          from,
+          message.headers.filter(header => this.#store.mayExchange(from, header)),
+        )
       case 'want':
         for (const name of message.names) if (this.#store.get(name)) link.toPush.set(keyOf(name), name)
         return void this.#drain(from, link)
       case 'digest':
-        if (message.digest !== this.#digest()) void this.#channel.send(from, { type: 'differs' })
+        if (message.digest !== this.#digest(from)) void this.#channel.send(from, { type: 'differs' })
         return
       case 'differs':
         return this.#announceAll(from, link)
@@ -159,18 +163,18 @@ export class RecordReplication {
     if (link.isSending) return
     link.isSending = true
     while (this.#links.get(peer) === link && link.toPush.size + link.toAnnounce.size > 0) {
-      for (const stored of this.#take(link.toPush, 1))
+      for (const stored of this.#take(peer, link.toPush, 1))
         await this.#channel.send(peer, { type: 'record', record: await this.#store.sign(stored) })
-      const headers = this.#take(link.toAnnounce, headersPerMessage).map(headerOf)
+      const headers = this.#take(peer, link.toAnnounce, headersPerMessage).map(headerOf)
       if (headers.length > 0) await this.#channel.send(peer, { type: 'have', headers })
     }
     link.isSending = false
   }
 
-  #take(queue: Map<string, RecordName>, count: number): StoredRecord[] {
+  #take(peer: PeerId, queue: Map<string, RecordName>, count: number): StoredRecord[] {
     return [...queue].slice(0, count).flatMap(([key, name]) => {
       queue.delete(key)
-      return this.#store.get(name) ?? []
+      return (this.#store.mayExchange(peer, name) && this.#store.get(name)) || []
     })
   }
 
@@ -178,11 +182,12 @@ export class RecordReplication {
     this.#wantedMs.clear()
     const peer = randomElement([...this.#links.keys()])
     if (peer !== undefined && this.#store.all().length > 0)
-      void this.#channel.send(peer, { type: 'digest', digest: this.#digest() })
+      void this.#channel.send(peer, { type: 'digest', digest: this.#digest(peer) })
   }
 
-  #digest(): string {
-    const lines = this.#store.all().map(stored => `${keyOf(stored)} ${stored.version} ${stored.hash}`)
+  #digest(peer: PeerId): string {
+    const shared = this.#store.all().filter(stored => this.#store.mayExchange(peer, stored))
+    const lines = shared.map(stored => `${keyOf(stored)} ${stored.version} ${stored.hash}`)
     return hashOf(utf8Encode(lines.sort().join('\n')))
   }
 }

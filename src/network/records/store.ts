@@ -66,6 +66,8 @@ export interface RecordStoreOptions {
 export class RecordStore {
   /** Authors that are present have their own allowance. The others share one. */
   isPresent: (author: PeerId) => boolean = () => false
+  /** Whether a record may travel over the link to a peer, in either direction. */
+  mayExchange: (peer: PeerId, name: RecordName) => boolean = () => true
   readonly #options: RecordStoreOptions
   readonly #authors = new Map<PeerId, Map<string, StoredRecord>>()
   readonly #publishedTopics = new Set<string>()

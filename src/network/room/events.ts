@@ -7,11 +7,11 @@ import type { RoomPeer } from '../messaging/room-peer.ts'
 import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 
 /** Event names are nouns: either the thing that arrived, or a subject and what happened to it. */
-export interface RoomEvents {
-  'peer-join': RoomPeer
-  'peer-leave': RoomPeer
+export interface RoomEvents<Presence = unknown> {
+  'peer-join': RoomPeer<Presence>
+  'peer-leave': RoomPeer<Presence>
   /** The name, presence, route or round-trip time of a peer changed. */
-  'peer-change': RoomPeer
+  'peer-change': RoomPeer<Presence>
   /** JSON or bytes of `room.send`. The type is not checked. */
   message: { readonly from: PeerId; readonly message: any }
   broadcast: { readonly from: PeerId; readonly message: any }

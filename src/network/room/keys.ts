@@ -20,11 +20,14 @@ export interface RoomIdentification {
   readonly site: string
   readonly room: string
   readonly password?: string | undefined
+  /** The short ID of the owner's key. */
+  readonly owner?: string | undefined
 }
 
-export async function deriveRoomKeys({ site, room, password }: RoomIdentification): Promise<RoomKeys> {
+export async function deriveRoomKeys({ site, room, password, owner }: RoomIdentification): Promise<RoomKeys> {
   const access = password === undefined ? 'open' : 'password'
-  const name = utf8Encode(`tabswarm room 2 ${JSON.stringify([access, site, room.normalize('NFC')])}`)
+  const parts = [access, site, room.normalize('NFC'), ...(owner === undefined ? [] : [owner])]
+  const name = utf8Encode(`tabswarm room 2 ${JSON.stringify(parts)}`)
   const rendezvousId = toHex(sha256(name)) // the module of `sha256Hex` would add HKDF to the first load
   if (password === undefined) return { rendezvousId, roomId: rendezvousId, passwordKey: null }
   const { derivePasswordKeys } = await import('../password/password-keys.ts')

@@ -2,6 +2,7 @@
 // with it.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Schema } from '../../engine/core/schema.ts'
 import { controlCharacters } from '../encoding/control-characters.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
@@ -22,6 +23,7 @@ export interface MemberSessionOptions {
   readonly id: PeerId
   /** What this peer sends in its hello. */
   readonly ownHello: () => MemberProfile & SequenceNumber
+  readonly presenceSchema: Schema<unknown>
   readonly limits: RoomLimits
   readonly account: Account
   readonly now: () => number
@@ -132,7 +134,7 @@ export class MemberSession {
     if (this.peer?.name === name && this.#presence === presence) return false
     const peer = this.peer ?? { id, route: this.#route, roundTripMs: null, firstSeenMs: now() }
     this.#presence = presence
-    this.peer = { ...peer, name, presence: parseJsonOrNull(presence) }
+    this.peer = { ...peer, name, presence: parsePresence(presence, this.#options.presenceSchema) }
     return true
   }
 
@@ -203,9 +205,9 @@ export class MemberSession {
 const isBackground = (message: RoomMessage): boolean =>
   message.type === 'message' && message.channel === recordsChannelName
 
-function parseJsonOrNull(text: string): unknown {
+function parsePresence(text: string, schema: Schema<unknown>): unknown {
   try {
-    return text === '' ? null : parseUntrustedJson(text)
+    return text === '' ? null : schema.check(parseUntrustedJson(text), 'presence')
   } catch {
     return null
   }

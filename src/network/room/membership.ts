@@ -2,6 +2,7 @@
 // broadcast.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Schema } from '../../engine/core/schema.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
@@ -28,6 +29,7 @@ export const silentIntervalsMax = 3
 export interface RoomMembershipOptions {
   readonly adapter: RoomNetworkAdapter
   readonly name: string
+  readonly presenceSchema: Schema<unknown>
   readonly limits: RoomLimits
   readonly budget: Budget
   readonly now: () => number
@@ -56,6 +58,7 @@ export class RoomMembership {
   readonly #bannedPeers = new Set<PeerId>()
   readonly #closeAdapter: () => void
   readonly #stopPings: () => void
+  #peers: ReadonlyMap<PeerId, RoomPeer> = new Map()
   #profile: MemberProfile
   #pingedMs = Number.NEGATIVE_INFINITY
 
@@ -84,9 +87,12 @@ export class RoomMembership {
     this.#stopPings = startInterval(pingIntervalMs, () => this.#pingAll())
   }
 
-  /** Every member that sent its name, by id. */
+  /** Every member that has sent its name. Returns the same map until one of them changes. */
   peers(): ReadonlyMap<PeerId, RoomPeer> {
-    return new Map([...this.#members].flatMap(([id, { peer }]) => (peer === null ? [] : [[id, peer]])))
+    const peers = [...this.#members.values()].flatMap(({ peer }) => peer ?? [])
+    if (peers.length !== this.#peers.size || peers.some(peer => this.#peers.get(peer.id) !== peer))
+      this.#peers = new Map(peers.map(peer => [peer.id, peer]))
+    return this.#peers
   }
 
   /** A member that sent its name; messages to others are refused. */
@@ -144,6 +150,7 @@ export class RoomMembership {
     const member = new MemberSession({
       id,
       ownHello: () => ({ ...this.#profile, ...this.#broadcaster.sequenceNumber }),
+      presenceSchema: this.#options.presenceSchema,
       limits,
       account: budget.accountOf(id),
       now,

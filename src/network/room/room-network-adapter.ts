@@ -1,7 +1,7 @@
 // Network adapter with the optional capabilities that a room uses where they exist.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { NetworkAdapter, PeerRoute } from '../network-adapters/network-adapter.ts'
+import type { DialRule, NetworkAdapter, PeerRoute } from '../network-adapters/network-adapter.ts'
 
 export interface RoomNetworkAdapter extends NetworkAdapter {
   routeTo?(peer: PeerId): PeerRoute | null
@@ -13,4 +13,6 @@ export interface RoomNetworkAdapter extends NetworkAdapter {
   hasMet?(peer: PeerId): boolean
   /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
   keepConnected?(peer: PeerId): boolean
+  /** Call it again whenever the rule's answers change. */
+  setDialRule?(ruleFor: (peer: PeerId) => DialRule): void
 }

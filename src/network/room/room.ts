@@ -22,6 +22,7 @@ import type { Channel, ChannelOptions } from '../messaging/typed-channel.ts'
 import { Records } from '../records/records.ts'
 import { RecordReplication } from '../records/replication.ts'
 import { RecordStore } from '../records/store.ts'
+import type { Roster } from '../roster/roster.ts'
 import type { DirectConnectionFailure } from '../webrtc/negotiation.ts'
 import type { IceOptions } from '../webrtc/prepared-peer-connection.ts'
 import type { RoomEvents } from './events.ts'
@@ -38,9 +39,10 @@ const changeIntervalMs = 50
 /** Of the channel that `send` and `broadcast` use. */
 const defaultChannelName = ''
 
-export interface RoomOptions {
+export interface RoomOptions<Presence = unknown> {
   readonly adapter: RoomNetworkAdapter
   readonly name?: string
+  readonly presence?: Schema<Presence> | undefined
   /** Unique per room. Persistent data of the room is stored under it. */
   readonly id?: string
   readonly limits?: Partial<RoomLimits>
@@ -52,15 +54,18 @@ export interface RoomOptions {
   readonly ice?: IceOptions
   /** Defaults to a store without signatures, which suits in-memory rooms. */
   readonly recordStore?: RecordStore
+  readonly roster?: Roster
   /** Monotonic, in milliseconds. */
   readonly now?: () => number
 }
 
-export class Room {
+export class Room<Presence = unknown> {
   readonly self: PeerId
   readonly id: string
   /** The room's STUN and TURN settings, for opening further WebRTC connections to its members. */
   readonly ice: IceOptions
+  /** Who may be in the room. Null unless the room was joined with an `owner`. */
+  readonly roster: Roster | null
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */
   readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('peer-change', peer))
@@ -69,6 +74,7 @@ export class Room {
   readonly #channels: ChannelRegistry
   readonly #defaultChannel: Channel<never, never, unknown>
   readonly #invitations: Invitations | null
+  readonly #presenceSchema: Schema<unknown>
   readonly #recordStore: RecordStore
   readonly #replication: RecordReplication
   readonly #leaveHandlers = new CleanupStack()
@@ -84,11 +90,16 @@ export class Room {
     invitations,
     openGossip,
     recordStore = new RecordStore({ self: adapter.self, roomId: id }),
+    roster,
+    presence,
     now = () => performance.now(),
-  }: RoomOptions) {
+  }: RoomOptions<Presence>) {
     this.self = adapter.self
     this.id = id
     this.ice = ice
+    this.#presenceSchema = presence ?? json
+    this.roster = roster ?? null
+    roster?.nameChanged(truncateText(name, nameBytesMax))
     this.#invitations = invitations ?? null
     this.#budget = new Budget({ ...defaultLimits, ...limits }, now)
     this.#channels = new ChannelRegistry({
@@ -105,6 +116,7 @@ export class Room {
     this.#membership = new RoomMembership({
       adapter,
       name: truncateText(name, nameBytesMax),
+      presenceSchema: this.#presenceSchema,
       limits: { ...defaultLimits, ...limits },
       budget: this.#budget,
       now,
@@ -128,9 +140,17 @@ export class Room {
     })
   }
 
-  /** A snapshot of all members that have sent their hello, by id. */
-  get peers(): ReadonlyMap<PeerId, RoomPeer> {
-    return this.#membership.peers()
+  /** The other members, by ID. This is an immutable snapshot, and it stays the same object until a member changes. */
+  get peers(): ReadonlyMap<PeerId, RoomPeer<Presence>> {
+    return this.#membership.peers() as ReadonlyMap<PeerId, RoomPeer<Presence>>
+  }
+
+  /** Calls the listener when `peers` changes, and returns a function that unsubscribes. It fits React's `useSyncExternalStore`. */
+  readonly subscribe = (listener: () => void): (() => void) => {
+    const stops = (['peer-join', 'peer-change', 'peer-leave'] as const).map(name => this.on(name, () => listener()))
+    return () => {
+      for (const stop of stops) stop()
+    }
   }
 
   get name(): string {
@@ -140,18 +160,20 @@ export class Room {
   /** Changes the name that the other members see, without its control characters. */
   setName(name: string): void {
     this.#membership.setProfile({ ...this.#membership.profile, name: truncateText(name, nameBytesMax) })
+    this.roster?.nameChanged(this.name)
   }
 
-  /** Shows a JSON value to the other members, as `presence` of this peer: a colour, a status, a cursor. */
-  setPresence(value: unknown): void {
+  /** Shows the other members a small JSON value, such as a color, a status or a cursor. Null clears it. */
+  setPresence(value: Presence | null): void {
+    if (value !== null) this.#presenceSchema.check(value, 'presence')
     const presence = JSON.stringify(json.check(value, 'presence'))
     if (utf8Length(presence) > presenceBytesMax)
       throw new RangeError(`presence: expected at most ${presenceBytesMax} bytes of JSON`)
     this.#membership.setProfile({ ...this.#membership.profile, presence })
   }
 
-  on<Name extends keyof RoomEvents>(name: Name, listener: (event: RoomEvents[Name]) => void): () => void {
-    return this.#events.on(name, listener)
+  on<Name extends keyof RoomEvents>(name: Name, listener: (event: RoomEvents<Presence>[Name]) => void): () => void {
+    return this.#events.on(name, listener as (event: RoomEvents[Name]) => void)
   }
 
   /** Sends JSON or bytes. Resolves when the peer can take more, not when it has received them. Nothing is sent to an absent peer. */

@@ -139,6 +139,36 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   })
 })
 
+test('a removed student stays out, and the lecturer decides about newcomers', async ({ context }) => {
+  const { lecturer, student: eve } = await startClass(context)
+  const { search } = new URL(eve.url())
+  const rename = async (page: Page, name: string) => {
+    await page.getByLabel('Your name').fill(name)
+    await page.getByLabel('Your name').press('Enter')
+  }
+  await rename(eve, 'Eve')
+  await lecturer.locator('.seat', { hasText: 'Eve' }).press('Enter')
+  await lecturer.getByRole('button', { name: 'Remove from the class' }).press('Enter')
+  await expect(eve.getByRole('alert')).toHaveText('The lecturer has removed you from this class.')
+  await expect(lecturer.getByLabel('New students')).toHaveValue('ask')
+  await Promise.all([eve.reload(), lecturer.reload()])
+  await expect(eve.getByRole('alert')).toHaveText('The lecturer has removed you from this class.')
+
+  const ann = await open(context, search)
+  await expect(ann.getByRole('alert')).toContainText('Waiting for the lecturer to admit you.')
+  await rename(ann, 'Ann')
+  const admit = lecturer.getByRole('group', { name: 'Ann' }).getByRole('button', { name: 'Admit' })
+  await expect(admit).toBeVisible()
+  await expectAccessible(lecturer)
+  await admit.press('Enter')
+  await expect(ann.getByRole('status').first()).toHaveText('You are connected with the lecturer: direct.')
+
+  await lecturer.getByLabel('New students').selectOption('Cannot join')
+  await expect((await open(context, search)).getByRole('alert')).toContainText('This class is locked.')
+  await ann.reload()
+  await expect(ann.getByRole('status').first()).toHaveText('You are connected with the lecturer: direct.')
+})
+
 test('a share link from a class shows its run to somebody who is in none', async ({ context }) => {
   const lecturer = await open(context, '?protocol=ping')
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')

@@ -2,9 +2,9 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
-import { emptyLesson } from '../../../../src/elements/classroom/signed-lesson.ts'
 import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
+import { emptyLesson } from '../../../../src/services/classroom/lesson.ts'
 import { clusterMessage, newWriter } from '../../../../src/services/cluster/messages.ts'
 import { pageMiner } from '../../../../src/services/mining/page-miner.ts'
 import { epoch, lecturer } from '../../../security/class-pages.ts'

@@ -9,9 +9,9 @@ import {
   serializeReport,
 } from '../../../../src/elements/classroom/class-report.ts'
 import { middleLine, sidesOf } from '../../../../src/elements/classroom/partition-line.ts'
-import { emptyLesson, mayMine } from '../../../../src/elements/classroom/signed-lesson.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { RoomPeer } from '../../../../src/network/room/room.ts'
+import { emptyLesson, mayMine } from '../../../../src/services/classroom/lesson.ts'
 
 const peerOf = (id: string, name = id): RoomPeer => ({
   id: peerId(id),
@@ -70,7 +70,7 @@ test('order of seats, times, predictions and lesson outlast a reload, and no nam
   expect([...stored.values()].join()).not.toMatch(/Ann|Bob/)
 
   const { attendance, predictions, storedLesson } = loadRecords('ABCDEFGH')
-  expect(storedLesson).toEqual(lesson)
+  expect({ ...emptyLesson, ...storedLesson }).toEqual(lesson)
   attendance.update(new Map([bob, ann].map(peer => [peer.id, peer])), [], 2)
   expect(attendance.all).toEqual(before.attendance.all)
   expect(predictions).toEqual(before.predictions)

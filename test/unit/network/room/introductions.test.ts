@@ -39,7 +39,7 @@ function connectedWith(adapter: NetworkAdapter, allowed: readonly PeerId[]): Net
 
 function join(network: InMemoryNetwork, self: PeerId, allowed: readonly PeerId[]) {
   const adapter = connectedWith(network.adapter(self), allowed)
-  const room = new Room({
+  const room: Room = new Room({
     adapter: { ...adapter, send: (to, bytes) => (member.isMuted ? undefined : adapter.send(to, bytes)) },
   })
   rooms.push(room)

@@ -2,7 +2,7 @@
 
 import { onTestFinished, vi } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import { joinRoom } from '../../../../src/network/join-room.ts'
+import { type CommonJoinOptions, joinRoom } from '../../../../src/network/join-room.ts'
 import * as tabs from '../../../../src/network/network-adapters/broadcast-channel.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import * as nostrEvents from '../../../../src/network/nostr/events.ts'
@@ -51,7 +51,7 @@ export class SimulatedClass {
   }
 
   /** A page with the seed of an earlier one has its id. */
-  async join(seed: Uint8Array, name: string): Promise<SimulatedPage> {
+  async join(seed: Uint8Array, name: string, options: CommonJoinOptions = {}): Promise<SimulatedPage> {
     const computer = `computer${this.#pageCount++}`
     const joining = joinRoom({
       room: 'class',
@@ -61,6 +61,7 @@ export class SimulatedClass {
       iceServers: this.webRtc.iceServersOf(computer),
       ...(this.#meetingPoint === 'nostr' && { meet: 'anywhere', nostrRelays: ['ws://127.0.0.1/'] }),
       openWebSocket: () => this.#openNostrSocket(computer),
+      ...options,
     })
     const page = { computer, seed, room: await this.clock.advanceUntilSettled(joining) }
     this.pages.add(page)

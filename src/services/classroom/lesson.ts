@@ -1,12 +1,9 @@
-// Lesson: what everybody in a class is shown, as one record that the lecturer signs. Any member can pass it on to newcomers, and of
-// two the later revision counts: so the lesson outlives the lecturer's laptop.
+// The lesson: what everyone in a class is shown. It is a record signed by the instructor, so any member can pass it on
+// to a newcomer and it outlives the instructor's tab.
 
-import { publicKeyBytes, publicKeyOf, sign, signatureBytes, verifySignature } from '../../algorithms/crypto/ed25519.ts'
-import { compareBytes, concatBytes, utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import {
   bool,
-  bytesOf,
   enumOf,
   type Infer,
   list,
@@ -17,24 +14,17 @@ import {
   uint,
   variantOf,
 } from '../../engine/core/schema.ts'
-import { decodeOrNull, encodeWithSchema } from '../../network/encoding/schema-codec.ts'
-import { adapterPeersMax } from '../../network/network-adapters/network-adapter.ts'
 import type { Room } from '../../network/room/room.ts'
-import { clusterEpoch } from '../../services/cluster/messages.ts'
-import { keyHashOf } from './class-keys.ts'
+import { listedMax } from '../../network/roster/member-list.ts'
+import { clusterEpoch } from '../cluster/messages.ts'
 
-/** With the manual actions of the lecturer, a link can be long. */
+/** A share link includes the instructor's manual actions, so it can be long. */
 export const linkBytesMax = 100_000
 export const besideBytesMax = 10_000
-export const lessonBytesMax = 200_000
-/** Of the same lecturer, who has reloaded the page or continued on another laptop. */
-export const lecturerPagesMax = 16
 export const questionsMax = 50
 export const questionBytesMax = 300
 export const optionBytesMax = 100
 export const optionsMax = 8
-/** A page knows the members with which it is connected, and as many from their broadcasts. */
-const studentsMax = 2 * adapterPeersMax
 const sideNames = ['A', 'B'] as const
 
 /** Attributes of a run on the devices of the class. */
@@ -57,8 +47,8 @@ const shownRun = variantOf({
 export type ShownRun = Infer<typeof shownRun>
 
 /**
- * `client`: may send requests. `adversary`: may also disturb the network. `traitor`: its nodes lie. `miner`: searches for blocks,
- * and those who are no miners do not.
+ * A `client` may send requests, and an `adversary` may also inject network faults. A `traitor`'s node is Byzantine.
+ * While a `miner` is present, only miners search for blocks.
  */
 export const studentRoles = ['client', 'adversary', 'traitor', 'miner'] as const
 export type StudentRole = (typeof studentRoles)[number]
@@ -76,19 +66,23 @@ const question = record({
 })
 export type Question = Infer<typeof question>
 
-export const lesson = record({
-  revision: uint,
-  /** Pages of the lecturer. */
-  lecturers: list(peer, lecturerPagesMax),
+export const lessonContent = record({
   shown: nullable(shownRun),
   questions: list(question, questionsMax),
-  roles: list(record({ student: peer, role: enumOf(...studentRoles) }), studentsMax),
-  /** The groups of devices between which the network of a run is cut. */
-  sides: list(list(peer, studentsMax), sideNames.length),
-  /** Students may use the lab on their own. */
+  /** The two sides of a partition in a live run. */
+  sides: list(list(peer, listedMax), sideNames.length),
+  /** Whether students may use the lab on their own. */
   mayExplore: bool,
 })
-export type Lesson = Infer<typeof lesson>
+export type LessonContent = Infer<typeof lessonContent>
+
+/** The lesson's record, together with what the roster says about the class. */
+export interface Lesson extends LessonContent {
+  readonly revision: number
+  /** Every tab that the instructor has used for this class. */
+  readonly lecturers: readonly PeerId[]
+  readonly roles: readonly { readonly student: PeerId; readonly role: StudentRole }[]
+}
 
 export const emptyLesson: Lesson = {
   revision: 0,
@@ -98,41 +92,6 @@ export const emptyLesson: Lesson = {
   roles: [],
   sides: [],
   mayExplore: false,
-}
-
-export const signedLesson = record({
-  publicKey: bytesOf(publicKeyBytes),
-  lesson: bytesOf(lessonBytesMax),
-  signature: bytesOf(signatureBytes),
-})
-export type SignedLesson = Infer<typeof signedLesson>
-
-const signedBytes = (bytes: Uint8Array): Uint8Array => concatBytes(utf8Encode('tabswarm lesson 1 '), bytes)
-
-export function signLesson(secretKey: Uint8Array, value: Lesson): SignedLesson {
-  const bytes = encodeWithSchema(lesson, lesson.check(value, 'lesson'))
-  const signature = sign({ secretKey, message: signedBytes(bytes) })
-  return { publicKey: publicKeyOf(secretKey), lesson: bytes, signature }
-}
-
-/** Verifies the lessons of one class. */
-export class LessonVerifier {
-  readonly #keyHashPrefix: string
-  #publicKey: Uint8Array | null = null
-
-  constructor(keyHashPrefix: string) {
-    this.#keyHashPrefix = keyHashPrefix
-  }
-
-  /** Null unless the lecturer of this class has signed it. */
-  read({ publicKey, lesson: bytes, signature }: SignedLesson): Lesson | null {
-    const isKnown = this.#publicKey !== null && compareBytes(publicKey, this.#publicKey) === 0
-    if (!isKnown && (this.#publicKey !== null || !keyHashOf(publicKey).startsWith(this.#keyHashPrefix))) return null
-    this.#publicKey = publicKey
-    return verifySignature({ publicKey, message: signedBytes(bytes), signature })
-      ? decodeOrNull(lesson, bytes, 'lesson')
-      : null
-  }
 }
 
 /** The question that is shown now. */

@@ -1,9 +1,9 @@
-// Goal: the name of a student runs no formula in the lecturer's spreadsheet. Method: names with the separators of other languages.
+// Guarantee: input never runs as code. A student's name cannot inject a formula into the instructor's spreadsheet.
 
 import { expect, it } from 'vitest'
-import type { Seat } from '../../src/elements/classroom/attendance.ts'
-import { serializePredictions } from '../../src/elements/classroom/class-report.ts'
-import { peerId } from '../../src/engine/core/ids.ts'
+import type { Seat } from '../../../src/elements/classroom/attendance.ts'
+import { serializePredictions } from '../../../src/elements/classroom/class-report.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
 
 it.each([
   ['Eve;=1+1', "Eve;'=1+1"],

@@ -1,0 +1,256 @@
+// Enforces the roster. The gate wraps a room's network adapter and shows the room only the links on which both ends
+// accept each other. On any other link, only the gate's own messages pass.
+
+import { concatBytes } from '../../engine/core/bytes.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import { bool, type Infer, nullable, peer, record, textOf, variantOf } from '../../engine/core/schema.ts'
+import { EventEmitter } from '../async/event-emitter.ts'
+import { startTimeout } from '../async/unthrottled-timers.ts'
+import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
+import { RateLimiter } from '../limits/rate-limiter.ts'
+import { nameBytesMax, roomMessage } from '../messaging/messages.ts'
+import type { DialRule, NetworkAdapterListener } from '../network-adapters/network-adapter.ts'
+import { ownerAuthor, type RecordName, type RecordStore, signedRecord } from '../records/store.ts'
+import type { RoomNetworkAdapter } from '../room/room-network-adapter.ts'
+import {
+  type MemberList,
+  memberList,
+  ownerRole,
+  ownerTabTopic,
+  rosterTopic,
+  type Verdict,
+  verdict,
+  verdictOn,
+} from './member-list.ts'
+import { OwnerRecord } from './owner-record.ts'
+
+/** A newcomer gives the owner this long to connect to it before it asks other peers for the roster. */
+export const ownerWaitMs = 1500
+/** For everything that is not charged to a member's budget. The most expensive message costs one signature check. */
+const messageRate = { perSecond: 20, capacity: 100 }
+
+const greeting = record({
+  accepts: bool,
+  /** Sent only to the owner, who needs it to decide whom to admit. */
+  name: textOf(nameBytesMax),
+  /** Sent only by the owner. */
+  verdict: nullable(verdict),
+})
+type Greeting = Infer<typeof greeting>
+
+export const gateMessage = variantOf({
+  /** Sent when a link opens, which is when `isFirst` is set, and again whenever its content changes. */
+  greeting: { isFirst: bool, greeting },
+  record: { record: signedRecord },
+})
+/** The first byte of a gate message. No room message starts with it. */
+export const gateTag = 0xff
+const gossipTag = encodeWithSchema(roomMessage, { type: 'gossip', isFirst: false, bytes: new Uint8Array() })[0]
+
+class Link {
+  received: Greeting | null = null
+  /** The last greeting we sent, as JSON. */
+  sent: string | null = null
+  readonly sentVersions = new Map<string, number>()
+  /** How the room sees the link; null while it is hidden. */
+  exposedAs: 'peer' | 'audience' | null = null
+}
+
+export class AdmissionGate {
+  readonly self: PeerId
+  /** Whether this tab has the owner's key. */
+  readonly isOwner: boolean
+  readonly list: OwnerRecord<MemberList>
+  readonly ownerTab: OwnerRecord<PeerId>
+  readonly events = new EventEmitter<{ change: undefined; close: undefined }>()
+  readonly #inner: RoomNetworkAdapter
+  readonly #store: RecordStore
+  readonly #links = new Map<PeerId, Link>()
+  readonly #rates = new RateLimiter<PeerId>(messageRate)
+  #listener: NetworkAdapterListener | null = null
+  #name = ''
+  /** Outlives the link to the owner, until a new roster arrives. */
+  #toldVerdict: Verdict | null = null
+  #hasWaitedForOwner = false
+
+  constructor(inner: RoomNetworkAdapter, store: RecordStore, isOwner: boolean) {
+    this.self = inner.self
+    this.isOwner = isOwner
+    this.#inner = inner
+    this.#store = store
+    this.list = new OwnerRecord(store, rosterTopic, memberList, isOwner)
+    this.ownerTab = new OwnerRecord(store, ownerTabTopic, peer, isOwner)
+    store.mayExchange = (id, name) => this.#mayExchange(id, name)
+    this.list.subscribe(() => {
+      this.#toldVerdict = null
+      this.#rulesChanged()
+    })
+    this.ownerTab.subscribe(() => this.#rulesChanged())
+  }
+
+  /** What the room uses in place of the inner adapter. */
+  get adapter(): RoomNetworkAdapter {
+    const inner = this.#inner
+    return {
+      ...inner,
+      peers: () => this.exposedPeers(),
+      send: (to, bytes) => (this.#passes(to, bytes) ? inner.send(to, bytes) : undefined),
+      unconnectedPeers: () => inner.unconnectedPeers?.().filter(id => this.#accepts(id)) ?? [],
+      hasMet: id => this.#accepts(id) && (inner.hasMet?.(id) ?? true),
+      keepConnected: id => this.#accepts(id) && (inner.keepConnected?.(id) ?? true),
+      open: listener => this.#open(listener),
+    }
+  }
+
+  /** Null until this peer has heard from the owner or a member. */
+  get ownVerdict(): Verdict | null {
+    return this.#toldVerdict ?? this.verdictOn(this.self)
+  }
+
+  verdictOn(id: PeerId): Verdict | null {
+    if (id === this.ownerTab.value) return { standing: 'member', role: ownerRole }
+    return this.list.value === undefined ? null : verdictOn(id, this.list.value)
+  }
+
+  exposedPeers(): PeerId[] {
+    return [...this.#links].flatMap(([id, { exposedAs }]) => (exposedAs === null ? [] : [id]))
+  }
+
+  /** The names that connected peers have sent, whether or not they are admitted. */
+  greetedNames(): [PeerId, string][] {
+    return [...this.#links].flatMap(([id, { received }]) => (received === null ? [] : [[id, received.name]]))
+  }
+
+  setName(name: string): void {
+    this.#name = name
+    this.#update()
+  }
+
+  #open(listener: NetworkAdapterListener): () => void {
+    this.#listener = listener
+    const close = this.#inner.open({
+      receive: (from, bytes) => this.#receive(from, bytes),
+      peersChanged: peers => {
+        for (const id of this.#links.keys()) if (!peers.includes(id)) this.#links.delete(id)
+        for (const id of peers) if (!this.#links.has(id)) this.#links.set(id, new Link())
+        this.#update()
+      },
+    })
+    const cancelWait = startTimeout(ownerWaitMs, () => {
+      this.#hasWaitedForOwner = true
+      this.#rulesChanged()
+    })
+    this.#rulesChanged()
+    return () => {
+      this.#listener = null
+      cancelWait()
+      close()
+      this.events.emit('close', undefined)
+    }
+  }
+
+  #accepts(id: PeerId): boolean {
+    if (id === this.ownerTab.value) return true
+    const standing = this.verdictOn(id)?.standing
+    if (standing === 'audience') return this.#isOwnerTab
+    return standing === 'member' && this.ownVerdict?.standing === 'member'
+  }
+
+  get #isOwnerTab(): boolean {
+    return this.ownerTab.value === this.self
+  }
+
+  /** The owner connects to every newcomer, so nobody else has to dial a peer that is not a full member. */
+  #dialRule(id: PeerId): DialRule {
+    if (this.ownVerdict?.standing === 'removed') return 'never'
+    if (id === this.ownerTab.value) return 'always'
+    if (this.#isOwnerTab) return this.verdictOn(id)?.standing === 'removed' ? 'never' : 'always'
+    const isLookingForRoster = this.ownVerdict === null && this.#hasWaitedForOwner
+    return isLookingForRoster || this.#accepts(id) ? 'topology' : 'never'
+  }
+
+  /** The audience takes no part in gossip, which would show it everyone's heartbeats. */
+  #passes(id: PeerId, bytes: Uint8Array): boolean {
+    const exposedAs = this.#links.get(id)?.exposedAs
+    return exposedAs === 'peer' || (exposedAs === 'audience' && bytes[0] !== gossipTag)
+  }
+
+  #mayExchange(id: PeerId, { author, topic }: RecordName): boolean {
+    return this.#links.get(id)?.exposedAs === 'peer' || (author === ownerAuthor && topic !== rosterTopic)
+  }
+
+  #receive(from: PeerId, bytes: Uint8Array): void {
+    if (bytes[0] !== gateTag && this.#passes(from, bytes)) return this.#listener?.receive(from, bytes)
+    const delayMs = this.#rates.overdraw(from, 1, performance.now())
+    if (delayMs > 0) this.#inner.pauseReading?.(from, delayMs)
+    const message = bytes[0] === gateTag ? decodeOrNull(gateMessage, bytes.subarray(1), 'admission') : null
+    if (message?.type === 'record' && message.record.author === ownerAuthor) void this.#store.receive(message.record)
+    if (message?.type !== 'greeting') return
+    // A peer's first message can precede the adapter's notification, and it may have reconnected without one.
+    const link = this.#links.get(from) ?? new Link()
+    this.#links.set(from, link)
+    if (message.isFirst && link.received !== null) {
+      link.sent = ''
+      link.sentVersions.clear()
+    }
+    link.received = message.greeting
+    this.#update()
+  }
+
+  #rulesChanged(): void {
+    if (this.#listener === null) return
+    this.#update()
+    this.#inner.setDialRule?.(id => this.#dialRule(id))
+  }
+
+  /** Brings every link in line with the roster. Calling it again changes nothing. */
+  #update(): void {
+    if (this.#listener === null) return
+    const told = this.#links.get(this.ownerTab.value!)?.received?.verdict ?? null
+    const standingBefore = this.ownVerdict?.standing
+    if (told !== null && !this.isOwner) this.#toldVerdict = told
+    let needsSecondPass = this.ownVerdict?.standing !== standingBefore
+    for (const [id, link] of this.#links) {
+      const kind = this.#greet(id, link)
+      // A link that changes its kind is hidden for one pass, so that gossip and records start over on it.
+      const isRestarting = kind !== null && link.exposedAs !== null && kind !== link.exposedAs
+      link.exposedAs = isRestarting ? null : kind
+      needsSecondPass ||= isRestarting
+    }
+    this.#listener.peersChanged(this.exposedPeers())
+    if (needsSecondPass) this.#rulesChanged()
+    this.events.emit('change', undefined)
+  }
+
+  /** Tells the peer what has changed, and returns how the room should see the link. */
+  #greet(id: PeerId, link: Link): Link['exposedAs'] {
+    const accepts = this.#accepts(id)
+    const isAudience = [this.ownVerdict, this.verdictOn(id)].some(verdict => verdict?.standing === 'audience')
+    // Once the link is exposed, record replication takes over.
+    if (link.exposedAs !== 'peer') {
+      void this.#sendRecord(id, link, ownerTabTopic)
+      if (accepts && !isAudience) void this.#sendRecord(id, link, rosterTopic)
+    }
+    const greeting: Greeting = {
+      accepts,
+      name: id === this.ownerTab.value ? this.#name : '',
+      verdict: this.#isOwnerTab ? this.verdictOn(id) : null,
+    }
+    const [sent, json] = [link.sent, JSON.stringify(greeting)]
+    link.sent = json
+    if (sent !== json) this.#send(id, { type: 'greeting', isFirst: sent === null, greeting })
+    if (!accepts || !link.received?.accepts) return null
+    return isAudience ? 'audience' : 'peer'
+  }
+
+  async #sendRecord(id: PeerId, link: Link, topic: string): Promise<void> {
+    const stored = this.#store.get({ author: ownerAuthor, topic })
+    if (stored === undefined || link.sentVersions.get(topic) === stored.version) return
+    link.sentVersions.set(topic, stored.version)
+    this.#send(id, { type: 'record', record: await this.#store.sign(stored) })
+  }
+
+  #send(to: PeerId, message: Infer<typeof gateMessage>): void {
+    void this.#inner.send(to, concatBytes(Uint8Array.of(gateTag), encodeWithSchema(gateMessage, message)))
+  }
+}

@@ -1,0 +1,59 @@
+// A record signed with the owner's key.
+
+import type { Schema } from '../../engine/core/schema.ts'
+import { encodeWithSchema } from '../encoding/schema-codec.ts'
+import { Records } from '../records/records.ts'
+import { ownerAuthor, type RecordName, type RecordStore } from '../records/store.ts'
+
+/** Thrown when a peer other than the owner tries to change the roster or one of the owner's records. */
+export class NotOwnerError extends Error {
+  override readonly name = 'NotOwnerError'
+
+  constructor() {
+    super('Only the owner of the room can do this. Join with `owner: ownerKey(recoveryCode)` instead of its ID.')
+  }
+}
+
+/** One value that only the owner can change, from any device that has the key. The audience receives it too. */
+export class OwnerRecord<Value> {
+  readonly #store: RecordStore
+  readonly #name: RecordName
+  readonly #schema: Schema<Value>
+  readonly #records: Records<Value>
+  readonly #isOwner: boolean
+
+  /** @internal */
+  constructor(store: RecordStore, topic: string, schema: Schema<Value>, isOwner: boolean) {
+    this.#store = store
+    this.#name = { author: ownerAuthor, topic }
+    this.#schema = schema
+    this.#records = new Records(store, ownerAuthor, topic, schema)
+    this.#isOwner = isOwner
+  }
+
+  /** Undefined until the first version arrives. */
+  get value(): Value | undefined {
+    return this.#records.get(ownerAuthor)
+  }
+
+  /** Zero until the first version arrives. */
+  get version(): number {
+    return this.#store.get(this.#name)?.version ?? 0
+  }
+
+  /**
+   * The version defaults to the current time, which supersedes what the owner published from other devices. Pass a
+   * lower `versionMin` for an initial or restored value that should yield to a newer copy held by a member.
+   */
+  publish(value: Value, { versionMin = Date.now() } = {}): void {
+    if (!this.#isOwner) throw new NotOwnerError()
+    const bytes = encodeWithSchema(this.#schema, this.#schema.check(value, this.#name.topic))
+    this.#store.publish(this.#name, bytes, versionMin)
+  }
+
+  subscribe(listener: () => void): () => void {
+    return this.#records.subscribe(author => {
+      if (author === ownerAuthor) listener()
+    })
+  }
+}

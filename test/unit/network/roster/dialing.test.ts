@@ -1,0 +1,46 @@
+// The roster over the whole network stack: which connections a large room with an owner opens.
+
+// @module-tag extended
+
+import { expect, it } from 'vitest'
+import { newSeed } from '../../../../src/network/identity/ed25519-key-pair.ts'
+import type { Room } from '../../../../src/network/room/room.ts'
+import { SimulatedClass } from '../room/simulated-class.ts'
+import { longSimulation } from '../simulated-time.ts'
+import { key } from './owned-rooms.ts'
+
+async function openClass(studentCount: number, newcomersAreAudience: boolean) {
+  const place = new SimulatedClass('relay')
+  const { room: host } = await place.join(newSeed(), 'host', { owner: key })
+  host.roster!.setAdmission('open', { newcomersAreAudience })
+  const students: Room[] = []
+  while (students.length < studentCount) students.push((await place.join(newSeed(), 'student', { owner: key.id })).room)
+  await place.clock.advance(20_000)
+  return { place, host, students }
+}
+
+it('connects each member of the audience to the owner and to nobody else', longSimulation, async () => {
+  const { place, host, students } = await openClass(16, true)
+  expect([...host.peers.values()].map(({ route }) => route)).toEqual(students.map(() => 'direct'))
+  expect(students.map(({ peers }) => [...peers.keys()])).toEqual(students.map(() => [host.self]))
+  const negotiated = [...place.webRtc.connections.values()].filter(
+    ({ remoteDescription }) => remoteDescription !== null,
+  )
+  expect(negotiated).toHaveLength(2 * students.length) // Each connection has two ends.
+})
+
+it('drops a removed member from a room that is too large for a full mesh', longSimulation, async () => {
+  const { place, host, students } = await openClass(15, false)
+  const [eve, ...others] = students as [Room, ...Room[]]
+  const heard: unknown[] = []
+  for (const room of others) room.on('broadcast', ({ message }) => heard.push(message))
+  expect(others.map(({ peers }) => peers.size)).toEqual(others.map(() => 15))
+  expect([...eve.peers.values()].some(({ route }) => route === 'others')).toBe(true)
+  host.roster!.remove(eve.self)
+  await place.clock.advance(15_000)
+  await place.clock.advanceUntilSettled(Promise.all([eve.broadcast('eve'), others[0]!.broadcast('student')]))
+  await place.clock.advance(2000)
+  expect([host, ...others].map(({ peers }) => peers.size)).toEqual([host, ...others].map(() => 14))
+  expect([eve.roster!.standing, eve.peers.size]).toEqual(['removed', 0])
+  expect(heard).toEqual(others.slice(1).map(() => 'student'))
+})

@@ -1,0 +1,39 @@
+// In-memory peers of a room that has an owner. Each keeps its saved roster when it joins again.
+
+import { vi } from 'vitest'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import type { RoomOptions } from '../../../../src/network/room/room.ts'
+import { type OwnerKey, ownerKey } from '../../../../src/network/roster/owner-key.ts'
+import { parseOwner } from '../../../../src/network/roster/ownership.ts'
+import { join } from '../room/in-memory-rooms.ts'
+
+export const key = ownerKey('0123456789ABCDEFGHJK')
+
+export const settle = () => vi.advanceTimersByTimeAsync(500)
+
+export class OwnedRoom {
+  readonly network = new InMemoryNetwork()
+  readonly savedRosters = new Map<string, string>()
+
+  async join(name: string, owner: OwnerKey | string = key.id, options: Partial<RoomOptions> = {}) {
+    const storage = {
+      load: () => this.savedRosters.get(name) ?? null,
+      save: (roster: string) => void this.savedRosters.set(name, roster),
+    }
+    const adapter = options.adapter ?? this.network.adapter(peerId(name))
+    const owned = await parseOwner(owner, () => storage).open({ adapter, roomId: 'room' })
+    return Object.assign(join(this.network, peerId(name), { name, ...options, ...owned }), { roster: owned.roster })
+  }
+
+  /** Joins the owner and these members, and waits until they have met. */
+  async start<const Names extends readonly string[]>(...names: Names) {
+    const owner = await this.join('host', key)
+    const members = await Promise.all(names.map(name => this.join(name)))
+    await settle()
+    return [owner, ...members] as unknown as [typeof owner, ...{ [Index in keyof Names]: typeof owner }]
+  }
+}
+
+export const peersOf = ({ peers }: { readonly peers: ReadonlyMap<string, unknown> }): string[] =>
+  [...peers.keys()].sort()
