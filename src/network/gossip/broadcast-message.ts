@@ -2,7 +2,7 @@
 
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
-import type { SequenceNumber } from './dedup-window.ts'
+import type { SequenceNumber } from './author-sessions.ts'
 
 /**
  * Each broadcast carries a sequence number and its author's name, so that a receiver can identify an author it is not
@@ -14,9 +14,6 @@ export type BroadcastContent = BroadcastMessage extends infer Message
     ? Omit<Message, keyof SequenceNumber | 'name' | 'heard'>
     : never
   : never
-
-/** What gossipsub adds to a broadcast: author, signature and topic. */
-export const envelopeBytes = 256
 
 export const isBroadcastMessage = (message: RoomMessage): message is BroadcastMessage => 'heard' in message
 

@@ -10,12 +10,10 @@ import { randomInteger } from '../identity/random-id.ts'
 import { roomMessage } from '../messaging/messages.ts'
 import type { MemberProfile } from '../messaging/room-peer.ts'
 import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
+import { AuthorSessions, type SequenceNumber } from './author-sessions.ts'
 import { type BroadcastContent, type BroadcastMessage, decodeBroadcast } from './broadcast-message.ts'
-import { DedupWindow, type SequenceNumber } from './dedup-window.ts'
-import type { GossipChunk } from './emulated-connection.ts'
 import { FailureDetector, HeartbeatSchedule } from './failure-detector.ts'
-import type { BroadcastCopies, GossipListener, GossipNetwork } from './gossipsub.ts'
-import { SessionProofs } from './session-proofs.ts'
+import type { BroadcastCopies, GossipBatch, GossipListener, GossipNetwork } from './gossipsub.ts'
 
 /** Loads gossipsub and joins the room's topic as this peer. */
 export type OpenGossipNetwork = (listener: GossipListener) => Promise<GossipNetwork>
@@ -28,8 +26,6 @@ export const newcomerPeriodMs = 10_000
 export const slowestHopTimeoutMs = 10_000
 /** Broadcasts buffered while gossipsub is being loaded. */
 const bufferedBroadcastsMax = 256
-/** Of each neighbour, in that time. An honest one only opens its stream and subscribes. */
-const bufferedChunksMax = 16
 
 export interface BroadcasterOptions {
   readonly self: PeerId
@@ -50,10 +46,7 @@ export interface BroadcasterOptions {
 
 export class Broadcaster {
   readonly #options: BroadcasterOptions
-  readonly #isReachable = (peer: PeerId): boolean => this.#connectedPeers.has(peer) || this.#unconnectedPeers.has(peer)
-  readonly #isPresent = (peer: PeerId): boolean => this.#isReachable(peer) || this.#failureDetector.has(peer)
-  readonly #dedupWindow = new DedupWindow(this.#isPresent)
-  readonly #proofs = new SessionProofs(this.#isPresent)
+  readonly #sessions = new AuthorSessions()
   readonly #failureDetector = new FailureDetector()
   readonly #heartbeat = new HeartbeatSchedule()
   readonly #connectedPeers = new Set<PeerId>()
@@ -61,7 +54,6 @@ export class Broadcaster {
   #gossip: GossipNetwork | null = null
   #isOpening = false
   #isClosed = false
-  readonly #bufferedGossip = new Map<PeerId, GossipChunk[]>()
   #bufferedBroadcasts: Uint8Array[] = []
   /** Null while all members are connected with this one: they need no heartbeats. */
   #stopChecks: (() => void) | null = null
@@ -98,14 +90,21 @@ export class Broadcaster {
 
   /** A broadcast arrived over a connection or through gossip. */
   receiveBroadcast(author: PeerId, message: BroadcastMessage, copies: BroadcastCopies = firstCopy(author)): void {
-    const isProven = (session: number) => this.#proofs.isProven(author, session)
-    if (!this.#dedupWindow.addIfNew(author, message, isProven)) return // a duplicate that came over another path
     const nowMs = this.#options.now()
-    this.#proofs.add(author, message, this.#isProof(author, message, copies.firstFrom), nowMs)
-    if (!this.#proofs.isNew(author, message) && !this.#isIntroduction(author, message)) return
-    if (this.#proofs.isOutdated(author, message)) return
-    if (this.#proofs.isOvertaken(author, message)) {
-      if (!this.#connectedPeers.has(author) && !this.#failureDetector.has(author)) return // it has left since
+    const { number } = message
+    const session = this.#sessions.touch(author, message.session, nowMs)
+    if (!session.seen.addIfNew(number)) return
+    if (copies.firstFrom === author || message.heard.includes(this.#session))
+      session.freshFrom = Math.min(session.freshFrom, number)
+    session.latest = Math.max(session.latest, number)
+    if (message.type === 'heartbeat') {
+      if (number < session.latestProfile) return
+      session.latestProfile = number
+    }
+    if (number < session.freshFrom && !this.#isIntroduction(author, message)) return
+    if (number < session.latest) {
+      // A broadcast that was overtaken does not show that its author is still present.
+      if (!this.#connectedPeers.has(author) && !this.#failureDetector.has(author)) return
     } else if (!this.#connectedPeers.has(author)) {
       if (!this.#failureDetector.has(author)) this.#heartbeat.peerJoined(nowMs)
       this.#failureDetector.heartbeatReceived(author, nowMs)
@@ -113,14 +112,10 @@ export class Broadcaster {
     }
     if (message.type === 'suspect') {
       if (message.peer === this.#options.self) this.#heartbeat.suspected(nowMs)
-      else this.#failureDetector.suspicionReceived(author, message.peer, nowMs)
+      else this.#failureDetector.suspicionReceived(message.peer, nowMs)
     }
     if (message.type === 'probe' && message.peers.includes(this.#options.self)) this.#heartbeat.suspected(nowMs)
     this.#options.received(author, message, copies)
-  }
-
-  #isProof(author: PeerId, message: BroadcastMessage, firstFrom: PeerId): boolean {
-    return firstFrom === author || message.heard.includes(this.#session)
   }
 
   /** A newcomer learns the names of those who are present from their first heartbeats, which may be old. */
@@ -129,13 +124,16 @@ export class Broadcaster {
   }
 
   currentSessionOf(author: PeerId): number | undefined {
-    return this.#proofs.currentSessionOf(author)
+    return this.#sessions.currentSessionOf(author)
   }
 
   /** A member sent its hello; again, after it lost its connection state. */
   peerConnected(peer: PeerId, next: SequenceNumber): void {
     this.#connectedPeers.add(peer)
-    this.#proofs.add(peer, next, true, this.#options.now())
+    const session = this.#sessions.touch(peer, next.session, this.#options.now())
+    session.freshFrom = Math.min(session.freshFrom, next.number)
+    session.latest = Math.max(session.latest, next.number)
+    session.latestProfile = Math.max(session.latestProfile, next.number) // The hello carries a profile too.
     this.#failureDetector.remove(peer)
     this.#gossip?.connected(peer)
   }
@@ -148,7 +146,6 @@ export class Broadcaster {
   /** Returns whether the peer may still be present: others may be connected with it. */
   peerDisconnected(peer: PeerId): boolean {
     this.#connectedPeers.delete(peer)
-    this.#bufferedGossip.delete(peer)
     this.#gossip?.disconnected(peer)
     if (this.#gossip === null) return false
     const nowMs = this.#options.now()
@@ -174,11 +171,9 @@ export class Broadcaster {
     this.#startChecks()
   }
 
-  receiveGossip(from: PeerId, chunk: GossipChunk): void {
-    this.#startGossip() // the sender considers the room too large for a full mesh, so it is
-    if (this.#gossip !== null) return this.#gossip.receive(from, chunk)
-    const chunks = chunk.isFirst ? [] : (this.#bufferedGossip.get(from) ?? [])
-    if (chunks.length < bufferedChunksMax) this.#bufferedGossip.set(from, [...chunks, chunk])
+  receiveGossip(from: PeerId, batch: GossipBatch): void {
+    this.#startGossip() // The sender considers the room too large for a full mesh, so we follow.
+    this.#gossip?.receive(from, batch)
   }
 
   async close(): Promise<void> {
@@ -202,7 +197,7 @@ export class Broadcaster {
 
   #encode(content: BroadcastContent): Uint8Array {
     const sinceMs = content.type === 'heartbeat' ? Number.NEGATIVE_INFINITY : this.#options.now() - newcomerPeriodMs
-    const heard = this.#isFullMesh() ? [] : this.#proofs.sessionsSince(sinceMs, adapterPeersMax, this.#isReachable)
+    const heard = this.#isFullMesh() ? [] : this.#sessions.sessionsSince(sinceMs, adapterPeersMax)
     const fields = { ...this.sequenceNumber, heard, name: this.#options.profile().name }
     this.#nextNumber++
     return encodeWithSchema(roomMessage, { ...content, ...fields })
@@ -219,8 +214,7 @@ export class Broadcaster {
     if (this.#isOpening || this.#gossip !== null || openGossip === null) return
     this.#isOpening = true
     openGossip({
-      send: (to, { isFirst, bytes }) =>
-        this.#options.send(to, encodeWithSchema(roomMessage, { type: 'gossip', isFirst, bytes })),
+      send: (to, batch) => this.#options.send(to, encodeWithSchema(roomMessage, { type: 'gossip', ...batch })),
       hasMet: author => this.#connectedPeers.has(author) || hasMet(author),
       shouldForward: (author, bytes) => this.#shouldForward(author, bytes),
       received: (author, bytes, copies) => {
@@ -238,7 +232,7 @@ export class Broadcaster {
   #shouldForward(author: PeerId, bytes: Uint8Array): boolean {
     const message = decodeBroadcast(bytes)
     // Gossipsub forgets after two minutes what it has forwarded, and would forward it again, at the cost of its author.
-    if (message === null || this.#dedupWindow.has(author, message)) return false
+    if (message === null || this.#sessions.hasSeen(author, message)) return false
     return this.#options.accepts(author, bytes.length)
   }
 
@@ -246,8 +240,6 @@ export class Broadcaster {
     if (this.#isClosed) return await gossip.close()
     this.#gossip = gossip
     for (const peer of this.#connectedPeers) gossip.connected(peer)
-    for (const [from, chunks] of this.#bufferedGossip) for (const chunk of chunks) gossip.receive(from, chunk)
-    this.#bufferedGossip.clear()
     this.#startChecks()
   }
 

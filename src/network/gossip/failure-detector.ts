@@ -2,7 +2,6 @@
 // an input.
 
 import type { PeerId } from '../../engine/core/ids.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
 import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
 
 /**
@@ -29,13 +28,10 @@ export const suspicionTimeoutMs = 2500
 export const probeDelayMs = 1000
 /** In a busy room, many refutations are late, and each probe adds to the load. */
 export const probeIntervalMs = 3000
-/** Suspicions of one member: all of its eight neighbours can fail at once. */
-export const suspicionRate = { perSecond: 1 / 60, capacity: 8 } as const
 
 /** Tracks when each member without a connection was last heard. */
 export class FailureDetector {
   readonly #deadlinesMs = new Map<PeerId, number>()
-  readonly #suspicionRate = new RateLimiter<PeerId>(suspicionRate)
   /** Reported by others, and neither heard nor probed since. */
   readonly #reported = new Set<PeerId>()
   #nextProbeMs = Number.NEGATIVE_INFINITY
@@ -47,8 +43,8 @@ export class FailureDetector {
   }
 
   /** Another member reports the peer as failed. */
-  suspicionReceived(from: PeerId, peer: PeerId, nowMs: number): void {
-    if (!this.has(peer) || !this.#suspicionRate.take(from, 1, nowMs)) return
+  suspicionReceived(peer: PeerId, nowMs: number): void {
+    if (!this.has(peer)) return
     if (this.#reported.size === 0) this.#nextProbeMs = Math.max(this.#nextProbeMs, nowMs + probeDelayMs)
     this.#reported.add(peer)
   }

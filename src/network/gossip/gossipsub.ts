@@ -1,5 +1,5 @@
-// Gossipsub over the connections of a room: members forward broadcasts, signed by their authors. It writes to room
-// messages, so the room's encryption applies, and a member can change its route at any time.
+// Gossipsub for large rooms: members forward each other's signed broadcasts. Its RPCs travel as room messages rather than
+// on libp2p streams, so they are encrypted and budgeted like any other message, and they survive a change of route.
 
 import {
   type GossipSub,
@@ -10,100 +10,55 @@ import {
   TopicValidatorResult,
 } from '@chainsafe/libp2p-gossipsub'
 import { RPC } from '@chainsafe/libp2p-gossipsub/message'
-import { createTopicScoreParams } from '@chainsafe/libp2p-gossipsub/score'
-import { ValidateError } from '@chainsafe/libp2p-gossipsub/types'
-import type { PrivateKey, Startable, Stream } from '@libp2p/interface'
-import { peerIdFromPrivateKey } from '@libp2p/peer-id'
-import { ed25519 } from '@noble/curves/ed25519.js'
+import type { PeerId as Libp2pPeerId, PrivateKey, Startable } from '@libp2p/interface'
+import { peerIdFromPrivateKey, peerIdFromString } from '@libp2p/peer-id'
+import { type Multiaddr, multiaddr } from '@multiformats/multiaddr'
+import { sha256 } from '@noble/hashes/sha2.js'
 import { assert } from '../../engine/core/assert.ts'
-import { concatBytes, toHex, utf8Encode } from '../../engine/core/bytes.ts'
+import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
+import { FifoQueue } from '../../engine/core/fifo-queue.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
-import { sleep } from '../async/sleep.ts'
 import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
 import { noopLogger } from '../libp2p/noop-logger.ts'
-import { FairShares } from '../limits/fair-share.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
-import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
+import { arrayOverheadBytes } from '../limits/memory-budget.ts'
+import { TimeSlice } from '../limits/time-slice.ts'
+import { gossipRpcBytesMax } from '../messaging/messages.ts'
 import { peerIdOfMultihash } from './author-id.ts'
-import { envelopeBytes } from './broadcast-message.ts'
-import { type GossipChunk, GossipConnection, GossipsubRegistrar } from './emulated-connection.ts'
-import { InboundQueue } from './inbound-queue.ts'
-import { RpcFilter } from './rpc-filter.ts'
+import { OutboundLink } from './outbound-link.ts'
 
-// Wraps the function with which gossipsub verifies a message. Pages from insecure origins have no Web Crypto and verify in
-// JavaScript, which takes milliseconds and accepts more signatures (ZIP 215).
-
-/** A result with an error lowers the score of the neighbour. A rejection only drops the message. */
-type ValidateMessage = (
-  neighbour: { toString(): string },
-  message: RPC.Message,
-) => Promise<{ readonly error?: ValidateError }>
-
-/** A fifth of a second without Web Crypto. One RPC can have thousands. */
-const messagesPerTaskMax = 50
-/** Of the invalid signatures of one neighbour. Thirteen forged ones have it ignored. */
-const secondCheckRate = { perSecond: 20, capacity: 20 } as const
-
-/** Lets the page draw and answer pings between messages. */
-function yieldingToEventLoop(validate: ValidateMessage): ValidateMessage {
-  let count = 0
-  return async (neighbour, message) => {
-    if (++count % messagesPerTaskMax === 0) await sleep(0)
-    return await validate(neighbour, message)
-  }
+export interface GossipBatch {
+  /** Opens gossip on a connection, and asks the neighbor to repeat its subscription, which we may have missed while loading. */
+  readonly isFirst: boolean
+  readonly rpcs: readonly Uint8Array[]
 }
-
-/** An author can sign so that only some pages accept it. These pass the message on, and must not be ignored for that. */
-function penalizingOnlyForgeries(validate: ValidateMessage): ValidateMessage {
-  const secondChecks = new RateLimiter<string>(secondCheckRate)
-  return async (neighbour, message) => {
-    const result = await validate(neighbour, message)
-    if (result.error !== ValidateError.InvalidSignature) return result
-    if (secondChecks.take(neighbour.toString(), 1, performance.now()) && isForged(message)) return result
-    throw new Error('a signature that the neighbour may have accepted')
-  }
-}
-
-/** The id of the author ends with its public key. */
-function isForged({ signature, key: _, ...fields }: RPC.Message): boolean {
-  const signed = concatBytes(utf8Encode('libp2p-pubsub:'), RPC.Message.encode(fields))
-  return signature?.length !== 64 || !ed25519.verify(signature, signed, fields.from!.subarray(-32))
-}
-
-/** The fields of a decoded message are views of its whole RPC, which gossipsub's cache would keep in memory. */
-const copyOf = (message: RPC.Message): RPC.Message =>
-  Object.fromEntries(
-    Object.entries(message).map(([name, value]) => [name, value instanceof Uint8Array ? new Uint8Array(value) : value]),
-  ) as RPC.Message
 
 export interface GossipListener {
-  /** A returned promise asks to wait before more is sent to this member. */
-  send(to: PeerId, chunk: GossipChunk): Promise<void> | undefined
-  /** Messages of other authors are dropped before their signature is verified. */
+  /** If it returns a promise, the caller should wait before sending more to this member. */
+  send(to: PeerId, batch: GossipBatch): Promise<void> | undefined
+  /** Messages from unknown authors are dropped before their signature is verified. */
   hasMet(author: PeerId): boolean
-  /** Whether the message is forwarded. Its signature has been verified. */
-  shouldForward(author: PeerId, bytes: Uint8Array, from: PeerId): boolean
+  /** Decides whether a verified message is delivered and forwarded. */
+  shouldForward(author: PeerId, bytes: Uint8Array): boolean
   received(author: PeerId, bytes: Uint8Array, copies: BroadcastCopies): void
 }
 
-/** The neighbours that sent one broadcast to this peer. */
+/** The neighbors that sent us one broadcast. */
 export interface BroadcastCopies {
   readonly firstFrom: PeerId
-  /** Those that sent it again. Grows while further copies arrive. */
+  /** Keeps growing as more copies arrive. */
   readonly duplicatesFrom: ReadonlySet<PeerId>
 }
 
-/** The broadcasts of a large room, as one member takes part in them. */
 export interface GossipNetwork {
-  /** A member is connected; called again when its previous streams are lost. */
+  /** Call this again when the member has lost its connection state. */
   connected(peer: PeerId): void
   disconnected(peer: PeerId): void
-  receive(from: PeerId, chunk: GossipChunk): void
-  /** Resolves when the slowest of the next hops can take more. */
+  receive(from: PeerId, batch: GossipBatch): void
+  /** Resolves when the slowest next hop can take more. */
   publish(bytes: Uint8Array): Promise<void>
-  /** Subscribers to which this peer forwards what it receives. */
+  /** The subscribers to which we forward what we receive. */
   meshNeighbours(): ReadonlySet<PeerId>
-  /** Connected members that are subscribed to the topic. */
+  /** The connected members that take part in gossip. */
   subscribers(): ReadonlySet<PeerId>
   close(): Promise<void>
 }
@@ -115,44 +70,26 @@ export interface GossipNetworkOptions {
   readonly listener: GossipListener
 }
 
-/**
- * Mesh degree: four of the eight connections. Each message arrives about four times; a missed one is requested within a
- * second.
- */
+/** Four of the eight connections form the mesh. Each message arrives about four times, and a missed one is requested within a second. */
 const mesh = { D: 4, Dlo: 3, Dhi: 5, Dscore: 2, Dout: 1 } as const
 
-/** A neighbour that passes on invalid signatures is ignored from the next second on, until ten seconds after the last one. */
-const topicScore = createTopicScoreParams({
-  timeInMeshWeight: 0,
-  firstMessageDeliveriesWeight: 0,
-  meshMessageDeliveriesWeight: 0,
-  meshFailurePenaltyWeight: 0,
-  invalidMessageDeliveriesDecay: 0.9,
-})
-
-const rpcBytesMax = 2 * adapterMessageBytesMax
 /**
- * Of the RPCs of one neighbour and the entries in them, each of which takes microseconds and can have two bytes. More than a page
- * can verify broadcasts. Nobody is disconnected above it, as a neighbour may be passing on the flood of others.
+ * What may wait for verification from one neighbor. The excess is dropped rather than blamed on the neighbor, which may
+ * only be forwarding someone else's flood.
  */
-export const gossipEntryRate = { perSecond: 20_000, capacity: 40_000 } as const
-/** Of all neighbours: what has arrived and waits to be verified. Further RPCs of a neighbour that has its share are left out. */
-const unreadBytesMax = 67_108_864
-/** Of each neighbour, also when others have used up all of that. */
-const unreadBytesMin = 1_048_576
-/** Of Ed25519. Parsers skip padding in these fields, and no signature covers the key. */
-const fieldBytes = { from: 38, seqno: 8, signature: 64, key: 36 } as const
-/** Gossipsub encodes ids of any length as text, keeps them, and sends them back. Measured: six megabytes block a page for a second. */
-const messageIdBytes = fieldBytes.key + fieldBytes.seqno
+export const unverifiedBytesMax = 16_777_216
 
-/** Parts of gossipsub that its interface leaves out. The peer score records who sent a message again. */
+/** The private parts of gossipsub that we use. Check them when upgrading it. */
 type Gossipsub = GossipSub &
   Startable & {
+    readonly protocols: readonly string[]
+    readonly streamsOutbound: Map<PeerId, { readonly protocol: string; close(): Promise<void> }>
+    addPeer(peer: Libp2pPeerId, direction: 'outbound', address: Multiaddr): void
+    removePeer(peer: Libp2pPeerId): void
     getMeshPeers(topic: string): PeerId[]
-    handleReceivedRpc(from: { toString(): string }, rpc: RPC): Promise<void>
-    validateReceivedMessage: ValidateMessage
+    handleReceivedRpc(from: Libp2pPeerId, rpc: RPC): Promise<void>
     sendRpc(to: PeerId, rpc: RPC): boolean
-    pushGossip(to: PeerId, ihave: RPC.ControlIHave): void
+    sendRpcInBatch(to: Set<PeerId>, rpc: RPC): void
     readonly score: {
       readonly deliveryRecords: { ensureRecord(messageId: string): { readonly peers: ReadonlySet<PeerId> } }
     }
@@ -168,82 +105,56 @@ class GossipsubNetwork implements GossipNetwork {
   readonly #self: PeerId
   readonly #topic: string
   readonly #listener: GossipListener
-  readonly #registrar = new GossipsubRegistrar()
-  readonly #connections = new Map<PeerId, GossipConnection>()
-  readonly #entryRate = new RateLimiter<string>(gossipEntryRate)
-  readonly #unreadBytes = new FairShares<PeerId>(unreadBytesMax)
-  /** Those that are not empty. A new stream of the neighbour continues its queue, or it could have any number of readers at once. */
-  readonly #busyQueues = new Map<PeerId, InboundQueue>()
+  readonly #neighbors = new Map<PeerId, { readonly id: Libp2pPeerId; readonly link: OutboundLink }>()
+  /** A queue exists while it is being read. It outlives its connection, because it may hold a member's last broadcasts. */
+  readonly #unverified = new Map<PeerId, { readonly rpcs: FifoQueue<Uint8Array>; bytes: number }>()
+  readonly #timeSlice = new TimeSlice()
   readonly #gossipsub: Gossipsub
+  #isClosed = false
 
   constructor({ privateKey, topic, listener }: GossipNetworkOptions) {
     this.#self = peerIdOfKey(privateKey)
-    this.#topic = topic
+    // Every message repeats the topic. With a short one, the largest broadcast still fits into one room message.
+    this.#topic = toHex(sha256(utf8Encode(topic)).subarray(0, 16))
     this.#listener = listener
+    const ignore = async () => {}
     this.#gossipsub = gossipsub({
       globalSignaturePolicy: StrictSign,
       fallbackToFloodsub: false,
       allowPublishToZeroTopicPeers: true,
-      allowedTopics: [topic],
+      allowedTopics: [this.#topic],
       tagMeshPeers: false,
       ...mesh,
-      idontwantMinDataSize: 16_384, // IDONTWANT is sent past all limits, also for broadcasts that are refused
-      maxInboundDataLength: rpcBytesMax,
-      // A whole class may share one IP address; the room's own limits disconnect peers that flood.
-      scoreParams: { IPColocationFactorWeight: 0, behaviourPenaltyWeight: 0, topics: { [topic]: topicScore } },
-      // One message of each neighbour at a time: the rest of a flood waits, until the neighbour is ignored.
-      awaitRpcHandler: true,
+      idontwantMinDataSize: 16_384,
+      // The room's budget takes the place of peer scoring.
+      scoreParams: { IPColocationFactorWeight: 0, behaviourPenaltyWeight: 0 },
       awaitRpcMessageHandler: true,
-      // Signature in the id: a copy of a verified message is recognised without verifying it again.
-      fastMsgIdFn: message => {
-        const { from = noBytes, seqno = noBytes, signature = noBytes } = message
-        if (isPadded(message)) throw new Error('padded message') // gossipsub drops the message
-        if (!listener.hasMet(peerIdOfMultihash(from))) throw new Error('unknown author')
+      // With the signature in the ID, a copy of a verified message is recognized without verifying it again.
+      fastMsgIdFn: ({ from = noBytes, seqno = noBytes, signature = noBytes }) => {
+        if (!listener.hasMet(peerIdOfMultihash(from))) throw new Error('unknown author') // Gossipsub drops the message.
         return [from, seqno, signature].map(toHex).join()
       },
     })({
       privateKey,
       peerId: peerIdFromPrivateKey(privateKey),
       logger: noopLogger,
-      registrar: this.#registrar,
-      // Gossipsub asks it only to dial peers, which the room does itself.
-      connectionManager: {
-        openConnection: async () => await Promise.reject(new Error('a room chooses its connections')),
-      },
+      // The room manages connections itself, so these are stubs.
+      registrar: { handle: ignore, unhandle: ignore, register: ignore, unregister: ignore },
+      connectionManager: { openConnection: () => Promise.reject(new Error('a room chooses its connections')) },
       peerStore: { consumePeerRecord: async () => false },
-    } as unknown as GossipSubComponents) as Gossipsub // declares whole services, uses only these parts
+    } as unknown as GossipSubComponents) as Gossipsub
   }
 
   async start(): Promise<void> {
-    const { topicValidators, handleReceivedRpc, validateReceivedMessage, sendRpc, pushGossip } = this.#gossipsub
-    this.#gossipsub.handleReceivedRpc = async (from, rpc) => {
-      const controls = controlsIn(rpc)
-      const messageIds = controls.flatMap(({ messageIDs = [] }) => messageIDs)
-      const entryCount = rpc.subscriptions.length + rpc.messages.length + controls.length + messageIds.length
-      const waitMs = this.#entryRate.overdraw(from.toString(), entryCount, performance.now())
-      if (waitMs > 0 || messageIds.some(id => id.length > messageIdBytes)) return
-      // Gossipsub would keep a neighbour that has left meanwhile as a subscriber, and in its mesh.
-      const isConnected = () => this.#connections.has(peerId(from.toString()))
-      const handle = (part: Partial<RPC>) =>
-        handleReceivedRpc.call(this.#gossipsub, from, { subscriptions: [], messages: [], ...part })
-      await handle({ subscriptions: isConnected() ? rpc.subscriptions : [], messages: rpc.messages.map(copyOf) })
-      if (rpc.control !== undefined && isConnected()) await handle({ control: rpc.control })
+    this.#gossipsub.sendRpc = (to, rpc) => this.#sendRpc(to, rpc)
+    this.#gossipsub.sendRpcInBatch = (peers, rpc) => {
+      for (const to of peers) this.#sendRpc(to, rpc)
     }
-    const validate: ValidateMessage = async (from, message) => {
-      const queue = this.#busyQueues.get(peerId(from.toString()))
-      if (queue?.isExpired || queue?.isOverdue) throw new Error('the message has waited too long')
-      return await validateReceivedMessage.call(this.#gossipsub, from, message)
-    }
-    this.#gossipsub.validateReceivedMessage = yieldingToEventLoop(penalizingOnlyForgeries(validate))
-    this.#gossipsub.sendRpc = (to, rpc) =>
-      splitRpc(rpc, this.#admitted(to, rpc.messages)).every(part => sendRpc.call(this.#gossipsub, to, part))
-    this.#gossipsub.pushGossip = (to, ihave) => {
-      if (!this.#connections.get(to)?.backlog.isFull) pushGossip.call(this.#gossipsub, to, ihave)
-    }
-    topicValidators.set(this.#topic, (from, message) => {
-      const shouldForward = this.#listener.shouldForward(authorOf(message), message.data, peerId(from.toString()))
-      return shouldForward ? TopicValidatorResult.Accept : TopicValidatorResult.Ignore
-    })
+    this.#gossipsub.topicValidators.set(this.#topic, (_, message) =>
+      this.#listener.shouldForward(authorOf(message), message.data)
+        ? TopicValidatorResult.Accept
+        : TopicValidatorResult.Ignore,
+    )
     this.#gossipsub.addEventListener('gossipsub:message', ({ detail: { msg, msgId, propagationSource } }) =>
       this.#listener.received(authorOf(msg), msg.data, {
         firstFrom: peerId(propagationSource.toString()),
@@ -255,8 +166,9 @@ class GossipsubNetwork implements GossipNetwork {
   }
 
   async close(): Promise<void> {
-    for (const [peer, { writes }] of [...this.#connections]) {
-      writes.flush()
+    this.#isClosed = true
+    for (const [peer, { link }] of this.#neighbors) {
+      link.flush()
       this.disconnected(peer)
     }
     await this.#gossipsub.stop()
@@ -264,34 +176,40 @@ class GossipsubNetwork implements GossipNetwork {
 
   connected(peer: PeerId): void {
     this.disconnected(peer)
-    const gossipConnection = new GossipConnection(peer, chunk => this.#listener.send(peer, chunk))
-    this.#connections.set(peer, gossipConnection)
-    this.#busyQueues.get(peer)?.setConnected(true)
-    this.#registrar.topology?.onConnect?.(gossipConnection.remotePeer, gossipConnection.connection)
+    const id = peerIdFromString(peer)
+    const link = new OutboundLink(rpcs => this.#listener.send(peer, { isFirst: false, rpcs }))
+    this.#neighbors.set(peer, { id, link })
+    this.#gossipsub.addPeer(id, 'outbound', multiaddr('/memory/room'))
+    this.#gossipsub.streamsOutbound.set(peer, { protocol: this.#gossipsub.protocols[0]!, async close() {} })
+    this.#sendSubscription(peer, true)
   }
 
   disconnected(peer: PeerId): void {
-    const gossipConnection = this.#connections.get(peer)
-    if (gossipConnection === undefined) return
-    this.#connections.delete(peer)
-    this.#busyQueues.get(peer)?.setConnected(false)
-    gossipConnection.writes.clear() // they would corrupt the next stream
-    this.#registrar.topology?.onDisconnect?.(gossipConnection.remotePeer)
+    const neighbor = this.#neighbors.get(peer)
+    if (neighbor === undefined) return
+    this.#neighbors.delete(peer)
+    neighbor.link.close()
+    this.#gossipsub.removePeer(neighbor.id)
   }
 
-  receive(from: PeerId, { isFirst, bytes }: GossipChunk): void {
-    const gossipConnection = this.#connections.get(from)
-    if (gossipConnection === undefined) return // its connection was lost meanwhile
-    if (!isFirst) return gossipConnection.receive(bytes)
-    const queue = this.#busyQueues.get(from) ?? this.#openQueue(from, gossipConnection)
-    const hasRoom = () => queue.bufferedBytes < unreadBytesMin || this.#unreadBytes.remainingOf(from) > 0
-    const isAccepted = () => hasRoom() && this.#entryRate.take(from, 1, performance.now())
-    gossipConnection.openInboundStream(queue, new RpcFilter(rpcBytesMax, isAccepted))
+  receive(from: PeerId, { isFirst, rpcs }: GossipBatch): void {
+    const neighbor = this.#neighbors.get(from)
+    if (neighbor === undefined) return
+    if (isFirst) this.#sendSubscription(from, false)
+    const queue = this.#unverified.get(from) ?? { rpcs: new FifoQueue<Uint8Array>(), bytes: 0 }
+    for (const rpc of rpcs) {
+      if (queue.bytes > unverifiedBytesMax) break
+      queue.rpcs.push(rpc)
+      queue.bytes += rpc.length + arrayOverheadBytes
+    }
+    if (this.#unverified.has(from)) return
+    this.#unverified.set(from, queue)
+    void this.#readQueue(from, neighbor.id)
   }
 
   async publish(bytes: Uint8Array): Promise<void> {
     await this.#gossipsub.publish(this.#topic, bytes)
-    await Promise.all([...this.#connections.values()].map(({ backlog }) => backlog.drained))
+    await Promise.all([...this.#neighbors.values()].map(({ link }) => link.drained))
   }
 
   meshNeighbours(): ReadonlySet<PeerId> {
@@ -302,40 +220,50 @@ class GossipsubNetwork implements GossipNetwork {
     return new Set(this.#gossipsub.getSubscribers(this.#topic).map(peer => peerId(peer.toString())))
   }
 
-  #openQueue(from: PeerId, { connection }: GossipConnection): InboundQueue {
-    const queue = new InboundQueue(bytes => {
-      this.#unreadBytes.add(from, bytes)
-      if (queue.bufferedBytes === 0) this.#busyQueues.delete(from)
-      else this.#busyQueues.set(from, queue)
-    })
-    void this.#registrar.handler?.(queue as unknown as Stream, connection) // gossipsub only iterates and closes it
-    return queue
+  /** Verifies one message per neighbor at a time. Pages without Web Crypto do that in JavaScript, which takes milliseconds. */
+  async #readQueue(from: PeerId, id: Libp2pPeerId): Promise<void> {
+    const queue = this.#unverified.get(from)!
+    for (let rpc = queue.rpcs.shift(); rpc !== undefined && !this.#isClosed; rpc = queue.rpcs.shift()) {
+      queue.bytes -= rpc.length + arrayOverheadBytes
+      const startMs = performance.now()
+      await this.#handleRpc(from, id, rpc).catch(() => {}) // It was malformed.
+      this.#timeSlice.spend(performance.now() - startMs)
+      await this.#timeSlice.pause
+    }
+    this.#unverified.delete(from)
   }
 
-  /** Without the broadcasts of others for which the link has no room. Who sends its own can wait for it. */
-  #admitted(to: PeerId, messages: readonly RPC.Message[]): RPC.Message[] {
-    const backlog = this.#connections.get(to)?.backlog
-    let earlierBytes = 0
-    return messages.filter(({ from = noBytes, data = noBytes }) => {
-      const [author, bytes] = [peerIdOfMultihash(from), data.length + envelopeBytes]
-      if (author !== this.#self && !backlog?.admit(author, { bytes, earlierBytes })) return false
-      earlierBytes += bytes
+  async #handleRpc(from: PeerId, id: Libp2pPeerId, bytes: Uint8Array): Promise<void> {
+    const rpc = RPC.decode(bytes, { limits: { messages: 1, subscriptions: 1 } })
+    // Gossipsub would keep a neighbor that has left as a subscriber, and in its mesh.
+    if (rpc.messages.length === 0 && !this.#neighbors.has(from)) return
+    const messages = rpc.messages.map(withoutKey)
+    await this.#gossipsub.handleReceivedRpc(id, messages.length > 0 ? { subscriptions: [], messages } : rpc)
+  }
+
+  #sendSubscription(to: PeerId, isFirst: boolean): void {
+    const rpc = RPC.encode({ subscriptions: [{ subscribe: true, topic: this.#topic }], messages: [] })
+    void this.#listener.send(to, { isFirst, rpcs: [rpc] })
+  }
+
+  /** Sends each message in an RPC of its own. Only our own messages are sent over a full link, because their sender can wait. */
+  #sendRpc(to: PeerId, { messages, control }: RPC): boolean {
+    const link = this.#neighbors.get(to)?.link
+    const write = (rpc: Partial<RPC>, isOwn: boolean): boolean => {
+      const bytes = RPC.encode(rpc)
+      if (link === undefined || bytes.length > gossipRpcBytesMax || !(isOwn || link.hasRoomFor(bytes))) return false
+      link.write(bytes)
       return true
-    })
+    }
+    const written = messages.map(message =>
+      write({ messages: [withoutKey(message)] }, peerIdOfMultihash(message.from!) === this.#self),
+    )
+    return control === undefined ? !written.includes(false) : write({ control }, false)
   }
 }
 
-/** One for each message. Gossipsub would send all that a neighbour has missed in one RPC, which can be too large for it. */
-const splitRpc = (rpc: RPC, messages: readonly RPC.Message[]): RPC[] => [
-  { ...rpc, messages: messages.slice(0, 1) },
-  ...messages.slice(1).map(message => ({ subscriptions: [], messages: [message] })),
-]
-
-const isPadded = (message: RPC.Message): boolean =>
-  (['from', 'seqno', 'signature', 'key'] as const).some(field => (message[field]?.length ?? 0) > fieldBytes[field])
-
-const controlsIn = ({ control }: RPC): Partial<RPC.ControlIWant>[] =>
-  Object.values<readonly object[]>({ ...control }).flat()
+/** An Ed25519 peer ID already contains the key. The signature does not cover this field, so a forwarder could pad it. */
+const withoutKey = ({ key: _, ...message }: RPC.Message): RPC.Message => message
 
 function authorOf(message: Message): PeerId {
   assert(message.type === 'signed', 'gossipsub messages are signed')

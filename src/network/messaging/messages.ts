@@ -25,6 +25,8 @@ export const reasonBytesMax = 256
 export const presenceBytesMax = 1024
 /** Small enough to interleave with other messages, large enough that the overhead does not matter. */
 export const streamChunkBytesMax = 64_512
+export const gossipRpcBytesMax = adapterMessageBytesMax - 16
+export const gossipRpcsMax = 256
 
 /** It carries the signaling and the tunnels that members forward for each other. */
 export const introductionsChannelName = 'tabswarm introductions'
@@ -58,8 +60,8 @@ export const roomMessage = variantOf({
   /** The author is connected with this peer, which does not answer it. */
   suspect: { ...broadcastFields, peer },
   broadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payloadView },
-  /** Chunk of the emulated stream between two members' gossipsub. */
-  gossip: { isFirst: bool, bytes: bytesOf(streamChunkBytesMax) },
+  /** Gossipsub RPCs, encoded as protocol buffers. */
+  gossip: { isFirst: bool, rpcs: list(bytesOf(gossipRpcBytesMax), gossipRpcsMax) },
   /** Payloads that exceed one message continue in `part` messages. */
   request: { call: uint, channel: textOf(nameBytesMax), size: intBetween(0, multipartBytesMax), bytes: payload },
   response: { call: uint, size: intBetween(0, multipartBytesMax), bytes: payload },

@@ -45,7 +45,7 @@ export const gateMessage = variantOf({
 })
 /** The first byte of a gate message. No room message starts with it. */
 export const gateTag = 0xff
-const gossipTag = encodeWithSchema(roomMessage, { type: 'gossip', isFirst: false, bytes: new Uint8Array() })[0]
+const gossipTag = encodeWithSchema(roomMessage, { type: 'gossip', isFirst: false, rpcs: [] })[0]
 
 class Link {
   received: Greeting | null = null

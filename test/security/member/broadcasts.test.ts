@@ -10,9 +10,8 @@ import type { BroadcastContent, BroadcastMessage } from '../../../src/network/go
 import { failureTimeoutMs, heartbeatIntervalMs } from '../../../src/network/gossip/failure-detector.ts'
 import type { GossipListener, GossipNetwork } from '../../../src/network/gossip/gossipsub.ts'
 import { untypedMessage } from '../../../src/network/messaging/channel-registry.ts'
-import { nameBytesMax, payloadBytesMax, roomMessage } from '../../../src/network/messaging/messages.ts'
+import { roomMessage } from '../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
-import { adapterMessageBytesMax, adapterPeersMax } from '../../../src/network/network-adapters/network-adapter.ts'
 import type { RoomLimits } from '../../../src/network/room/limits.ts'
 import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
 
@@ -40,7 +39,7 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
   await vi.advanceTimersByTimeAsync(0)
   const hear = (author: PeerId, number: number, content: BroadcastContent) => {
     const bytes = encodeWithSchema(roomMessage, { ...content, session: 1, number, name: '', heard: [] })
-    if (listener.shouldForward(author, bytes, author))
+    if (listener.shouldForward(author, bytes))
       listener.received(author, bytes, { firstFrom: author, duplicatesFrom: new Set() })
   }
   /** Eve passes on a broadcast of Bob. */
@@ -52,7 +51,7 @@ async function joinLargeRoom(others: readonly PeerId[], limits: Partial<RoomLimi
       name: '',
     } as const
     const bytes = encodeWithSchema(roomMessage, { ...content, session, number, heard })
-    const isForwarded = listener.shouldForward(bob, bytes, eve)
+    const isForwarded = listener.shouldForward(bob, bytes)
     if (isForwarded) listener.received(bob, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
     return isForwarded
   }
@@ -139,22 +138,6 @@ it('a burst of delayed broadcasts does not get their author banned', async () =>
   await vi.advanceTimersByTimeAsync(100)
   hear(bob, 201, { type: 'heartbeat', presence: '"back"' })
   expect(room.peers.get(bob)?.presence).toBe('back')
-})
-
-it('the largest broadcast fits into one message with all its acknowledgments', () => {
-  const heartbeatOf = (session: number) =>
-    encodeWithSchema(roomMessage, { ...heartbeat, session, number: 0, name: '', heard: [] })
-  expect(decodeOrNull(roomMessage, heartbeatOf(2 ** 32), 'heartbeat')).toBeNull()
-  const longest = 'x'.repeat(nameBytesMax)
-  const { session } = decodeOrNull(roomMessage, heartbeatOf(2 ** 32 - 1), 'heartbeat') as BroadcastMessage
-  const fields = { session, number: 2 ** 52, name: longest, heard: Array(adapterPeersMax).fill(session) }
-  const largest = {
-    type: 'broadcast',
-    ...fields,
-    channel: longest,
-    bytes: new Uint8Array(payloadBytesMax),
-  } as const
-  expect(encodeWithSchema(roomMessage, largest).length).toBeLessThanOrEqual(adapterMessageBytesMax)
 })
 
 it('the first broadcast of a member that is banned on arrival is not delivered', async () => {

@@ -128,7 +128,7 @@ describe('with simulated time', () => {
     it('does not hold what a neighbor forwards to lowered limits', async () => {
       const { connect, banned } = await openRoom({ byteBurstMax: 5000, bytesPerSecondMax: 100 })
       const { send } = await connect(eve)
-      await send(...times(20, (): RoomMessage => ({ type: 'gossip', isFirst: false, bytes: new Uint8Array(6000) })))
+      await send(...times(20, (): RoomMessage => ({ type: 'gossip', isFirst: false, rpcs: [new Uint8Array(6000)] })))
       await send(...times(20, () => message(6000, introductionsChannelName)))
       expect(banned).toEqual([])
       await send(...times(20, () => message(6000)))
@@ -169,7 +169,7 @@ describe('with simulated time', () => {
       const forward = (author: PeerId, number: number) => {
         const content = { type: 'broadcast', channel: 'test', bytes: Uint8Array.of(0), heard: [] } as const
         const bytes = encodeWithSchema(roomMessage, { ...content, ...profile, number })
-        const isAccepted = gossip().shouldForward(author, bytes, bob)
+        const isAccepted = gossip().shouldForward(author, bytes)
         const firstFrom = number === 0 ? author : bob // The first one proves that the session is current.
         if (isAccepted) gossip().received(author, bytes, { firstFrom, duplicatesFrom: new Set() })
         return isAccepted

@@ -82,7 +82,7 @@ async function joinBehindEve(self: PeerId) {
     void broadcaster.send({ type: 'broadcast', channel: '', bytes: Uint8Array.of(number) })
   const hear = (author: PeerId, bytes: Uint8Array) =>
     listener.received(author, bytes, { firstFrom: eve, duplicatesFrom: new Set() })
-  const forwards = (author: PeerId, bytes: Uint8Array) => listener.shouldForward(author, bytes, eve)
+  const forwards = (author: PeerId, bytes: Uint8Array) => listener.shouldForward(author, bytes)
   const rename = (name: string) => {
     profile.name = name
     broadcaster.sendProfile()

@@ -76,7 +76,7 @@ describe('a peer without a connection', () => {
     const presence = new FailureDetector()
     const reportAt = (nowMs: number) => {
       presence.heartbeatReceived(ann, nowMs)
-      presence.suspicionReceived(peerId('eve'), ann, nowMs)
+      presence.suspicionReceived(ann, nowMs)
     }
     reportAt(0)
     expect([probeDelayMs - 1, probeDelayMs].map(nowMs => presence.takeReported(nowMs))).toEqual([[], [ann]])

@@ -2,28 +2,27 @@
 
 import { afterEach, describe, expect, it } from 'vitest'
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
-import type { GossipChunk } from '../../../../src/network/gossip/emulated-connection.ts'
+import { nextTask } from '../../../../src/network/async/sleep.ts'
+import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
 import { type GossipNetwork, openGossipNetwork } from '../../../../src/network/gossip/gossipsub.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
+import { nameBytesMax, payloadBytesMax, roomMessage } from '../../../../src/network/messaging/messages.ts'
+import { adapterPeersMax, assertMessageFits } from '../../../../src/network/network-adapters/network-adapter.ts'
 import { eventually } from '../eventually.ts'
 
-interface Talker {
+interface Member {
   readonly self: PeerId
   readonly gossip: GossipNetwork
   readonly heard: string[]
 }
 
-const talkers: Talker[] = []
-afterEach(async () => void (await Promise.all(talkers.splice(0).map(({ gossip }) => gossip.close()))))
+const members: Member[] = []
+afterEach(async () => void (await Promise.all(members.splice(0).map(({ gossip }) => gossip.close()))))
 
 /** Creates members without connections. */
-async function talkersOf(
+async function createMembers(
   count: number,
-  {
-    tamper = (chunk: GossipChunk) => chunk,
-    hasMet = (_: PeerId): boolean => true,
-    passesOn = (): boolean => true,
-  } = {},
+  { hasMet = (_: PeerId): boolean => true, passesOn = (): boolean => true } = {},
 ) {
   for (let number = 0; number < count; number++) {
     const privateKey = await generateKeyPair()
@@ -33,9 +32,9 @@ async function talkersOf(
       privateKey,
       topic: 'room',
       listener: {
-        send(to, chunk) {
-          const passed = tamper(chunk)
-          queueMicrotask(() => talkers.find(other => other.self === to)?.gossip.receive(self, passed))
+        send(to, batch) {
+          assertMessageFits(encodeWithSchema(roomMessage, { type: 'gossip', ...batch }))
+          queueMicrotask(() => members.find(other => other.self === to)?.gossip.receive(self, batch))
           return undefined
         },
         hasMet,
@@ -43,24 +42,24 @@ async function talkersOf(
         received: (author, bytes) => heard.push(`${author} ${bytes.length}`),
       },
     })
-    talkers.push({ self, gossip, heard })
+    members.push({ self, gossip, heard })
   }
-  return talkers
+  return members
 }
 
-function adapter(left: Talker, right: Talker) {
+function connect(left: Member, right: Member) {
   left.gossip.connected(right.self)
   right.gossip.connected(left.self)
 }
 
-const hearersOf = (all: readonly Talker[]) => all.map(({ gossip }) => gossip.subscribers().size)
+const subscriberCounts = (all: readonly Member[]) => all.map(({ gossip }) => gossip.subscribers().size)
 
 describe('gossipsub', () => {
   it('delivers a message along a line of five, once to each, with its author', async () => {
-    const line = await talkersOf(5)
-    for (let at = 1; at < line.length; at++) adapter(line[at - 1]!, line[at]!)
-    await eventually(() => hearersOf(line)).toEqual([1, 2, 2, 2, 1])
-    const [first, , , , last] = line as [Talker, Talker, Talker, Talker, Talker]
+    const line = await createMembers(5)
+    for (let at = 1; at < line.length; at++) connect(line[at - 1]!, line[at]!)
+    await eventually(() => subscriberCounts(line)).toEqual([1, 2, 2, 2, 1])
+    const [first, , , , last] = line as [Member, Member, Member, Member, Member]
     await first.gossip.publish(new Uint8Array(7))
     await last.gossip.publish(new Uint8Array(261_000))
     await eventually(() => line.map(({ heard }) => heard.length)).toEqual([1, 2, 2, 2, 1])
@@ -68,48 +67,53 @@ describe('gossipsub', () => {
     expect(first.heard).toEqual([`${last.self} 261000`])
   })
   it('delivers a message in a ring once, although it arrives from two sides', async () => {
-    const ring = await talkersOf(6)
-    for (let at = 0; at < ring.length; at++) adapter(ring[at]!, ring[(at + 1) % ring.length]!)
-    await eventually(() => hearersOf(ring)).toEqual(ring.map(() => 2))
+    const ring = await createMembers(6)
+    for (let at = 0; at < ring.length; at++) connect(ring[at]!, ring[(at + 1) % ring.length]!)
+    await eventually(() => subscriberCounts(ring)).toEqual(ring.map(() => 2))
     for (let number = 0; number < 50; number++) await ring[0]!.gossip.publish(new Uint8Array(number))
     const all = Array.from({ length: 50 }, (_, number) => `${ring[0]!.self} ${number}`).sort()
-    for (const talker of ring.slice(1)) await eventually(() => talker.heard.toSorted()).toEqual(all)
+    for (const member of ring.slice(1)) await eventually(() => member.heard.toSorted()).toEqual(all)
+  })
+  it('subscribes a member that missed the first message because it was still loading', async () => {
+    const [early, late] = (await createMembers(2)) as [Member, Member]
+    early.gossip.connected(late.self)
+    await nextTask()
+    late.gossip.connected(early.self)
+    await eventually(() => subscriberCounts(members)).toEqual([1, 1])
+  })
+  it('carries the largest broadcast in one room message', async () => {
+    const [left, right] = (await createMembers(2)) as [Member, Member]
+    connect(left, right)
+    await eventually(() => subscriberCounts(members)).toEqual([1, 1])
+    const [session, name] = [2 ** 32 - 1, 'x'.repeat(nameBytesMax)]
+    const fields = { session, number: 2 ** 52, name, heard: Array(adapterPeersMax).fill(session), channel: name }
+    const bytes = encodeWithSchema(roomMessage, {
+      type: 'broadcast',
+      ...fields,
+      bytes: new Uint8Array(payloadBytesMax),
+    })
+    await left.gossip.publish(bytes)
+    await eventually(() => right.heard).toEqual([`${left.self} ${bytes.length}`])
   })
   it('continues after a member lost its connection and reconnected', async () => {
-    const [left, right] = (await talkersOf(2)) as [Talker, Talker]
-    adapter(left, right)
-    await eventually(() => hearersOf(talkers)).toEqual([1, 1])
+    const [left, right] = (await createMembers(2)) as [Member, Member]
+    connect(left, right)
+    await eventually(() => subscriberCounts(members)).toEqual([1, 1])
     left.gossip.disconnected(right.self)
     right.gossip.disconnected(left.self)
-    expect(hearersOf(talkers)).toEqual([0, 0])
-    adapter(left, right)
-    await eventually(() => hearersOf(talkers)).toEqual([1, 1])
+    expect(subscriberCounts(members)).toEqual([0, 0])
+    connect(left, right)
+    await eventually(() => subscriberCounts(members)).toEqual([1, 1])
     await left.gossip.publish(Uint8Array.of(1))
     await eventually(() => right.heard).toEqual([`${left.self} 1`])
   })
-  it('rejects a message that a member on the way altered', async () => {
-    const altered = new Uint8Array(30).fill(77)
-    const line = await talkersOf(3, {
-      tamper: chunk => {
-        const at = Buffer.from(chunk.bytes).indexOf(altered)
-        return at >= 0 ? { ...chunk, bytes: chunk.bytes.with(at, 78) } : chunk
-      },
-    })
-    adapter(line[0]!, line[1]!)
-    adapter(line[1]!, line[2]!)
-    await eventually(() => hearersOf(line)).toEqual([1, 2, 1])
-    await line[0]!.gossip.publish(altered)
-    await line[0]!.gossip.publish(new Uint8Array(31))
-    await eventually(() => line[2]!.heard).toEqual([`${line[0]!.self} 31`])
-    expect(line[1]!.heard).toEqual([`${line[0]!.self} 31`])
-  })
   it('drops messages of authors that nobody has met, which anybody could invent', async () => {
     const strangers = new Set<PeerId>()
-    const line = await talkersOf(3, { hasMet: author => !strangers.has(author) })
+    const line = await createMembers(3, { hasMet: author => !strangers.has(author) })
     strangers.add(line[0]!.self)
-    adapter(line[0]!, line[1]!)
-    adapter(line[1]!, line[2]!)
-    await eventually(() => hearersOf(line)).toEqual([1, 2, 1])
+    connect(line[0]!, line[1]!)
+    connect(line[1]!, line[2]!)
+    await eventually(() => subscriberCounts(line)).toEqual([1, 2, 1])
     await line[0]!.gossip.publish(new Uint8Array(1))
     await line[1]!.gossip.publish(new Uint8Array(2))
     await eventually(() => line[2]!.heard).toEqual([`${line[1]!.self} 2`])
@@ -119,10 +123,10 @@ describe('gossipsub', () => {
   })
   it('does not forward a message beyond a member that refuses it', async () => {
     let asked = 0
-    const line = await talkersOf(3, { passesOn: () => ++asked > 1 })
-    adapter(line[0]!, line[1]!)
-    adapter(line[1]!, line[2]!)
-    await eventually(() => hearersOf(line)).toEqual([1, 2, 1])
+    const line = await createMembers(3, { passesOn: () => ++asked > 1 })
+    connect(line[0]!, line[1]!)
+    connect(line[1]!, line[2]!)
+    await eventually(() => subscriberCounts(line)).toEqual([1, 2, 1])
     await line[0]!.gossip.publish(new Uint8Array(1))
     await eventually(() => asked).toBe(1)
     await line[0]!.gossip.publish(new Uint8Array(2))

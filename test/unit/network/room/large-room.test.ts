@@ -6,7 +6,6 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import { largeRoomNeighboursMax } from '../../../../src/network/connections/topology.ts'
 import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
-import { suspicionRate } from '../../../../src/network/gossip/failure-detector.ts'
 import { generateKeyPair } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { roomMessage } from '../../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
@@ -202,7 +201,7 @@ it(
     const adapterOfEve = adapters.mock.results.find(({ value }) => value.self === linksOf(bob)[0])!.value
     const [peer, left] = [farFrom(bob), vi.fn()]
     bob.room.on('peer-leave', left)
-    for (let number = 0; number < suspicionRate.capacity; number++) {
+    for (let number = 0; number < 8; number++) {
       const suspicion = { type: 'suspect', peer, session: 1, number, heard: [], name: '' } as const
       adapterOfEve.send(bob.room.self, encodeWithSchema(roomMessage, suspicion))
       const nextMs = performance.now() + 3000
