@@ -1,4 +1,4 @@
-// A paper as it was really written, edit by edit: as one update, and what its edits cost on the wire.
+// Replays the recorded edits of a real paper, to get the whole document and to measure what a keystroke costs on the wire.
 
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,13 +10,12 @@ import { roomMessage } from '../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
 import type { NetworkAdapter } from '../../src/network/network-adapters/network-adapter.ts'
 import { Room } from '../../src/network/room/room.ts'
-import { documentsChannelName } from '../../src/services/documents/network/document-mux.ts'
-import { muxedMessage } from '../../src/services/documents/network/messages.ts'
+import { compactUpdatesChannelName } from '../../src/services/documents/network/messages.ts'
 import { openDocument } from '../../src/services/documents/open-document.ts'
 import { batchIntervalMs } from '../../src/services/documents/sync/update-batcher.ts'
 
 const path = join(import.meta.dirname, '../../../shared/ground-truth/editing-traces/automerge-paper.json.gz')
-/** Spread over the whole of it, since clocks grow with a document. */
+/** Sampled across the whole trace, because clocks get longer as the document grows. */
 const editsOnTheWire = 200
 
 interface Trace {
@@ -34,7 +33,7 @@ export function editingTraceUpdate(): Uint8Array | null {
   return encodeStateAsUpdate(doc)
 }
 
-/** What one peer is sent for single edits, with all that a room writes around them, over the bytes of their yjs updates. */
+/** The bytes that one peer receives for single edits, including the room's framing, divided by the bytes of their yjs updates. */
 export async function wireOverheadRatio(): Promise<number> {
   const hub = new InMemoryNetwork()
   const bytes = { wire: 0, updates: 0 }
@@ -50,7 +49,7 @@ export async function wireOverheadRatio(): Promise<number> {
   const all = patches()
   const step = Math.floor(all.length / editsOnTheWire)
   const text = document.doc.getText('text')
-  document.doc.clientID = 0xfedc_ba98 // of five bytes, as fifteen of sixteen are that yjs draws
+  document.doc.clientID = 0xfedc_ba98 // Five bytes long, like 15 in 16 of the IDs that yjs picks.
   const measured = { wire: 0, updates: 0 }
   document.doc.on('update', update => {
     bytes.updates += update.length
@@ -70,18 +69,13 @@ export async function wireOverheadRatio(): Promise<number> {
   return measured.wire / measured.updates
 }
 
-/** Counts what is said of edits. */
-const counting = (link: NetworkAdapter, bytes: { wire: number }): NetworkAdapter => ({
-  ...link,
-  send(to, said) {
-    const frame = decodeOrNull(roomMessage, said, 'room')
-    const isSaid = frame?.type === 'message' || frame?.type === 'broadcast'
-    const isEdit =
-      isSaid &&
-      frame.channel === documentsChannelName &&
-      decodeOrNull(muxedMessage, frame.bytes, 'note')?.message.type === 'sync'
-    if (isEdit) bytes.wire += said.length
-    return link.send(to, said)
+/** Counts the bytes of the room messages that carry edits. */
+const counting = (adapter: NetworkAdapter, bytes: { wire: number }): NetworkAdapter => ({
+  ...adapter,
+  send(to, message) {
+    const frame = decodeOrNull(roomMessage, message, 'room')
+    if (frame?.type === 'message' && frame.channel === compactUpdatesChannelName) bytes.wire += message.length
+    return adapter.send(to, message)
   },
 })
 

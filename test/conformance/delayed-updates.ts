@@ -4,8 +4,7 @@
 import { decodeOrNull } from '../../src/network/encoding/schema-codec.ts'
 import { roomMessage } from '../../src/network/messaging/messages.ts'
 import type { RoomNetworkAdapter } from '../../src/network/room/room-network-adapter.ts'
-import { documentsChannelName } from '../../src/services/documents/network/document-mux.ts'
-import { muxedMessage } from '../../src/services/documents/network/messages.ts'
+import { compactUpdatesChannelName, documentsChannelName } from '../../src/services/documents/network/messages.ts'
 
 interface DelayedUpdate {
   readonly transaction: number
@@ -24,12 +23,9 @@ export class DelayedUpdates {
       ...adapter,
       send: (to, bytes) => {
         const frame = decodeOrNull(roomMessage, bytes, 'room')
-        const isChannelMessage = frame?.type === 'message' || frame?.type === 'broadcast'
-        if (!this.isDelayed || !isChannelMessage || frame.channel !== documentsChannelName)
+        if (this.isDelayed && frame?.type === 'request' && frame.channel === documentsChannelName) return
+        if (!this.isDelayed || frame?.type !== 'message' || frame.channel !== compactUpdatesChannelName)
           return adapter.send(to, bytes)
-        const message = decodeOrNull(muxedMessage, frame.bytes, 'message')?.message
-        if (message?.type !== 'sync') return adapter.send(to, bytes)
-        if (message.step !== 'update') return
         const update = {
           transaction: this.transaction,
           agent: Number(adapter.self),
@@ -41,8 +37,8 @@ export class DelayedUpdates {
   }
 
   /**
-   * Delivers the updates up to the given transaction of each writer. `pause` runs between updates, because a document drops
-   * those that exceed its rate limit.
+   * Delivers the updates up to the given transaction of each writer. `pause` runs between updates, so that they do not arrive as a
+   * flood.
    */
   async deliver(to: string, lastTransactions: readonly number[], pause: () => Promise<void>): Promise<void> {
     const updates = this.#delayed.get(to) ?? []

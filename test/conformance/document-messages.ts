@@ -1,23 +1,10 @@
-// The messages of shared documents against the exact bytes of yjs and y-protocols.
+// Checks the yjs and awareness updates that documents exchange against recorded bytes. We do not use the framing of y-protocols.
 
 import { Awareness, applyAwarenessUpdate, encodeAwarenessUpdate } from 'y-protocols/awareness'
 import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateAsUpdateV2, encodeStateVector } from 'yjs'
 import { fromHex, toHex } from '../../src/engine/core/bytes.ts'
 import { failCheck } from '../../src/engine/core/failed-check.ts'
-import { encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
-import { type DocumentMessage, documentMessage } from '../../src/services/documents/network/messages.ts'
-import {
-  casesByField,
-  type Format,
-  hex,
-  integer,
-  listOf,
-  mapOf,
-  objectOf,
-  optional,
-  parseJson,
-  text,
-} from './format.ts'
+import { casesByField, type Format, hex, listOf, mapOf, objectOf, optional, parseJson, text } from './format.ts'
 import { type CaseResult, compare, defineTopic } from './topic.ts'
 
 interface BytesCase {
@@ -60,7 +47,7 @@ export const documentMessages = defineTopic<BytesCase>({
       if (facts.updateB !== null) updates.push(facts.updateB)
       return sessionCases(facts, [...updates])
     })
-    const messages = casesByField((name, fact) => messageCases(name, fact, updates))
+    const messages = casesByField((name, fact) => messageCases(name, fact))
     return [...found, ...messages(facts, '')]
   },
   check: checkDocumentMessages,
@@ -88,41 +75,17 @@ function sharedTypeJson(doc: Doc, name: string, expected: unknown): unknown {
 }
 
 /** Null for an unknown field. */
-function messageCases(name: string, fact: unknown, updates: readonly string[]): readonly BytesCase[] | null {
+function messageCases(name: string, fact: unknown): readonly BytesCase[] | null {
   const bytesCase = (actual: () => string): BytesCase[] => [{ name, expected: hexText(fact, name), actual }]
-  const stateVectorOf = (doc: Doc) =>
-    encodeMessage({ type: 'sync', step: 'stateVector', bytes: encodeStateVector(doc) })
   const [, clientId] = /^awareness_update_client(\d+)$/.exec(name) ?? []
   if (clientId !== undefined) return bytesCase(() => reencodeAwareness(hex()(fact, name), Number(clientId)))
-  switch (name) {
-    case 'syncStep1_emptyDoc_withOuterType0':
-      return bytesCase(() => stateVectorOf(new Doc()))
-    case 'syncStep1_docA':
-      return bytesCase(() => stateVectorOf(documentOf(updates)))
-    case 'syncStep2_docA_full':
-      return bytesCase(() =>
-        encodeMessage({ type: 'sync', step: 'missing', bytes: encodeStateAsUpdate(documentOf(updates)) }),
-      )
-    case 'update_msg_firstUpdate':
-      return bytesCase(() => encodeMessage({ type: 'sync', step: 'update', bytes: fromHex(updates[0]!) }))
-    case 'message_types':
-      return [...mapOf(integer)(fact, name)].map(([type, expected]) => ({
-        name: `${name}, ${type}`,
-        expected,
-        actual: () => messageTypeNumber(type),
-      }))
-    case 'tiebreak':
-      return [...mapOf(text)(fact, name)].map(([edits, expected]) => ({
-        name: `${name}, ${edits}`,
-        expected,
-        actual: concurrentInsertions(edits),
-      }))
-    default:
-      return null
-  }
+  if (name !== 'tiebreak') return null
+  return [...mapOf(text)(fact, name)].map(([edits, expected]) => ({
+    name: `${name}, ${edits}`,
+    expected,
+    actual: concurrentInsertions(edits),
+  }))
 }
-
-const encodeMessage = (message: DocumentMessage): string => toHex(encodeWithSchema(documentMessage, message))
 
 function documentOf(updates: readonly string[]): Doc {
   const doc = new Doc()
@@ -130,34 +93,12 @@ function documentOf(updates: readonly string[]): Doc {
   return doc
 }
 
-/** The awareness state as a message, without the type and the length before it. */
 function reencodeAwareness(update: Uint8Array, clientId: number): string {
   const awareness = new Awareness(new Doc())
   applyAwarenessUpdate(awareness, update, null)
   const bytes = encodeAwarenessUpdate(awareness, [clientId])
   awareness.destroy()
-  const header = toHex(Uint8Array.of(messageTypeNumber('awareness')!, bytes.length))
-  const message = encodeMessage({ type: 'awareness', bytes })
-  return message.startsWith(header) ? message.slice(header.length) : message
-}
-
-const bytes = Uint8Array.of(0)
-const exampleMessages: Readonly<Record<string, { readonly message: DocumentMessage; readonly at: number }>> = {
-  sync: { message: { type: 'sync', step: 'update', bytes }, at: 0 },
-  awareness: { message: { type: 'awareness', bytes }, at: 0 },
-  auth: { message: { type: 'auth', kind: 'permissionDenied', reason: 'no' }, at: 0 },
-  queryAwareness: { message: { type: 'queryAwareness' }, at: 0 },
-  syncStep1: { message: { type: 'sync', step: 'stateVector', bytes }, at: 1 },
-  syncStep2: { message: { type: 'sync', step: 'missing', bytes }, at: 1 },
-  update: { message: { type: 'sync', step: 'update', bytes }, at: 1 },
-}
-
-/** The byte that tells the type. */
-function messageTypeNumber(type: string): number | null {
-  const example = exampleMessages[type]
-  return example === undefined
-    ? null
-    : Number.parseInt(encodeMessage(example.message).slice(2 * example.at, 2 * example.at + 2), 16)
+  return toHex(bytes)
 }
 
 /** `client3 "aaa"@0 || client5 "bbb"@0` */

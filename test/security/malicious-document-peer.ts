@@ -1,59 +1,69 @@
-// A document with some text, and a malicious peer that can send any message about it.
+// Ann has a stored document with some text, and Eve can send her anything about it. Uses fake timers.
 
 import { vi } from 'vitest'
-import { ByteWriter } from '../../src/engine/core/byte-reader-writer.ts'
 import { fromHex } from '../../src/engine/core/bytes.ts'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { syncMessages } from '../../src/services/documents/network/chunking.ts'
-import { documentsChannelName } from '../../src/services/documents/network/document-mux.ts'
 import {
   type DocumentMessage,
+  type DocumentRequest,
+  documentResponse,
+  documentsChannelName,
   muxedMessage,
-  type SyncStep,
-  stateDigestBytesMax,
+  muxedRequest,
 } from '../../src/services/documents/network/messages.ts'
+import type { OpenDocumentOptions } from '../../src/services/documents/open-document.ts'
 import { MemoryDatabase } from '../../src/services/documents/storage/in-memory-store.ts'
-import { emptyStateDigest } from '../../src/services/documents/sync/state-digest.ts'
+import { emptyStateDigest } from '../../src/services/documents/sync/encoded-state-cache.ts'
 import { documentIdOf } from '../../src/services/documents/write-permission.ts'
-import { eventually } from '../unit/network/eventually.ts'
-import { encodedStateOf, InMemoryRooms, insertText } from '../unit/services/documents/in-memory-rooms.ts'
+import { InMemoryRooms, insertText } from '../unit/services/documents/in-memory-rooms.ts'
 
-export const ann = peerId('ann')
-export const documentId = documentIdOf({ name: 'notes' })
+export { bytesOf, times } from '../unit/services/documents/raw-updates.ts'
 
-/** The peer has announced itself. */
-export async function joinMaliciousPeer(stateDigest: Uint8Array = heartbeat.stateDigest) {
-  const rooms = new InMemoryRooms()
-  const member = rooms.join('ann')
-  insertText(member, 'precious')
-  const room = rooms.room('eve')
-  const channel = room.channel(documentsChannelName, { message: muxedMessage })
-  await eventually(() => room.peers.size).toBe(1)
-  const send = (message: DocumentMessage, to = ann) => channel.send(to, { document: documentId, message })
-  await send({ ...heartbeat, stateDigest })
-  await eventually(() => member.document.status.peerCount).toBe(1)
-  return { member, send, before: encodedStateOf(member.document.doc), rooms }
+export const heartbeat = {
+  type: 'heartbeat',
+  stateDigest: fromHex(emptyStateDigest),
+  expectsReply: false,
+  writerProof: null,
+} as const
+
+interface Setup extends Pick<OpenDocumentOptions, 'owner' | 'permit'> {
+  readonly database?: MemoryDatabase
+  readonly text?: string
+  readonly rooms?: InMemoryRooms
 }
 
-/** With fake timers, and a member that stores the document. Nobody asks the malicious peer for edits. */
-export async function attackStoredDocument(database = new MemoryDatabase(), text = 'precious') {
+export async function attackStoredDocument(setup: Setup = {}) {
   vi.useFakeTimers()
-  const rooms = new InMemoryRooms()
-  const options = { storage: async () => database.open() }
+  const { database = new MemoryDatabase(), text = 'precious', rooms = new InMemoryRooms(), ...access } = setup
+  const options = { ...access, storage: async () => database.open() }
   const member = rooms.join('ann', options)
   insertText(member, text)
   const eve = rooms.room('eve')
-  const channel = eve.channel(documentsChannelName, { message: muxedMessage })
-  const post = (message: DocumentMessage) => channel.send(ann, { document: documentId, message })
+  const channel = eve.channel(documentsChannelName, {
+    message: muxedMessage,
+    request: muxedRequest,
+    response: documentResponse,
+  })
+  const document = documentIdOf({ name: 'notes', owner: access.owner })
+  const post = (message: DocumentMessage) => channel.send(member.room.self, { document, alias: 0, message })
+  const request = (request: DocumentRequest) => channel.request(member.room.self, { document, request })
   await vi.advanceTimersByTimeAsync(100)
-  await post({ ...heartbeat, stateDigest: fromHex(emptyStateDigest) })
-  const send = async (step: SyncStep, bytes: Uint8Array) => {
-    for (const message of syncMessages(step, bytes, 1)) await post(message)
+  await post(heartbeat)
+
+  /** Sends an update as a new edit. */
+  const send = async (bytes: Uint8Array) => {
+    await post({ type: 'update', bytes })
     await vi.advanceTimersByTimeAsync(10)
   }
-  const join = async (name: string, waitMs = 100) => {
-    const newcomer = rooms.join(name)
-    await vi.advanceTimersByTimeAsync(waitMs)
+  /** Asks Ann to catch up, and answers her request with this diff. */
+  const serve = async (bytes: Uint8Array) => {
+    const stop = channel.onRequest(() => ({ size: bytes.length, bytes }))
+    void request({ type: 'catchUp' }).catch(() => {})
+    await vi.advanceTimersByTimeAsync(10)
+    stop()
+  }
+  const join = async (name: string) => {
+    const newcomer = rooms.join(name, access.owner === undefined ? {} : { owner: access.owner })
+    await vi.advanceTimersByTimeAsync(100)
     return newcomer
   }
   const reload = async () => {
@@ -62,30 +72,5 @@ export async function attackStoredDocument(database = new MemoryDatabase(), text
     await reloaded.document.loaded
     return reloaded
   }
-  return { member, eve, rooms, database, post, send, join, reload }
+  return { member, eve, rooms, database, post, request, send, serve, join, reload }
 }
-
-type UpdatePart = number | string | Uint8Array
-
-/** Numbers are written as variable-length integers, strings with their length, and bytes as they are. */
-export function bytesOf(...parts: readonly (UpdatePart | readonly UpdatePart[])[]): Uint8Array {
-  const writer = new ByteWriter()
-  for (const part of parts.flat()) {
-    if (typeof part === 'number') writer.varUint(part)
-    else if (typeof part === 'string') writer.text(part)
-    else writer.rawBytes(part)
-  }
-  return writer.finish()
-}
-
-export const times = (count: number, partsOf: (index: number) => readonly UpdatePart[]): UpdatePart[] =>
-  Array.from({ length: count }, (_, index) => partsOf(index)).flat()
-
-export const heartbeat = {
-  type: 'heartbeat',
-  stateDigest: new Uint8Array(stateDigestBytesMax),
-  expectsReply: false,
-  writerProof: null,
-} as const
-
-export const update = (bytes: Uint8Array): DocumentMessage => ({ type: 'sync', step: 'update', bytes })

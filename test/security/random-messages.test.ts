@@ -8,8 +8,7 @@ import type { Schema } from '../../src/engine/core/schema.ts'
 import { SeededRandom } from '../../src/engine/core/seeded-random.ts'
 import { encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
 import { type RoomMessage, roomMessage } from '../../src/network/messaging/messages.ts'
-import { documentsChannelName } from '../../src/services/documents/network/document-mux.ts'
-import { type MuxedMessage, muxedMessage } from '../../src/services/documents/network/messages.ts'
+import { documentsChannelName, type MuxedMessage, muxedMessage } from '../../src/services/documents/network/messages.ts'
 import { documentIdOf } from '../../src/services/documents/write-permission.ts'
 import { filesChannelName, filesMessage, pieceRequest } from '../../src/services/files/messages.ts'
 import { withServices } from '../../src/services/join-room.ts'
@@ -56,6 +55,7 @@ it.each(Array.from({ length: seedCount }, (_, index) => index + 1))('seed %i', a
     })
     const heartbeat: MuxedMessage = {
       document: documentIdOf({ name: 'notes' }),
+      alias: 0,
       message: {
         type: 'heartbeat',
         stateDigest: new Uint8Array(8),

@@ -195,8 +195,8 @@ export class DocumentConnectionController implements ReactiveController {
     addEventListener('online', network)
     addEventListener('offline', network)
     this.#unsubscribers = [
-      document.on('status', status => this.#statusChanged(status)),
-      document.on('progress', ({ bytes, size }) => {
+      document.on('status-change', status => this.#statusChanged(status)),
+      document.on('sync-progress', ({ bytes, size }) => {
         this.receivedPercent = bytes < size ? Math.floor((100 * bytes) / size) : null
         this.#updateThrottled()
       }),

@@ -8,7 +8,7 @@ export function trackShownWarning(document: Pick<SharedDocument, 'on'>): () => D
   document.on('warning', warning => {
     if (shown === null || isHarmless(shown) || !isHarmless(warning)) shown = warning
   })
-  document.on('status', ({ storage, canWrite }) => {
+  document.on('status-change', ({ storage, canWrite }) => {
     if (canWrite && shown?.is === 'unshared') shown = null
     if (storage === 'saved' && isTransient(shown)) shown = null
   })

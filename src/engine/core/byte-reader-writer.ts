@@ -145,6 +145,13 @@ export class ByteReader {
     }
   }
 
+  /** A copy of all unread bytes. */
+  rest(): Uint8Array {
+    const start = this.#offset
+    this.#offset = this.#bytes.length
+    return new Uint8Array(this.#bytes.subarray(start))
+  }
+
   /** The number of unread bytes, which limits the length of a valid list. */
   get remaining(): number {
     return this.#bytes.length - this.#offset

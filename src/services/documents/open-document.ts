@@ -6,10 +6,11 @@ import { toHex } from '../../engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
 import { startTimeout } from '../../network/async/unthrottled-timers.ts'
+import type { Room } from '../../network/room/room.ts'
 import {
   type DocumentChannel,
   type DocumentChannelListener,
-  type DocumentRoom,
+  type DocumentSender,
   openDocumentChannel,
 } from './network/document-mux.ts'
 import type { WriterProof } from './network/messages.ts'
@@ -37,21 +38,17 @@ const documentNameLengthMax = 256
 export interface OpenDocumentOptions {
   /** `memory` stores nothing, and a function opens a custom store. Default: IndexedDB. */
   readonly storage?: 'browser' | 'memory' | (() => Promise<DocumentStore>)
-  /** The public key of the owner, who decides who may write. Without one everyone in the room may. */
+  /** The owner's public key. Without one, everyone in the room may write. */
   readonly owner?: string
   /** Allows this tab to write a document with an owner. */
   readonly permit?: WritePermit
 }
 
-/** Of documents that are still saving their last edits, by name. Loading one again must not overtake that. */
+/** Documents that are still saving their last edits, by database name. Reopening one has to wait for that. */
 const closingDatabases = new Map<string, Promise<void>>()
 
-/** Without a room the document is only stored, and not shared. */
-export function openDocument(
-  room: DocumentRoom | null,
-  name: string,
-  options: OpenDocumentOptions = {},
-): SharedDocument {
+/** Without a room, the document is stored but not shared. */
+export function openDocument(room: Room | null, name: string, options: OpenDocumentOptions = {}): SharedDocument {
   if (name.length === 0 || name.length > documentNameLengthMax)
     throw new RangeError(`document: expected a name of 1 to ${documentNameLengthMax} characters, got ${name.length}`)
   return new OpenDocument(room, name, options)
@@ -67,7 +64,7 @@ class OpenDocument implements SharedDocument {
   readonly #identity: DocumentIdentity
   readonly #databaseName: string
   readonly #self: PeerId
-  readonly #channel: DocumentChannel
+  readonly #channel: DocumentChannel | null
   readonly #synchronizer: DocumentSynchronizer
   readonly #awarenessSync: AwarenessSync
   readonly #persistence: DocumentPersistence
@@ -75,7 +72,7 @@ class OpenDocument implements SharedDocument {
   #status: DocumentStatus
   #closing: Promise<void> | null = null
 
-  constructor(room: DocumentRoom | null, name: string, { owner, permit, storage = 'browser' }: OpenDocumentOptions) {
+  constructor(room: Room | null, name: string, { owner, permit, storage = 'browser' }: OpenDocumentOptions) {
     this.name = name
     const updates = this.#updates
     const { doc } = this
@@ -90,12 +87,12 @@ class OpenDocument implements SharedDocument {
       onWarning({ is: 'security', peer, message })
       room?.ban(peer, `document ${name}: ${message}`)
     }
-    this.#channel = room === null ? offlineChannel : openDocumentChannel(room, documentId, this.#channelListener())
-    const channel = this.#channel
+    this.#channel = room && openDocumentChannel(room, documentId, this.#channelListener())
+    const channel = this.#channel ?? offlineChannel
     this.#awarenessSync = new AwarenessSync({
       doc,
-      announce: (to, message) => channel.announce(to, message),
-      multicast: message => void this.#synchronizer.multicast([message]),
+      reply: (to, message) => channel.reply(to, message),
+      multicast: message => this.#synchronizer.multicast(message),
       mayWrite: peer => this.#mayPeerWrite(peer),
       onMisbehavingPeer,
     })
@@ -104,13 +101,11 @@ class OpenDocument implements SharedDocument {
       channel,
       canWrite: () => this.#canWrite,
       writerProof: () => this.#writerProof,
-      mayWrite: (peer, proof) => mayWrite(identity, peer, proof),
-      writerOfClient: client => (this.mayWrite(client) ? this.#awarenessSync.peerOf(client) : null),
-      peers: () => room?.peers ?? noPeers,
-      now: () => performance.now(),
+      verifyWriter: (peer, proof) => mayWrite(identity, peer, proof),
+      charge: (peer, work) => room!.charge(peer, work),
       onStatusChange,
-      onPeerJoined: peer => this.#awarenessSync.sendOwnStateTo(peer),
-      onProgress: progress => void this.#events.emit('progress', progress),
+      onPeerFound: peer => this.#awarenessSync.sendOwnStateTo(peer),
+      onProgress: progress => void this.#events.emit('sync-progress', progress),
       onWarning,
       onMisbehavingPeer,
     })
@@ -119,7 +114,8 @@ class OpenDocument implements SharedDocument {
     this.#persistence = new DocumentPersistence({ updates, openStore, onStatusChange, onWarning })
     this.#status = this.#currentStatus()
     const startSync = () => this.#synchronizer.start()
-    const stopWaiting = startTimeout(storeOpenTimeoutMs, startSync) // the transaction of a frozen tab can block an open store
+    // A frozen tab's transaction can block the store indefinitely.
+    const stopWaiting = startTimeout(storeOpenTimeoutMs, startSync)
     this.loaded = this.#persistence.loaded.then(startSync).finally(stopWaiting)
     this.versions = new StoredVersionHistory({
       doc,
@@ -146,22 +142,9 @@ class OpenDocument implements SharedDocument {
     const couldWrite = this.#canWrite
     this.#writerProof = this.#proofOf(permit)
     if (this.#canWrite === couldWrite || this.#closing !== null) return
-    if (couldWrite) void this.#withdrawProof()
-    else this.#announcePermission()
-    this.#emitStatusIfChanged()
-  }
-
-  /** Peers remember a proof until the document is closed, and then forget the presence too. */
-  async #withdrawProof(): Promise<void> {
-    await this.#synchronizer.sendBatchedEdits()
-    if (this.#closing !== null) return
-    void this.#channel.broadcast({ type: 'closed' })
-    this.#announcePermission()
-  }
-
-  #announcePermission(): void {
+    if (couldWrite) void this.#synchronizer.drain()
     this.#synchronizer.broadcastHeartbeat(true)
-    this.awareness.setLocalState(this.awareness.getLocalState())
+    this.#emitStatusIfChanged()
   }
 
   #proofOf(permit: WritePermit | null): WriterProof | null {
@@ -180,7 +163,7 @@ class OpenDocument implements SharedDocument {
   }
 
   #mayPeerWrite(peer: PeerId): boolean {
-    return this.#synchronizer.peerStates.get(peer)?.mayWrite === true
+    return this.#synchronizer.peers.get(peer)?.isWriter === true
   }
 
   flush(): Promise<boolean> {
@@ -203,11 +186,11 @@ class OpenDocument implements SharedDocument {
   async #close(): Promise<void> {
     globalThis.removeEventListener?.('pagehide', this.#flushOnPageHide)
     this.#awarenessSync.close()
-    const editsSent = this.#synchronizer.sendBatchedEdits()
+    const drained = this.#synchronizer.drain()
     this.#synchronizer.close()
     const saved = this.#persistence.close()
     closingDatabases.set(this.#databaseName, saved)
-    await Promise.all([this.#channel.close(editsSent), saved]).finally(() => {
+    await Promise.all([this.#channel?.close(drained), saved]).finally(() => {
       if (closingDatabases.get(this.#databaseName) === saved) closingDatabases.delete(this.#databaseName)
     })
     this.#updates.close()
@@ -218,28 +201,29 @@ class OpenDocument implements SharedDocument {
 
   #channelListener(): DocumentChannelListener {
     return {
-      onPeerJoined: peer => this.#synchronizer.handlePeerJoined(peer),
-      onRouteChanged: peer => this.#synchronizer.handleRouteChanged(peer),
+      onPeerReachable: peer => this.#synchronizer.handlePeerReachable(peer),
       onPeerLeft: peer => {
         this.#awarenessSync.handlePeerLeft(peer)
         this.#synchronizer.handlePeerLeft(peer)
       },
       onMessage: (from, message) => {
+        if (!this.#synchronizer.isActive) return
+        if (message.type === 'awareness') return this.#awarenessSync.handleUpdate(from, message.bytes)
         if (message.type === 'closed') this.#awarenessSync.handlePeerLeft(from)
-        this.#awarenessSync.handleMessage(from, message)
         this.#synchronizer.handleMessage(from, message)
       },
+      onRequest: (from, request) => this.#synchronizer.handleRequest(from, request),
       onRoomLeft: () => this.#synchronizer.close(),
     }
   }
 
   #currentStatus(): DocumentStatus {
-    const { sync, peerStates } = this.#synchronizer
-    const writerCount = [...peerStates.values()].filter(({ mayWrite }) => mayWrite).length
+    const { sync, peers } = this.#synchronizer
+    const writerCount = [...peers.values()].filter(({ isWriter }) => isWriter).length
     return {
       sync,
       storage: this.#persistence.storage,
-      peerCount: peerStates.size,
+      peerCount: peers.size,
       writerCount,
       canWrite: this.#canWrite,
     }
@@ -250,7 +234,7 @@ class OpenDocument implements SharedDocument {
     const isSame = (Object.keys(now) as (keyof DocumentStatus)[]).every(field => before[field] === now[field])
     if (isSame) return
     this.#status = now
-    this.#events.emit('status', now)
+    this.#events.emit('status-change', now)
   }
 }
 
@@ -263,14 +247,10 @@ function storeOpenerFor(
   return storage === 'browser' ? () => closing.then(() => openIndexedDbStore(name)) : null
 }
 
-const noPeers = new Map<PeerId, never>()
-
-const offlineChannel: DocumentChannel = {
-  send: async () => {},
-  acquireResponsePermit: async () => () => {},
-  broadcast: async () => {},
-  announce: () => {},
-  multicast: async () => {},
-  isOrdered: () => true,
-  close: async () => {},
+const offlineChannel: DocumentSender = {
+  isLinked: () => false,
+  multicast() {},
+  broadcast() {},
+  reply() {},
+  request: async () => null,
 }

@@ -9,18 +9,18 @@ export interface SharedDocument {
   readonly name: string
   /** Editor bindings for yjs can use it directly. */
   readonly doc: Doc
-  /** Presence, for editor bindings for yjs. The states of peers are not verified: they can contain anything. */
+  /** Presence, as editor bindings expect it. Peers' states are not verified and can contain anything. */
   readonly awareness: Awareness
   readonly status: DocumentStatus
   /** Resolves when `doc` contains what was stored in this browser, or when storage is unavailable. */
   readonly loaded: Promise<void>
   readonly versions: VersionHistory
-  /** Whether the edits of this client of `awareness` are accepted. If there is an owner, only writers may edit. */
+  /** Whether the participant with this `awareness` client ID may edit. */
   mayWrite(client: number): boolean
-  /** Replaces the permit of this tab. Throws `PermissionError`, and keeps the one before, if it is not valid for this document. */
+  /** Replaces this tab's permit. If the new one is invalid, throws `PermissionError` and keeps the old one. */
   setPermit(permit: WritePermit | null): void
   on<Name extends keyof DocumentEvents>(name: Name, listener: (event: DocumentEvents[Name]) => void): () => void
-  /** Resolves to true when the present state of `doc` is on disk, and to false if it cannot be stored. */
+  /** Resolves to true when the current state of `doc` is on disk, and to false if it cannot be stored. */
   flush(): Promise<boolean>
   /** Encodes the whole document as one yjs update. */
   export(): Uint8Array
@@ -32,11 +32,11 @@ export interface SharedDocument {
 
 export interface DocumentStatus {
   /**
-   * `alone`: no peer has the document open. `synced`: everything that a writer had when it was found has arrived, and no edits
-   * of a present one were left out. Readers pass nothing on: see `writerCount`.
+   * `alone`: no peer has the document open. `synced`: we have caught up with a writer, and no writer's edits are known to be
+   * missing. Readers do not serve the document, so check `writerCount` too.
    */
   readonly sync: 'alone' | 'syncing' | 'synced'
-  /** `saved`: the present state of `doc` is on disk. `memory`: it cannot be stored, for the reason given by `warning`. */
+  /** `saved`: the current state of `doc` is on disk. `memory`: it cannot be stored, for the reason given by `warning`. */
   readonly storage: 'opening' | 'saving' | 'saved' | 'memory'
   /** The number of peers that have the document open. */
   readonly peerCount: number
@@ -47,35 +47,35 @@ export interface DocumentStatus {
 }
 
 export interface DocumentEvents {
-  status: DocumentStatus
-  /** A part of a large update was received. */
-  progress: { readonly bytes: number; readonly size: number }
+  'status-change': DocumentStatus
+  /** Part of a large download has arrived. */
+  'sync-progress': { readonly bytes: number; readonly size: number }
   warning: DocumentWarning
 }
 
 export type DocumentWarning =
-  /** The document cannot be stored. It stays in memory; storing is tried again, unless the store has failed to open. */
+  /** The document cannot be stored. It stays in memory, and we retry unless the store failed to open. */
   | { readonly is: 'storage'; readonly reason: StorageErrorReason; readonly message: string }
   /** A peer violated the protocol, and was disconnected. */
   | { readonly is: 'security'; readonly peer: PeerId; readonly message: string }
-  /** The edits of a peer cannot be read here, usually because it uses a newer version of yjs. */
+  /** A peer's edits cannot be applied, usually because it uses a newer version of yjs. */
   | { readonly is: 'incompatible'; readonly peer: PeerId }
-  /** With the edits of this peer, the document would be too large: some of them are missing. */
+  /** Some of a peer's edits were rejected because the document would become too large. */
   | { readonly is: 'tooLarge'; readonly peer: PeerId }
-  /** An edit in this tab is larger than a document may be. It is kept and stored here; peers may refuse it and later ones. */
+  /** An edit in this tab is larger than a document may be. It is kept and stored, but peers may reject it and later edits. */
   | { readonly is: 'editTooLarge' }
   /** A peer without write permission sent an edit, which was rejected. */
   | { readonly is: 'reader'; readonly peer: PeerId }
-  /** `doc` was edited in this tab, which has no write permission: the edit is not shared. */
+  /** This tab edited `doc` without write permission, so the edit is not shared. */
   | { readonly is: 'unshared' }
 
-/** `damaged`: some stored updates cannot be decoded, and the others were loaded; or what was loaded cannot be encoded for peers. */
+/** `damaged`: some stored updates could not be decoded and were skipped, or the document cannot be encoded for peers. */
 export type StorageErrorReason = 'missing' | 'blocked' | 'full' | 'damaged' | 'failed'
 
 /** Named versions of a document, stored in this browser. */
 export interface VersionHistory {
   list(): Promise<readonly DocumentVersion[]>
-  /** Saves the present state as a version. */
+  /** Saves the current state as a version. */
   save(name: string): Promise<DocumentVersion>
   /** Returns the version as a separate document. */
   read(id: number): Promise<Doc>
@@ -89,6 +89,6 @@ export interface DocumentVersion {
   readonly name: string
   /** `replaced`: saved automatically before another version was restored. */
   readonly kind: 'saved' | 'replaced'
-  /** Milliseconds since 1970, by the clock of this computer. */
+  /** Milliseconds since 1970, by this computer's clock. */
   readonly savedMs: number
 }

@@ -1,5 +1,5 @@
-// Write access for documents with an owner. The owner signs the public key of a writer, and that key signs the id of the peer
-// that writes. Peers accept updates only from a peer that has proved this, so the updates themselves need no signatures.
+// Write access for documents with an owner. The owner signs a writer's public key, and that key signs the writer's peer ID. The room
+// authenticates every sender, so the updates themselves need no signatures.
 
 import {
   publicKeyBytes,
@@ -14,7 +14,7 @@ import { concatBytes, fromHex, toHex, utf8Encode } from '../../engine/core/bytes
 import type { PeerId } from '../../engine/core/ids.ts'
 import { documentIdBytes, type WriterProof } from './network/messages.ts'
 
-/** The secret key of a writer and the grant for it, in hexadecimal. An owner needs no grant. */
+/** A writer's secret key and its grant, in hexadecimal. An owner needs no grant. */
 export interface WritePermit {
   readonly secretKey: string
   readonly grant?: string
@@ -29,7 +29,7 @@ export interface DocumentKeys {
 /** Documents with the same name and different owners are different documents. */
 export interface DocumentIdentity {
   readonly name: string
-  /** The public key of the owner. Without one everyone may write. */
+  /** The owner's public key. Without one, everyone may write. */
   readonly owner?: string | undefined
 }
 
@@ -89,7 +89,7 @@ export function createWriterProof(
   throw new PermissionError('permit.grant: expected one that the owner signed for this key and this document')
 }
 
-/** Verifies the proof of a peer. Without an owner everyone may write. */
+/** Verifies a peer's proof. Without an owner, everyone may write. */
 export function mayWrite({ name, owner }: DocumentIdentity, peer: PeerId, writerProof: WriterProof | null): boolean {
   if (owner === undefined) return true
   if (writerProof === null) return false

@@ -3,7 +3,7 @@
 import { IndexeddbPersistence } from 'y-indexeddb'
 import { applyUpdate, Doc } from 'yjs'
 import { joinRoom } from '../../../src/network/join-room.ts'
-import type { DocumentRoom } from '../../../src/services/documents/network/document-mux.ts'
+import type { Room } from '../../../src/network/room/room.ts'
 import { openDocument } from '../../../src/services/documents/open-document.ts'
 import { type DocumentLibrary, openText, type SharedText, type SharedTextAddress } from './document-libraries.ts'
 
@@ -39,7 +39,7 @@ declare global {
 const typingPauseMs = 40
 const kept = 'kept'
 let text: SharedText
-let room: DocumentRoom
+let room: Room
 let echoes: BroadcastChannel
 
 window.documentsBench = {

@@ -1,30 +1,32 @@
-// The messages between peers that have the same document open. The first four are those of y-protocols, byte for byte: an
-// outer type, then what `y-protocols/sync`, `y-protocols/awareness` and `y-protocols/auth` write. The others are our own.
+// Wire schemas for peers that have the same document open.
 
 import { publicKeyBytes, signatureBytes } from '../../../algorithms/crypto/ed25519.ts'
 import {
   bool,
   bytesOf,
-  enumOf,
   type Infer,
+  intBetween,
   nullable,
   record,
-  textOf,
+  type Schema,
   uint,
   variantOf,
 } from '../../../engine/core/schema.ts'
 import { payloadBytesMax } from '../../../network/messaging/messages.ts'
+import { diffPageBytesMax, stateVectorBytesMax } from '../limits.ts'
 
-/** A message of the room has this much space for an update: less than a kilobyte is needed for what surrounds it. */
+/** Channel names are one letter long because every message contains one. */
+export const documentsChannelName = 'd'
+export const compactUpdatesChannelName = 'e'
+
+/** The largest update that fits in one message. Peers fetch a larger one. */
 export const updateBytesMax = payloadBytesMax - 1024
-/** Larger updates are sent in chunks, so that other messages can be sent in between. */
-export const chunkBytesMax = 131_072
 export const awarenessBytesMax = 65_536
-const reasonBytesMax = 256
 export const documentIdBytes = 16
 export const stateDigestBytesMax = 16
+export const aliasBits = 24
 
-/** Proves that a peer may write: the owner signed the key of the writer, and that key signed the id of the peer. */
+/** Proves that a peer may write: the owner signed the writer's key, and that key signed the peer's ID. */
 const writerProofSchema = record({
   writer: bytesOf(publicKeyBytes),
   grant: bytesOf(signatureBytes),
@@ -32,28 +34,57 @@ const writerProofSchema = record({
 })
 export type WriterProof = Infer<typeof writerProofSchema>
 
-/** `stateVector` requests an update, `missing` answers it, and `update` is a new edit. */
-const syncStep = enumOf('stateVector', 'missing', 'update')
-
-export const documentMessage = variantOf({
-  sync: { step: syncStep, bytes: bytesOf(updateBytesMax) },
+const documentMessage = variantOf({
+  /** A yjs update. */
+  update: { bytes: bytesOf(updateBytesMax) },
+  /** An awareness update, as y-protocols encodes it. */
   awareness: { bytes: bytesOf(awarenessBytesMax) },
-  auth: { kind: enumOf('permissionDenied'), reason: textOf(reasonBytesMax) },
-  queryAwareness: {},
   /** The sender has the document open, in this state. */
   heartbeat: {
     stateDigest: bytesOf(stateDigestBytesMax),
     expectsReply: bool,
     writerProof: nullable(writerProofSchema),
   },
-  /** A part of a `sync` message that would be too large. */
-  chunk: { transfer: uint, step: syncStep, at: uint, size: uint, bytes: bytesOf(chunkBytesMax) },
-  /** The sender closed the document. */
   closed: {},
 })
 export type DocumentMessage = Infer<typeof documentMessage>
-export type SyncStep = Infer<typeof syncStep>
 
-/** A shorter key than the id could mean another document to its receiver than to its sender, who may have reloaded. */
-export const muxedMessage = record({ document: bytesOf(documentIdBytes), message: documentMessage })
+const documentRequest = variantOf({
+  /** Asks for the edits that this state vector lacks. A nonzero offset continues the previous diff. */
+  diff: { stateVector: bytesOf(stateVectorBytesMax), offset: uint },
+  /** Asks the receiver to fetch an edit that is too large for a message. It responds once it has done so. */
+  catchUp: {},
+})
+export type DocumentRequest = Infer<typeof documentRequest>
+
+/** One page of a diff of `size` bytes. Null in response to `catchUp`, or if the peer cannot serve the document. */
+export const documentResponse = nullable(record({ size: uint, bytes: bytesOf(diffPageBytesMax) }))
+export type DocumentResponse = Infer<typeof documentResponse>
+
+const documentId = bytesOf(documentIdBytes)
+/** The sender's short name for the document. */
+const alias = intBetween(0, 2 ** aliasBits - 1)
+
+export const muxedMessage = record({ document: documentId, alias, message: documentMessage })
 export type MuxedMessage = Infer<typeof muxedMessage>
+
+export const muxedRequest = record({ document: documentId, request: documentRequest })
+export type MuxedRequest = Infer<typeof muxedRequest>
+
+export interface CompactUpdate {
+  readonly alias: number
+  readonly bytes: Uint8Array
+}
+
+/** Three bytes of alias, then the update up to the end of the message. A keystroke is hardly longer than a document ID. */
+export const compactUpdate: Schema<CompactUpdate> = {
+  ...record({ alias, bytes: bytesOf(updateBytesMax) }),
+  write({ alias, bytes }, to) {
+    for (const shift of [0, 8, 16]) to.byte((alias >> shift) & 0xff)
+    to.rawBytes(bytes)
+  },
+  read: from => ({
+    alias: from.byte() | (from.byte() << 8) | (from.byte() << 16),
+    bytes: from.rest(),
+  }),
+}

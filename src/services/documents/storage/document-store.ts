@@ -4,10 +4,10 @@
 import type { DocumentVersion, StorageErrorReason } from '../public-types.ts'
 
 /**
- * S1 `load` returns all appended updates, the oldest first, also after the store was reopened.
- * S2 `append` resolves to the number of stored updates when the new one would survive a crash.
- * S3 Several tabs can have a store open: no update of any of them is lost.
- * S4 `compact` replaces all updates by one, or changes nothing if it fails.
+ * S1 `load` returns all appended updates, oldest first, even after the store is reopened.
+ * S2 `append` resolves to the number of stored updates once the new one would survive a crash.
+ * S3 Several tabs can have a store open without losing each other's updates.
+ * S4 `compact` replaces all updates with one, or changes nothing if it fails.
  * S5 Versions are stored separately from updates, and listed from the oldest to the newest.
  * S6 An operation that fails rejects with a `StoreError` that contains the reason.
  */

@@ -54,7 +54,7 @@ async function append(database: Database, update: Uint8Array): Promise<number> {
   return count
 }
 
-/** A single transaction: the update of another tab is stored before it and merged, or after it and preserved. */
+/** One transaction, so another tab's update is either merged or appended afterward, and never lost. */
 async function compact(database: Database, merge: (updates: readonly Uint8Array[]) => Uint8Array): Promise<void> {
   const transaction = database.transaction('updates', 'readwrite', strictDurability)
   const done = transaction.done

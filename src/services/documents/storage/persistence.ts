@@ -1,4 +1,4 @@
-// Saves the updates of a document to a store, and reports what is saved. If the store fails, the document stays in memory.
+// Saves a document's updates to a store, and tracks which of them are on disk. If the store fails, the document stays in memory.
 
 import { applyUpdate, Doc, encodeStateAsUpdate } from 'yjs'
 import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
@@ -10,15 +10,15 @@ import type { DocumentUpdates } from '../sync/update-origins.ts'
 import { type DocumentStore, StoreError } from './document-store.ts'
 import { MemoryDatabase } from './in-memory-store.ts'
 
-/** With more updates than this the store is compacted. yjs decodes a few hundred small ones in as many microseconds. */
+/** The store is compacted once it holds more updates than this. */
 export const updatesBeforeCompactionMax = 500
-/** Nothing more is appended to a store that is so large, and cannot be compacted. */
-export const uncompactedBytesMax = 2 * documentBytesMax
-/** Remote updates are stored by their authors too, so that they can be collected for a moment before they are saved. */
+/** A damaged store cannot be compacted, so we stop appending to it at this size. */
+const uncompactedBytesMax = 2 * documentBytesMax
+/** Authors store their own edits, so we can afford to batch remote updates for a moment. */
 export const incomingUpdatesSaveDelayMs = 250
 /** After this time the document is usable without its store. Updates are saved when the store opens later. */
 export const storeOpenTimeoutMs = 5000
-/** The time until the next attempt after the disk was full or failed. */
+/** How long to wait before retrying a failed write. */
 export const storeRetryDelayMs = 10_000
 
 export interface DocumentPersistenceOptions {
@@ -30,7 +30,7 @@ export interface DocumentPersistenceOptions {
 }
 
 export class DocumentPersistence {
-  /** Also contains the versions. A store in memory if there is no other. */
+  /** Also holds the versions. Falls back to an in-memory store. */
   readonly store: Promise<DocumentStore>
   readonly loaded: Promise<void>
   readonly #options: DocumentPersistenceOptions
@@ -40,7 +40,7 @@ export class DocumentPersistence {
   #lastErrorReason: StorageErrorReason | null = null
   /** Null if the whole document has to be written. */
   #unsaved: Uint8Array[] | null = []
-  /** In the store after its first update, as far as this tab knows. */
+  /** Bytes appended since the last compaction, as far as this tab knows. */
   #uncompactedBytes = 0
   /** The number of updates, and how many of them are saved. */
   #updateCount = 0
@@ -76,9 +76,9 @@ export class DocumentPersistence {
     return this.#savedCount === this.#updateCount ? 'saved' : 'saving'
   }
 
-  /** Resolves when the present state is saved, to false if that is impossible. */
+  /** Resolves to true once the current state is saved, or to false if it cannot be. */
   async flush(): Promise<boolean> {
-    if (this.#isClosed) return false // later edits are not seen
+    if (this.#isClosed) return false // We no longer see edits.
     await this.loaded
     const upTo = this.#updateCount
     while (this.#savedCount < upTo && this.#hasStore()) {
@@ -106,7 +106,7 @@ export class DocumentPersistence {
     if (this.#storeState === 'none') return
     if (update === null || this.#storeState === 'blocked') this.#unsaved = null
     else this.#unsaved?.push(update)
-    if (this.#storeState !== 'ready') return // it is written when the store opens, or at the next attempt
+    if (this.#storeState !== 'ready') return // It is written when the store opens, or on the next retry.
     if (withinMs > 0) this.#scheduleWrite(withinMs)
     else void this.#write()
     this.#options.onStatusChange()
@@ -136,7 +136,7 @@ export class DocumentPersistence {
     if (this.#savedCount < this.#updateCount && this.#storeState === 'ready') void this.#write()
   }
 
-  /** `storage` is not `saved` before the stored updates are loaded, as the document would seem complete. */
+  /** The status must not be `saved` before this is done, or the document would seem complete. */
   async #loadUpdates(): Promise<void> {
     const store = await this.store
     const updates = await store.load()
@@ -200,18 +200,18 @@ export class DocumentPersistence {
     if (this.#needsCompaction(count)) await this.#compact(store)
   }
 
-  /** A document stays small while much is written and deleted again, but its updates do not. */
+  /** Repeated insertions and deletions keep the document small but let its updates grow. */
   #needsCompaction(updateCount: number): boolean {
     return updateCount > updatesBeforeCompactionMax || this.#uncompactedBytes > documentBytesMax
   }
 
-  /** After a failure, the updates stay as they are. */
+  /** If compaction fails, the stored updates are unchanged. */
   async #compact(store: DocumentStore): Promise<void> {
-    if (this.#hasDamagedUpdates) return // compaction would delete the updates that cannot be decoded
+    if (this.#hasDamagedUpdates) return // Compaction would delete the updates that cannot be decoded.
     await store.compact(updates => this.#merge(updates)).catch(() => {})
   }
 
-  /** A writer can send two tabs updates that yjs cannot apply together. */
+  /** Another tab may have stored an update that yjs cannot apply. */
   #merge(updates: readonly Uint8Array[]): Uint8Array {
     try {
       const merged = compactUpdates(updates)
@@ -239,7 +239,7 @@ export class DocumentPersistence {
   }
 }
 
-/** Applies the updates to a document, as that drops deleted text; `mergeUpdates` would keep it. */
+/** Applying the updates to a document drops deleted text, which `mergeUpdates` would keep. */
 function compactUpdates(updates: readonly Uint8Array[]): Uint8Array {
   const doc = withoutFormatCleanup(new Doc())
   for (const update of updates) applyUpdate(doc, update)

@@ -4,7 +4,6 @@
 import { applyUpdate, Doc, encodeStateAsUpdate, encodeStateVector, UndoManager } from 'yjs'
 import type { DocumentVersion, VersionHistory } from '../public-types.ts'
 import { withoutFormatCleanup } from '../sync/format-cleanup.ts'
-import { editedInCopy } from '../sync/update-origins.ts'
 import type { DocumentStore } from './document-store.ts'
 
 /** When the limit is reached, the oldest `replaced` version is removed. Saved ones are never removed automatically. */
@@ -57,8 +56,8 @@ export class StoredVersionHistory implements VersionHistory {
     const [version, versions] = await Promise.all([this.read(id), this.list()])
     const replaced = encodeStateAsUpdate(doc)
     await this.#add({ name: versions.find(other => other.id === id)!.name, kind: 'replaced', update: replaced })
-    applyUpdate(doc, encodeStateAsUpdate(version, encodeStateVector(doc)), this) // another tab may have saved the version
-    applyUpdate(doc, revertingUpdate(version, replaced), editedInCopy) // edits made since `replaced` was encoded are preserved
+    applyUpdate(doc, encodeStateAsUpdate(version, encodeStateVector(doc)), this) // Another tab may have saved the version.
+    applyUpdate(doc, revertingUpdate(version, replaced), this) // This keeps edits made since `replaced` was encoded.
   }
 
   async remove(id: number): Promise<void> {

@@ -1,5 +1,5 @@
-// Presence by the awareness protocol of y-protocols. Unlike there, each peer may only report its own state, and the state of
-// a peer that leaves is removed at once.
+// Presence, using the awareness protocol from y-protocols. Unlike in y-protocols, a peer can report only its own state, and that state
+// is removed as soon as the peer leaves.
 
 import { Awareness, encodeAwarenessUpdate, outdatedTimeout, removeAwarenessStates } from 'y-protocols/awareness'
 import type { Doc } from 'yjs'
@@ -10,12 +10,15 @@ import { startInterval } from '../../../network/async/unthrottled-timers.ts'
 import { CollisionError } from '../../../network/encoding/collision-guard.ts'
 import { parseUntrustedJson } from '../../../network/encoding/untrusted-json.ts'
 import { Throttle } from '../../../network/limits/throttle.ts'
-import { nestingDepthMax, presenceBytesPerMs, presenceIntervalMs } from '../limits.ts'
+import { nestingDepthMax } from '../limits.ts'
 import { awarenessBytesMax, type DocumentMessage } from '../network/messages.ts'
+
+/** Every change makes editors redraw, so changes within this time are shown together. */
+const presenceIntervalMs = 50
 
 export interface AwarenessSyncOptions {
   readonly doc: Doc
-  readonly announce: (to: PeerId, message: DocumentMessage) => void
+  readonly reply: (to: PeerId, message: DocumentMessage) => void
   /** Sends a message to all peers that have the document open. */
   readonly multicast: (message: DocumentMessage) => void
   readonly mayWrite: (peer: PeerId) => boolean
@@ -30,21 +33,18 @@ export class AwarenessSync {
   readonly #options: AwarenessSyncOptions
   /** The awareness client id of each peer. */
   readonly #clientIds = new Map<PeerId, number>()
-  /** Every change makes editors draw again: a peer that sends thousands would block the page. */
-  readonly #changes = new Throttle<PeerId, Uint8Array>(
-    bytes => Math.max(presenceIntervalMs, bytes.length / presenceBytesPerMs),
-    (bytes, from) => this.#applyRemoteState(from, bytes),
+  readonly #changes = new Throttle<PeerId, AwarenessUpdate>(presenceIntervalMs, (update, from) =>
+    this.#applyRemoteState(from, update),
   )
-  readonly #queries = new Throttle<PeerId, PeerId>(presenceIntervalMs, from => this.sendOwnStateTo(from))
   readonly #stopRenewing: () => void
-  /** Restored when the page sets one that is too large. */
+  /** Restored if the page sets a state that is too large. */
   #sentState: ReturnType<Awareness['getLocalState']> = {}
 
   constructor(options: AwarenessSyncOptions) {
     this.#options = options
     this.awareness = new Awareness(options.doc)
     this.awareness.on('update', (change: AwarenessChange, origin: unknown) => this.#onAwarenessUpdate(change, origin))
-    // Awareness renews its state by a timer that browsers throttle to once a minute in hidden tabs: peers would remove it.
+    // Browsers throttle the timer in y-protocols to once a minute in hidden tabs, by which time peers have expired our state.
     this.#stopRenewing = startInterval(outdatedTimeout / 2, () => {
       const state = this.awareness.getLocalState()
       if (state !== null) this.awareness.setLocalState(state)
@@ -57,33 +57,10 @@ export class AwarenessSync {
   }
 
   sendOwnStateTo(peer: PeerId): void {
-    this.#options.announce(peer, this.#ownState())
+    this.#options.reply(peer, this.#ownState())
   }
 
-  handleMessage(from: PeerId, message: DocumentMessage): void {
-    if (message.type === 'queryAwareness') this.#queries.receive(from, from)
-    else if (message.type === 'awareness') this.#changes.receive(from, message.bytes)
-  }
-
-  handlePeerLeft(peer: PeerId): void {
-    this.#changes.forget(peer)
-    this.#queries.forget(peer)
-    const client = this.#clientIds.get(peer)
-    if (client === undefined) return
-    callIsolated(origin => removeAwarenessStates(this.awareness, [client], origin), peer)
-    this.#clientIds.delete(peer)
-    this.awareness.meta.delete(client) // after a reconnection it may send the same clock again
-  }
-
-  close(): void {
-    this.#changes.clear()
-    this.#queries.clear()
-    this.#stopRenewing()
-    this.awareness.states.clear() // a listener of the page that fails on that of a peer would interrupt the closing
-    this.awareness.destroy()
-  }
-
-  #applyRemoteState(from: PeerId, bytes: Uint8Array): void {
+  handleUpdate(from: PeerId, bytes: Uint8Array): void {
     let update: AwarenessUpdate
     try {
       update = readAwarenessUpdate(bytes)
@@ -91,20 +68,40 @@ export class AwarenessSync {
       if (error instanceof CollisionError) return
       return this.#options.onMisbehavingPeer(from, `awareness: ${(error as Error).message}`)
     }
+    this.#changes.receive(from, update)
+  }
+
+  handlePeerLeft(peer: PeerId): void {
+    this.#changes.forget(peer)
+    const client = this.#clientIds.get(peer)
+    if (client === undefined) return
+    callIsolated(origin => removeAwarenessStates(this.awareness, [client], origin), peer)
+    this.#clientIds.delete(peer)
+    this.awareness.meta.delete(client) // After reconnecting, it may send the same clock again.
+  }
+
+  close(): void {
+    this.#changes.clear()
+    this.#stopRenewing()
+    this.awareness.states.clear() // Otherwise a listener that throws on a peer's state would interrupt `destroy`.
+    this.awareness.destroy()
+  }
+
+  #applyRemoteState(from: PeerId, update: AwarenessUpdate): void {
     const { client } = update
     if (client === this.awareness.clientID) return
     const owner = this.peerOf(client) ?? from
     if (owner !== from) {
-      // The first claim of a client id counts, unless a writer disputes that of a reader.
+      // The first peer to claim a client ID keeps it, unless it is a reader and a writer claims the same ID.
       if (this.#options.mayWrite(owner) || !this.#options.mayWrite(from)) return
       this.handlePeerLeft(owner)
     }
     const previous = this.#clientIds.get(from)
     const isReloaded = previous !== undefined && previous !== client
-    if (isReloaded) this.handlePeerLeft(from) // before its disconnection was noticed
+    if (isReloaded) this.handlePeerLeft(from) // It reloaded before we noticed that it had gone.
     callIsolated(origin => applyAwarenessUpdate(this.awareness, update, origin), from)
     this.#clientIds.set(from, client)
-    if (isReloaded) this.sendOwnStateTo(from) // after the reload it lacks the state of this peer
+    if (isReloaded) this.sendOwnStateTo(from) // The new page does not have our state.
   }
 
   #onAwarenessUpdate({ added, updated, removed }: AwarenessChange, origin: unknown): void {
@@ -125,7 +122,7 @@ export class AwarenessSync {
   }
 }
 
-/** Replaces that of y-protocols, which would give the text of the peer to `JSON.parse`. */
+/** Replaces the function in y-protocols, which would pass untrusted text to `JSON.parse`. */
 function applyAwarenessUpdate(awareness: Awareness, { client, clock, state }: AwarenessUpdate, origin: PeerId): void {
   const { states, meta } = awareness
   const previous = states.get(client) ?? null

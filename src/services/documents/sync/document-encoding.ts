@@ -1,9 +1,9 @@
-// Encodes a document for others. yjs would include the deleted content that an undo history keeps, such as the solutions that a
-// lecturer has removed before sharing an exam.
+// Encodes a document for other people. yjs would include deleted content that an undo history still holds, such as the solutions
+// that an instructor removed before sharing an exam.
 
 import { AbstractType, ContentDeleted, Doc, encodeStateAsUpdate, GC, Item } from 'yjs'
 
-/** Without stored or imported edits that wait for earlier ones: a peer would refuse the whole response for them. */
+/** Leaves out stored edits whose dependencies are missing, because a peer would reject the whole diff for them. */
 export const encodeForPeer = (doc: Doc, stateVector: Uint8Array): Uint8Array =>
   encodeStateAsUpdate(withoutDeletedContent(doc), stateVector)
 
@@ -17,7 +17,7 @@ export function encodeWholeDocument(doc: Doc): Uint8Array {
 export const hasDeletedContent = (doc: Doc): boolean =>
   [...doc.store.clients.values()].some(structs => structs.some(struct => garbageCollected(struct) !== struct))
 
-/** Only for encoding: it shares the other items. A page that has turned off garbage collection wants the history, for snapshots. */
+/** A shallow copy, only for encoding. If the page has turned off garbage collection, it wants the history, so we keep it. */
 function withoutDeletedContent(doc: Doc): Doc {
   const view = new Doc()
   for (const [client, structs] of doc.store.clients)

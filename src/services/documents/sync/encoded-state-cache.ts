@@ -1,62 +1,48 @@
-// The encodings of a document that peers ask for, cached until the document changes: each takes a pass over the whole
-// document.
+// Caches the digest and the latest diff of a document until it changes. Computing either takes a pass over the whole document.
 
-import { Doc, encodeStateVector } from 'yjs'
-import { compareBytes, toHex } from '../../../engine/core/bytes.ts'
+import { Doc, encodeSnapshot, encodeStateVector, snapshot } from 'yjs'
+import { compareBytes } from '../../../engine/core/bytes.ts'
+import { digest } from '../../../engine/core/state-digest.ts'
 import { encodeForPeer, hasDeletedContent } from './document-encoding.ts'
-import { structCountOf } from './document-size.ts'
-import { stateDigestOf } from './state-digest.ts'
 
-/**
- * A digest takes up to 60 ns for each item of the document. In a large one it stays the same for a while although the document
- * changes: otherwise a peer could have it computed with each keystroke, and block the page.
- */
-const itemsPerMillisecondMax = 1000
-const largeDocumentItems = 10_000
+/** A state vector alone would miss deletions. The hash need not be cryptographic: a peer that lies about it only harms itself. */
+const stateDigestOf = (doc: Doc): string => digest(encodeSnapshot(snapshot(doc)))
 
+export const emptyStateDigest = stateDigestOf(new Doc())
 const emptyStateVector = encodeStateVector(new Doc())
 
 export class EncodedStateCache {
   readonly #doc: Doc
-  readonly #now: () => number
-  #digest: { readonly bytes: Uint8Array; readonly hex: string } | null = null
-  #isDigestStale = false
-  #digestKeptUntilMs = 0
+  #digest: string | null = null
   #diff: { readonly stateVector: Uint8Array; readonly update: Uint8Array } | null = null
   #mayReuseUpdate = true
 
-  constructor(doc: Doc, now: () => number) {
+  constructor(doc: Doc) {
     this.#doc = doc
-    this.#now = now
-    // Before yjs collects garbage: a merged update can have text together with its deletion.
+    // This runs before garbage collection, so it also catches a stored update that contains both a text and its deletion.
     doc.on('afterTransaction', () => (this.#mayReuseUpdate &&= !hasDeletedContent(doc)))
   }
 
-  get digest(): { readonly bytes: Uint8Array; readonly hex: string } {
-    if (this.#digest === null || (this.#isDigestStale && this.#now() >= this.#digestKeptUntilMs)) {
-      const bytes = stateDigestOf(this.#doc)
-      this.#digest = { bytes, hex: toHex(bytes) }
-      this.#isDigestStale = false
-      const items = structCountOf(this.#doc)
-      this.#digestKeptUntilMs = items < largeDocumentItems ? 0 : this.#now() + items / itemsPerMillisecondMax
-    }
+  /** In hexadecimal. Replicas with the same insertions and deletions have the same digest. */
+  get digest(): string {
+    this.#digest ??= stateDigestOf(this.#doc)
     return this.#digest
   }
 
-  /** The update for a peer with this state vector. Peers that join one after the other all request the same. */
+  /** The edits that this state vector lacks. Newcomers all ask for the same diff. */
   diffFor(stateVector: Uint8Array): Uint8Array {
     if (this.#diff === null || compareBytes(this.#diff.stateVector, stateVector) !== 0)
       this.#diff = { stateVector, update: encodeForPeer(this.#doc, stateVector) }
     return this.#diff.update
   }
 
-  /** To be called after each change of the document, with its update if there is one. */
+  /** Call this after every change, with its update if there is one. */
   handleUpdate(update: Uint8Array | null): void {
     const { pendingStructs, pendingDs } = this.#doc.store
-    // The first update is the whole document: a peer without any state can get it as it is, without another encoding.
+    // The first update is the whole document, so a newcomer can have it as it is.
     const isWholeDocument = update !== null && this.#mayReuseUpdate && pendingStructs === null && pendingDs === null
     this.#mayReuseUpdate = false
     this.#diff = isWholeDocument ? { stateVector: emptyStateVector, update } : null
-    this.#isDigestStale = true
+    this.#digest = null
   }
 }

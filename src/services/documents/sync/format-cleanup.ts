@@ -1,9 +1,9 @@
-// Turns off the search for redundant formats that yjs makes in a text after each update of a peer. Its time is quadratic: 2 MB blocked
-// a page for more than 90 seconds. Redundant formats are invisible, and local edits still remove those beside them.
+// After a remote update, yjs deletes redundant text formats in a local transaction. That would count as an edit, which a reader may not
+// make, and it takes quadratic time. Redundant formats are invisible, and local edits still remove the ones next to them.
 
 import type { Doc } from 'yjs'
 
-/** For each document that gets edits of peers in several updates. yjs has no option for it: see test/security/document-formats.test.ts. */
+/** yjs has no option for this, so a test checks that the private field still works. */
 export function withoutFormatCleanup(doc: Doc): Doc {
   doc.on('afterTransaction', transaction => {
     transaction._needFormattingCleanup = false

@@ -1,9 +1,8 @@
-// Merges an exported document into an open one, with the checks of size and structure that a response of a peer gets.
+// Merges an exported document into an open one, after the same checks as for a diff from a peer.
 
-import type { Doc } from 'yjs'
+import { applyUpdate, type Doc } from 'yjs'
 import { documentBytesMax } from '../limits.ts'
 import { DocumentSize } from './document-size.ts'
-import { applyWithoutTimeLimits } from './guarded-integration.ts'
 import { MalformedUpdate, OversizedUpdate } from './update-scanner.ts'
 import { validateUpdate } from './update-validator.ts'
 
@@ -15,11 +14,11 @@ export function importUpdate(doc: Doc, bytes: Uint8Array, origin: unknown): void
   const { store } = doc
   const size = new DocumentSize(doc)
   size.count()
-  if (!size.admit(summary, store.clients.size === 0 ? 'firstResponse' : 'response'))
+  if (!size.fits(summary, store.clients.size === 0 ? 'firstDiff' : 'diff'))
     throw new OversizedUpdate('import: the document would be too large')
   doc.transact(() => {
-    applyWithoutTimeLimits(doc, update)
-    // yjs would apply waiting deletions to whatever somebody writes later.
+    applyUpdate(doc, update)
+    // Otherwise yjs would keep deletions of edits that do not exist yet, and apply them to whatever is written later.
     store.pendingStructs = null
     store.pendingDs = null
   }, origin)

@@ -1,4 +1,4 @@
-// Merges many yjs updates into one. `mergeUpdates` alone takes a time that is quadratic in their number: 10,000 take seconds.
+// Merges many yjs updates into one. `mergeUpdates` on its own takes quadratic time, which is seconds for 10,000 updates.
 
 import { mergeUpdates } from 'yjs'
 

@@ -1,297 +1,359 @@
-// Synchronizes one document with the peers that have it open: local edits are sent to all of them once, and missing ones are
-// requested from one peer. It does not know about storage.
+// Keeps one document in sync with the peers that have it open. Each peer sends its own edits to the others. Heartbeats carry a digest
+// of the sender's state, and a peer that sees a different digest fetches the edits it lacks.
 
-import { type Doc, encodeStateVector, parseUpdateMeta } from 'yjs'
-import { toHex } from '../../../engine/core/bytes.ts'
+import { diffUpdate, encodeStateVector } from 'yjs'
+import { MalformedError } from '../../../engine/core/byte-reader-writer.ts'
+import { fromHex, toHex } from '../../../engine/core/bytes.ts'
 import type { PeerId } from '../../../engine/core/ids.ts'
-import { startInterval } from '../../../network/async/unthrottled-timers.ts'
-import { randomInteger } from '../../../network/identity/random-id.ts'
-import { RateLimiter } from '../../../network/limits/rate-limiter.ts'
+import { backoffMs } from '../../../network/async/backoff.ts'
+import { sleep, waitAtMost } from '../../../network/async/sleep.ts'
+import { startInterval, startTimeout } from '../../../network/async/unthrottled-timers.ts'
+import { randomElement } from '../../../network/identity/random-id.ts'
+import { documentHeartbeatIntervalMs, drainTimeoutMs, missedHeartbeatsMax, quietPeriodMs } from '../limits.ts'
+import type { DocumentSender } from '../network/document-mux.ts'
 import {
-  documentHeartbeatIntervalMs,
-  missedHeartbeatsMax,
-  stateVectorBytesMax,
-  syncRequestRate,
-  transferBytesMax,
-} from '../limits.ts'
-import { type ChunkMessage, showsProgress, syncMessages } from '../network/chunking.ts'
-import type { DocumentChannel, DocumentRoomPeers } from '../network/document-mux.ts'
-import type { DocumentMessage, SyncStep, WriterProof } from '../network/messages.ts'
-import type { DocumentWarning } from '../public-types.ts'
-import { CatchUpScheduler } from './catch-up-scheduler.ts'
+  type DocumentMessage,
+  type DocumentRequest,
+  type DocumentResponse,
+  updateBytesMax,
+  type WriterProof,
+} from '../network/messages.ts'
+import type { DocumentEvents, DocumentStatus, DocumentWarning } from '../public-types.ts'
+import { DiffPages, downloadDiff, knownPartOf } from './diff-transfer.ts'
 import { isTooLargeToShare } from './document-size.ts'
-import { EncodedStateCache } from './encoded-state-cache.ts'
-import { IncomingUpdates } from './incoming-updates.ts'
-import { limitUnfinishedTransfers, PeerSyncState } from './peer-state.ts'
-import { QuietPeriod } from './quiet-period.ts'
-import { SyncResponder } from './sync-responder.ts'
+import { EncodedStateCache, emptyStateDigest } from './encoded-state-cache.ts'
+import { IncomingUpdates, type Rejection } from './incoming-updates.ts'
 import { UpdateBatcher } from './update-batcher.ts'
-import { type DocumentUpdates, editedInCopy } from './update-origins.ts'
+import type { DocumentUpdates } from './update-origins.ts'
+
+const fetchBackoff = { firstMs: 1000, maxMs: 30_000 } as const
+/** How long we expect a peer to take to fetch a large edit over a slow link. */
+const catchUpTimeoutMs = 60_000
 
 export interface DocumentSynchronizerOptions {
   readonly updates: DocumentUpdates
-  readonly channel: DocumentChannel
+  readonly channel: DocumentSender
   readonly canWrite: () => boolean
-  /** Sent to peers as proof that this one may write. */
   readonly writerProof: () => WriterProof | null
-  readonly mayWrite: (peer: PeerId, writerProof: WriterProof | null) => boolean
-  /** The present writer that makes the edits of this yjs client. */
-  readonly writerOfClient: (client: number) => PeerId | null
-  readonly peers: () => DocumentRoomPeers
-  readonly now: () => number
-  /** The peers that have the document open changed, or `sync` did. */
+  readonly verifyWriter: (peer: PeerId, writerProof: WriterProof | null) => boolean
+  /** Runs work on behalf of a peer, and charges the time to its budget. */
+  readonly charge: <Result>(peer: PeerId, work: () => Result) => Promise<Result>
+  /** `sync` or `peers` may have changed. */
   readonly onStatusChange: () => void
-  /** Called for each peer that turns out to have the document open. */
-  readonly onPeerJoined: (peer: PeerId) => void
-  readonly onProgress: (progress: { readonly bytes: number; readonly size: number }) => void
+  /** The peer has just opened the document, or has just found us. */
+  readonly onPeerFound: (peer: PeerId) => void
+  readonly onProgress: (progress: DocumentEvents['sync-progress']) => void
   readonly onWarning: (warning: DocumentWarning) => void
   readonly onMisbehavingPeer: (peer: PeerId, reason: string) => void
 }
 
-type HeartbeatMessage = Extract<DocumentMessage, { readonly type: 'heartbeat' }>
+/** A peer that has the document open. */
+class DocumentPeer {
+  readonly id: PeerId
+  isWriter = false
+  lastHeartbeatMs = 0
+  /** From its latest heartbeat. Null if we have since learned that it has edits we lack. */
+  digest: string | null = null
+  /** Its digest when we last fetched from it. There is nothing more to fetch until that changes. */
+  fetchedDigest: string | null = null
+  /** Whether we have had all of its edits at least once. */
+  hasSynced = false
+  /** Consecutive fetches or updates that we could not complete or apply. */
+  failures = 0
+  hasWarned = false
+  /** A fetch that is waiting for its turn. */
+  queuedFetch: Promise<void> | null = null
+  fetchCount = 0
+
+  constructor(id: PeerId) {
+    this.id = id
+  }
+}
 
 export class DocumentSynchronizer {
-  readonly peerStates = new Map<PeerId, PeerSyncState>()
+  readonly peers = new Map<PeerId, DocumentPeer>()
   readonly #options: DocumentSynchronizerOptions
-  readonly #doc: Doc
-  readonly #encodedState: EncodedStateCache
-  readonly #catchUp: CatchUpScheduler
-  readonly #batcher: UpdateBatcher
-  readonly #requestRate = new RateLimiter<PeerId>(syncRequestRate)
-  readonly #responder: SyncResponder
+  readonly #encoded: EncodedStateCache
   readonly #incoming: IncomingUpdates
-  readonly #quietPeriod: QuietPeriod
-  readonly #unsubscribes: (() => void)[] = []
-  #nextTransfer = randomInteger(32) // chunks from before a reopening may still be sent
-  #isWaitingForStorage = true
-  #isClosed = false
+  readonly #batcher = new UpdateBatcher(update => this.#sendUpdate(update))
+  readonly #pages = new DiffPages()
+  /** A proof counts until its peer leaves the room, because a writer's last edits can arrive after it has closed the document. */
+  readonly #provenWriters = new Set<PeerId>()
+  readonly #closed = new AbortController()
+  readonly #unsubscribes: (() => void)[]
+  #isStarted = false
+  /** Fetches run one at a time, so that a newcomer downloads the document only once. */
+  #lastFetch: Promise<unknown> = Promise.resolve()
+  #changedMs = Number.NEGATIVE_INFINITY
+  #stopQuietTimer: (() => void) | null = null
+  /** The number of large edits that peers are still fetching. */
+  #largeEditCount = 0
+  /** What we serve while draining: edits made after closing, or after giving up the permit, must stay private. */
+  #finalState: Uint8Array | null = null
+  #hasReportedDamage = false
 
   constructor(options: DocumentSynchronizerOptions) {
     this.#options = options
-    const { updates, channel, now, peers, writerOfClient, onStatusChange, onWarning, onMisbehavingPeer } = options
-    this.#doc = updates.doc
-    this.#encodedState = new EncodedStateCache(updates.doc, now)
+    const { updates } = options
+    this.#encoded = new EncodedStateCache(updates.doc)
     this.#incoming = new IncomingUpdates({
       updates,
-      writerOfClient,
-      now,
-      onMissing: peer => this.#requestEdits(peer),
-      onUnmergeable: (peer, reason) => this.#ignoreUnmergeable(peer, reason),
-      onMisbehavingPeer,
+      onMissing: peer => void this.#fetchMissing(peer),
+      onRejected: (peer, rejection) => this.#reject(peer, rejection),
+      onMisbehavingPeer: options.onMisbehavingPeer,
     })
-    this.#responder = new SyncResponder({
-      doc: updates.doc,
-      now,
-      encodedState: this.#encodedState,
-      channel,
-      messagesFor: (to, missing) => this.#whileConnected(to, syncMessages('missing', missing, this.#nextTransfer++)),
-      onWarning,
-      onMisbehavingPeer,
-    })
-    this.#batcher = new UpdateBatcher({
-      send: update => this.multicast(syncMessages('update', update, this.#nextTransfer++)),
-      isOrdered: channel.isOrdered,
-      now,
-    })
-    this.#quietPeriod = new QuietPeriod(now, () => this.broadcastHeartbeat(false))
-    this.#catchUp = new CatchUpScheduler({
-      peerStates: this.peerStates,
-      ownStateDigest: () => this.#encodedState.digest.hex,
-      lastUpdateMs: () => this.#quietPeriod.lastUpdateMs,
-      peers,
-      requestSync: peer =>
-        void channel.send(peer, [
-          this.#heartbeat(false), // an earlier one may still be on its way over other peers
-          ...syncMessages('stateVector', encodeStateVector(this.#doc), this.#nextTransfer++),
-        ]),
-      onStatusChange,
-      now,
-    })
-    this.#unsubscribes.push(
+    this.#unsubscribes = [
       updates.listen({
-        onLocalUpdate: (update, origin) => this.#onLocalUpdate(update, origin),
-        onIncomingUpdate: update => {
-          this.#onUpdate(update)
-          this.#incoming.applyWaiting()
-        },
-        onUnreportedChange: () => this.#onUpdate(null), // peers request it after the next heartbeat
+        onLocalUpdate: update => this.#onLocalUpdate(update),
+        onIncomingUpdate: update => this.#onChange(update),
+        onUnreportedChange: () => this.#onChange(null),
       }),
-      startInterval(documentHeartbeatIntervalMs, () => this.#onHeartbeatTimer()),
-    )
+    ]
+  }
+
+  get sync(): DocumentStatus['sync'] {
+    if (this.peers.size === 0) return 'alone'
+    const writers = this.#writers()
+    if (writers.some(({ failures }) => failures > 0)) return 'syncing'
+    const isCaughtUp = writers.some(({ hasSynced }) => hasSynced) || writers.every(({ fetchCount }) => fetchCount === 0)
+    return isCaughtUp ? 'synced' : 'syncing'
+  }
+
+  get isActive(): boolean {
+    return this.#isStarted && !this.#closed.signal.aborted
+  }
+
+  /** Call this once the stored document is loaded, so that we fetch only what it lacks. */
+  start(): void {
+    if (this.#isStarted || this.#closed.signal.aborted) return
+    this.#isStarted = true
+    this.#unsubscribes.push(startInterval(documentHeartbeatIntervalMs, () => this.#onHeartbeatTimer()))
     this.broadcastHeartbeat(true)
   }
 
-  get sync(): 'alone' | 'syncing' | 'synced' {
-    if (this.peerStates.size === 0) return 'alone'
-    return this.#catchUp.isSynced ? 'synced' : 'syncing'
-  }
-
-  /** To be called when the stored document is loaded, or when loading takes too long. */
-  start(): void {
-    if (!this.#isWaitingForStorage || this.#isClosed) return
-    this.#isWaitingForStorage = false
-    const isEmpty = this.#doc.store.clients.size === 0
-    this.#catchUp.start(isEmpty)
-    if (!isEmpty) this.broadcastHeartbeat(true) // peers may lack what was stored
-  }
-
-  /** Tells all peers of the room that the document is open here, and in which state. */
   broadcastHeartbeat(expectsReply: boolean): void {
-    void this.#options.channel.broadcast(this.#heartbeat(expectsReply))
+    if (this.isActive) this.#options.channel.broadcast(this.#heartbeat(expectsReply))
   }
 
-  /** Sends to all peers that have the document open. */
-  multicast(messages: Iterable<DocumentMessage>): Promise<void> {
-    return this.#options.channel.multicast([...this.peerStates.keys()], messages)
+  /** Sends to every peer that has the document open. */
+  multicast(message: DocumentMessage): void {
+    this.#options.channel.multicast([...this.peers.keys()], message)
   }
 
-  /** Called for each peer that joins the room: it may have the document open. */
-  handlePeerJoined(peer: PeerId): void {
-    this.#options.channel.announce(peer, this.#heartbeat(true))
-  }
-
-  /** Messages on the new route may overtake the first heartbeat, and would be ignored. */
-  handleRouteChanged(peer: PeerId): void {
-    this.#options.channel.announce(peer, this.#heartbeat(false))
+  handlePeerReachable(peer: PeerId): void {
+    if (this.isActive) this.#options.channel.reply(peer, this.#heartbeat(true))
   }
 
   handlePeerLeft(peer: PeerId): void {
-    const peerState = this.peerStates.get(peer)
-    if (peerState === undefined) return
-    this.peerStates.delete(peer)
-    this.#catchUp.abandonRequestTo(peerState)
-    this.#options.onStatusChange()
+    this.#provenWriters.delete(peer)
+    this.#removePeer(peer)
   }
 
-  /** Ignores `auth`, which any peer can send: this one has verified its own permit. */
   handleMessage(from: PeerId, message: DocumentMessage): void {
-    if (message.type === 'heartbeat') return this.#handleHeartbeat(from, message)
-    const peerState = this.peerStates.get(from)
-    if (peerState === undefined) return // without a heartbeat it is unknown whether it has the document open
-    if (message.type === 'sync') this.#handleSync(peerState, message.step, message.bytes)
-    else if (message.type === 'chunk') this.#handleChunk(peerState, message)
-    else if (message.type === 'closed') this.handlePeerLeft(from)
+    if (message.type === 'heartbeat') this.#handleHeartbeat(from, message)
+    else if (message.type === 'closed') this.#removePeer(from)
+    else if (message.type !== 'update') return
+    else if (this.#provenWriters.has(from)) this.#incoming.receiveEdit(from, message.bytes)
+    else this.#warnOnce({ is: 'reader', peer: from })
   }
 
-  /** Resolves when no later message can overtake an edit. */
-  sendBatchedEdits(): Promise<void> {
-    return this.#batcher.drain()
+  handleRequest(from: PeerId, request: DocumentRequest): DocumentResponse | Promise<DocumentResponse> {
+    if (request.type === 'catchUp') return this.#fetchMissing(from).then(() => null)
+    return this.#pages.pageFor(from, request.offset, () => this.#encodeDiff(from, request.stateVector))
+  }
+
+  /** Sends the remaining edits. If peers are still fetching a large one, waits until they have everything up to now. */
+  async drain(): Promise<void> {
+    this.#batcher.flush()
+    if (this.#largeEditCount === 0) return
+    const state = this.#encoded.diffFor(encodeStateVector(new Map()))
+    this.#finalState = state
+    await waitAtMost(drainTimeoutMs, this.#askPeersToCatchUp())
+    if (this.#finalState === state) this.#finalState = null
   }
 
   close(): void {
-    if (this.#isClosed) return
-    this.#batcher.close()
-    this.#isClosed = true
+    this.#closed.abort()
     for (const stop of this.#unsubscribes) stop()
-    this.#quietPeriod.close()
-    this.#catchUp.close()
+    this.#stopQuietTimer?.()
     this.#incoming.close()
-    this.peerStates.clear()
+    this.peers.clear()
     this.#options.onStatusChange()
+  }
+
+  // Sending
+
+  #onLocalUpdate(update: Uint8Array): void {
+    const { canWrite, onWarning } = this.#options
+    this.#onChange(update)
+    if (!canWrite()) return onWarning({ is: 'unshared' })
+    if (isTooLargeToShare(update)) onWarning({ is: 'editTooLarge' })
+    this.#batcher.push(update)
+  }
+
+  #sendUpdate(bytes: Uint8Array): void {
+    if (bytes.length <= updateBytesMax) this.multicast({ type: 'update', bytes })
+    else if (this.peers.size > 0) void this.#askPeersToCatchUp()
+  }
+
+  /** Peers that we have no link to notice the edit in the next heartbeat. */
+  async #askPeersToCatchUp(): Promise<void> {
+    const { channel } = this.#options
+    const linked = [...this.peers.keys()].filter(peer => channel.isLinked(peer))
+    this.#largeEditCount++
+    await Promise.all(linked.map(peer => channel.request(peer, { type: 'catchUp' }, { timeoutMs: catchUpTimeoutMs })))
+    this.#largeEditCount--
+  }
+
+  #encodeDiff(peer: PeerId, stateVector: Uint8Array): Uint8Array | undefined {
+    const { updates, canWrite, onMisbehavingPeer, onWarning } = this.#options
+    try {
+      const known = knownPartOf(stateVector, updates.doc)
+      if (this.isActive && canWrite()) return this.#encoded.diffFor(known)
+      if (this.#finalState !== null) return diffUpdate(this.#finalState, known)
+    } catch (error) {
+      const { message } = error as Error
+      if (error instanceof MalformedError) onMisbehavingPeer(peer, message)
+      else if (!this.#hasReportedDamage) {
+        this.#hasReportedDamage = true
+        onWarning({ is: 'storage', reason: 'damaged', message: `the document cannot be encoded: ${message}` })
+      }
+    }
+    return undefined
+  }
+
+  // Heartbeats
+
+  #heartbeat(expectsReply: boolean): DocumentMessage {
+    const writerProof = this.#options.writerProof()
+    return { type: 'heartbeat', stateDigest: fromHex(this.#encoded.digest), expectsReply, writerProof }
+  }
+
+  #onChange(update: Uint8Array | null): void {
+    this.#encoded.handleUpdate(update)
+    this.#changedMs = performance.now()
+    if (this.#stopQuietTimer === null) this.#announceWhenQuiet()
+  }
+
+  /** A heartbeat at each pause reveals a lost update long before the periodic one would. */
+  #announceWhenQuiet(): void {
+    const waitMs = this.#changedMs + quietPeriodMs - performance.now()
+    this.#stopQuietTimer = waitMs > 0 ? startTimeout(waitMs, () => this.#announceWhenQuiet()) : null
+    if (waitMs <= 0 && this.#options.canWrite()) this.broadcastHeartbeat(false)
+  }
+
+  /** While edits are in transit, digests differ even though nothing was lost. */
+  get #isChanging(): boolean {
+    return performance.now() - this.#changedMs < quietPeriodMs / 2
   }
 
   #onHeartbeatTimer(): void {
     this.broadcastHeartbeat(false)
-    const silentSinceMs = this.#options.now() - missedHeartbeatsMax * documentHeartbeatIntervalMs
-    for (const { id, lastHeartbeatMs } of [...this.peerStates.values()])
-      if (lastHeartbeatMs < silentSinceMs) this.handlePeerLeft(id)
+    const silentSinceMs = performance.now() - missedHeartbeatsMax * documentHeartbeatIntervalMs
+    for (const { id, lastHeartbeatMs } of [...this.peers.values()])
+      if (lastHeartbeatMs < silentSinceMs) this.#removePeer(id)
+    // If edits never pause, we cannot compare digests, so we fall back on anti-entropy with a random writer.
+    const writer = this.#isChanging ? randomElement(this.#writers()) : undefined
+    if (writer !== undefined) void this.#fetchMissing(writer.id)
   }
 
-  #handleHeartbeat(from: PeerId, { stateDigest, expectsReply, writerProof }: HeartbeatMessage): void {
-    const { mayWrite, now, channel, onPeerJoined, onStatusChange } = this.#options
-    const known = this.peerStates.get(from)
-    const peerState = known ?? new PeerSyncState(from, now())
-    this.peerStates.set(from, peerState)
-    // A reloaded tab may have got a permit. Verifying its two signatures takes milliseconds.
-    if (!peerState.mayWrite && (writerProof === null || this.#requestRate.take(from, 1, now())))
-      peerState.mayWrite = mayWrite(from, writerProof)
-    peerState.handleHeartbeat(toHex(stateDigest), now())
-    if (expectsReply || known === undefined) channel.announce(from, this.#heartbeat(false))
-    if (known === undefined) onPeerJoined(from)
-    this.#catchUp.compareState(peerState, !expectsReply)
+  #handleHeartbeat(from: PeerId, heartbeat: Extract<DocumentMessage, { type: 'heartbeat' }>): void {
+    const { stateDigest, expectsReply, writerProof } = heartbeat
+    const { channel, verifyWriter, onPeerFound, onStatusChange } = this.#options
+    const isGreeting = expectsReply || !this.peers.has(from)
+    const peer = this.peers.get(from) ?? new DocumentPeer(from)
+    this.peers.set(from, peer)
+    // Verifying a proof takes milliseconds, so we do it only once.
+    peer.isWriter = (writerProof !== null && this.#provenWriters.has(from)) || verifyWriter(from, writerProof)
+    if (peer.isWriter) this.#provenWriters.add(from)
+    peer.digest = toHex(stateDigest)
+    peer.lastHeartbeatMs = performance.now()
+    if (isGreeting) {
+      channel.reply(from, this.#heartbeat(false))
+      onPeerFound(from)
+    }
+    if (peer.isWriter && (isGreeting || !this.#isChanging) && this.#mayHaveNews(peer)) void this.#fetch(peer)
     onStatusChange()
   }
 
-  #handleSync(peerState: PeerSyncState, step: SyncStep, bytes: Uint8Array): void {
-    if (step === 'stateVector') this.#respondToSyncRequest(peerState, bytes)
-    else this.#applyRemoteUpdate(peerState, step, bytes)
+  #removePeer(peer: PeerId): void {
+    this.#pages.forget(peer)
+    if (this.peers.delete(peer)) this.#options.onStatusChange()
   }
 
-  #handleChunk(peerState: PeerSyncState, chunk: ChunkMessage): void {
-    if (chunk.step !== 'stateVector' && !peerState.mayWrite) return this.#denyWrite(peerState)
-    // Neither is hostile: the size of the sender's document depends on others, and its edits can repeat their values.
-    if (chunk.step === 'stateVector' && chunk.size > stateVectorBytesMax) return
-    if (chunk.size > transferBytesMax) return this.#ignoreUnmergeable(peerState.id, 'tooLarge')
-    const result = peerState.chunkReassembler.add(chunk)
-    if (result.type === 'malformed') return this.#options.onMisbehavingPeer(peerState.id, result.reason)
-    limitUnfinishedTransfers(this.peerStates.values(), peerState.mayWrite)
-    this.#catchUp.extendResponseTimeout(peerState)
-    if (result.type === 'complete') this.#handleSync(peerState, result.step, result.bytes)
-    else if (showsProgress(chunk)) this.#options.onProgress(result)
+  #writers(): DocumentPeer[] {
+    return [...this.peers.values()].filter(({ isWriter }) => isWriter)
   }
 
-  #applyRemoteUpdate(peerState: PeerSyncState, step: SyncStep, update: Uint8Array): void {
-    if (!peerState.mayWrite) return this.#denyWrite(peerState)
-    if (this.#isWaitingForStorage) return this.#requestEdits(peerState.id) // the size of the document is not known yet
-    const isMissingEdits = this.#incoming.receive(peerState.id, step, update)
-    if (step === 'missing') this.#catchUp.handleResponse(peerState, !isMissingEdits)
-    else if (isMissingEdits) this.#requestEdits(peerState.id)
+  // Fetching
+
+  /** Also records when the peer turns out to have nothing that we lack. */
+  #mayHaveNews(peer: DocumentPeer): boolean {
+    if (peer.digest === null) return true
+    if (peer.digest !== emptyStateDigest && peer.digest !== this.#encoded.digest)
+      return peer.digest !== peer.fetchedDigest
+    peer.hasSynced ||= peer.digest !== emptyStateDigest
+    peer.failures = 0
+    return false
+  }
+
+  /** Fetches from a writer regardless of its digest. */
+  async #fetchMissing(id: PeerId): Promise<void> {
+    const peer = this.peers.get(id)
+    if (peer === undefined || !this.#provenWriters.has(id)) return
+    peer.digest = null
+    await this.#fetch(peer)
+  }
+
+  /** The first writer to answer our heartbeat is usually the nearest, so a newcomer downloads from that one. */
+  #fetch(peer: DocumentPeer): Promise<void> {
+    peer.queuedFetch ??= this.#fetchInTurn(peer)
+    return peer.queuedFetch
+  }
+
+  async #fetchInTurn(peer: DocumentPeer): Promise<void> {
+    peer.fetchCount++
+    if (peer.failures > 0) await sleep(backoffMs(peer.failures, fetchBackoff), this.#closed.signal)
+    const fetched = this.#lastFetch.then(() => {
+      peer.queuedFetch = null
+      return this.peers.get(peer.id) === peer && this.#mayHaveNews(peer) ? this.#download(peer) : undefined
+    })
+    this.#lastFetch = fetched
+    await fetched
+    peer.fetchCount--
     this.#options.onStatusChange()
   }
 
-  #requestEdits(peer: PeerId): void {
-    const peerState = this.peerStates.get(peer)
-    if (peerState === undefined) return // it left
-    peerState.stateDigest = null
-    this.#catchUp.compareState(peerState)
-  }
-
-  #ignoreUnmergeable(peer: PeerId, reason: 'incompatible' | 'tooLarge'): void {
-    const peerState = this.peerStates.get(peer)
-    if (peerState === undefined || peerState.isUnmergeable) return
-    const isFirst = peerState.refuseEdits(this.#options.now())
-    this.#catchUp.abandonRequestTo(peerState)
-    if (isFirst) this.#options.onWarning({ is: reason, peer })
-    this.#options.onStatusChange()
-  }
-
-  #denyWrite(peerState: PeerSyncState): void {
-    if (peerState.wasDeniedWrite) return
-    peerState.wasDeniedWrite = true
-    void this.#options.channel.send(peerState.id, [{ type: 'auth', kind: 'permissionDenied', reason: 'not a writer' }])
-    this.#options.onWarning({ is: 'reader', peer: peerState.id })
-  }
-
-  /** Too many requests are not hostile: each opening of the document causes one. */
-  #respondToSyncRequest(peerState: PeerSyncState, stateVector: Uint8Array): void {
-    const { now, canWrite } = this.#options
-    if (!canWrite()) return // the peer would not accept it
-    if (this.#requestRate.take(peerState.id, 1, now())) this.#responder.respond(peerState, stateVector)
-  }
-
-  *#whileConnected(peerState: PeerSyncState, messages: Iterable<DocumentMessage>): Generator<DocumentMessage> {
-    for (const message of messages) {
-      if (this.peerStates.get(peerState.id) !== peerState) return
-      yield message
+  async #download(peer: DocumentPeer): Promise<void> {
+    const { channel, updates, charge, onProgress } = this.#options
+    const { id: from, digest } = peer
+    const { signal } = this.#closed
+    const diff = await downloadDiff({ channel, from, stateVector: encodeStateVector(updates.doc), signal, onProgress })
+    const apply = (update: Uint8Array) => (signal.aborted ? 'failed' : this.#incoming.receiveDiff(from, update))
+    const result = typeof diff === 'string' ? diff : await charge(from, () => apply(diff))
+    if (result === 'failed') {
+      peer.failures++
+      if (peer.isWriter) void this.#fetch(peer)
+      return
     }
+    peer.fetchedDigest = digest
+    if (result !== 'applied') return this.#reject(from, result)
+    peer.hasSynced = true
+    peer.failures = 0
   }
 
-  #onLocalUpdate(update: Uint8Array, origin: unknown): void {
-    this.#onUpdate(update)
-    if (!this.#options.canWrite()) return this.#options.onWarning({ is: 'unshared' })
-    if (isTooLargeToShare(update)) this.#options.onWarning({ is: 'editTooLarge' })
-    // Peers request imported edits of others after the next heartbeat: new edits must be of their sender.
-    const isOwn = [...parseUpdateMeta(update).to.keys()].every(client => client === this.#doc.clientID)
-    if (isOwn || origin === editedInCopy) this.#batcher.push(update)
+  /** Nobody is disconnected for this: the peer may run a newer yjs, or someone else may have filled the document. */
+  #reject(id: PeerId, rejection: Rejection): void {
+    const peer = this.peers.get(id)
+    if (peer !== undefined) peer.failures++
+    this.#warnOnce({ is: rejection, peer: id })
+    this.#options.onStatusChange()
   }
 
-  #onUpdate(update: Uint8Array | null): void {
-    this.#encodedState.handleUpdate(update)
-    this.#quietPeriod.handleUpdate()
-  }
-
-  #heartbeat(expectsReply: boolean): HeartbeatMessage {
-    const writerProof = this.#options.writerProof()
-    return { type: 'heartbeat', stateDigest: this.#encodedState.digest.bytes, expectsReply, writerProof }
+  #warnOnce(warning: DocumentWarning & { readonly peer: PeerId }): void {
+    const peer = this.peers.get(warning.peer)
+    if (peer === undefined || peer.hasWarned) return
+    peer.hasWarned = true
+    this.#options.onWarning(warning)
   }
 }

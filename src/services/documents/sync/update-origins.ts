@@ -1,10 +1,8 @@
-// The updates of one document by origin: made locally, received from a peer, or loaded from storage.
+// Applies updates to a document, and tells listeners where each came from: this page, a peer or the store.
 
 import { applyUpdate, type Doc, getState, type Transaction } from 'yjs'
 import type { PeerId } from '../../../engine/core/ids.ts'
 import { throwLater } from '../../../network/async/throw-later.ts'
-import { randomInteger } from '../../../network/identity/random-id.ts'
-import { applyGuarded, type IntegrationResult } from './guarded-integration.ts'
 import type { UpdateSummary } from './update-validator.ts'
 
 /** The yjs transaction origin of updates that were not made locally. */
@@ -17,28 +15,24 @@ class IncomingOrigin {
   }
 }
 
-/** The origin of an edit that this page has made in a copy of the document, and so under a new client id. */
-export const editedInCopy = Symbol('edited in a copy')
-
 export interface UpdateListener {
-  onLocalUpdate(update: Uint8Array, origin: unknown): void
+  onLocalUpdate(update: Uint8Array): void
   onIncomingUpdate(update: Uint8Array, from: PeerId | null): void
-  /** yjs did not finish a transaction: the document may have changed in any way, without an update. */
+  /** A transaction failed halfway, so the document may have changed without an update. */
   onUnreportedChange?(): void
 }
 
 export class DocumentUpdates {
   readonly doc: Doc
   readonly #listeners = new Set<UpdateListener>()
-  /** What is reported for the incoming transaction, if that needs no encoding by yjs. */
+  /** The encoding of the current incoming transaction, if we already have it. */
   #verbatim: readonly Uint8Array[] | null = null
-  /** Of the incoming transaction. Empty unless it changed the document. */
+  /** What the current incoming transaction changed. */
   #applied: readonly Uint8Array[] = []
 
   constructor(doc: Doc) {
     this.doc = doc
     doc.on('update', this.#onUpdate)
-    doc.on('beforeObserverCalls', replaceUsedClientId)
     doc.on('afterTransactionCleanup', this.#beforeUpdateEvent)
     doc.on('beforeAllTransactions', this.#watchTransactions)
   }
@@ -50,10 +44,11 @@ export class DocumentUpdates {
 
   /** Whether the document contains all edits that the update refers to. */
   canApply({ requiredClocks }: UpdateSummary): boolean {
-    return [...requiredClocks].every(([client, clock]) => getState(this.doc.store, client) >= clock)
+    for (const [client, clock] of requiredClocks) if (getState(this.doc.store, client) < clock) return false
+    return true
   }
 
-  /** Applies them in one transaction and without limits. Returns the number of those that cannot be decoded. */
+  /** Applies stored updates in one transaction, and returns how many could not be decoded. */
   applyStored(updates: readonly Uint8Array[]): number {
     if (updates.length === 0) return 0
     let damagedCount = 0
@@ -72,28 +67,28 @@ export class DocumentUpdates {
     return damagedCount
   }
 
-  /**
-   * Listeners get what the update has changed, and not its bytes: stored updates are loaded without limits, so they must not contain
-   * what was left out here, or ignored as known. Only an update that is the whole document is reported as it is.
-   */
-  applyRemote(update: Uint8Array, from: PeerId): IntegrationResult {
+  /** Returns false if yjs could not apply all of the update, although it is well formed. */
+  applyRemote(update: Uint8Array, from: PeerId): boolean {
     const { store } = this.doc
     const hasPending = () => store.pendingStructs !== null || store.pendingDs !== null
     const wasEmpty = store.clients.size === 0 && !hasPending()
-    let result: IntegrationResult = { isComplete: false, isAltered: false, comparisons: 0 }
+    let isApplied = true
     this.#transact(from, () => {
-      result = applyGuarded(this.doc, update)
-      if (wasEmpty && result.isComplete && !result.isAltered && !hasPending()) this.#verbatim = [update]
-      // yjs would merge waiting edits with each further update, and apply waiting deletions to whatever somebody writes later.
+      try {
+        applyUpdate(this.doc, update)
+        if (wasEmpty && !hasPending()) this.#verbatim = [update]
+      } catch {
+        isApplied = false
+      }
+      // Whatever still waits for other edits would slow down every later update. If a peer has it, we will fetch it.
       store.pendingStructs = null
       store.pendingDs = null
     })
-    return result
+    return isApplied
   }
 
   close(): void {
     this.doc.off('update', this.#onUpdate)
-    this.doc.off('beforeObserverCalls', replaceUsedClientId)
     this.doc.off('afterTransactionCleanup', this.#beforeUpdateEvent)
     this.doc.off('beforeAllTransactions', this.#watchTransactions)
   }
@@ -102,7 +97,7 @@ export class DocumentUpdates {
     try {
       this.doc.transact(apply, new IncomingOrigin(from))
     } catch (error) {
-      throwLater(error) // thrown by an observer in the page, or by the cleanup of yjs; the update was applied
+      throwLater(error) // One of the page's observers threw. The update was applied anyway.
     }
     const applied = this.#applied
     this.#applied = []
@@ -113,13 +108,12 @@ export class DocumentUpdates {
 
   readonly #onUpdate = (update: Uint8Array, origin: unknown): void => {
     if (origin instanceof IncomingOrigin) this.#applied = [update]
-    else for (const { onLocalUpdate } of [...this.#listeners]) onLocalUpdate(update, origin)
+    else for (const { onLocalUpdate } of [...this.#listeners]) onLocalUpdate(update)
   }
 
   /**
-   * Called just before yjs encodes a transaction for its `update` listeners. That would take a third of the loading time of a large
-   * document, so the listener is removed if the encoding exists. Edits that observers make in response are transactions of their
-   * own, and are reported.
+   * yjs is about to encode the transaction for its `update` listeners, which takes a third of the time to load a large document. If we
+   * already have the encoding, we skip that by removing our listener. Edits made by observers are separate transactions.
    */
   readonly #beforeUpdateEvent = (transaction: Transaction): void => {
     if (!(transaction.origin instanceof IncomingOrigin) || this.#verbatim === null)
@@ -128,19 +122,13 @@ export class DocumentUpdates {
     if (hasContent(transaction)) this.#applied = this.#verbatim
   }
 
-  /** After an error in the cleanup of a transaction, yjs would queue all later ones behind it, and never report a change again. */
+  /** If a listener throws while yjs cleans up a transaction, yjs never reports a change again, and later edits would go unsaved. */
   readonly #watchTransactions = (): void =>
     queueMicrotask(() => {
       if (this.doc._transactionCleanups.length === 0) return
       this.doc._transactionCleanups = []
-      this.doc.clientID = randomInteger(32) // yjs has not checked whether the transaction used clocks of this page
       for (const { onUnreportedChange } of [...this.#listeners]) onUnreportedChange?.()
     })
-}
-
-/** yjs does so only after the observers, which may write: beyond the safe integers, if the update has used up the clocks. */
-function replaceUsedClientId({ doc, local, beforeState, afterState }: Transaction): void {
-  if (!local && afterState.get(doc.clientID) !== beforeState.get(doc.clientID)) doc.clientID = randomInteger(32)
 }
 
 function hasContent({ deleteSet, beforeState, afterState }: Transaction): boolean {

@@ -1,4 +1,4 @@
-// Reads the numbers, texts and values of a yjs update without keeping them, and counts the objects that yjs would create.
+// Skims the numbers, strings and values in a yjs update, and counts the objects that yjs would create for them.
 
 import { documentObjectsMax, nestingDepthMax, sizeFactors } from '../limits.ts'
 
@@ -20,18 +20,13 @@ export class OversizedUpdate extends MalformedUpdate {
 export const anyObjectTag = 118
 const anyArrayTag = 117
 const anyBytesTag = 116
-/** lib0 writes larger ones as floating-point numbers. */
-const anyIntegerMax = 2 ** 31 - 1
-/** A number with so many digits is not rounded. */
-const exactDigitsMax = 15
 
-/** The memory of values, as a share of that of an item. */
+/** The memory that values take, relative to a yjs item. */
 const objectsPerValue = 1 / 8
 const objectsPerContainer = 1 / 2
-/** Measured: six million different keys took 1.3 GB, and blocked a page for half a minute. */
 const objectsPerKey = 1
 
-/** That of lib0. `utf8Decode` builds an array of all characters. */
+/** Configured like lib0's decoder. */
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
 export class UpdateScanner {
@@ -51,9 +46,9 @@ export class UpdateScanner {
     this.limit('objects', this.objects, documentObjectsMax)
   }
 
-  /** Ends the scan before it takes much memory itself. */
+  /** Stops early if the update is too large for any document. */
   limit(field: string, count: number, countMax: number): void {
-    if (count > sizeFactors.firstResponse * countMax) throw new OversizedUpdate(`update.${field}: too many`)
+    if (count > sizeFactors.firstDiff * countMax) throw new OversizedUpdate(`update.${field}: too many`)
   }
 
   fail(field: string, got: string): never {
@@ -65,7 +60,7 @@ export class UpdateScanner {
     return this.#bytes[this.#offset++]!
   }
 
-  /** Little-endian groups of seven bits. Written without a call per byte, as most of an update consists of such numbers. */
+  /** Little-endian groups of seven bits. Most of an update consists of these, so the loop avoids a call per byte. */
   varUint(field: string): number {
     const bytes = this.#bytes
     let at = this.#offset
@@ -88,7 +83,7 @@ export class UpdateScanner {
     this.#offset += length
   }
 
-  /** Returns the length in UTF-16 units. ASCII text, which is frequent, is checked four bytes at a time without decoding. */
+  /** Returns the length in UTF-16 units. ASCII is checked four bytes at a time, without decoding it. */
   text(field: string): number {
     const length = this.varUint(field)
     const words = this.#view
@@ -134,7 +129,7 @@ export class UpdateScanner {
     else if (tag === 125) this.#varInt()
     else if (tag === 119) this.text('any')
     else if (tag === anyBytesTag) this.skip(this.varUint('any'), 'any')
-    else if (tag === 124) this.#float32()
+    else if (tag === 124) this.skip(4, 'any')
     else if (tag === 123 || tag === 122) this.skip(8, 'any')
     else if (tag < 120 || tag > 127) this.fail('any', `tag ${tag}`) // 120, 121, 126 and 127 are true, false, null and undefined
   }
@@ -143,7 +138,7 @@ export class UpdateScanner {
     if (this.#offset < this.#bytes.length) this.fail('end', `${this.#bytes.length - this.#offset} bytes`)
   }
 
-  /** lib0 would make a byte array the prototype of the object, take the object for one, and fail to encode it. */
+  /** lib0 would make bytes under `__proto__` the object's prototype, and then fail to encode the document again. */
   #entry(depth: number): void {
     this.countObjects(objectsPerKey)
     const keyOffset = this.#offset
@@ -160,14 +155,6 @@ export class UpdateScanner {
     const first = this.byte('any')
     const magnitude = first < 0x80 ? 0 : (first & 0x3f) + 0x40 * this.varUint('any')
     if (!Number.isSafeInteger(magnitude)) this.fail('any', 'number beyond the safe integers')
-    if (magnitude > anyIntegerMax) throw tooShort('any')
-  }
-
-  /** lib0 writes NaN in eight bytes, and an integer in up to five. */
-  #float32(): void {
-    this.skip(4, 'any')
-    const value = this.#view.getFloat32(this.#offset - 4)
-    if (Number.isNaN(value) || (Number.isInteger(value) && Math.abs(value) <= anyIntegerMax)) throw tooShort('any')
   }
 
   #decodeFrom(field: string, start: number): string {
@@ -179,10 +166,7 @@ export class UpdateScanner {
   }
 }
 
-/**
- * An upper estimate, made before the text is parsed. Throws for what yjs could not write again as it is: `JSON.stringify` does not
- * write any depth, and makes 21 digits of `1e20`, so that a document would have four times the size that was checked.
- */
+/** An upper bound, computed before the text is parsed. Throws if it is nested too deeply for `JSON.stringify`. */
 function objectsOfJson(text: string): number {
   let objects = objectsPerValue
   let depth = 0
@@ -195,7 +179,7 @@ function objectsOfJson(text: string): number {
     else if (character === '{' || character === '[') {
       objects += objectsPerContainer
       if (++depth > nestingDepthMax) throw tooDeep('json')
-    } else if (isDigit(character)) at = endOfNumber(text, at) - 1
+    }
   }
   return objects
 }
@@ -206,19 +190,4 @@ function closingQuoteOf(text: string, openingQuote: number): number {
   return at
 }
 
-/** Throws if the number would be longer when it is written again. Without an exponent it can gain a digit by rounding. */
-function endOfNumber(text: string, start: number): number {
-  let end = start
-  while (isDigit(text[end]) || text[end] === '.') end++
-  if (text[end] === 'e' || text[end] === 'E') {
-    do end++
-    while (isDigit(text[end]) || text[end] === '+' || text[end] === '-')
-  } else if (end - start <= exactDigitsMax) return end
-  if (String(Number(text.slice(start, end))).length > end - start) throw tooShort('json')
-  return end
-}
-
-const isDigit = (character = ''): boolean => character >= '0' && character <= '9'
-
-const tooShort = (field: string) => new UnsupportedUpdate(`update.${field}: a number in a shorter form than yjs writes`)
 const tooDeep = (field: string) => new UnsupportedUpdate(`update.${field}: nesting deeper than ${nestingDepthMax}`)

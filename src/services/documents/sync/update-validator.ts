@@ -1,57 +1,45 @@
-// Validates a yjs update before it is applied, as yjs changes the document while it still decodes. Only format version 1 is
-// accepted: a few bytes of version 2 can block a tab for seconds (yjs#687). The grammar is that of UpdateDecoderV1 in yjs 13.
-// The validator creates few objects, and takes a tenth of the time of applying the update.
+// Checks the structure of a yjs update before it is applied, because yjs changes the document while it is still decoding. The grammar
+// is that of UpdateDecoderV1 in yjs 13. Version 2 is not accepted: a few bytes of it can block a tab for seconds (yjs#687).
 
 import { documentClientsMax, documentObjectsMax, documentRootsMax } from '../limits.ts'
-import type { ItemBoundaries } from './item-splits.ts'
 import { anyObjectTag, UnsupportedUpdate, UpdateScanner } from './update-scanner.ts'
 
 export interface UpdateSummary {
-  /** Those whose edits it contains. */
+  /** The clients whose edits it contains. */
   readonly clients: readonly number[]
   /** The clock that each client must have reached in a document before the update can be applied to it. */
   readonly requiredClocks: ReadonlyMap<number, number>
   /** The names of the top-level types that it mentions. */
   readonly roots: ReadonlySet<string>
   readonly subdocuments: number
-  readonly structs: number
-  /** Its structs and their values, without the items that it splits. */
+  /** Its structs and their values, as an estimate of its memory use. */
   readonly objects: number
   readonly bytes: number
-  readonly boundaries: ItemBoundaries
 }
 
 /** Throws `MalformedUpdate`. */
 export function validateUpdate(update: Uint8Array): UpdateSummary {
   const scanner = new StructScanner(update)
-  const { contained, needed, requiredClocks, roots } = scanner
+  const { contained, requiredClocks, roots } = scanner
   let previousClient = Number.POSITIVE_INFINITY
   for (let count = scanner.varUint('clients'); count > 0; count--)
     previousClient = validateStructs(scanner, previousClient)
   const deletionEnds = new Map<number, number>()
   for (let count = scanner.varUint('deletions'); count > 0; count--) validateDeleteSet(scanner, deletionEnds)
   scanner.expectEnd()
-  for (const [client, clocks] of contained)
-    if ((requiredClocks.get(client) ?? 0) <= clocks.at(-1)!) requiredClocks.set(client, clocks[0]!)
-  const { subdocuments, structs, objects } = scanner
-  const counts = { subdocuments, structs, objects, bytes: update.length }
-  return { clients: [...contained.keys()], requiredClocks, roots, boundaries: { contained, needed }, ...counts }
+  for (const [client, { start, end }] of contained)
+    if ((requiredClocks.get(client) ?? 0) <= end) requiredClocks.set(client, start)
+  const { subdocuments, objects } = scanner
+  return { clients: [...contained.keys()], requiredClocks, roots, subdocuments, objects, bytes: update.length }
 }
 
 class StructScanner extends UpdateScanner {
-  readonly contained = new Map<number, number[]>()
-  readonly needed = new Map<number, number[]>()
+  /** The range of clocks that the update has for each client. */
+  readonly contained = new Map<number, { readonly start: number; readonly end: number }>()
   readonly requiredClocks = new Map<number, number>()
   readonly roots = new Set<string>()
   subdocuments = 0
-  structs = 0
   deletions = 0
-
-  needBoundary(client: number, clock: number): void {
-    const clocks = this.needed.get(client)
-    if (clocks === undefined) this.needed.set(client, [clock])
-    else clocks.push(clock)
-  }
 
   require(client: number, clock: number): void {
     if (clock > (this.requiredClocks.get(client) ?? 0)) this.requiredClocks.set(client, clock)
@@ -59,44 +47,39 @@ class StructScanner extends UpdateScanner {
   }
 }
 
-/** Returns their client. yjs writes the clients in descending order, and relies on that when it merges updates. */
+/** Reads one client's structs and returns the client. yjs relies on the descending order when it merges updates. */
 function validateStructs(scanner: StructScanner, previousClient: number): number {
   const count = scanner.varUint('structs')
   const client = scanner.varUint('client')
   if (client >= previousClient) scanner.fail('client', `${client} after ${previousClient}`)
   let clock = scanner.varUint('clock')
-  const boundaries = [clock]
+  const start = clock
   for (let struct = 0; struct < count; struct++) {
     const length = readStructLength(scanner, client, clock)
     if (length < 1 || !Number.isSafeInteger(clock + length)) scanner.fail('length', `${length} from clock ${clock}`)
     clock += length
-    boundaries.push(clock)
     scanner.countObjects(1)
   }
-  scanner.structs += count
-  scanner.contained.set(client, boundaries)
+  scanner.contained.set(client, { start, end: clock })
   scanner.limit('clients', scanner.contained.size, documentClientsMax)
   return client
 }
 
-/** yjs writes the ranges of a client in ascending order. It would visit all items of overlapping ones again and again. */
+/** yjs writes each client's ranges in ascending order, without overlaps. */
 function validateDeleteSet(scanner: StructScanner, ends: Map<number, number>): void {
   const client = scanner.varUint('client')
   for (let count = scanner.varUint('deletions'); count > 0; count--) {
     const clock = scanner.varUint('deletion')
     const length = scanner.varUint('deletion')
-    // Beyond the safe integers additions lose precision.
     if (length < 1 || !Number.isSafeInteger(clock + length) || clock < (ends.get(client) ?? 0))
       scanner.fail('deletion', `${length} from clock ${clock}`)
     ends.set(client, clock + length)
     scanner.require(client, clock + length)
-    scanner.needBoundary(client, clock)
-    scanner.needBoundary(client, clock + length)
-    scanner.limit('deletions', ++scanner.deletions, documentObjectsMax) // each covers an item of its own
+    scanner.limit('deletions', ++scanner.deletions, documentObjectsMax)
   }
 }
 
-/** The upper bits say which neighbours the struct refers to; without any it refers to its parent. */
+/** The upper bits say which neighbors the struct refers to. If there are none, it refers to its parent. */
 const originBit = 0x80
 const rightOriginBit = 0x40
 const parentSubBit = 0x20
@@ -121,7 +104,7 @@ function readStructLength(from: StructScanner, client: number, clock: number): n
   return readContent(from)
 }
 
-/** An edit may only refer to earlier ones of its own client. */
+/** An edit cannot refer to itself, or to a later edit by the same client. */
 function validateIdPrecedes(
   from: StructScanner,
   field: 'origin' | 'rightOrigin' | 'parent',
@@ -132,7 +115,6 @@ function validateIdPrecedes(
   const ofClock = from.varUint(field)
   if (ofClient !== client) from.require(ofClient, ofClock + 1)
   else if (ofClock >= clock) from.fail(field, `clock ${ofClock}, which is not before ${clock}`)
-  if (field !== 'parent') from.needBoundary(ofClient, field === 'origin' ? ofClock + 1 : ofClock)
 }
 
 const ofLengthOne =
@@ -151,8 +133,7 @@ const contentReaders: readonly (((from: StructScanner) => number) | undefined)[]
   from => from.text('string'),
   ofLengthOne(from => from.json(false)),
   ofLengthOne(from => {
-    // At the next insertion yjs would make the value the prototype of the attributes, and write two formats for each of its entries.
-    if (from.decodedText('format') === '__proto__') throw new UnsupportedUpdate('update.format: the key __proto__')
+    from.text('format')
     from.json(false)
   }),
   ofLengthOne(from => {

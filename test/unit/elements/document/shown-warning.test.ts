@@ -21,7 +21,7 @@ it('a reader cannot hide the warning about a full disk, which stays until the do
     return shownWarning()
   })
   expect(shown).toEqual([rejectedEdit, fullDisk, fullDisk])
-  document.emit('status', { storage: 'saved' } as DocumentStatus)
+  document.emit('status-change', { storage: 'saved' } as DocumentStatus)
   expect(shownWarning()).toBeNull()
 })
 
@@ -30,7 +30,7 @@ it('the warning that edits are not shared stays until the page may write', () =>
   const shownWarning = trackShownWarning(document)
   document.emit('warning', { is: 'unshared' })
   const shown = [false, true].map(canWrite => {
-    document.emit('status', { canWrite } as DocumentStatus)
+    document.emit('status-change', { canWrite } as DocumentStatus)
     return shownWarning()
   })
   expect(shown).toEqual([{ is: 'unshared' }, null])

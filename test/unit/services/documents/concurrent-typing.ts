@@ -11,7 +11,6 @@ import { openDocument } from '../../../../src/services/documents/open-document.t
 import { batchIntervalMs } from '../../../../src/services/documents/sync/update-batcher.ts'
 
 export const typistCount = 30
-const keysEach = 40
 const keyEveryMs = 50
 const networkTickMs = 5
 const timeoutMs = 20_000
@@ -27,9 +26,11 @@ export interface ConvergenceResult {
 /** `wait` can advance a simulated clock. */
 export async function measureConvergence({
   seed,
+  keysEach = 40,
   wait = pause,
 }: {
   seed: number
+  keysEach?: number
   wait?: typeof pause
 }): Promise<ConvergenceResult> {
   const random = new SeededRandom(seed)

@@ -5,6 +5,7 @@ import { type Doc, encodeStateAsUpdate } from 'yjs'
 import { toHex } from '../../../../src/engine/core/bytes.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import type { RoomLimits } from '../../../../src/network/room/limits.ts'
 import { Room } from '../../../../src/network/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../../src/network/room/room-network-adapter.ts'
 import { type OpenDocumentOptions, openDocument } from '../../../../src/services/documents/open-document.ts'
@@ -20,10 +21,15 @@ export interface RoomDocument {
 export class InMemoryRooms {
   readonly hub = new InMemoryNetwork()
   readonly #wrap: (adapter: RoomNetworkAdapter) => RoomNetworkAdapter
+  readonly #limits: Partial<RoomLimits>
   readonly #rooms: Room[] = []
   readonly #documents: SharedDocument[] = []
 
-  constructor(wrap: (adapter: RoomNetworkAdapter) => RoomNetworkAdapter = adapter => adapter) {
+  constructor(
+    wrap: (adapter: RoomNetworkAdapter) => RoomNetworkAdapter = adapter => adapter,
+    limits: Partial<RoomLimits> = {},
+  ) {
+    this.#limits = limits
     this.#wrap = wrap
     open.push(this)
   }
@@ -34,7 +40,11 @@ export class InMemoryRooms {
   }
 
   room(name: string): Room {
-    const room = new Room({ adapter: this.#wrap(this.hub.adapter(peerId(name))), id: 'classroom' })
+    const room = new Room({
+      adapter: this.#wrap(this.hub.adapter(peerId(name))),
+      id: 'classroom',
+      limits: this.#limits,
+    })
     this.#rooms.push(room)
     return room
   }

@@ -1,15 +1,7 @@
 // Documents with an owner: edits are accepted only from peers that prove their write permission.
 
 import { describe, expect, it, vi } from 'vitest'
-import { Doc, encodeStateAsUpdate } from 'yjs'
 import { peerId } from '../../../../src/engine/core/ids.ts'
-import { documentsChannelName } from '../../../../src/services/documents/network/document-mux.ts'
-import {
-  type DocumentMessage,
-  muxedMessage,
-  stateDigestBytesMax,
-  type WriterProof,
-} from '../../../../src/services/documents/network/messages.ts'
 import {
   createWriterProof,
   documentIdOf,
@@ -19,7 +11,7 @@ import {
   PermissionError,
 } from '../../../../src/services/documents/write-permission.ts'
 import { eventually } from '../../network/eventually.ts'
-import { encodedStateOf, InMemoryRooms, insertText, type RoomDocument, textOf } from './in-memory-rooms.ts'
+import { InMemoryRooms, insertText, type RoomDocument, textOf } from './in-memory-rooms.ts'
 
 const [ann, bob] = [peerId('ann'), peerId('bob')] as const
 const owner = newDocumentKeys()
@@ -109,46 +101,6 @@ describe('in a room', () => {
     await synced(late).toEqual(['synced'])
     expect([member, late].map(textOf)).toEqual(['the text', 'the text'])
   })
-  it('updates of a reader are rejected in every message type, also with the proof of another peer', async () => {
-    const rooms = new InMemoryRooms()
-    const member = rooms.join('ann', ownerOptions)
-    insertText(member, 'text')
-    const room = rooms.room('bob')
-    const channel = room.channel(documentsChannelName, { message: muxedMessage })
-    const denied: DocumentMessage[] = []
-    channel.onMessage((_, { message }) => {
-      if (message.type === 'auth') denied.push(message)
-    })
-    await eventually(() => room.peers.size).toBe(1)
-    const before = encodedStateOf(member.document.doc)
-    const stolen = createWriterProof(identity, ann, { secretKey: owner.secretKey }) // created for another peer
-    const other = rooms.join('carl', {}, 'elsewhere')
-    insertText(other, 'forged')
-    const bytes = encodeStateAsUpdate(other.document.doc)
-    const messages: DocumentMessage[] = [
-      {
-        type: 'heartbeat',
-        stateDigest: new Uint8Array(stateDigestBytesMax),
-        expectsReply: true,
-        writerProof: stolen,
-      },
-      { type: 'sync', step: 'update', bytes },
-      { type: 'sync', step: 'missing', bytes },
-      { type: 'chunk', transfer: 1, step: 'update', at: 0, size: bytes.length, bytes },
-      {
-        type: 'heartbeat',
-        stateDigest: new Uint8Array(stateDigestBytesMax),
-        expectsReply: true,
-        writerProof: null,
-      },
-      { type: 'sync', step: 'missing', bytes },
-    ]
-    for (const message of messages) await channel.send(ann, { document: documentIdOf(identity), message })
-    await eventually(() => member.warnings).toEqual([{ is: 'reader', peer: 'bob' }])
-    await eventually(() => denied.length).toBe(1)
-    expect(encodedStateOf(member.document.doc)).toBe(before)
-    expect(member.room.peers.has(bob)).toBe(true) // it can still read
-  })
   it('a new peer does not accept the document from a reader', async () => {
     const rooms = new InMemoryRooms()
     const [member, reader] = [rooms.join('ann', ownerOptions), rooms.join('bob', readerOptions)]
@@ -162,32 +114,6 @@ describe('in a room', () => {
     const again = rooms.join('dora', writerOptions) // her store is empty, and no writer is present
     insertText(again, 'new')
     await eventually(() => textOf(late)).toBe('new')
-  })
-  it('a reader that gets a permit becomes a writer with its next heartbeat', async () => {
-    const rooms = new InMemoryRooms()
-    const member = rooms.join('ann', ownerOptions)
-    const room = rooms.room('bob')
-    const channel = room.channel(documentsChannelName, { message: muxedMessage })
-    await eventually(() => room.peers.size).toBe(1)
-    const heartbeat = (writerProof: WriterProof | null): DocumentMessage => ({
-      type: 'heartbeat',
-      stateDigest: new Uint8Array(stateDigestBytesMax),
-      expectsReply: false,
-      writerProof,
-    })
-    const doc = new Doc()
-    doc.getText('text').insert(0, 'now I may')
-    const update: DocumentMessage = { type: 'sync', step: 'update', bytes: encodeStateAsUpdate(doc) }
-    for (const message of [
-      heartbeat(null),
-      update,
-      heartbeat(createWriterProof(identity, bob, writerOptions.permit)),
-      update,
-    ]) {
-      await channel.send(ann, { document: documentIdOf(identity), message })
-    }
-    await eventually(() => textOf(member)).toBe('now I may')
-    expect(member.warnings).toEqual([{ is: 'reader', peer: 'bob' }])
   })
   it('a document without an owner is independent of one with an owner and the same name', async () => {
     const rooms = new InMemoryRooms()

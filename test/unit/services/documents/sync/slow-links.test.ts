@@ -1,12 +1,11 @@
-// Goal: what waits for a slow link is neither lost when its document is closed, nor too much for the room. Method: rooms in memory
-// with slow links, in simulated time.
+// Edits that wait for a slow link survive the closing of their document, and do not overload the room.
 
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { sleep } from '../../../../../src/network/async/sleep.ts'
 import { messageBudgetBytes } from '../../../../../src/network/connections/peer-stream.ts'
 import { viaOtherPeers } from '../../../../../src/network/network-adapters/network-adapter.ts'
+import { drainTimeoutMs } from '../../../../../src/services/documents/limits.ts'
 import { updateBytesMax } from '../../../../../src/services/documents/network/messages.ts'
-import { drainTimeoutMs } from '../../../../../src/services/documents/sync/update-batcher.ts'
 import { newDocumentKeys } from '../../../../../src/services/documents/write-permission.ts'
 import { advanceTimeUntilSettled } from '../../../network/simulated-time.ts'
 import { InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
@@ -84,15 +83,28 @@ it('a small document does not wait for large ones', async () => {
   expect(textOf(documents.at(-1)!)).toBe('small')
 })
 
+it.each(['closing', 'giving up the permit'])(
+  'edits made after %s stay private while a large one is fetched',
+  async how => {
+    const { ann, bob } = await writerAndReader()
+    insertText(ann, largeText)
+    if (how === 'closing') void ann.document.close()
+    else ann.document.setPermit(null)
+    insertText(ann, 'private')
+    await vi.advanceTimersByTimeAsync(15_000)
+    expect(textOf(bob).length).toBe(largeText.length)
+  },
+)
+
 describe('the last edit of a writer arrives', () => {
-  it('if it is sent in chunks, and the document is closed at once', async () => {
+  it('if it is large, and the document is closed at once', async () => {
     const { ann, bob } = await writerAndReader()
     insertText(ann, largeText)
     await advanceTimeUntilSettled(ann.document.close())
     await vi.advanceTimersByTimeAsync(100)
     expect([bob.document.status.sync, textOf(bob).length]).toEqual(['alone', largeText.length])
   })
-  it('if it is sent in chunks, and the permit is removed at once', async () => {
+  it('if it is large, and the permit is removed at once', async () => {
     const { ann, bob } = await writerAndReader()
     insertText(ann, largeText)
     ann.document.setPermit(null)

@@ -1,62 +1,63 @@
-// Goal: edits reach every peer that has the document open, also those that joined late or missed messages, with as few messages
-// as possible. Method: documents in rooms with in-memory links, whose messages are recorded or dropped.
+// Edits reach every peer that has the document open, including peers that join late or miss a message.
 
 import { describe, expect, it, vi } from 'vitest'
-import { applyUpdate, Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
+import { Doc, encodeStateAsUpdate, mergeUpdates } from 'yjs'
 import { ByteWriter } from '../../../../../src/engine/core/byte-reader-writer.ts'
-import { peerId } from '../../../../../src/engine/core/ids.ts'
 import { decodeOrNull } from '../../../../../src/network/encoding/schema-codec.ts'
 import { roomMessage } from '../../../../../src/network/messaging/messages.ts'
 import { viaOtherPeers } from '../../../../../src/network/network-adapters/network-adapter.ts'
-import type { Room } from '../../../../../src/network/room/room.ts'
 import type { RoomNetworkAdapter } from '../../../../../src/network/room/room-network-adapter.ts'
+import { documentHeartbeatIntervalMs, missedHeartbeatsMax } from '../../../../../src/services/documents/limits.ts'
+import { openDocumentsPerPeerMax } from '../../../../../src/services/documents/network/document-mux.ts'
 import {
-  documentHeartbeatIntervalMs,
-  missedHeartbeatsMax,
-  syncResponseTimeoutMs,
-} from '../../../../../src/services/documents/limits.ts'
-import {
+  compactUpdatesChannelName,
+  documentResponse,
   documentsChannelName,
-  openDocumentsPerPeerMax,
-} from '../../../../../src/services/documents/network/document-mux.ts'
-import { type DocumentMessage, muxedMessage } from '../../../../../src/services/documents/network/messages.ts'
+  muxedMessage,
+} from '../../../../../src/services/documents/network/messages.ts'
+import { openDocument } from '../../../../../src/services/documents/open-document.ts'
 import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
-import { documentIdOf } from '../../../../../src/services/documents/write-permission.ts'
+import { storeOpenTimeoutMs } from '../../../../../src/services/documents/storage/persistence.ts'
+import { diffTimeoutMs } from '../../../../../src/services/documents/sync/diff-transfer.ts'
 import { eventually } from '../../../network/eventually.ts'
+import { delayed } from '../../../network/network-adapters/delayed-adapter.ts'
 import { encodedStateOf, InMemoryRooms, insertText, type RoomDocument, textOf } from '../in-memory-rooms.ts'
+import { bytesOf } from '../raw-updates.ts'
+
+type SeenMessage = { readonly type: string; readonly bytes?: Uint8Array }
+
+function documentMessageIn(bytes: Uint8Array): SeenMessage | null {
+  const frame = decodeOrNull(roomMessage, bytes, 'room')
+  if (frame?.type === 'response') {
+    const diff = decodeOrNull(documentResponse, frame.bytes, 'response')
+    return diff && { type: 'diff', bytes: diff.bytes }
+  }
+  if (frame?.type !== 'message' && frame?.type !== 'broadcast') return null
+  if (frame.channel === compactUpdatesChannelName) return { type: 'update' }
+  return frame.channel === documentsChannelName ? decodeOrNull(muxedMessage, frame.bytes, 'message')!.message : null
+}
 
 /** Records the messages between documents, and drops some of them. */
-function recordMessages(isDropped: (from: string, to: string, message: DocumentMessage) => boolean = () => false) {
-  const sent: { readonly from: string; readonly to: string; readonly message: DocumentMessage }[] = []
+function recordMessages(isDropped: (from: string, to: string, message: SeenMessage) => boolean = () => false) {
+  const sent: { readonly from: string; readonly to: string; readonly message: SeenMessage }[] = []
   const wrap = (adapter: RoomNetworkAdapter): RoomNetworkAdapter => ({
     ...adapter,
     send(to, bytes) {
-      const message = decodeOrNull(roomMessage, bytes, 'room')
-      const isChannelMessage = message?.type === 'message' || message?.type === 'broadcast'
-      const isOfDocument = isChannelMessage && message.channel === documentsChannelName
-      const decoded = isOfDocument ? decodeOrNull(muxedMessage, message.bytes, 'message') : null
+      const decoded = documentMessageIn(bytes)
       if (decoded !== null) {
-        if (isDropped(adapter.self, to, decoded.message)) return
-        sent.push({ from: adapter.self, to, message: decoded.message })
+        if (isDropped(adapter.self, to, decoded)) return
+        sent.push({ from: adapter.self, to, message: decoded })
       }
       return adapter.send(to, bytes)
     },
   })
-  const count = (predicate: (message: DocumentMessage) => boolean) =>
+  const count = (predicate: (message: SeenMessage) => boolean) =>
     sent.filter(({ message }) => predicate(message)).length
   return { sent, wrap, count }
 }
 
-/** Replaces the round-trip times that the room measured. */
-function setRoundTrips(room: Room, roundTripsMs: Readonly<Record<string, number>>): void {
-  const peers = Object.entries(roundTripsMs).map(
-    ([id, roundTripMs]) => [peerId(id), { route: 'link', roundTripMs }] as const,
-  )
-  Object.defineProperty(room, 'peers', { value: new Map(peers) })
-}
-
-const isUpdate = (message: DocumentMessage) => message.type === 'sync' && message.step === 'update'
-const isResponse = (message: DocumentMessage) => message.type === 'sync' && message.step === 'missing'
+const isUpdate = ({ type }: SeenMessage) => type === 'update'
+const isResponse = ({ type }: SeenMessage) => type === 'diff'
 const allSynced = (...members: RoomDocument[]) => eventually(() => members.map(({ document }) => document.status.sync))
 
 describe('an edit', () => {
@@ -155,12 +156,12 @@ describe('an edit', () => {
     await eventually(() => new Set(members.map(({ document }) => encodedStateOf(document.doc))).size).toBe(1)
     expect(textOf(members[0]!)).toHaveLength(18)
   })
-  it('above the message size is sent in chunks, and the receivers report their progress', async () => {
+  it('that is too large for a message is fetched, with progress events', async () => {
     const rooms = new InMemoryRooms()
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     await allSynced(ann, bob).toEqual(['synced', 'synced'])
     const progress: number[] = []
-    bob.document.on('progress', ({ bytes, size }) => progress.push(bytes / size))
+    bob.document.on('sync-progress', ({ bytes, size }) => progress.push(bytes / size))
     insertText(ann, 'x'.repeat(1_000_000))
     await eventually(() => textOf(bob).length).toBe(1_000_000)
     expect(progress.length).toBeGreaterThan(5)
@@ -169,15 +170,16 @@ describe('an edit', () => {
 })
 
 describe('a peer that joins later', () => {
-  it('gets the document from the nearest peer only', async () => {
+  it('downloads the document only from the first peer that answers', async () => {
+    vi.useFakeTimers()
     const { wrap, sent } = recordMessages()
-    const rooms = new InMemoryRooms(wrap)
+    const rooms = new InMemoryRooms(adapter => wrap(adapter.self === 'ann' ? delayed(adapter, 50) : adapter))
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     insertText(ann, 'written before')
-    await eventually(() => textOf(bob)).toBe('written before')
+    await vi.advanceTimersByTimeAsync(1000)
+    expect(textOf(bob)).toBe('written before')
     const eve = rooms.join('eve')
-    setRoundTrips(eve.room, { ann: 50, bob: 1 })
-    await allSynced(eve).toEqual(['synced'])
+    await vi.advanceTimersByTimeAsync(5000)
     expect(textOf(eve)).toBe('written before')
     const responses = sent.filter(({ to, message }) => to === 'eve' && isResponse(message))
     expect(responses.map(({ from }) => from)).toEqual(['bob'])
@@ -195,8 +197,7 @@ describe('a peer that joins later', () => {
     await database.open().append(stored)
     const ann = rooms.join('ann', { storage: async () => database.open() })
     await ann.document.loaded
-    const responses = () =>
-      sent.flatMap(({ message }) => (isResponse(message) && message.type === 'sync' ? [message.bytes] : []))
+    const responses = () => sent.flatMap(({ message }) => (isResponse(message) ? [message.bytes] : []))
     await allSynced(rooms.join('bob')).toEqual(['synced'])
     expect(responses()).toEqual([stored])
     insertText(ann, 'S')
@@ -219,8 +220,9 @@ describe('a peer that joins later', () => {
     const again = rooms.open(bob.room, { storage })
     await eventually(() => textOf(again).length).toBe(10_003)
     const bytes = sent.flatMap(({ to, message }) =>
-      to === 'bob' && message.type === 'sync' ? [message.bytes.length] : [],
+      to === 'bob' && isResponse(message) ? [message.bytes!.length] : [],
     )
+    expect(bytes).not.toEqual([])
     expect(bytes.reduce((sum, length) => sum + length, 0)).toBeLessThan(100)
   })
   it('with edits of its own gets a request for them', async () => {
@@ -242,15 +244,66 @@ describe('a peer that joins later', () => {
     await vi.advanceTimersByTimeAsync(100)
     expect(textOf(bob)).toBe('text')
     const eve = rooms.join('eve')
-    setRoundTrips(eve.room, { ann: 1, bob: 50 })
-    await vi.advanceTimersByTimeAsync(syncResponseTimeoutMs - 100)
+    await vi.advanceTimersByTimeAsync(diffTimeoutMs - 100)
     expect(textOf(eve)).toBe('')
     await vi.advanceTimersByTimeAsync(200)
     expect(textOf(eve)).toBe('text')
   })
+  it('gets the document even if its own store never loads', async () => {
+    vi.useFakeTimers()
+    const rooms = new InMemoryRooms()
+    insertText(rooms.join('ann'), 'text')
+    const store = { ...new MemoryDatabase().open(), load: () => new Promise<never>(() => {}) }
+    const { doc } = openDocument(rooms.room('bob'), 'notes', { storage: async () => store })
+    await vi.advanceTimersByTimeAsync(storeOpenTimeoutMs + 100)
+    expect(doc.getText('text').toString()).toBe('text')
+  })
+  it('gets the document from a store that has an edit whose dependencies were lost', async () => {
+    const database = new MemoryDatabase()
+    await database.open().append(bytesOf(1, 1, 7, 5, 4, 1, 'x', 'later', 0))
+    const rooms = new InMemoryRooms()
+    insertText(rooms.join('ann', { storage: async () => database.open() }), 'text')
+    const bob = rooms.join('bob')
+    await eventually(() => [textOf(bob), bob.document.status.sync]).toEqual(['text', 'synced'])
+  })
 })
 
 describe('a lost message', () => {
+  it('leaves the status at syncing until a retry succeeds', async () => {
+    vi.useFakeTimers()
+    let isDropping = false
+    const { wrap } = recordMessages((_, __, message) => isDropping && (isUpdate(message) || isResponse(message)))
+    const rooms = new InMemoryRooms(wrap)
+    const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
+    await vi.advanceTimersByTimeAsync(100)
+    isDropping = true
+    insertText(ann, 'lost')
+    await vi.advanceTimersByTimeAsync(1.5 * diffTimeoutMs)
+    expect([textOf(bob), bob.document.status.sync]).toEqual(['', 'syncing'])
+    isDropping = false
+    await vi.advanceTimersByTimeAsync(diffTimeoutMs)
+    expect([textOf(bob), bob.document.status.sync]).toEqual(['lost', 'synced'])
+  })
+  it.each(['insertion', 'deletion'])('with a lost %s is repaired even if edits never pause', async edit => {
+    vi.useFakeTimers()
+    let isDropping = false
+    const { wrap } = recordMessages((_, __, message) => isDropping && isUpdate(message))
+    const rooms = new InMemoryRooms(wrap)
+    const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
+    insertText(ann, 'text')
+    await vi.advanceTimersByTimeAsync(100)
+    isDropping = true
+    if (edit === 'insertion') insertText(ann, 'lost ')
+    else ann.document.doc.getText('text').delete(0, 2)
+    await vi.advanceTimersByTimeAsync(100)
+    isDropping = false
+    // A lost insertion leaves a gap that the next edit reveals. A lost deletion has to wait for anti-entropy.
+    for (let ms = 0; ms < (edit === 'insertion' ? 4000 : documentHeartbeatIntervalMs); ms += 200) {
+      ann.document.doc.getText('other').insert(0, 'x')
+      await vi.advanceTimersByTimeAsync(200)
+    }
+    expect(textOf(bob)).toBe(textOf(ann))
+  })
   it('is also requested if so many have written that their clocks do not fit into one message', {
     tags: ['extended'],
   }, async () => {
@@ -293,7 +346,7 @@ describe('a peer', () => {
     const rooms = new InMemoryRooms()
     const ann = rooms.join('ann')
     const statuses: string[] = []
-    ann.document.on('status', ({ sync, peerCount }) => statuses.push(`${sync} ${peerCount}`))
+    ann.document.on('status-change', ({ sync, peerCount }) => statuses.push(`${sync} ${peerCount}`))
     expect(ann.document.status.sync).toBe('alone')
     const bob = rooms.join('bob')
     await eventually(() => statuses.at(-1)).toBe('synced 1')
@@ -332,7 +385,7 @@ describe('a peer', () => {
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     await allSynced(ann, bob).toEqual(['synced', 'synced'])
     const statuses: string[] = []
-    ann.document.on('status', ({ sync, peerCount }) => statuses.push(`${sync} ${peerCount}`))
+    ann.document.on('status-change', ({ sync, peerCount }) => statuses.push(`${sync} ${peerCount}`))
     await ann.room.leave()
     expect(statuses).toEqual(['alone 0'])
     insertText(ann, 'alone')
@@ -350,13 +403,31 @@ describe('a peer', () => {
     expect([annNotes, bobDrawing].map(textOf)).toEqual(['notes', 'drawing'])
     expect(() => rooms.open(ann)).toThrow('already open in this room')
   })
+  it('never applies an edit to another document, even if it missed that the sender switched documents', async () => {
+    vi.useFakeTimers()
+    let isDropping = false
+    const { wrap, count } = recordMessages((from, _, message) => isDropping && from === 'ann' && !isUpdate(message))
+    const rooms = new InMemoryRooms(wrap)
+    const [annsNotes, notes] = [rooms.join('ann'), rooms.join('bob')]
+    await vi.advanceTimersByTimeAsync(100)
+    isDropping = true
+    await annsNotes.document.close()
+    const [annsPad, pad] = [annsNotes, notes].map(({ room }) => rooms.open(room, {}, 'pad'))
+    await vi.advanceTimersByTimeAsync(documentHeartbeatIntervalMs + 100)
+    insertText(annsPad!, 'pad')
+    await vi.advanceTimersByTimeAsync(100)
+    expect([count(isUpdate), textOf(notes)]).toEqual([1, ''])
+    isDropping = false
+    await vi.advanceTimersByTimeAsync(2000)
+    expect([textOf(notes), textOf(pad!)]).toEqual(['', 'pad'])
+  })
   it('keeps documents apart that two copies of this package have open', async () => {
     const rooms = new InMemoryRooms()
     const [ann, bob] = [rooms.join('ann'), rooms.join('bob')]
     const bobsDrawing = rooms.open(bob.room, {}, 'drawing')
     vi.resetModules()
-    const { openDocument } = await import('../../../../../src/services/documents/open-document.ts')
-    const drawing = openDocument(ann.room, 'drawing', { storage: 'memory' })
+    const copy = await import('../../../../../src/services/documents/open-document.ts')
+    const drawing = copy.openDocument(ann.room, 'drawing', { storage: 'memory' })
     await eventually(() => [ann.document, drawing].map(({ status }) => status.sync)).toEqual(['synced', 'synced'])
     insertText(ann, 'notes')
     drawing.doc.getText('text').insert(0, 'drawing')
@@ -372,27 +443,6 @@ describe('a peer', () => {
     ann.document.import(encodeStateAsUpdate(other))
     await eventually(() => textOf(bob), { timeout: 5000 }).toBe('imported')
     expect(bob.warnings).toEqual([])
-  })
-  it('that sends only messages of y-protocols, after a heartbeat, gets a response', async () => {
-    const { wrap, sent } = recordMessages()
-    const rooms = new InMemoryRooms(wrap)
-    const ann = rooms.join('ann')
-    insertText(ann, 'plain')
-    const room = rooms.room('bob')
-    const channel = room.channel(documentsChannelName, { message: muxedMessage })
-    await eventually(() => room.peers.size).toBe(1)
-    const { message: heartbeat } = sent.find(({ message }) => message.type === 'heartbeat')!
-    await channel.send(peerId('ann'), { document: documentIdOf({ name: 'notes' }), message: heartbeat })
-    const doc = new Doc()
-    channel.onMessage((_, { message }) => {
-      if (message.type === 'sync' && message.step === 'missing') applyUpdate(doc, message.bytes)
-    })
-    await channel.send(peerId('ann'), {
-      document: documentIdOf({ name: 'notes' }),
-      message: { type: 'sync', step: 'stateVector', bytes: Uint8Array.of(0) },
-    })
-    await eventually(() => doc.getText('text').toString()).toBe('plain')
-    expect(encodeStateAsUpdate(doc)).toEqual(encodeStateAsUpdate(ann.document.doc))
   })
 })
 

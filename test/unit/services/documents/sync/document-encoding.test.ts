@@ -1,11 +1,11 @@
-// Goal: who gets a document later cannot read what was deleted from it before. Method: rooms in memory, whose messages are recorded.
+// Someone who gets a document later cannot read what was deleted from it earlier.
 
 import { expect, it } from 'vitest'
 import { Doc, Map as SharedMap, Text, UndoManager } from 'yjs'
-import { MemoryDatabase } from '../../src/services/documents/storage/in-memory-store.ts'
-import { encodeWholeDocument } from '../../src/services/documents/sync/document-encoding.ts'
-import { eventually } from '../unit/network/eventually.ts'
-import { InMemoryRooms, insertText, textOf } from '../unit/services/documents/in-memory-rooms.ts'
+import { MemoryDatabase } from '../../../../../src/services/documents/storage/in-memory-store.ts'
+import { encodeWholeDocument } from '../../../../../src/services/documents/sync/document-encoding.ts'
+import { eventually } from '../../../network/eventually.ts'
+import { InMemoryRooms, insertText, textOf } from '../in-memory-rooms.ts'
 
 const asText = (bytes: Uint8Array): string => Buffer.from(bytes).toString('latin1')
 

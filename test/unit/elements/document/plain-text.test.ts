@@ -1,15 +1,14 @@
-// Goal: whatever a writer puts into a text or a card, the others can still see and edit it. Method: the modules with which the
-// editor and the board read a document, without a page.
+// The editor and the board can show and edit a text whatever it contains, including embeds from other yjs bindings.
 
 import { EditorState } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
 import { applyUpdate, Doc, Map as SharedMap, XmlText } from 'yjs'
-import { BoardEdits } from '../../src/elements/board/card-and-column-edits.ts'
-import { readBoard } from '../../src/elements/board/document-reader.ts'
-import { deletePlainText, plainTextChangesOf, plainTextOf } from '../../src/elements/document/plain-text.ts'
-import { diffLines, shownLengthMax, shownTextsOf } from '../../src/elements/editor/line-diff.ts'
-import { SeededRandom } from '../../src/engine/core/seeded-random.ts'
-import { bytesOf } from './malicious-document-peer.ts'
+import { BoardEdits } from '../../../../src/elements/board/card-and-column-edits.ts'
+import { readBoard } from '../../../../src/elements/board/document-reader.ts'
+import { deletePlainText, plainTextChangesOf, plainTextOf } from '../../../../src/elements/document/plain-text.ts'
+import { diffLines, shownLengthMax, shownTextsOf } from '../../../../src/elements/editor/line-diff.ts'
+import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
+import { bytesOf } from '../../services/documents/raw-updates.ts'
 
 /** An update of client 7 with one item at the start of the text. */
 const itemInText = (contentType: number, ...content: readonly (number | string)[]) =>
