@@ -1,10 +1,13 @@
-// Clean-up handlers that run once each, the last one added first.
+// Cleanup handlers that each run once, in reverse order.
 
 export class CleanupStack {
   #handlers: (() => Promise<void> | void)[] = []
   #hasRun = false
 
-  /** After `run`, the handler is called soon: it may belong to a module that was still loading. Returns a function that removes it. */
+  /**
+   * Returns a function that removes the handler. A handler added after `run` is called in a microtask, because it may
+   * belong to a module that was still loading.
+   */
   add(handler: () => Promise<void> | void): () => void {
     if (this.#hasRun) queueMicrotask(() => void handler())
     else this.#handlers.push(handler)
@@ -13,7 +16,7 @@ export class CleanupStack {
     }
   }
 
-  /** Rejects with the first error, when all handlers have run. */
+  /** Runs every handler, and then rejects with the first error, if any. */
   async run(): Promise<void> {
     const errors: unknown[] = []
     while (this.#handlers.length > 0) {

@@ -1,4 +1,5 @@
-// Explicit commit of an IndexedDB transaction. An automatic one waits for its tab, which may freeze and so block all others.
+// Commits an IndexedDB transaction explicitly. An automatic commit waits for its tab, which may be frozen and would
+// then block all other tabs.
 
 import { raceWithSignal } from './deadline.ts'
 
@@ -8,9 +9,9 @@ interface Transaction {
   commit(): void
 }
 
-/** Resolves with the result of its requests, when the transaction is complete. */
+/** Resolves with the result of `requests` once the transaction is complete. */
 export async function commitTransaction<Result>(transaction: Transaction, requests: Promise<Result>): Promise<Result> {
-  // Chromium never ends a committed transaction if the data of the site is cleared meanwhile.
+  // Chromium never completes a committed transaction if the site's data is cleared in the meantime.
   const closed = new AbortController()
   const abort = () => closed.abort(new DOMException('the browser has closed the database', 'AbortError'))
   transaction.db.addEventListener('close', abort)

@@ -1,12 +1,11 @@
-// Deadlines: an abort signal that combines a timeout with the signals of callers, and a race of work against a signal.
-// `AbortSignal.any` over `AbortSignal.timeout` is not used because in Node 20 the timeout can be garbage collected, and
-// the wait never ends.
+// Deadlines and cancellation. We avoid `AbortSignal.any` with `AbortSignal.timeout`, because Node 20 can
+// garbage-collect the timeout, which then never fires.
 
 import { startTimeout } from './unthrottled-timers.ts'
 
 export interface Deadline {
   readonly signal: AbortSignal
-  /** Stops the timeout. To be called when the wait is over, whatever its outcome. */
+  /** Call this when the wait is over, whatever its outcome. */
   clear(): void
 }
 
@@ -27,10 +26,13 @@ export function deadline(withinMs: number, other: AbortSignal): Deadline {
   }
 }
 
-/** A handler cannot be removed from a promise. So each has only one: that of a full stream is shared by all senders, for long. */
+/**
+ * Handlers cannot be removed from a promise, and all senders on a full stream share one for a long time. So each
+ * promise gets a single handler, which serves a set of waiters.
+ */
 const waitersByWork = new WeakMap<Promise<unknown>, Set<() => void>>()
 
-/** Rejects when the signal aborts; the work itself may continue, and keeps nothing of the caller in memory. */
+/** Rejects when the signal aborts. The work may continue, but it no longer keeps the caller in memory. */
 export async function raceWithSignal<Result>(signal: AbortSignal, work: Promise<Result>): Promise<Result> {
   const waiters = waitersByWork.get(work) ?? subscribeTo(work)
   signal.throwIfAborted()

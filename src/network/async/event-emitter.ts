@@ -1,5 +1,4 @@
-// Typed event emitter: `on` returns an unsubscribe function, and a listener that throws does not keep the others from
-// being called.
+// A typed event emitter. `on` returns an unsubscribe function, and a listener that throws does not affect the others.
 
 import { callIsolated } from './throw-later.ts'
 

@@ -1,4 +1,4 @@
-// Loads a part of the program when it is first needed; after a failure, the next call tries again.
+// Loads code on first use. After a failure, the next call tries again.
 
 export function loadOnce<Loaded>(load: () => Promise<Loaded>): () => Promise<Loaded> {
   let loaded: Promise<Loaded> | null = null

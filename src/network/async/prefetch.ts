@@ -1,10 +1,10 @@
-// Loads code that joining a room does not need soon afterwards: when it is first used, the server of the page may be gone.
+// Loads code shortly after joining a room, because the page's server may be gone by the time the code is needed.
 
 import { startTimeout } from './unthrottled-timers.ts'
 
-/** Connections to the peers that were present are open by then. */
+/** By then, the connections to the peers that were already present are open. */
 const prefetchDelayMs = 5000
 
-/** Returns a function that cancels it. A failure is reported only by the import that needs the code. */
+/** Returns a cancel function. Failures are left for the import that really needs the code to report. */
 export const prefetch = (load: () => Promise<unknown>): (() => void) =>
   startTimeout(prefetchDelayMs, () => void load().catch(() => {}))

@@ -1,4 +1,4 @@
-// Waits for a time or for the next task, also in a hidden tab.
+// Ways to wait that also work in a hidden tab.
 
 import { startTimeout } from './unthrottled-timers.ts'
 
@@ -16,7 +16,7 @@ export function sleep(ms: number, signal?: AbortSignal): Promise<void> {
   })
 }
 
-/** Lets the tasks that wait run first. Unlike a timer, it is neither delayed nor throttled. */
+/** Yields to the event loop. Unlike a timer, this is neither delayed nor throttled. */
 export function nextTask(): Promise<void> {
   const { port1, port2 } = new MessageChannel()
   return new Promise(resolve => {

@@ -1,6 +1,6 @@
-// Errors of a page's callbacks, which must not interrupt the library that calls them.
+// Keeps errors in an application's callbacks from interrupting the library.
 
-/** Shows the error as an uncaught one. */
+/** Reports the error as uncaught. */
 export function throwLater(error: unknown): void {
   queueMicrotask(() => {
     throw error

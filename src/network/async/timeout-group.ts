@@ -1,11 +1,11 @@
-// Timeouts that end with their owner: a pending one would keep it in memory, and act in its name.
+// Timeouts that are canceled together with their owner, so they neither keep it in memory nor act after it has closed.
 
 import { startTimeout } from './unthrottled-timers.ts'
 
 export class TimeoutGroup {
   readonly #pending = new Set<() => void>()
 
-  /** Calls back once, unless the returned function or `cancelAll` is called before. */
+  /** Returns a cancel function. */
   start(ms: number, callback: () => void): () => void {
     const cancel = startTimeout(ms, () => {
       this.#pending.delete(cancel)

@@ -1,5 +1,4 @@
-// Worker that runs the timers of a hidden page: browsers throttle a hidden page's own timers to one a minute, but not a
-// worker's.
+// Runs the timers of a hidden page. Browsers throttle such a page's own timers to one per minute, but not a worker's.
 
 import type { TimerFired, TimerWorkerRequest } from './unthrottled-timers.ts'
 

@@ -1,6 +1,5 @@
-// Timers that are not throttled in a hidden tab: the page's own timers while it is visible, and one worker for all of
-// them while it is hidden. Without workers (Node, a strict content security policy) the page's own timers are always
-// used.
+// Timers that keep working in a hidden tab. They run on the page while it is visible, and in one shared worker while it
+// is hidden. Where workers are unavailable (Node, or a strict content security policy), they always run on the page.
 
 export interface TimerWorkerRequest {
   readonly timer: number
@@ -12,11 +11,11 @@ export interface TimerFired {
   readonly timer: number
 }
 
-/** Calls back periodically until the returned function is called. */
+/** Returns a function that stops the interval. */
 export const startInterval = (ms: number, callback: () => void): (() => void) =>
   unthrottledTimers.start(ms, ms, callback)
 
-/** Calls back once, unless the returned function is called before. */
+/** Returns a cancel function. */
 export const startTimeout = (ms: number, callback: () => void): (() => void) =>
   unthrottledTimers.start(ms, null, callback)
 
@@ -45,15 +44,15 @@ class UnthrottledTimers {
 
   #cancel(number: number): void {
     const timer = this.#timers.get(number)
-    if (!this.#timers.delete(number)) return // it has fired
+    if (!this.#timers.delete(number)) return // It has already fired.
     this.#unschedule(number, timer!)
     this.#stopWorkerWhenIdle()
   }
 
   #fire(number: number): void {
     const timer = this.#timers.get(number)
-    if (timer === undefined) return // cancelled while the worker's message was in transit
-    timer.clearPageTimer?.() // the worker's message may have been in transit when the page took the timer back
+    if (timer === undefined) return // It was canceled while the worker's message was in transit.
+    timer.clearPageTimer?.() // The page may have taken the timer back while the worker's message was in transit.
     timer.clearPageTimer = null
     if (timer.intervalMs === null) this.#timers.delete(number)
     else {
@@ -71,7 +70,7 @@ class UnthrottledTimers {
     this.#worker = null
   }
 
-  /** Moves every timer between page and worker when the visibility of the page changes. */
+  /** Moves every timer between the page and the worker when the page's visibility changes. */
   readonly #rescheduleAll = (): void => {
     for (const [number, timer] of this.#timers) {
       this.#unschedule(number, timer)
@@ -81,7 +80,7 @@ class UnthrottledTimers {
 
   #schedule(number: number, timer: PendingTimer): void {
     const worker = globalThis.document?.hidden ? this.#startWorker() : null
-    // `setTimeout` would round down, and fire at once above 31 bits.
+    // `setTimeout` rounds down, and fires at once for delays that exceed 31 bits.
     const ms = Math.min(Math.max(0, Math.ceil(timer.dueMs - performance.now())), 2 ** 31 - 1)
     if (worker !== null) return worker.postMessage({ timer: number, delayMs: ms } satisfies TimerWorkerRequest)
     const pageTimer = setTimeout(() => this.#fire(number), ms)
@@ -108,7 +107,7 @@ class UnthrottledTimers {
     return this.#worker
   }
 
-  /** The worker could not be loaded: its timers move to the page. */
+  /** Called if the worker fails to load. */
   #fallBackToPageTimers(worker: Worker): void {
     this.#isWorkerUnavailable = true
     if (this.#worker === worker) this.#worker = null

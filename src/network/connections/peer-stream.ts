@@ -1,5 +1,5 @@
-// Message stream between two peers: one libp2p stream that carries length-prefixed messages both ways, with
-// backpressure.
+// A two-way stream of length-prefixed messages between two peers, with backpressure. It reads in time slices, and
+// pausing it withholds flow-control credit from the sender.
 
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
@@ -14,25 +14,28 @@ import { TimeSlice } from '../limits/time-slice.ts'
 import { adapterMessageBytesMax, directRoute, type PeerRoute } from '../network-adapters/network-adapter.ts'
 
 /**
- * The part of the write buffer that is for own messages and gossip. In a large room, the eight neighbours of a member can
- * hand over a flow control window each, which it forwards in one turn.
+ * The part of the write buffer for our own messages and gossip. In a large room, each of a member's eight neighbors can
+ * deliver a full window that it forwards in one turn.
  */
 export const messageBudgetBytes = 8 * flowControlWindowBytes
-/** With more, the peer is disconnected: it does not read. */
+/** A peer that leaves more than this unread is disconnected. */
 export const writeBufferBytesMax = messageBudgetBytes + forwardedBytesMax
-/** A closing stream that is idle for this long has lost its connection: no more data will arrive on it. */
+/** A closing stream that is idle for this long has lost its connection. */
 const closingIntervalMs = 2000
-/** The next stream waits for a closing one, whose carrier could release the messages that it has held back one by one. */
+/** The next stream waits for a closing one, so a relay must not be able to stall it by trickling messages. */
 const closingIntervalBytesMin = 8192
-/** With less than that: a link can also be slow by its latency. */
+/** A few slow intervals are allowed, because they can also come from latency. */
 const slowClosingIntervalsMax = 5
-/** Several times as long as a room waits for the answers to its pings. */
+/** Several times as long as a room waits for a pong. */
 export const tunnelSilenceMsMax = 30_000
 const silenceCheckIntervalMs = 5000
-/** For streams that copy what they send. Measured: a buffer for each message takes a quarter of the time of a broadcast to five. */
+/**
+ * For streams that copy what they send. Allocating a buffer per message took a quarter of the time of a broadcast to
+ * five peers.
+ */
 const reusedBuffer = new ArrayBuffer(lengthPrefixBytes + adapterMessageBytesMax)
 
-/** The end of a stream is reported after its last message, and never during a `send`, whose caller does not expect it. */
+/** The end of a stream is reported after its last message, and never from inside `send`. */
 export interface PeerStreamListener {
   received(bytes: Uint8Array): void
   /** The stream is closed in both directions. */
@@ -46,14 +49,17 @@ export class PeerStream {
   readonly #decoder = new LengthPrefixDecoder(adapterMessageBytesMax)
   readonly #listener: PeerStreamListener
   #state: 'reading' | 'paused' | 'aborted' = 'reading'
-  /** Reports of the end that wait for unread messages. */
+  /** End-of-stream reports that are waiting for unread messages. */
   readonly #deferredReports: (() => void)[] = []
-  /** Of chunks and of messages. */
+  /** Counts both chunks and messages. */
   #receivedCount = 0
   #receivedBytes = 0
   readonly #timeSlice = new TimeSlice()
   #resolveEnded = (_isComplete: boolean) => {}
-  /** Resolves after the last message. True if none is missing: the remote peer has closed its writing side, as it migrated or left. */
+  /**
+   * Resolves after the last message, with true if none was lost, which means that the remote peer closed its writing
+   * side.
+   */
   readonly ended = new Promise<boolean>(resolve => (this.#resolveEnded = resolve))
   isRemoteEnded = false
 
@@ -82,11 +88,11 @@ export class PeerStream {
     return sendWithBackpressure(this.#stream, withLengthPrefix(bytes, buffer))
   }
 
-  /** Delivers no message until then. The remote peer can go on sending only until the flow control window is full. */
+  /** Delivers nothing until `resumed` resolves. The remote peer can keep sending only until its window is full. */
   async pauseUntil(resumed: () => Promise<void>): Promise<void> {
     if (this.#state !== 'reading') return
     this.#state = 'paused'
-    await Promise.resolve() // yamux would forget a pause that begins while it resumes
+    await Promise.resolve() // Yamux forgets a pause that starts while it is resuming.
     if (this.#stream.readStatus === 'readable') this.#stream.pause()
     await resumed()
     if (this.#state === 'paused') this.#state = 'reading'
@@ -95,9 +101,9 @@ export class PeerStream {
     this.#report()
   }
 
-  /** Closes the writing side and reads the rest; aborts the stream if that does not arrive, or too slowly. */
+  /** Closes the writing side and reads the rest. Aborts the stream if the rest arrives too slowly. */
   closeGracefully(): void {
-    this.#stream.close().catch(() => {}) // it is already closed
+    this.#stream.close().catch(() => {}) // It is already closed.
     let [countBefore, bytesBefore, slowIntervalCount] = [this.#receivedCount, this.#receivedBytes, 0]
     const stop = startInterval(closingIntervalMs, () => {
       if (this.isRemoteEnded) return stop()
@@ -113,7 +119,7 @@ export class PeerStream {
     })
   }
 
-  /** Closes the stream and its connection, which has no other stream. */
+  /** The connection has no other stream, so this closes both. */
   closeConnection(): void {
     this.connection.close().catch(error => this.abort(error.message))
   }
@@ -125,7 +131,7 @@ export class PeerStream {
     this.#report()
   }
 
-  /** Lost data shows only when later data cannot be decrypted, and none follows if a whole flow control window is lost. */
+  /** Lost data is normally noticed when later data fails to decrypt. If a whole window is lost, no later data comes. */
   #abortWhenSilent(): void {
     let [countBefore, silentMs] = [0, 0]
     const stop = startInterval(silenceCheckIntervalMs, () => {

@@ -1,17 +1,17 @@
-// The id of the author that a gossipsub message names, before its signature is verified.
+// Reads the author's ID from a gossipsub message, before its signature is verified.
 
 import { publicKeyFromProtobuf } from '@libp2p/crypto/keys'
 import { peerIdFromPublicKey } from '@libp2p/peer-id'
 import { toHex } from '../../engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 
-/** Each message arrives several times, and encoding an id takes a sixth of the time of verifying a signature. */
+/** Each message arrives several times, and encoding an ID takes a sixth as long as verifying a signature. */
 const peerIdsByMultihash = new Map<string, PeerId>()
 const cachedPeerIdsMax = 1024
-/** Another encoding of the key would be delivered under another id, and parsing an RSA key can take seconds. */
+/** Any other encoding of a key would give its owner a second ID, and parsing an RSA key can take seconds. */
 const ed25519Multihash = /^002408011220.{64}$/
 
-/** The multihash of an Ed25519 peer is its public key after two bytes. */
+/** An Ed25519 peer's multihash is a two-byte prefix followed by its public key. */
 export function peerIdOfMultihash(bytes: Uint8Array): PeerId {
   const key = toHex(bytes)
   const cached = peerIdsByMultihash.get(key)

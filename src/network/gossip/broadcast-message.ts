@@ -1,13 +1,10 @@
-// The messages of a room that are broadcasts.
+// The room messages that are broadcasts.
 
 import { decodeOrNull } from '../encoding/schema-codec.ts'
 import { type RoomMessage, roomMessage } from '../messaging/messages.ts'
 import type { SequenceNumber } from './author-sessions.ts'
 
-/**
- * Each broadcast carries a sequence number and its author's name, so that a receiver can identify an author it is not
- * connected with.
- */
+/** Each one carries its author's name, so that a receiver can list an author to which it is not connected. */
 export type BroadcastMessage = Extract<RoomMessage, { readonly heard: unknown }>
 export type BroadcastContent = BroadcastMessage extends infer Message
   ? Message extends BroadcastMessage

@@ -1,6 +1,5 @@
-// Broadcaster of a room: sends a message to every member, over direct connections in a full mesh and by gossipsub in a
-// larger room, where heartbeats also tell which unconnected members are present. Gossipsub is loaded when the first
-// large room needs it.
+// Sends broadcasts to every member: directly in a full mesh, and by gossip in a larger room. There, heartbeats also
+// show which unconnected members are present. Gossipsub is loaded on first use.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { waitAtMost } from '../async/sleep.ts'
@@ -18,13 +17,13 @@ import type { BroadcastCopies, GossipBatch, GossipListener, GossipNetwork } from
 /** Loads gossipsub and joins the room's topic as this peer. */
 export type OpenGossipNetwork = (listener: GossipListener) => Promise<GossipNetwork>
 
-/** Interval at which silent peers are detected and due heartbeats are sent. */
+/** How often we look for silent peers and check whether a heartbeat is due. */
 export const failureCheckIntervalMs = 250
-/** For this long, each broadcast proves to a newcomer that it is new; then only heartbeats do, of which one has arrived. */
+/** For this long, every broadcast lists a newcomer's session. After that only heartbeats do, since one will have arrived. */
 export const newcomerPeriodMs = 10_000
-/** A member that reads nothing delays a sender that waits for all by this at most. Slow uplinks need seconds for a large message. */
+/** The longest that a stalled member can hold up a broadcast. Slow uplinks need seconds for a large message. */
 export const slowestHopTimeoutMs = 10_000
-/** Broadcasts buffered while gossipsub is being loaded. */
+/** How many broadcasts are buffered while gossipsub loads. */
 const bufferedBroadcastsMax = 256
 
 export interface BroadcasterOptions {
@@ -34,9 +33,9 @@ export interface BroadcasterOptions {
   /** Null where a full mesh is always possible, as in memory. */
   readonly openGossip: OpenGossipNetwork | null
   readonly send: (to: PeerId, bytes: Uint8Array) => Promise<void> | undefined
-  /** Whether the author has been discovered. Broadcasts of others are invented: anyone can sign with a new key. */
+  /** Whether the author has ever been discovered. Anyone can sign with a new key, so other authors are ignored. */
   readonly hasMet: (author: PeerId) => boolean
-  /** Whether a broadcast of this author is delivered and forwarded: it exceeds no limit, and the room is not full. */
+  /** Charges a gossiped broadcast to its author, and decides whether it is delivered and forwarded. */
   readonly accepts: (author: PeerId, length: number) => boolean
   readonly received: (author: PeerId, message: BroadcastMessage, copies: BroadcastCopies) => void
   /** A member without a connection has been silent for too long. */
@@ -55,7 +54,7 @@ export class Broadcaster {
   #isOpening = false
   #isClosed = false
   #bufferedBroadcasts: Uint8Array[] = []
-  /** Null while all members are connected with this one: they need no heartbeats. */
+  /** Null in a full mesh, which needs no heartbeats. */
   #stopChecks: (() => void) | null = null
   #checkedMs = 0
   readonly #session = randomInteger(32)
@@ -65,12 +64,12 @@ export class Broadcaster {
     this.#options = options
   }
 
-  /** Neighbours to which gossipsub forwards the broadcasts of others; null in a full mesh, where all send directly. */
+  /** The neighbors to which we forward other members' broadcasts. Null in a full mesh. */
   meshNeighbours(): ReadonlySet<PeerId> | null {
     return this.#isFullMesh() ? null : (this.#gossip?.meshNeighbours() ?? new Set())
   }
 
-  /** A returned promise asks the caller to wait for the slowest of the next hops. */
+  /** If it returns a promise, the caller should wait for the slowest next hop. */
   send(content: BroadcastContent): Promise<void> | undefined {
     const bytes = this.#encode(content)
     const isFullMesh = this.#isFullMesh()
@@ -88,7 +87,7 @@ export class Broadcaster {
     void this.send(this.#heartbeatContent())
   }
 
-  /** A broadcast arrived over a connection or through gossip. */
+  /** Handles a broadcast from a connection or from gossip, and drops duplicates and replays. */
   receiveBroadcast(author: PeerId, message: BroadcastMessage, copies: BroadcastCopies = firstCopy(author)): void {
     const nowMs = this.#options.now()
     const { number } = message
@@ -118,7 +117,7 @@ export class Broadcaster {
     this.#options.received(author, message, copies)
   }
 
-  /** A newcomer learns the names of those who are present from their first heartbeats, which may be old. */
+  /** A newcomer learns the names of discovered members from their first heartbeats, even before those are proven fresh. */
   #isIntroduction(author: PeerId, { type }: BroadcastMessage): boolean {
     return type === 'heartbeat' && this.#unconnectedPeers.has(author) && this.currentSessionOf(author) === undefined
   }
@@ -127,7 +126,7 @@ export class Broadcaster {
     return this.#sessions.currentSessionOf(author)
   }
 
-  /** A member sent its hello; again, after it lost its connection state. */
+  /** Call this for a member's first hello, and again whenever it has lost its connection state. */
   peerConnected(peer: PeerId, next: SequenceNumber): void {
     this.#connectedPeers.add(peer)
     const session = this.#sessions.touch(peer, next.session, this.#options.now())
@@ -138,12 +137,12 @@ export class Broadcaster {
     this.#gossip?.connected(peer)
   }
 
-  /** A connected member answers late or never: members that only know it through gossip should be told. */
+  /** Tells the members that know this peer only through gossip that it has stopped answering us. */
   suspect(peer: PeerId): void {
     if (this.#gossip !== null) void this.send({ type: 'suspect', peer })
   }
 
-  /** Returns whether the peer may still be present: others may be connected with it. */
+  /** Returns whether the peer may still be present, because others may be connected to it. */
   peerDisconnected(peer: PeerId): boolean {
     this.#connectedPeers.delete(peer)
     this.#gossip?.disconnected(peer)
@@ -159,7 +158,7 @@ export class Broadcaster {
     this.#failureDetector.remove(peer)
   }
 
-  /** Sets the discovered peers that this one has no connection with. One that is in neither list has left. */
+  /** Sets the discovered peers to which we have no connection. A peer in neither list has left. */
   setUnconnectedPeers(peers: readonly PeerId[], connected: readonly PeerId[]): void {
     const [before, nowMs] = [this.#unconnectedPeers, this.#options.now()]
     this.#unconnectedPeers = new Set(peers)
@@ -190,7 +189,7 @@ export class Broadcaster {
     return this.#unconnectedPeers.size === 0 && this.#failureDetector.size === 0
   }
 
-  /** Of the next broadcast. */
+  /** The sequence number of our next broadcast. */
   get sequenceNumber(): SequenceNumber {
     return { session: this.#session, number: this.#nextNumber }
   }
@@ -231,7 +230,7 @@ export class Broadcaster {
 
   #shouldForward(author: PeerId, bytes: Uint8Array): boolean {
     const message = decodeBroadcast(bytes)
-    // Gossipsub forgets after two minutes what it has forwarded, and would forward it again, at the cost of its author.
+    // Gossipsub forgets messages after two minutes, so it would forward a replay and charge its author again.
     if (message === null || this.#sessions.hasSeen(author, message)) return false
     return this.#options.accepts(author, bytes.length)
   }
@@ -269,7 +268,7 @@ export class Broadcaster {
     void gossip.publish(this.#encode(this.#heartbeatContent()))
   }
 
-  /** The peer may have failed; or it lost the connection to this peer, and suspects this one. */
+  /** Either the peer has failed, or it has lost its connection to us and now suspects us. */
   #suspectDisconnected(peer: PeerId, nowMs: number): void {
     this.#failureDetector.suspect(peer, nowMs)
     this.#heartbeat.suspected(nowMs)

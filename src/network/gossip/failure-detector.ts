@@ -1,55 +1,49 @@
-// Failure detector for members without a direct connection: heartbeats, suspicion and refutation, as in SWIM. Time is
-// an input.
+// A failure detector for members without a direct connection, with heartbeats, suspicion and refutation as in SWIM. The
+// caller passes in the time.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { adapterPeersMax } from '../network-adapters/network-adapter.ts'
 
-/**
- * Every heartbeat reaches every member: a room of thirty receives ninety times as many per second as a room of ten
- * would with three.
- */
+/** Every heartbeat reaches every member, so their total cost grows quadratically with the size of the room. */
 export const heartbeatIntervalMs = 8000
-/** Interval while members join and leave, so that a new member soon knows all others. */
+/** The interval while members are joining or leaving, so that a newcomer soon knows everyone. */
 export const churnHeartbeatIntervalMs = 3000
 export const churnPeriodMs = 10_000
 /** A suspected member refutes at once, and then at most this often. */
 export const refutationIntervalMs = 1000
-/**
- * Two and a half missed heartbeats. Members that a signaling adapter or another member reports are suspected, and fail
- * much sooner.
- */
+/** Two and a half missed heartbeats. A member that is suspected fails much sooner. */
 export const failureTimeoutMs = 20_000
-/** Time for a refutation to arrive from the far side of the room, on a busy machine: it may wait for a second, and at each hop. */
+/** The time for a refutation to cross a busy room. It may wait a second at its author, and again at each hop. */
 export const suspicionTimeoutMs = 2500
 /**
- * A member can hide a false suspicion from the suspected one. So a page that gets no refutation within this time asks for one itself,
- * by a probe, and waits for the timeout only from then on.
+ * A member could hide a false suspicion from its victim. So if no refutation arrives within this time, we probe the
+ * suspect ourselves, and start the timeout only then.
  */
 export const probeDelayMs = 1000
-/** In a busy room, many refutations are late, and each probe adds to the load. */
+/** In a busy room many refutations are late, and each probe adds to the load. */
 export const probeIntervalMs = 3000
 
 /** Tracks when each member without a connection was last heard. */
 export class FailureDetector {
   readonly #deadlinesMs = new Map<PeerId, number>()
-  /** Reported by others, and neither heard nor probed since. */
+  /** Peers that others suspect, and that we have neither heard nor probed since. */
   readonly #reported = new Set<PeerId>()
   #nextProbeMs = Number.NEGATIVE_INFINITY
 
-  /** A heartbeat arrived, or the direct connection to the peer was closed. */
+  /** Also called when the direct connection to the peer closes. */
   heartbeatReceived(peer: PeerId, nowMs: number): void {
     this.#deadlinesMs.set(peer, nowMs + failureTimeoutMs)
     this.#reported.delete(peer)
   }
 
-  /** Another member reports the peer as failed. */
+  /** Another member reports that the peer has failed. */
   suspicionReceived(peer: PeerId, nowMs: number): void {
     if (!this.has(peer)) return
     if (this.#reported.size === 0) this.#nextProbeMs = Math.max(this.#nextProbeMs, nowMs + probeDelayMs)
     this.#reported.add(peer)
   }
 
-  /** The members that have to be probed now. They are suspected from here on. */
+  /** Returns the members to probe now, and starts their suspicion timeouts. */
   takeReported(nowMs: number): PeerId[] {
     if (this.#reported.size === 0 || nowMs < this.#nextProbeMs) return []
     const peers = [...this.#reported].slice(0, adapterPeersMax)
@@ -59,18 +53,18 @@ export class FailureDetector {
     return peers
   }
 
-  /** The peer was probed, or it left a signaling adapter: without a heartbeat within the timeout it has failed. */
+  /** Shortens the deadline of a peer that was probed or has left a signaling adapter. */
   suspect(peer: PeerId, nowMs: number): void {
     const untilMs = this.#deadlinesMs.get(peer)
     if (untilMs !== undefined) this.#deadlinesMs.set(peer, Math.min(untilMs, nowMs + suspicionTimeoutMs))
   }
 
-  /** Extends all deadlines when this page itself was suspended for `byMs`: heartbeats may be waiting in its queue. */
+  /** Call this after the page was suspended for `byMs`, because heartbeats may be waiting in its queue. */
   extendDeadlines(byMs: number): void {
     for (const [peer, untilMs] of this.#deadlinesMs) this.#deadlinesMs.set(peer, untilMs + byMs)
   }
 
-  /** The peer has a direct connection, or left. */
+  /** Call this when the peer connects directly or leaves. */
   remove(peer: PeerId): void {
     this.#deadlinesMs.delete(peer)
     this.#reported.delete(peer)

@@ -1,12 +1,11 @@
-// Direct WebRTC connection as libp2p's MultiaddrConnection: an address and a close event. The data bypasses it, between
-// muxer and port.
+// Presents a direct WebRTC connection to libp2p as an address and a close event. Data flows directly between the muxer
+// and the port.
 
 import { AbstractMultiaddrConnection } from '@libp2p/utils'
 import type { Port } from '../message-ports/message-port.ts'
 import type { PortMultiaddrConnectionOptions } from './port-multiaddr-connection.ts'
 
 export class DataChannelMultiaddrConnection extends AbstractMultiaddrConnection {
-  /** Used by the muxer. */
   readonly port: Port
 
   constructor({ port, ...init }: PortMultiaddrConnectionOptions) {

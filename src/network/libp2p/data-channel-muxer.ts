@@ -1,6 +1,6 @@
-// Stream muxer for direct connections. A data channel is already encrypted, ordered and reliable, so this needs less
-// than yamux: a stream's first frame names its protocol, and window updates are sent four times a window rather than
-// after each frame.
+// The stream muxer for direct connections. A data channel is already encrypted, ordered and reliable, so this does less
+// than yamux: a stream's first frame names its protocol, and window updates are sent four times per window rather than
+// after every frame.
 
 import type { CreateStreamOptions, StreamMuxerFactory } from '@libp2p/interface'
 import { AbstractStreamMuxer } from '@libp2p/utils'
@@ -21,21 +21,21 @@ import {
 } from './muxer-frames.ts'
 
 const protocol = '/tabswarm/direct/1.0.0'
-/**
- * The send buffer is flushed at this size, and otherwise at the end of the turn, so that transmission starts while a
- * long turn continues.
- */
+/** The send buffer is flushed at the end of the turn, or at this size so that transmission overlaps a long turn. */
 const flushThresholdBytes = 16_384
-/** By a page, in the lifetime of a connection. An honest peer opens one. Each costs time, also if it is closed at once. */
+/** How many streams a peer may open over a connection's lifetime. An honest peer opens one. */
 export const acceptedStreamsMax = 4
-/** Of frames that complete no message, which no room counts. A gigabyte of data takes 16,000, and 4,000 window updates. */
+/**
+ * Limits frames that complete no message, which the room's budget never sees. A gigabyte takes 16,000 of them, plus
+ * 4,000 window updates.
+ */
 export const uncountedFrameRate = { perSecond: 10_000, capacity: 50_000 } as const
 /**
- * Above it, the messages of a whole task share one frame. A peer that has paused the stream cannot see that a frame completes a
- * message, and would disconnect a loop that awaits each of 100,000.
+ * Above this rate, all messages of a task share one frame. A receiver that has paused the stream cannot tell that a
+ * frame completes a message, and would disconnect a loop that awaits 100,000 sends one by one.
  */
 const immediateFlushRate = { perSecond: 2500, capacity: 5000 } as const
-/** More can wait in the port only for a peer that returns the window for data that it has not read. Chromium throws at 16 MB. */
+/** The port holds more only if the peer acknowledges data that it has not read. Chromium throws at 16 MB. */
 export const portBufferedBytesMax = 8 * flowControlWindowBytes
 
 export const dataChannelMuxer = (connection: DataChannelMultiaddrConnection): StreamMuxerFactory => ({
@@ -48,21 +48,18 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   readonly #streamsByNumber = new Map<number, DataChannelStream>()
   readonly #uncountedFrameRate = new TokenBucket({ ...uncountedFrameRate, nowMs: performance.now() })
   #acceptedCount = 0
-  /** The dialling side uses even numbers, the other side odd ones. */
+  /** The dialing side uses even numbers, and the other side odd ones. */
   #nextStreamNumber: number
-  /** Beginning of a frame whose end has not arrived. */
+  /** The start of a frame whose end has not arrived yet. */
   #incompleteFrame: Uint8Array = new Uint8Array(0)
-  /** Frames written in one turn share one message: each message costs a hand-over to another thread. */
+  /** Frames written in one turn share a message, because each message costs a handoff to another thread. */
   readonly #sendBuffer = new Uint8Array(portMessageBytesMax)
   readonly #sendBufferView = new DataView(this.#sendBuffer.buffer)
   #sendBufferBytes = 0
-  /** In the send buffer. Further data of its stream is added to it. */
+  /** The last frame in the send buffer. More data for the same stream extends it. */
   #lastFrame: (MuxerFrameHeader & { readonly at: number }) | null = null
   readonly #immediateFlushRate = new TokenBucket({ ...immediateFlushRate, nowMs: performance.now() })
-  /**
-   * Cached when the port was last written to: reading the state of a data channel takes as long as sending a small
-   * message.
-   */
+  /** Cached at the last write, because reading a data channel's state takes as long as sending a small message. */
   #isPortWritable = true
 
   constructor(connection: DataChannelMultiaddrConnection) {
@@ -100,7 +97,7 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
       this.#handleFrame(frame)
     }
     this.#incompleteFrame = bytes.subarray(at)
-    if (at === 0) this.#countFrame() // a part of one, which was copied with all parts before it
+    if (at === 0) this.#countFrame() // Each fragment causes the earlier ones to be copied.
   }
 
   override async close(options?: { signal?: AbortSignal }): Promise<void> {
@@ -113,7 +110,7 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
       throw new MalformedError('frame.byteCount: more bytes acknowledged than have left')
     const stream = this.#streamsByNumber.get(frame.stream)
     if (stream === undefined && frame.kind === 'open') this.#acceptStream(frame)
-    else if (!stream?.handleFrame(frame)) this.#countFrame() // a stream can be closed here while its frames are in transit
+    else if (!stream?.handleFrame(frame)) this.#countFrame() // We may have closed the stream while this frame was in transit.
   }
 
   #countFrame(): void {
@@ -122,13 +119,13 @@ class DataChannelMuxer extends AbstractStreamMuxer<DataChannelStream> {
   }
 
   #acceptStream({ stream: number, body }: MuxerFrame): void {
-    if (this.status !== 'open') return // the port stays open until its data has left
+    if (this.status !== 'open') return // The port stays open until its data has been sent.
     if (number % 2 === this.#nextStreamNumber % 2)
       throw new MalformedError(`frame.stream: ${number} must be opened by this side`)
     if (++this.#acceptedCount > acceptedStreamsMax)
       throw new MalformedError(`frame.stream: ${acceptedStreamsMax} were opened`)
     const protocol = utf8Decode(body)
-    // Libp2p would negotiate one, and answer proposals without end.
+    // Libp2p would start a negotiation, and answer any number of proposals.
     if (protocol === '') throw new MalformedError('frame.body: expected a protocol, got nothing')
     this.onRemoteStream(this.#createDataChannelStream(number, 'inbound', protocol))
   }

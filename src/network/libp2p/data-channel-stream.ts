@@ -1,5 +1,5 @@
-// Stream of the data channel muxer, with flow control and close. Small messages bypass libp2p's send and read queues,
-// in which they would otherwise spend more time than in transit.
+// A stream of the data channel muxer, with flow control. Small messages bypass libp2p's queues, where they would spend
+// more time than in transit.
 
 import type { Logger } from '@libp2p/interface'
 import { AbstractStream, type SendResult } from '@libp2p/utils'
@@ -9,7 +9,7 @@ import { utf8Encode } from '../../engine/core/bytes.ts'
 import { compactBuffer, messagesPerCompaction } from './buffer-compaction.ts'
 import { frameBodyBytesMax, type MuxerFrame, type MuxerFrameKind } from './muxer-frames.ts'
 
-/** Flow control window: unacknowledged bytes that one side may have sent. */
+/** How many unacknowledged bytes a side may have in flight. */
 export const flowControlWindowBytes = 1_048_576
 /** An update after every message would double the number of messages. */
 const windowUpdateThresholdBytes = flowControlWindowBytes / 4
@@ -19,7 +19,7 @@ export interface DataChannelStreamOptions {
   readonly direction: 'inbound' | 'outbound'
   readonly protocol: string
   readonly log: Logger
-  /** Writes a frame, which is copied; returns whether more may be sent at once. */
+  /** Copies and writes a frame. Returns whether more may be sent at once. */
   readonly sendFrame: (kind: MuxerFrameKind, byteCount: number, body: Uint8Array) => boolean
 }
 
@@ -42,8 +42,8 @@ export class DataChannelStream extends AbstractStream {
   }
 
   /**
-   * Sets a receiver that is called directly while the read queue is empty: a browser event costs more than a small
-   * message. It returns whether the bytes complete a message.
+   * Sets a receiver that is called directly while the read queue is empty, because a browser event costs more than a
+   * small message. The receiver returns whether the bytes completed a message.
    */
   receiveDirectly(receiver: (bytes: Uint8Array) => boolean): void {
     this.#directReceiver = receiver
@@ -83,14 +83,14 @@ export class DataChannelStream extends AbstractStream {
     this.#sendFrame('closeWrite', 0, noBytes)
   }
 
-  /** No frame is sent: the remote side closes its writing side when this stream has closed. */
+  /** Needs no frame, because the remote side stops writing once this stream has closed. */
   async sendCloseRead(): Promise<void> {}
 
   sendReset(): void {
     this.#sendFrame('reset', 0, noBytes)
   }
 
-  /** While the stream is paused nothing is acknowledged, so the remote side stops when the window is full. */
+  /** A paused stream acknowledges nothing, so the remote side stops when its window is full. */
   sendPause(): void {}
 
   sendResume(): void {
@@ -116,7 +116,7 @@ export class DataChannelStream extends AbstractStream {
     return hasCompletedMessage
   }
 
-  /** Copies the body, which is a view of the whole message in which it arrived: one byte could retain 64 kB. */
+  /** Copies the body, because a one-byte view could retain the whole 64 kB message. */
   #queue(body: Uint8Array): void {
     this.onData(body.slice())
     if (++this.#queuedFrameCount % messagesPerCompaction === 0) compactBuffer(this, 'readBuffer')
@@ -132,7 +132,7 @@ export class DataChannelStream extends AbstractStream {
     this.#sendWindowBytes += bytes
     if (this.#sendWindowBytes > flowControlWindowBytes)
       throw new MalformedError('frame.byteCount: more bytes acknowledged than sent')
-    // Sending for each byte that is returned would split the write buffer into single bytes. A peer that reads returns more.
+    // Sending after every tiny update would fragment the write buffer. A peer that is reading returns more than this.
     if (this.#sendWindowBytes >= windowUpdateThresholdBytes) this.safeDispatchEvent('drain')
   }
 }

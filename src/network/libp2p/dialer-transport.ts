@@ -1,5 +1,5 @@
-// Libp2p transport over the WebRTC dialer. A direct connection is authenticated by its signed session description (see
-// signaling-messages.ts) and needs only a muxer; a tunnelled one passes through others, so noise encrypts it.
+// A libp2p transport over the WebRTC dialer. A direct connection is authenticated by its signed session description
+// (see signaling-messages.ts) and needs only a muxer. A tunnel passes through third parties, so Noise encrypts it.
 
 import {
   type ComponentLogger,
@@ -24,7 +24,6 @@ import { dataChannelMuxer } from './data-channel-muxer.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
 import { upgradeWithTimeout } from './upgrade-timeout.ts'
 
-/** The libp2p components that a transport gets. */
 export interface DialerTransportComponents {
   readonly upgrader: Upgrader
   readonly logger: ComponentLogger
@@ -37,7 +36,6 @@ export const multiaddrOf = (peer: PeerId, route: PeerRoute): Multiaddr =>
 export const isPeerAddress = (address: Multiaddr): boolean =>
   /^\/(webrtc|memory\/[^/]+)\/p2p\/[^/]+$/.test(address.toString())
 
-/** The route that a connection's address names. */
 export function routeOf(address: Multiaddr): PeerRoute {
   const [first] = address.getComponents()
   return first?.name === 'webrtc' ? directRoute : (first?.value ?? 'unknown')
@@ -60,7 +58,8 @@ export class DialerTransport implements Transport {
 
   /** Bypasses libp2p's dial queue, which would delay a second route to a peer until the first has failed. */
   async dialRoute(peer: PeerId, route: PeerRoute, signal: AbortSignal): Promise<Connection> {
-    // Whoever announces an alias of a member could pass the tunnel on to that member, where it would replace the real connection.
+    // Someone who announced an alias of a member could splice the tunnel through to that member, where it would replace
+    // the real connection.
     const remotePeer = parseCanonicalPeerId(peer)
     if (remotePeer === null) throw new Error('its id is not that of an Ed25519 key')
     const port = await this.#dialer.dial(peer, route, signal)
@@ -70,7 +69,7 @@ export class DialerTransport implements Transport {
     )
   }
 
-  /** Upgrades an incoming port to a connection, or closes it: then the dialling peer sees its port close. */
+  /** Upgrades an incoming port to a connection. On failure the port is closed, which the dialing peer notices. */
   async accept(peer: PeerId, route: PeerRoute, port: Port): Promise<void> {
     const remotePeer = parseCanonicalPeerId(peer)
     if (remotePeer === null) return port.close()
@@ -78,7 +77,7 @@ export class DialerTransport implements Transport {
     const [connection, options] = this.#createConnection(remotePeer, route, port, 'inbound')
     await upgradeWithTimeout(connection, signal, upgradeOptions =>
       this.#components.upgrader.upgradeInbound(connection, { ...options, ...upgradeOptions }),
-    ).catch(() => {}) // the timeout has closed it
+    ).catch(() => {}) // `upgradeWithTimeout` has closed the port.
   }
 
   createListener(): Listener {

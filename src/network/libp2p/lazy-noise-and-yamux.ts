@@ -1,4 +1,4 @@
-// Noise encrypter and yamux muxer that are loaded when a connection first needs them: direct connections do not.
+// Loads Noise and yamux when a connection first needs them. Direct connections never do.
 
 import type { ConnectionEncrypter, StreamMuxerFactory } from '@libp2p/interface'
 import type { NoiseExtensions, noise } from '@libp2p/noise'
@@ -13,7 +13,7 @@ export interface NoiseAndYamux {
   readonly streamMuxers: [() => StreamMuxerFactory]
 }
 
-/** Options of one libp2p node. A muxer is created synchronously, so the handshake before it loads both. */
+/** Options for one libp2p node. Muxers are created synchronously, so the preceding handshake loads both modules. */
 export function lazyNoiseAndYamux(): NoiseAndYamux {
   let encrypter: ConnectionEncrypter<NoiseExtensions> | undefined
   let muxerFactory: StreamMuxerFactory | undefined

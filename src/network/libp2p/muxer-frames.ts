@@ -1,4 +1,4 @@
-// Frame format of the data channel muxer: each frame belongs to one stream, and a message holds several.
+// The frame format of the data channel muxer. Each frame belongs to one stream, and a message can hold several frames.
 
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 import { portMessageBytesMax } from '../message-ports/message-port.ts'
@@ -12,13 +12,13 @@ export type MuxerFrameKind = (typeof frameKinds)[number]
 export interface MuxerFrameHeader {
   readonly kind: MuxerFrameKind
   readonly stream: number
-  /** Length of the body, or the bytes that a window update returns. */
+  /** The length of the body, or the bytes that a window update returns. */
   readonly byteCount: number
 }
 
 export interface MuxerFrame extends MuxerFrameHeader {
   readonly body: Uint8Array
-  /** Length of the frame, with its header. */
+  /** Includes the header. */
   readonly length: number
 }
 
@@ -33,7 +33,7 @@ export function writeFrameHeader(into: DataView, at: number, { kind, stream, byt
   into.setUint32(at + 3, byteCount)
 }
 
-/** Reads the frame at this offset; null when it is incomplete. Throws `MalformedError` at an invalid one. */
+/** Returns null if the frame at this offset is incomplete, and throws `MalformedError` if it is invalid. */
 export function readFrame(bytes: Uint8Array, at: number): MuxerFrame | null {
   if (bytes.length < at + frameHeaderBytes) return null
   const header = new DataView(bytes.buffer, bytes.byteOffset + at, frameHeaderBytes)

@@ -1,12 +1,12 @@
-// Length prefixes of multistream-select. The decoder of the library accepts any number of them, and prefixes without end.
+// Decodes the length prefixes of multistream-select. The library's decoder accepts any number of them, of any length.
 
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 
-/** The names of all protocols are short enough for a prefix of one byte. */
+/** All our protocol names are short enough for a one-byte prefix. */
 const lengthMax = 127
 
-/** For one negotiation. The decoder throws `MalformedError`. */
+/** Creates a decoder for one negotiation. It throws `MalformedError`. */
 export function negotiationLengthDecoder(messageCountMax: number): (prefix: Uint8Array | Uint8ArrayList) => number {
   let messageCount = 0
   return prefix => {

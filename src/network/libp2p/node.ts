@@ -1,5 +1,5 @@
-// Libp2p node of a tab, composed of the WebRTC dialer transport, a WebSocket transport for relays, noise and yamux. It
-// listens on no address.
+// A tab's libp2p node: the WebRTC dialer transport, a WebSocket transport for relays, Noise and yamux. It does not
+// listen on any address.
 
 import type { ComponentLogger, Connection, PrivateKey, Transport } from '@libp2p/interface'
 import type { Multiaddr } from '@multiformats/multiaddr'
@@ -20,12 +20,12 @@ export type DialRelay = (address: Multiaddr, signal: AbortSignal) => Promise<Con
 
 export interface Libp2pNodeOptions {
   readonly privateKey: PrivateKey
-  /** Signaling adapters through which peers are discovered and dialled, best first. */
+  /** The adapters through which peers are discovered and dialed, best first. */
   readonly signalingAdapters: (dialRelay: DialRelay) => readonly SignalingAdapter[]
   readonly ice?: IceOptions
   /** Used for the first direct connection. */
   readonly preparedConnection?: PreparedPeerConnection | null
-  /** Only pages with relays load one. */
+  /** Only pages that use relays load this. */
   readonly relayTransport?: ((components: { readonly logger: ComponentLogger }) => Transport) | undefined
 }
 
@@ -36,7 +36,7 @@ export interface Libp2pNode {
   readonly transport: DialerTransport
   /** Limits concurrent dials. */
   readonly dialSemaphore: Semaphore
-  /** Closes all connections after their data was sent. */
+  /** Closes all connections once their data has been sent. */
   closeConnections(): Promise<void>
   /** Closes all connections, and stops the node. */
   stop(): Promise<void>
@@ -44,9 +44,7 @@ export interface Libp2pNode {
 
 /** Each dial costs both peers a tenth of a second of CPU time. */
 export const concurrentDialsMax = 5
-/**
- * In a room of more than thirteen many peers may join at once; with more concurrent dials none would finish in time.
- */
+/** Many peers may join a large room at once. With more concurrent dials, none of them would finish in time. */
 export const largeRoomConcurrentDialsMax = 2
 export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp2pNode> {
   const { privateKey, ice = { iceServers: [] }, preparedConnection = null, relayTransport } = options
@@ -57,7 +55,7 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
   let transport: DialerTransport | undefined
   const libp2p: Libp2p = await createLibp2pWithoutPeerStore({
     privateKey,
-    logger: noopLogger, // libp2p's own takes eight milliseconds of a fresh page
+    logger: noopLogger, // Libp2p's own logger adds 8 ms to a page load.
     transports: [
       components => (transport = new DialerTransport(dialer, components)),
       ...(relayTransport ? [relayTransport] : []),
@@ -65,11 +63,11 @@ export async function createLibp2pNode(options: Libp2pNodeOptions): Promise<Libp
     ...lazyNoiseAndYamux(),
     connectionGater: { denyDialMultiaddr: () => false },
     connectionManager: {
-      inboundConnectionThreshold: Number.POSITIVE_INFINITY, // a class may share one address
-      // The dialer limits the sessions of each peer, and the connection manager of the room its connections.
+      inboundConnectionThreshold: Number.POSITIVE_INFINITY, // A whole class may share one address.
+      // The dialer already limits each peer's sessions, and the room's connection manager limits its connections.
       maxIncomingPendingConnections: Number.POSITIVE_INFINITY,
       maxConnections: Number.POSITIVE_INFINITY,
-      addressDialTimeout: 10_000, // shorter deadlines are set for each dial
+      addressDialTimeout: 10_000, // Each dial sets its own, shorter deadline.
     },
     connectionMonitor: { enabled: false },
   })

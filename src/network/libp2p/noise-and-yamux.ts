@@ -1,4 +1,4 @@
-// The encrypter and the muxer of connections to relays and of tunnels, as one module to load. Direct connections need neither.
+// Bundles the encrypter and muxer for relay connections and tunnels into one lazily loaded module.
 
 export { noise } from '@libp2p/noise'
 export { yamuxMuxer } from './yamux-muxer.ts'

@@ -1,24 +1,24 @@
-// Limits of the encrypted bytes of a connection. The library keeps each part of a message and removes them in quadratic time, and
-// it skips empty messages, which nobody else would count.
+// Limits how a peer may fragment Noise messages. The library buffers every fragment and removes them in quadratic time,
+// and it skips empty messages, so nothing else would count them.
 
 import type { MessageStream } from '@libp2p/interface'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 
-/** An honest peer sends a message in three parts at most. */
+/** An honest peer sends a message in at most three parts. */
 export const partsPerMessageMax = 64
 
 const lengthPrefixBytes = 2
 const authenticationTagBytes = 16
 
-/** Private to the library. It reads the length after each part and after each message, and aborts the connection on an error. */
+/** Private to the library, which calls it after every fragment and message, and aborts the connection if it throws. */
 interface NoiseDecoder {
   lengthDecoder(unread: Uint8ArrayList): number
 }
 
 export function limitDecryption(connection: MessageStream & { readonly decoder?: NoiseDecoder }): void {
   const { decoder } = connection
-  if (decoder === undefined) return // not encrypted
+  if (decoder === undefined) return // The connection is not encrypted.
   const { lengthDecoder } = decoder
   let partCount = 0
   decoder.lengthDecoder = unread => {

@@ -1,4 +1,4 @@
-// Libp2p logger that discards everything: pages learn of problems through room events.
+// A libp2p logger that discards everything. Pages learn about problems through room events.
 
 import type { ComponentLogger, Logger } from '@libp2p/interface'
 

@@ -1,4 +1,4 @@
-// Message port as libp2p's MultiaddrConnection, which the upgrader encrypts and multiplexes.
+// Presents a message port to libp2p as a connection, which its upgrader then encrypts and multiplexes.
 
 import type { Logger, MessageStreamDirection } from '@libp2p/interface'
 import { AbstractMultiaddrConnection, type SendResult } from '@libp2p/utils'
@@ -14,10 +14,10 @@ export interface PortMultiaddrConnectionOptions {
   readonly log: Logger
 }
 
-/** A handshake has some hundred bytes. The limits of noise and yamux apply only after it. */
+/** A handshake takes a few hundred bytes. The limits on Noise and yamux apply only after it. */
 export const handshakeBytesMax = 4096
 
-/** Combines the writes of one turn into few messages: a muxer writes headers and bodies separately. */
+/** Batches the writes of one turn, because a muxer writes headers and bodies separately. */
 export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
   readonly #port: Port
   readonly #unsent = new Uint8ArrayList()
@@ -31,7 +31,7 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
       message: bytes => this.#receive(bytes),
       drained: () => this.safeDispatchEvent('drain'),
       closed: () => {
-        this.#flush() // a room that is left closes its tunnels in the same turn as its last messages
+        this.#flush() // A room that is leaving closes its tunnels in the same turn as it sends its last messages.
         this.onTransportClosed()
       },
     })
@@ -60,7 +60,7 @@ export class PortMultiaddrConnection extends AbstractMultiaddrConnection {
     this.#port.close()
   }
 
-  /** Ports cannot be paused: the muxer's flow control limits what may arrive. */
+  /** Ports cannot be paused, so we rely on the muxer's flow control. */
   sendPause(): void {}
   sendResume(): void {}
 

@@ -1,4 +1,4 @@
-// Polyfill of `Promise.withResolvers`, which libp2p 3 needs, and Node 20 and browsers before 2024 lack.
+// Libp2p 3 needs `Promise.withResolvers`, which Node 20 and browsers from before 2024 lack.
 
 export function polyfillPromiseWithResolvers(): void {
   if ('withResolvers' in Promise) return

@@ -1,22 +1,22 @@
-// Limit of what multistream-select reads on a stream. The library answers proposals without end, and reads a length prefix without
-// end, for which it keeps an array per byte.
+// Limits what multistream-select reads on a stream. The library answers any number of proposals, and reads a length
+// prefix of any size, keeping one array per byte.
 
 import type { AbstractStream } from '@libp2p/utils'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { negotiationLengthDecoder } from './negotiation-length-decoder.ts'
 
-/** In each direction: a header, and one proposal or its answer. To try another version of a protocol, open another stream. */
+/** Each side sends a header and one proposal or answer. To try another protocol version, open another stream. */
 const messageCount = 2
 
-/** Returns the same stream. Until it has a protocol, it throws `MalformedError` at any other bytes. */
+/** Patches the stream to throw `MalformedError` on anything else until it has a protocol. */
 export function limitNegotiation<S extends AbstractStream>(stream: S): S {
   const decodeLength = negotiationLengthDecoder(messageCount)
   let missingMessageCount = messageCount
-  /** Of the current message. */
+  /** The rest of the current message. */
   let missingBytes = 0
   const check = (bytes: Uint8Array | Uint8ArrayList) => {
     let at = missingBytes
-    // Data can follow an answer at once, but not a proposal.
+    // Data may directly follow an answer, but not a proposal.
     for (; at < bytes.byteLength && (missingMessageCount > 0 || stream.direction === 'inbound'); missingMessageCount--)
       at += 1 + decodeLength(bytes.subarray(at, at + 1))
     missingBytes = Math.max(0, at - bytes.byteLength)
@@ -26,7 +26,7 @@ export function limitNegotiation<S extends AbstractStream>(stream: S): S {
     if (stream.protocol === '') check(bytes)
     handleData(bytes)
   }
-  // No backpressure for these few bytes: the stream has to have its protocol by the time that its answer is read.
+  // These few bytes ignore backpressure, because the stream must have its protocol by the time the answer is read.
   stream.send = bytes => send(bytes) || stream.protocol === ''
   return stream
 }

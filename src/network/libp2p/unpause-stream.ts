@@ -2,7 +2,7 @@
 
 import type { Stream } from '@libp2p/interface'
 
-/** Resuming writes to the connection, which throws if that has just closed; then the stream is aborted. */
+/** Resuming writes to the connection, which throws if it has just closed. In that case the stream is aborted. */
 export function resumeStream(stream: Stream): void {
   if (stream.readStatus !== 'paused') return
   try {

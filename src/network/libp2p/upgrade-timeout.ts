@@ -1,12 +1,11 @@
-// Timeout for libp2p connection upgrades that also closes the connection, which libp2p leaves open when an upgrade
-// fails.
+// A timeout for connection upgrades. It also closes the connection, which libp2p leaves open when an upgrade fails.
 
 import type { MultiaddrConnection } from '@libp2p/interface'
 import { raceWithSignal } from '../async/deadline.ts'
 import { negotiationLengthDecoder } from './negotiation-length-decoder.ts'
 import { PortMultiaddrConnection } from './port-multiaddr-connection.ts'
 
-/** In each direction: two for the encrypter, and two for the muxer if the handshake has not named it. */
+/** Each side sends two messages for the encrypter, and two for the muxer unless the handshake has named it. */
 const negotiationMessageCountMax = 4
 
 /** Aborts the connection when the upgrade fails or the signal aborts. */

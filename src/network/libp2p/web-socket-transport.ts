@@ -1,5 +1,4 @@
-// Libp2p transport that dials WebSockets by URLs with paths, since a relay may be served under the prefix of a reverse
-// proxy.
+// A libp2p transport for WebSocket URLs that have a path, since a reverse proxy may serve a relay under a prefix.
 
 import {
   type ComponentLogger,

@@ -1,16 +1,16 @@
-// Backpressure of libp2p streams.
+// Backpressure for libp2p streams.
 
 import type { Stream } from '@libp2p/interface'
 import { compactBuffer, messagesPerCompaction } from './buffer-compaction.ts'
 import { withResolvers } from './promise-with-resolvers-polyfill.ts'
 
-/** Senders of consecutive messages share a promise, until they have sent this much. */
+/** Consecutive messages share one promise, up to this many bytes. */
 const bytesPerWait = 16_384
 
-/** Of the streams that are full. */
+/** Only full streams have a queue. */
 const queues = new WeakMap<Stream, SenderQueue>()
 
-/** Returns a promise if the sender should wait. A stream that is closing loses the message, as any network may. */
+/** Returns a promise if the sender should wait. A closing stream drops the message. */
 export function sendWithBackpressure(stream: Stream, bytes: Uint8Array): Promise<void> | undefined {
   if (stream.writeStatus !== 'writable' || stream.send(bytes)) return
   if (!isFull(stream)) return Promise.resolve()
@@ -20,20 +20,20 @@ export function sendWithBackpressure(stream: Stream, bytes: Uint8Array): Promise
 }
 
 /**
- * Resolves when a full stream accepts data again, or closes. `Stream.onDrain()` waits only the first time. After a `drain`, what
- * was buffered can fill the stream again.
+ * Resolves when a full stream accepts data again or closes. `Stream.onDrain()` waits only the first time, and buffered
+ * data can refill the stream right after a `drain` event.
  */
 export async function whenWritable(stream: Stream): Promise<void> {
   while (isFull(stream)) await nextDrainOrClose(stream)
 }
 
 /**
- * The senders that wait for a full stream, each until its own message has left the buffer. A slow reader can keep the buffer from
- * ever being empty. They share one listener, because each makes adding and removing the others slower.
+ * The senders waiting on a full stream. Each waits only until its own message has left, because a slow reader can keep
+ * the buffer from ever emptying. They share one listener, since adding and removing listeners takes linear time.
  */
 class SenderQueue {
   readonly #stream: Stream
-  /** `start` is `#sentBytes` before the first message of each. */
+  /** `start` is the value of `#sentBytes` before the wait's first message. */
   readonly #waits: { readonly start: number; readonly promise: Promise<void>; readonly resolve: () => void }[] = []
   #sentBytes = 0
   #sentCount = 0

@@ -1,5 +1,5 @@
-// Libp2p without its peer store, which rooms and relays never read. It would keep two kilobytes for each id that has ever opened
-// a stream, and each new stream would wait for its lock.
+// Creates libp2p without its peer store, which we never read. It would keep 2 kB for every ID that ever opened a
+// stream, and each new stream would wait for its lock.
 
 import type { Peer, PeerId, PeerStore } from '@libp2p/interface'
 import { createLibp2p, type Libp2p, type Libp2pOptions } from 'libp2p'
@@ -9,7 +9,7 @@ export async function createLibp2pWithoutPeerStore(options: Libp2pOptions): Prom
   polyfillPromiseWithResolvers()
   // The package bundles libp2p's browser build, whose default user agent reads `navigator`. Node 20 has no such global.
   const libp2p = await createLibp2p({ nodeInfo: { userAgent: 'tabswarm' }, ...options, start: false })
-  Object.assign(libp2p.peerStore, emptyPeerStore) // no option replaces it
+  Object.assign(libp2p.peerStore, emptyPeerStore) // No option replaces it.
   await libp2p.start()
   return libp2p
 }

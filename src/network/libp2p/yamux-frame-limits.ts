@@ -1,32 +1,35 @@
-// Limits of what a yamux connection may announce. The library checks the length of a frame only when it has buffered all of it,
-// and counts the streams that are open, but not those that were.
+// Limits on incoming yamux frames. The library checks a frame's length only after buffering all of it, and it counts
+// open streams but not how many were ever opened.
 
 import { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
 import { TokenBucket } from '../limits/rate-limiter.ts'
 
-/** Of each stream. Larger frames are invalid. */
+/** The flow control window of each stream. Larger frames are invalid. */
 export const streamWindowBytes = 262_144
 
-/** More than a page can handle. Frames without data cost as much time, and nobody else counts them. */
+/** More than a page can handle. Frames without data cost as much time as others, and nothing else counts them. */
 export const frameRate = { perSecond: 10_000, capacity: 50_000 } as const
 
-/** An honest peer needs five encrypted messages at most. The library keeps each part, and removes them in quadratic time. */
+/**
+ * An honest frame spans at most five encrypted messages. The library buffers every part and removes them in quadratic
+ * time.
+ */
 export const partsPerFrameMax = 64
 
 export const frameHeaderBytes = 12
 const dataType = 0
-/** Of the first frame of a stream, and of a ping, which no peer sends. */
+/** Set on a stream's first frame, and on pings, which our peers never send. */
 const synFlag = 1
 
-/** Counts frames, and the streams that they open, for limits that several connections share; false above them. */
+/** Applies limits that several connections share. Returns false if they are exceeded. */
 export type AdmitFrames = (frameCount: number, openedCount: number) => boolean
 
 export class YamuxFrameLimits {
   readonly #openedStreamsMax: number
   readonly #admitFrames: AdmitFrames
   readonly #unread = new Uint8ArrayList()
-  /** Of the current frame. */
+  /** The rest of the current frame. */
   #missingBodyBytes = 0
   /** Messages since the latest header. */
   #partCount = 0
@@ -38,7 +41,7 @@ export class YamuxFrameLimits {
     this.#admitFrames = admitFrames
   }
 
-  /** To be called with each decrypted message. Returns the number of frames that it counts as, or throws `MalformedError`. */
+  /** Call this with each decrypted message. Returns how many frames it counts as, or throws `MalformedError`. */
   check(bytes: Uint8Array | Uint8ArrayList): number {
     this.#unread.append(bytes)
     this.#skipBody()
@@ -60,7 +63,7 @@ export class YamuxFrameLimits {
     }
     this.#partCount = frameCount > 0 ? 0 : this.#partCount + 1
     if (this.#partCount > partsPerFrameMax) throw new MalformedError(`frame: more than ${partsPerFrameMax} parts`)
-    frameCount = Math.max(1, frameCount) // a part of a frame has been decrypted, too
+    frameCount = Math.max(1, frameCount) // A fragment had to be decrypted too.
     if (!this.#frameRate.take(frameCount, performance.now()))
       throw new MalformedError(`frame: more than ${frameRate.perSecond} a second`)
     if (!this.#admitFrames(frameCount, this.#openedCount - earlierOpenedCount))

@@ -1,4 +1,4 @@
-// Yamux stream muxer with the limits that rooms and the relay share.
+// The yamux muxer, with the limits that pages and the relay share.
 
 import type { Stream, StreamMuxerFactory } from '@libp2p/interface'
 import { AbstractMessageStream, AbstractStream, AbstractStreamMuxer } from '@libp2p/utils'
@@ -13,17 +13,17 @@ import { limitNegotiation } from './stream-negotiation.ts'
 import { type AdmitFrames, frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
 import { WindowUpdateCombiner, windowUpdateBytesMin } from './yamux-window-updates.ts'
 
-/** A page opens one to a peer, and one for each room to a relay. */
+/** A page opens one stream to a peer, and one per room to a relay. */
 const streamsPerConnectionMax = 32
 /** A stream with more unread or unsent bytes is reset. */
 const streamBufferBytesMax = 4_194_304
 /**
- * Of a connection: twice the windows of the eight rooms that one to a relay can carry. More can wait only for a peer that returns
- * the window for data that it has not read.
+ * Per connection: twice the windows of the eight rooms that a relay connection can carry. More is queued only if the
+ * peer acknowledges data that it has not read.
  */
 const unsentBytesMax = 16 * streamWindowBytes
 
-/** No keep-alive pings: they wake each idle pair, and the room sends its own pings. */
+/** Keep-alive pings are off, because they would wake every idle pair and the room sends its own. */
 const createYamux = yamux({
   enableKeepAlive: false,
   maxInboundStreams: streamsPerConnectionMax,
@@ -36,7 +36,7 @@ const createYamux = yamux({
   },
 })
 
-/** The default limits are those of a page. */
+/** The defaults are the limits for a page. */
 export function yamuxMuxer(
   openedStreamsMax = acceptedStreamsMax,
   admitFrames: AdmitFrames = () => true,
@@ -67,7 +67,7 @@ function limitReceiving(muxer: AbstractStreamMuxer, limits: YamuxFrameLimits): v
     for (const stream of muxer.streams) avoidSillyWindow(stream)
     if (retainedBytes < streamWindowBytes) return
     retainedBytes = 0
-    // A paused stream keeps each frame as a view of the whole message in which it arrived: one byte can retain 64 kB.
+    // A paused stream keeps each frame as a view of the message that carried it, so one byte can retain 64 kB.
     for (const stream of muxer.streams) compactBuffer(stream, 'readBuffer')
   }
 }
@@ -77,7 +77,7 @@ function limitSending(muxer: AbstractStreamMuxer, connection: AbstractMessageStr
   const windowUpdates = new WindowUpdateCombiner()
   const send = muxer.send.bind(muxer)
   muxer.send = bytes => {
-    if (connection.writeStatus === 'closed') return true // the library would throw, also in `abort()`
+    if (connection.writeStatus === 'closed') return true // The library would throw, even in `abort()`.
     const frame = windowUpdates.filter(bytes, muxer.streams)
     return frame === null || send(frame)
   }
@@ -87,19 +87,22 @@ function limitNegotiations(muxer: AbstractStreamMuxer): void {
   const [accept, create] = [muxer.onRemoteStream.bind(muxer), muxer.onCreateStream.bind(muxer)]
   muxer.onRemoteStream = stream => {
     if (muxer.status === 'open') accept(limitNegotiation(stream))
-    else stream.abort(new Error('its connection has ended')) // the library would accept it, and never close it
+    else stream.abort(new Error('its connection has ended')) // The library would accept it and never close it.
   }
   muxer.onCreateStream = options => limitNegotiation(create(options) as AbstractStream)
 }
 
 /**
- * The library adds up window updates without a limit. Whoever sends to a peer that returns too much would hand over all data to
- * the connection at once. The size of the next message follows the window.
+ * The library adds up window updates without limit, so a peer could make us move all queued data to the connection at
+ * once. `maxMessageSize` tracks the window.
  */
 const isWindowExceeded = (stream: Stream): boolean =>
   stream instanceof AbstractStream && (stream.maxMessageSize ?? 0) > streamWindowBytes - frameHeaderBytes
 
-/** As in TCP. The library would fill a window of 13 bytes with 13 frames; an honest peer returns twice as much as is needed here. */
+/**
+ * Silly window avoidance, as in TCP. The library would fill a 13-byte window with 13 frames. Honest updates are twice
+ * this threshold.
+ */
 function avoidSillyWindow(stream: AbstractStream): void {
   if (stream.maxMessageSize !== undefined && stream.maxMessageSize < windowUpdateBytesMin / 2) stream.maxMessageSize = 0
 }

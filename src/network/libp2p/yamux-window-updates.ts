@@ -1,11 +1,11 @@
-// Combines the window updates of a yamux connection. The library answers each frame with one, so that a peer could make it send as
-// many frames as it likes.
+// Combines yamux window updates. The library answers every frame with one, so a peer could make us send as many frames
+// as it likes.
 
 import type { Stream } from '@libp2p/interface'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { streamWindowBytes } from './yamux-frame-limits.ts'
 
-/** Smaller window updates are combined. The sender keeps at least seven eighths of its window. */
+/** Smaller updates are combined. The sender always keeps at least seven eighths of its window. */
 export const windowUpdateBytesMin = streamWindowBytes / 8
 
 const windowUpdateType = 1
@@ -13,7 +13,7 @@ const windowUpdateType = 1
 export class WindowUpdateCombiner {
   readonly #withheldBytes = new WeakMap<Stream, number>()
 
-  /** Returns what to send in place of a frame, or null if it is withheld. */
+  /** Returns the frame to send instead, or null if it is withheld. */
   filter(bytes: Uint8Array | Uint8ArrayList, streams: readonly Stream[]): Uint8ArrayList | null {
     const frame = new Uint8ArrayList(bytes)
     const [type, flags, streamId] = [frame.getUint8(1), frame.getUint16(2), `${frame.getUint32(4)}`]

@@ -1,9 +1,9 @@
-// Eviction: when places run out, a newcomer takes one of the owner that has the most. So no owner needs a limit of its own,
-// and none can keep others out.
+// Fair eviction. When slots run out, a newcomer takes one from the owner that holds the most, so no owner needs its own
+// limit and none can lock the others out.
 
 import { groupBy } from '../../engine/core/group-by.ts'
 
-/** What the newcomer may take: nothing if it would then have the most. */
+/** The items that the newcomer may evict. Empty if it would then hold the most itself. */
 export function evictable<Item, Owner>(
   items: Iterable<Item>,
   ownerOf: (item: Item) => Owner,

@@ -1,9 +1,9 @@
-// Dynamic threshold (Choudhury and Hahne 1998): divides a limit among those who use it, without knowing how many will.
+// Dynamic thresholds (Choudhury and Hahne, 1998) divide a limit among an unknown number of users.
 
-/** Each may use half of what the others have left, so that whoever comes next finds some. */
+/** Each user may take half of what the others have left, so there is always some for the next one. */
 export const fairShare = (limit: number, usedByOthers: number): number => (limit - usedByOthers) / 2
 
-/** What each owner uses of a common limit. */
+/** Tracks how much of a shared limit each owner uses. */
 export class FairShares<Owner> {
   readonly #limit: number
   readonly #used = new Map<Owner, number>()
@@ -13,13 +13,13 @@ export class FairShares<Owner> {
     this.#limit = limit
   }
 
-  /** What the owner may still use; negative if it uses more than its share. */
+  /** Negative if the owner is over its share. */
   remainingOf(owner: Owner): number {
     const own = this.#used.get(owner) ?? 0
     return fairShare(this.#limit, this.#usedByAll - own) - own
   }
 
-  /** A negative amount gives back. */
+  /** A negative amount releases capacity. */
   add(owner: Owner, amount: number): void {
     const own = (this.#used.get(owner) ?? 0) + amount
     this.#usedByAll += amount

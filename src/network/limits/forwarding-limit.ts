@@ -1,14 +1,15 @@
-// Limit of the messages that a peer forwards over one link. Their senders get no backpressure, so what exceeds it is dropped.
+// Limits what a peer forwards for others over one link. The original senders get no backpressure, so the excess is
+// dropped.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { FairShares } from './fair-share.ts'
 import { type Rate, RateLimiter, TokenBucket } from './rate-limiter.ts'
 
-/** Of the forwarded messages that may wait for a slow receiver. */
+/** How much forwarded data may be queued for a slow receiver. */
 export const forwardedBytesMax = 4_194_304
 
 export interface ForwardingLimitOptions {
-  /** Of all senders together. */
+  /** Shared by all senders. */
   readonly linkRate: Rate
   readonly senderRate: Rate
   /** A longer message counts as several. */
@@ -27,7 +28,7 @@ export class ForwardingLimit {
     this.#senderRates = new RateLimiter(senderRate)
   }
 
-  /** Null if the message is to be dropped; otherwise the function to call when it has left. */
+  /** Returns null if the message must be dropped, and otherwise a function to call once it has been sent. */
   admit(from: PeerId, length: number): (() => void) | null {
     if (this.#unsentBytes.remainingOf(from) < length) return null
     const [count, nowMs] = [Math.ceil(length / this.#bytesPerMessage), performance.now()]

@@ -1,6 +1,6 @@
-// Maps and sets of limited size that forget their least recently used key. Both iterate in the order of insertion.
+// Bounded maps and sets that evict their least recently used key. They rely on insertion order.
 
-/** A key that `isPreferred` is evicted only if all others are, too. */
+/** A preferred key is evicted only when all keys are preferred. */
 export function setAsLatest<Key, Value>(
   map: Map<Key, Value>,
   key: Key,

@@ -1,13 +1,13 @@
-// Enforces a limit of the bytes that all members occupy together, since one person can be many of them.
+// Helpers for memory accounting.
 
-/** What an array of bytes occupies besides its content. */
+/** The memory that a byte array occupies in addition to its content. */
 export const arrayOverheadBytes = 200
 
 interface Occupant {
   readonly bufferedBytes: number
 }
 
-/** Those that have the most: without them, the others have at most `bytesMax` together. */
+/** The largest items, without which the rest fit into `bytesMax`. */
 export function largestAbove<Item extends Occupant>(items: Iterable<Item>, bytesMax: number): Item[] {
   const sizes = [...items].map(item => ({ item, bytes: item.bufferedBytes }))
   let excessBytes = sizes.reduce((sum, { bytes }) => sum + bytes, -bytesMax)

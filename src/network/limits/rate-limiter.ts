@@ -1,4 +1,4 @@
-// Rate limiters: a token bucket, and one for each of many senders. Time is an input.
+// Token buckets. The caller passes in the time.
 
 import { setAsLatest } from './least-recently-used.ts'
 
@@ -22,7 +22,7 @@ export class TokenBucket {
     this.#refilledMs = nowMs
   }
 
-  /** Takes the tokens and returns true; takes nothing and returns false when there are too few. */
+  /** Returns false, and takes nothing, if there are too few tokens. */
   take(amount: number, nowMs: number): boolean {
     this.#refill(nowMs)
     if (this.#tokens < amount) return false
@@ -30,20 +30,19 @@ export class TokenBucket {
     return true
   }
 
-  /** Takes the tokens in any case, and returns how long it takes until there are as many again as were missing. */
+  /** Takes the tokens even if that leaves a debt, and returns the time until the debt is paid. */
   overdraw(amount: number, nowMs: number): number {
     const waitMs = this.waitMsFor(amount, nowMs)
     this.#tokens -= amount
     return waitMs
   }
 
-  /** How long it takes until there are so many tokens. */
+  /** The time until `amount` tokens are available. */
   waitMsFor(amount: number, nowMs: number): number {
     this.#refill(nowMs)
     return this.#tokens < amount ? ((amount - this.#tokens) / this.#perSecond) * 1000 : 0
   }
 
-  /** Returns tokens that were taken. */
   refund(amount: number): void {
     this.#tokens = Math.min(this.#capacity, this.#tokens + amount)
   }
@@ -55,10 +54,10 @@ export class TokenBucket {
   }
 }
 
-/** Further senders replace those that have sent nothing for the longest time. */
+/** Beyond this many senders, the one that has been quiet longest is forgotten. */
 export const limitedSendersMax = 512
 
-/** The bucket of a sender outlives its connection, so that leaving and returning does not fill it. */
+/** One bucket per sender. A bucket outlives the sender's connection, so reconnecting does not refill it. */
 export class RateLimiter<Sender> {
   readonly #rate: Rate
   readonly #buckets = new Map<Sender, TokenBucket>()
@@ -67,22 +66,19 @@ export class RateLimiter<Sender> {
     this.#rate = rate
   }
 
-  /** Counts what the sender uses; false, without counting it, when that is too much. */
   take(sender: Sender, amount: number, nowMs: number): boolean {
     return this.#bucketOf(sender, nowMs).take(amount, nowMs)
   }
 
-  /** Counts what the sender uses, and returns how long it has to wait before it uses more. */
   overdraw(sender: Sender, amount: number, nowMs: number): number {
     return this.#bucketOf(sender, nowMs).overdraw(amount, nowMs)
   }
 
-  /** How long it takes until the sender may use so much. */
   waitMsFor(sender: Sender, amount: number, nowMs: number): number {
     return this.#bucketOf(sender, nowMs).waitMsFor(amount, nowMs)
   }
 
-  /** Fills the bucket of the sender. */
+  /** Refills the sender's bucket. */
   reset(sender: Sender): void {
     this.#buckets.delete(sender)
   }
@@ -93,7 +89,7 @@ export class RateLimiter<Sender> {
     return bucket
   }
 
-  /** Deletes the oldest ones that are full, as a new one is: a relay has thousands of limiters. */
+  /** Also deletes old buckets that are full again. They carry no information, and a relay has thousands of limiters. */
   #createBucket(nowMs: number): TokenBucket {
     for (const [sender, bucket] of this.#buckets) {
       if (bucket.waitMsFor(this.#rate.capacity, nowMs) > 0) break

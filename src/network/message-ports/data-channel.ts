@@ -1,4 +1,4 @@
-// Message port over a WebRTC data channel. It owns the peer connection, which is closed with it.
+// A message port over a WebRTC data channel. It owns the peer connection and closes it too.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { closePeerConnection } from '../webrtc/close-peer-connection.ts'
@@ -10,9 +10,9 @@ import {
   portMessageBytesMax,
 } from './message-port.ts'
 
-/** ICE recovers from a short interruption within seconds; after this time the port closes and the peers dial again. */
+/** ICE recovers from a short interruption within seconds. After this long, the port closes and the peers dial again. */
 const iceDisconnectedTimeoutMs = 2500
-/** Time for sent messages to leave before the connection is closed. */
+/** How long queued messages get to leave before the connection is closed. */
 const flushTimeoutMs = 1000
 
 export class DataChannelPort implements Port {
@@ -32,7 +32,7 @@ export class DataChannelPort implements Port {
     channel.addEventListener('message', event => this.#receive(event.data), { signal })
     channel.addEventListener('bufferedamountlow', () => this.#listener.drained(), { signal })
     channel.addEventListener('close', () => this.#closeNow(), { signal })
-    // The only channel is negotiated. Each further one that the peer opens can take 130 kB.
+    // Our only channel is pre-negotiated. Each extra channel that the peer opens can take 130 kB.
     connection.addEventListener('datachannel', () => this.#closeNow(), { signal })
     connection.addEventListener('connectionstatechange', () => this.#connectionStateChanged(), { signal })
   }
@@ -45,7 +45,8 @@ export class DataChannelPort implements Port {
     try {
       if (this.#channel.readyState === 'open') this.#channel.send(bytes)
     } catch {
-      // The send queue is full: the peer does not read. The caller may be serving others, and expects neither an error nor a callback.
+      // The send queue is full because the peer is not reading. The caller may be serving others, and expects neither
+      // an error nor a callback.
       this.#channel.close()
       queueMicrotask(() => this.#closeNow())
     }
@@ -70,7 +71,7 @@ export class DataChannelPort implements Port {
   #receive(message: unknown): void {
     if (message instanceof ArrayBuffer && message.byteLength <= portMessageBytesMax)
       this.#listener.message(new Uint8Array(message))
-    else this.#closeNow() // a protocol violation
+    else this.#closeNow() // The peer violated the protocol.
   }
 
   #connectionStateChanged(): void {

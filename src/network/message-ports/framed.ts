@@ -1,4 +1,4 @@
-// Framed port: carries network adapter messages, which can exceed the size limit of a message port, with backpressure.
+// Carries network adapter messages, which can be larger than a port's messages, with backpressure.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { LengthPrefixDecoder, withLengthPrefix } from '../encoding/length-prefix-framing.ts'
@@ -7,13 +7,13 @@ import { TokenBucket } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax } from '../network-adapters/network-adapter.ts'
 import { bufferedBytesHighWaterMark, type Port, portMessageBytesMax } from './message-port.ts'
 
-/** An adapter message with the ids of its sender and its receiver. */
+/** An adapter message plus the IDs of its sender and receiver. */
 const framedMessageBytesMax = adapterMessageBytesMax + 1024
-/** Of received messages and their parts; above it, the port is closed. */
+/** Counts received messages and fragments. Above this rate, the port is closed. */
 export const receivedRate = { perSecond: 25_000, capacity: 100_000 } as const
-/** Half of the received rate, or others could have the receiver close this port. */
+/** Half the receive rate, so that others cannot make the receiver close this port. */
 const forwardedRate = { perSecond: receivedRate.perSecond / 2, capacity: receivedRate.capacity / 2 }
-/** Of one sender: as many as a room accepts of a member. */
+/** Per sender: the same rate that a room accepts from a member. */
 export const forwardedSenderRate = { perSecond: 5000, capacity: 20_000 } as const
 
 export interface FramedPortListener {
@@ -28,7 +28,7 @@ export class FramedPort {
     senderRate: forwardedSenderRate,
     bytesPerMessage: portMessageBytesMax,
   })
-  /** Forwarded or awaited messages that may still be in the port, oldest first; `end` is `#sentBytes` after each. */
+  /** Forwarded or awaited messages that may still be in the port, oldest first. `end` is `#sentBytes` after the message. */
   readonly #unsent = new Set<{ readonly end: number; readonly release: () => void; readonly isAwaited: boolean }>()
   #sentBytes = 0
 
@@ -59,12 +59,12 @@ export class FramedPort {
 
   send(bytes: Uint8Array): Promise<void> | undefined {
     this.#write(bytes)
-    this.#releaseFlushed() // a slow reader can keep the port from ever draining
+    this.#releaseFlushed() // A slow reader can keep the port from ever draining.
     if (this.#port.bufferedBytes < bufferedBytesHighWaterMark) return
     return new Promise(release => this.#unsent.add({ end: this.#sentBytes, release, isAwaited: true }))
   }
 
-  /** Sends a message of another peer, which gets no backpressure: above its share or its rate, the message is dropped. */
+  /** Forwards another peer's message. That peer gets no backpressure, so anything above its share or rate is dropped. */
   forward(bytes: Uint8Array, from: PeerId): void {
     this.#releaseFlushed()
     const release = this.#forwardingLimit.admit(from, bytes.length)

@@ -1,10 +1,10 @@
-// Message port: the interface of a two-way connection that carries whole messages, such as a data channel, a WebSocket
-// or a tunnel.
+// The interface of a two-way connection that carries whole messages, such as a data channel, a WebSocket or a tunnel.
 
 /** The message size that every browser accepts on a data channel. */
 export const portMessageBytesMax = 65_536
 /**
- * A sender should pause above this number of buffered bytes. Measured: less starves a data channel, more adds latency.
+ * A sender should pause above this many buffered bytes. In measurements, less starved a data channel and more added
+ * latency.
  */
 export const bufferedBytesHighWaterMark = 1_048_576
 export const bufferedBytesLowWaterMark = 262_144
@@ -21,13 +21,13 @@ export interface Port {
   readonly bufferedBytes: number
   /** At most `portMessageBytesMax` bytes. They are copied, so the caller may reuse the buffer. */
   send(bytes: Uint8Array<ArrayBuffer>): void
-  /** Also delivers messages that arrived before. To be called once. */
+  /** Call this once. It also delivers the messages that arrived earlier. */
   listen(listener: PortListener): void
-  /** Closes after the sent messages have left. */
+  /** Closes once the queued messages have been sent. */
   close(): void
 }
 
-/** Buffers messages that arrive before a listener is set: the remote side may send first. */
+/** Buffers messages until a listener is set, because the remote side may send first. */
 export class BufferedPortListener {
   #bufferedMessages: Uint8Array[] = []
   #listener: PortListener | null = null
@@ -54,9 +54,9 @@ export class BufferedPortListener {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#listener?.closed()
-    this.#listener = null // a closed port can wait long for a slow link, and would keep its whole connection
+    this.#listener = null // A closed port can linger on a slow link, and would keep its whole connection in memory.
   }
 }
 
-/** Both sides listen as soon as the port opens, so only messages of that moment are buffered. */
+/** Both sides start listening as soon as the port opens, so few messages are ever buffered. */
 const bufferedMessagesMax = 16

@@ -1,29 +1,32 @@
-// Tunnel port: carries its messages through a network adapter, such as a BroadcastChannel or a relay, where no direct
-// path exists.
+// A message port that tunnels through a network adapter, such as a BroadcastChannel or a relay, when there is no direct
+// path.
 
 import { ByteWriter } from '../../engine/core/byte-reader-writer.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { BufferedPortListener, type Port, type PortListener, portMessageBytesMax } from './message-port.ts'
 
-/** What the port needs of its adapter. A promise from `send` asks to wait. */
+/** What the port needs from its adapter. If `send` returns a promise, the port waits. */
 export interface TunnelEndpoint {
   send(bytes: Uint8Array): Promise<void> | undefined
-  /** This side closed the port; the remote side should be told. */
+  /** This side closed the port, and the remote side should be told. */
   closedLocally(): void
   /** The remote side closed the port. */
   closedRemotely(): void
 }
 
-/** Then the next message is sent anyway: other senders may keep the adapter congested, and the remote peer must hear from this one. */
+/**
+ * After this long, the next message is sent anyway. Others may keep the adapter congested, and the remote peer must
+ * still hear from us.
+ */
 export const waitMsMax = 1000
 
-/** It carries a byte stream: while its adapter asks to wait, messages are combined. */
+/** The tunnel carries a byte stream, so it can combine messages while its adapter is congested. */
 export class TunnelPort implements Port {
   readonly #endpoint: TunnelEndpoint
   readonly #listener = new BufferedPortListener()
-  /** Messages that the adapter has not been given yet. */
+  /** Messages not yet handed to the adapter. */
   readonly #queue: ByteWriter[] = []
-  /** Of those, and of messages for which the adapter still asks to wait. */
+  /** Covers the queue and the messages for which the adapter is still asking us to wait. */
   #unsentBytes = 0
   #isWaiting = false
   #isClosed = false
@@ -37,7 +40,7 @@ export class TunnelPort implements Port {
   }
 
   send(bytes: Uint8Array<ArrayBuffer>): void {
-    if (this.#isClosed) return // messages after the close are lost, as on any network
+    if (this.#isClosed) return
     this.#unsentBytes += bytes.length
     if (!this.#isWaiting) return this.#sendMessage(bytes)
     if ((this.#queue.at(-1)?.length ?? Infinity) + bytes.length > portMessageBytesMax)
@@ -50,13 +53,13 @@ export class TunnelPort implements Port {
   }
 
   close(): void {
-    this.#listener.closed() // first: it can still send what it has collected
+    this.#listener.closed() // This comes first, so that the listener can still flush its data.
     if (this.#isClosed) return
     this.#isClosed = true
     if (this.#queue.length === 0) this.#endpoint.closedLocally()
   }
 
-  /** To be called when the adapter delivers data for this tunnel. */
+  /** Call this when the adapter delivers data for this tunnel. */
   receive(bytes: Uint8Array): void {
     if (!this.#isClosed) this.#listener.message(bytes)
   }

@@ -1,4 +1,4 @@
-// Message port over a WebSocket, the browser's or that of Node's `ws`: used by tabs and by the relay.
+// A message port over a WebSocket, either the browser's or one from Node's `ws`.
 
 import { startInterval } from '../async/unthrottled-timers.ts'
 import {
@@ -9,7 +9,7 @@ import {
   portMessageBytesMax,
 } from './message-port.ts'
 
-/** The common part of both kinds of WebSocket. */
+/** What the two kinds of WebSocket have in common. */
 export interface WebSocketLike {
   binaryType: string
   readonly readyState: number
@@ -33,7 +33,7 @@ export class WebSocketPort implements Port {
     this.#socket = socket
     socket.binaryType = 'arraybuffer'
     socket.addEventListener('message', ({ data }) => this.#receive(data))
-    socket.addEventListener('error', () => {}) // a close event with the details follows
+    socket.addEventListener('error', () => {}) // A close event with the details follows.
     socket.addEventListener('close', () => {
       this.#stopPolling?.()
       this.#listener.closed()
@@ -69,6 +69,6 @@ export class WebSocketPort implements Port {
   #receive(data: unknown): void {
     const isFitting = data instanceof ArrayBuffer && data.byteLength <= portMessageBytesMax
     if (isFitting) this.#listener.message(new Uint8Array(data))
-    else this.#socket.close() // text, or too long: a protocol violation
+    else this.#socket.close() // Text and oversized messages violate the protocol.
   }
 }

@@ -1,4 +1,4 @@
-// Byte streams between two members as web streams, with credit-based flow control.
+// Byte streams between two members, exposed as web streams, with credit-based flow control.
 
 import { ByteWriter } from '../../engine/core/byte-reader-writer.ts'
 import { uint } from '../../engine/core/schema.ts'
@@ -8,10 +8,10 @@ import type { Account } from '../limits/budget.ts'
 import { arrayOverheadBytes } from '../limits/memory-budget.ts'
 import { type RoomMessage, reasonBytesMax, streamChunkBytesMax, truncateText } from './messages.ts'
 
-/** The flow control window, which both sides must agree on: the bandwidth-delay product of 30 ms at 30 MB/s. */
+/** The flow control window, on which both sides must agree. It is the bandwidth-delay product of 30 MB/s and 30 ms. */
 export const streamCreditBytes = 1_048_576
 
-/** Of an empty one, measured in Chromium. */
+/** The memory that an empty stream occupies, measured in Chromium. */
 const streamOverheadBytes = 2000
 
 export class StreamError extends Error {
@@ -20,11 +20,11 @@ export class StreamError extends Error {
 
 export interface StreamOptions {
   readonly name: string
-  /** In bytes, if known, for the receiver to show progress. */
+  /** The size in bytes, if known, so that the receiver can show progress. */
   readonly size?: number
 }
 
-/** A stream that another member opened. The sender waits while it is not read. */
+/** A stream opened by another member. The sender waits until it is read. */
 export interface IncomingStream {
   readonly name: string
   readonly size: number | null
@@ -135,7 +135,7 @@ export class ByteStreams {
   readonly #outgoing = new Map<number, OutgoingStreamState>()
   /** Unfinished streams only. */
   readonly #incoming = new Map<number, StreamReceiver>()
-  /** Random: credits and resets for an earlier session on this connection can still arrive. */
+  /** Starts at random, because credits and resets from an earlier session on this connection can still arrive. */
   #nextStream = randomInteger(32)
 
   constructor(options: ByteStreamsOptions) {
@@ -182,7 +182,7 @@ export class ByteStreams {
     if (message.type === 'chunk') return this.#handleChunk(message)
     if (message.type === 'credit') {
       const outgoing = this.#outgoing.get(message.stream)
-      if (outgoing === undefined) return // it finished before the credit arrived
+      if (outgoing === undefined) return // The stream finished before the credit arrived.
       outgoing.creditBytes += message.bytes
       outgoing.wake?.()
     } else if (message.type === 'finish') {

@@ -1,4 +1,4 @@
-// Registry of a room's typed channels: dispatches incoming requests and messages to the handlers of their channel.
+// A room's typed channels. Dispatches incoming requests and messages to their handlers.
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -75,7 +75,7 @@ export class ChannelRegistry {
   }
 }
 
-/** For a channel without schemas. */
+/** The default schema of a channel. */
 function jsonOrBytesUpTo(max: number): Schema<any> {
   const bytes = bytesOf(max)
   const bytesWithHint: Schema<Uint8Array> = {

@@ -1,5 +1,5 @@
-// JSON-RPC 2.0 between the members of a room. Each text is a request on a channel, which limits its size, how many a peer may ask
-// at once, and how long a response may take.
+// JSON-RPC 2.0 between the members of a room. Each JSON text is a request on a channel, which bounds its size,
+// concurrency and duration.
 
 import {
   errorObjectOf,
@@ -25,31 +25,34 @@ import { RequestError, type RequestOptions } from './request-response.ts'
 import type { RequestContext } from './typed-channel.ts'
 
 /**
- * `params` come from another member: check them with a schema. The caller gets the message of any error. `signal` is aborted when it
- * no longer waits.
+ * `params` come from another member, so validate them with a schema. If a method throws, the caller sees the error's
+ * message. `signal` aborts when the caller stops waiting.
  */
 export type JsonRpcMethods = {
   readonly [name: string]: (params: JsonRpcRequest['params'], from: PeerId, signal: AbortSignal) => unknown
 }
 
 export interface JsonRpcEndpoint {
-  /** The result; throws the `JsonRpcError` of the method, or a `RequestError` if there is no response. */
+  /** Rejects with the method's `JsonRpcError`, or with a `RequestError` if there is no response. */
   call(to: PeerId, method: string, params?: JsonRpcRequest['params'], options?: RequestOptions): Promise<unknown>
-  /** Passes on the text of any JSON-RPC client, also a batch. Null if it needs no response. */
+  /** Sends the raw text of any JSON-RPC client, including batches. Resolves with null if no response is due. */
   forward(to: PeerId, text: string, options?: RequestOptions): Promise<string | null>
-  /** Ends the responses of this member. */
+  /** Stops answering requests. */
   close(): void
 }
 
 const textBytesMax = 1_048_576
 const jsonText = textOf(textBytesMax)
-/** Of the texts whose methods are running, from all members. Parsed, they can take thirty times the memory. */
+/**
+ * Bounds the texts whose methods are running. The budget counts only their bytes, and parsed JSON can take 30 times as
+ * much memory.
+ */
 const runningLengthMax = 8 * textBytesMax
-/** These do not count, and are never refused: a member with many ids can use up that limit. */
+/** Short requests are exempt, so large ones cannot lock them out. */
 const shortLengthMax = 1024
 
 export function openJsonRpc(room: Pick<Room, 'channel'>, name: string, methods: JsonRpcMethods = {}): JsonRpcEndpoint {
-  // An empty text is no JSON: it stands for no response.
+  // An empty text is not valid JSON, so it can stand for "no response".
   const channel = room.channel(name, { request: jsonText, response: jsonText })
   const running = new FairShares<PeerId>(runningLengthMax)
   const close = channel.onRequest(async (text, context) => {
@@ -83,7 +86,7 @@ export function openJsonRpc(room: Pick<Room, 'channel'>, name: string, methods: 
   }
 }
 
-/** The requests of a batch run one after another, or a peer could have a hundred times as many running as it may ask. */
+/** Runs the requests of a batch one at a time, so that batching does not multiply a peer's concurrency limit. */
 async function respondToRequests(text: string, methods: JsonRpcMethods, context: RequestContext): Promise<string> {
   const { isBatch, requests } = readRequests(text, parseUntrustedJson)
   const responses: (JsonRpcResponse | null)[] = []

@@ -1,5 +1,4 @@
-// Wire schemas of the messages between members of a room. A malformed message is dropped and counted. The position of a
-// variant is its tag: append new ones.
+// The wire format of messages between the members of a room. A variant's position is its tag, so append new ones.
 
 import {
   bool,
@@ -16,7 +15,7 @@ import {
 import { adapterMessageBytesMax, adapterPeersMax } from '../network-adapters/network-adapter.ts'
 import { multipartBytesMax, partBytesMax } from './multipart-payload.ts'
 
-/** An adapter message without the overhead of encryption and of the longest names. */
+/** Leaves room in an adapter message for headers, encryption and a gossip signature. */
 export const payloadBytesMax = adapterMessageBytesMax - 1024
 /** A channel's payload is preceded by its length. */
 export const channelPayloadBytesMax = payloadBytesMax - 8
@@ -28,36 +27,36 @@ export const streamChunkBytesMax = 64_512
 export const gossipRpcBytesMax = adapterMessageBytesMax - 16
 export const gossipRpcsMax = 256
 
-/** It carries the signaling and the tunnels that members forward for each other. */
+/** The channel for the signaling and tunnels that members forward for each other. */
 export const introductionsChannelName = 'tabswarm introductions'
 
 /** Record replication uses the links that are open anyway: its messages neither open a connection nor keep one open. */
 export const recordsChannelName = 'tabswarm records'
 
 const payload = bytesOf(payloadBytesMax)
-/** Not copied: its channel decodes it at once. */
+/** A view rather than a copy, because its channel decodes it at once. */
 const payloadView: typeof payload = { ...payload, read: from => from.view(payloadBytesMax) }
-/** What a member tells about itself: JSON, or nothing. */
+/** A member's presence as JSON, or empty. */
 const presence = textOf(presenceBytesMax)
-/** Of a member, such as a page load. A broadcast lists those of others, which must fit beside the largest payload. */
+/** Identifies one page load. It has only 32 bits, because a broadcast lists up to 128 sessions next to its payload. */
 const session = intBetween(0, 2 ** 32 - 1)
-/** Number of a member's next broadcast within its session. */
+/** Numbers a member's broadcasts within its session. */
 const sequenceNumber = { session, number: uint }
 /**
- * Fields of every broadcast: its sequence number, the author's display name, and sessions of others that the author has heard,
- * which prove to them that it is new.
+ * Every broadcast carries its sequence number, the author's name, and the sessions that the author has heard. Those
+ * prove to their owners that the broadcast is not a replay (see author-sessions.ts).
  */
 const broadcastFields = { ...sequenceNumber, name: textOf(nameBytesMax), heard: list(session, adapterPeersMax) }
 
 export const roomMessage = variantOf({
-  /** Sent when a connection opens; one with `expectsReply` is answered by another. */
+  /** Sent when a connection opens. A hello with `expectsReply` is answered with another. */
   hello: { name: textOf(nameBytesMax), presence, ...sequenceNumber, expectsReply: bool },
   ping: { number: uint },
   pong: { number: uint },
   message: { channel: textOf(nameBytesMax), bytes: payloadView },
-  /** Broadcast when a member changes its name or presence, and periodically if it is not connected with everyone. */
+  /** Broadcast when a member's profile changes, and periodically while it is not connected to everyone. */
   heartbeat: { ...broadcastFields, presence },
-  /** The author is connected with this peer, which does not answer it. */
+  /** The author has a connection to this peer, but gets no answer from it. */
   suspect: { ...broadcastFields, peer },
   broadcast: { ...broadcastFields, channel: textOf(nameBytesMax), bytes: payloadView },
   /** Gossipsub RPCs, encoded as protocol buffers. */
@@ -66,7 +65,7 @@ export const roomMessage = variantOf({
   request: { call: uint, channel: textOf(nameBytesMax), size: intBetween(0, multipartBytesMax), bytes: payload },
   response: { call: uint, size: intBetween(0, multipartBytesMax), bytes: payload },
   part: { call: uint, isResponse: bool, bytes: bytesOf(partBytesMax) },
-  /** If `isDefinite`, nothing happened and nothing will. */
+  /** If `isDefinite` is set, the request has had no effect and never will. */
   refuse: { call: uint, reason: textOf(reasonBytesMax), isDefinite: bool },
   cancel: { call: uint },
   open: { stream: uint, name: textOf(nameBytesMax), size: nullable(uint) },
@@ -76,7 +75,7 @@ export const roomMessage = variantOf({
   finish: { stream: uint },
   /** Either side aborts a stream. */
   reset: { stream: uint, isSender: bool, reason: textOf(reasonBytesMax) },
-  /** Others suspect these peers. The author asks them for a heartbeat. */
+  /** Asks peers that others suspect to send a heartbeat. */
   probe: { ...broadcastFields, peers: list(peer, adapterPeersMax) },
 })
 export type RoomMessage = Infer<typeof roomMessage>

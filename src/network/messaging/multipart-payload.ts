@@ -1,9 +1,6 @@
-// Multipart payloads: splits a request or answer that exceeds one message into parts, and reassembles it.
+// Splits a request or response that is too large for one message into parts, and reassembles it.
 
-/**
- * Size limit of a request or a response: 16 MiB, which the disk of a cluster's node can have, and the fields beside it.
- * Larger data needs a stream or a file transfer.
- */
+/** The largest request or response: a 16 MiB node disk plus a few fields. Larger data needs a stream or a file transfer. */
 export const multipartBytesMax = 16_777_216 + 65_536
 /** Small enough to interleave with other messages. */
 export const partBytesMax = 64_512
@@ -35,7 +32,10 @@ export class MultipartPayload {
     return this.#receivedBytes === this.size
   }
 
-  /** All parts but the last are full, or a peer could send one byte at a time forever. False when the payload is invalid. */
+  /**
+   * Returns false if the part is invalid. Every part but the last must be full, or a peer could trickle single bytes
+   * forever.
+   */
   add(part: Uint8Array): boolean {
     if (part.length !== Math.min(partBytesMax, this.size - this.#receivedBytes)) return false
     this.#parts.push(part)
@@ -43,7 +43,7 @@ export class MultipartPayload {
     return true
   }
 
-  /** Allocated for the bytes that arrived, whatever size was announced. */
+  /** Allocates only what has arrived, whatever size was announced. */
   get bytes(): Uint8Array {
     const [only, second] = this.#parts
     if (second === undefined) return only ?? new Uint8Array(0)

@@ -1,4 +1,4 @@
-// Outbox of a member without a connection: holds messages until it is connected, limited in size and time.
+// Holds the messages for a member until its connection opens, with limits on size and time.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
 
@@ -20,7 +20,7 @@ export class Outbox {
     this.#onFailure = onFailure
   }
 
-  /** Resolves when the message was sent or dropped. */
+  /** Resolves when the message has been sent or dropped. */
   enqueue(bytes: Uint8Array): Promise<void> {
     this.#cancelTimeout ??= startTimeout(connectTimeoutMs, () =>
       this.fail(`no connection within ${connectTimeoutMs} ms`),

@@ -1,5 +1,4 @@
-// Request-response protocol between two members: concurrent requests with timeouts, whose outcome is a response, a
-// refusal or unknown.
+// Concurrent requests between two members. Each one succeeds, is refused, or has an unknown outcome.
 
 import { raceWithSignal } from '../async/deadline.ts'
 import { Semaphore } from '../async/semaphore.ts'
@@ -11,12 +10,12 @@ import { type RoomMessage, reasonBytesMax, truncateText } from './messages.ts'
 import { MultipartPayload, partBytesMax, splitPayload } from './multipart-payload.ts'
 
 const responseTimeoutMs = 10_000
-/** Of all answers to one peer. With one of each, so much would be unsent that even a fast reader is disconnected. */
+/** Shared by all responses to one peer. If each of them queued a part, even a fast reader's write buffer would overflow. */
 const unsentPartsMax = 32
-/** A handler can go on after its request was cancelled. It counts as a concurrent one until it ends, or for this time. */
+/** A handler may keep running after its request is canceled. It counts as concurrent until it ends, or for this long. */
 const abortedHandlerTimeoutMs = 30_000
 
-/** `refused`: nothing happened and nothing will. `unknown`: it may have happened. When in doubt, unknown. */
+/** `refused` means that the request has had no effect and never will. `unknown` means that it may have had one. */
 export class RequestError extends Error {
   override readonly name = 'RequestError'
   readonly outcome: 'refused' | 'unknown'
@@ -27,7 +26,7 @@ export class RequestError extends Error {
   }
 }
 
-/** Bytes of the request sent, or of the response received. */
+/** How much of the request has been sent, or of the response received. */
 export interface RequestProgress {
   readonly direction: 'request' | 'response'
   readonly bytes: number
@@ -35,9 +34,12 @@ export interface RequestProgress {
 }
 
 export interface RequestOptions {
-  /** Time without progress after which the request fails. */
+  /** The request fails after this long without progress. */
   readonly timeoutMs?: number
-  /** A longer answer fails at once. Otherwise a member can keep the request open for long, by sending a large answer slowly. */
+  /**
+   * A larger response fails at once. Without this limit, a member can keep a request open by sending a large response
+   * slowly.
+   */
   readonly responseBytesMax?: number
   readonly signal?: AbortSignal
   readonly progress?: (progress: RequestProgress) => void
@@ -47,7 +49,7 @@ export interface RequestOptions {
 export type RequestHandler = (bytes: Uint8Array, signal: AbortSignal) => Promise<Uint8Array>
 
 export interface RequestResponseOptions {
-  /** A returned promise asks to wait before more is sent. */
+  /** If it returns a promise, the caller should wait before sending more. */
   readonly send: (message: RoomMessage) => Promise<void> | undefined
   readonly account: Account
   readonly handlerOf: (channel: string) => RequestHandler | undefined
@@ -60,7 +62,7 @@ interface PendingRequest {
   readonly responseBytesMax: number
   readonly resolve: (bytes: Uint8Array) => void
   readonly reject: (error: Error) => void
-  /** Rejects the request, and tells the other member. */
+  /** Rejects the request and notifies the other member. */
   readonly giveUp: (reason: string) => void
   /** Restarts the timeout and reports the progress. */
   readonly progressed: (progress: RequestProgress) => void
@@ -71,7 +73,7 @@ interface IncomingRequest {
   readonly channel: string
   readonly question: MultipartPayload
   readonly controller: AbortController
-  /** Stops the timeout of an aborted handler, which would retain the request where no limit counts it. */
+  /** Cancels an aborted handler's timeout, which would otherwise keep the request in memory. */
   stopWaiting: () => void
 }
 
@@ -80,7 +82,7 @@ export class RequestResponse {
   readonly #pendingRequests = new Map<number, PendingRequest>()
   readonly #incomingRequests = new Map<number, IncomingRequest>()
   readonly #unsentParts = new Semaphore(unsentPartsMax)
-  /** Random, as in TCP: answers to an earlier session on this connection can still arrive. */
+  /** Starts at random, as in TCP, because responses from an earlier session on this connection can still arrive. */
   #nextCall = randomInteger(32)
 
   constructor(options: RequestResponseOptions) {
@@ -111,7 +113,7 @@ export class RequestResponse {
         signal?.removeEventListener('abort', abort)
         this.#release(this.#pendingRequests.get(call)?.response?.size ?? 0)
         this.#pendingRequests.delete(call)
-        rest.length = 0 // neither sent nor kept
+        rest.length = 0 // Unsent parts are neither sent nor kept.
       }
       this.#pendingRequests.set(call, {
         response: null,
@@ -148,13 +150,12 @@ export class RequestResponse {
     }
   }
 
-  /** The connection was lost: pending requests fail as unknown, and the handlers of incoming ones are aborted. */
+  /** Fails pending requests with an unknown outcome, and aborts the handlers of incoming ones. */
   close(reason: string): void {
     for (const { reject } of [...this.#pendingRequests.values()]) reject(new RequestError('unknown', reason))
     for (const { controller } of this.#incomingRequests.values()) controller.abort()
   }
 
-  /** Sends the parts after the first and reports progress. */
   async #sendRemainingParts(
     call: number,
     parts: Uint8Array[],
@@ -196,7 +197,7 @@ export class RequestResponse {
 
   #handleResponse({ call, size, bytes }: MessageOfType<'response'>): void {
     const pending = this.#pendingRequests.get(call)
-    if (pending === undefined || pending.response !== null) return // late or duplicate
+    if (pending === undefined || pending.response !== null) return // It is late or a duplicate.
     if (size > pending.responseBytesMax) return pending.giveUp(`the answer exceeds ${pending.responseBytesMax} bytes`)
     if (!this.#retain(size)) return pending.giveUp('too many large answers at once')
     pending.response = new MultipartPayload(size)

@@ -1,4 +1,4 @@
-// Member of a room as applications see it: id, name, route and round-trip time.
+// A member of a room, as applications see it.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { PeerRoute } from '../network-adapters/network-adapter.ts'

@@ -1,5 +1,4 @@
-// Typed channel of a room: requests, answers, messages and broadcasts under one name, encoded and validated by
-// schemas.
+// A named channel for requests, messages and broadcasts, which schemas encode and validate.
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -7,7 +6,7 @@ import type { Schema } from '../../engine/core/schema.ts'
 import { decodeIfValid, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { RequestError, type RequestOptions } from './request-response.ts'
 
-/** What a channel needs of its room. */
+/** What a channel needs from its room. */
 export interface ChannelTransport {
   charge<Result>(member: PeerId, work: () => Result): Promise<Result>
   request(to: PeerId, question: Uint8Array, options: RequestOptions): Promise<Uint8Array>
@@ -23,8 +22,8 @@ export interface ChannelOptions<Request, Response, Message> {
   readonly response?: Schema<Response>
   readonly message?: Schema<Message>
   /**
-   * By default all messages. Exclude those that their receiver replies to: one broadcast would make all members reply,
-   * and connect with its sender.
+   * By default, every message may be broadcast. Exclude messages that trigger a reply, or one broadcast would make
+   * every member connect to its sender.
    */
   readonly mayBeBroadcast?: (message: Message) => boolean
 }
@@ -34,11 +33,14 @@ export type PeerMessageListener = (from: PeerId, message: Uint8Array, isBroadcas
 
 export interface RequestContext {
   readonly from: PeerId
-  /** Aborted when the response is no longer awaited. */
+  /** Aborts when the caller stops waiting. */
   readonly signal: AbortSignal
 }
 
-/** A handler may have acted before a request of its own was refused: that is no refusal of the request that it handles. */
+/**
+ * Errors from our own outgoing requests. If a handler rethrows such a refusal, it may already have acted, so its caller
+ * must not see a refusal.
+ */
 const errorsOfQuestions = new WeakSet<RequestError>()
 
 export class Channel<Request, Response, Message = Uint8Array> {
@@ -62,8 +64,8 @@ export class Channel<Request, Response, Message = Uint8Array> {
   }
 
   /**
-   * Sets the only handler of requests, until the returned function is called. The value of a promise may be encoded in a later task:
-   * do not change it.
+   * Sets the channel's only request handler, and returns a function that removes it. If the handler returns a promise,
+   * its value may be encoded in a later task, so do not mutate it.
    */
   onRequest(handler: (request: Request, context: RequestContext) => Response | Promise<Response>): () => void {
     return this.#transport.setRequestHandler(async (from, question, signal) => {
@@ -85,9 +87,9 @@ export class Channel<Request, Response, Message = Uint8Array> {
     })
   }
 
-  /** Sends a message without a response. Resolves when the peer can take more, not when it has received it. */
+  /** Sends a one-way message. Resolves when the connection can take more, not when the message has arrived. */
   send(to: PeerId, message: Message): Promise<void> {
-    // Not `async`: for a member that does not read, each suspended call would take many times the memory of a small message.
+    // Not `async`, because each call suspended on a stalled member would take far more memory than a small message.
     try {
       return Promise.resolve(this.#transport.send(to, this.#encode('message', message)))
     } catch (error) {
@@ -95,31 +97,31 @@ export class Channel<Request, Response, Message = Uint8Array> {
     }
   }
 
-  /** Sends to all members, once each. Resolves when the slowest can take more. */
+  /** Sends the message to every member. Resolves when the slowest next hop can take more. */
   async broadcast(message: Message): Promise<void> {
     const bytes = this.#encode('message', message)
     assert(this.#options.mayBeBroadcast(message), 'the channel allows this message to be broadcast')
     await this.#transport.broadcast(bytes)
   }
 
-  /** Throws `MalformedError`, which names the field, if the value is not valid. */
+  /** Throws a `MalformedError` that names the invalid field. */
   #encode<Type extends 'request' | 'response' | 'message'>(type: Type, value: unknown): Uint8Array {
     const schema = this.#options[type] as Schema<unknown>
     return encodeWithSchema(schema, schema.check(value, type))
   }
 
   /**
-   * Receives messages and broadcasts until the returned function is called. Those of one sender arrive in order, except for
-   * broadcasts while it has no connection with some member, as in a room of more than 13.
+   * Listens for messages and broadcasts, and returns a function that stops listening. Each sender's messages arrive in
+   * order. Its broadcasts do too, unless they travel by gossip, as in a room of more than 13.
    */
   onMessage(listener: (from: PeerId, message: Message) => void): () => void {
     return this.#transport.addMessageListener((from, bytes, isBroadcast) => {
       const message = decodeIfValid(this.#options.message, bytes, 'message')
-      if (message === null) return // its page uses other schemas
+      if (message === null) return // The sender uses different schemas.
       if (!isBroadcast || this.#options.mayBeBroadcast(message.value)) listener(from, message.value)
     })
   }
 }
 
-/** Not `instanceof Promise`: frames and some frameworks have classes of their own. */
+/** We avoid `instanceof Promise`, because frames and some frameworks have their own promise classes. */
 const isThenable = (value: unknown): boolean => typeof (value as PromiseLike<unknown> | null)?.then === 'function'

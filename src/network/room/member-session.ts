@@ -1,5 +1,4 @@
-// Connection state of one other member of a room: handshake, pings, and the questions and streams in progress
-// with it.
+// Our session with one other member: the handshake, pings, and the requests and streams in progress.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
@@ -16,7 +15,7 @@ import type { MemberProfile, RoomPeer } from '../messaging/room-peer.ts'
 import { type PeerRoute, viaOtherPeers } from '../network-adapters/network-adapter.ts'
 import type { RoomLimits } from './limits.ts'
 
-/** While a member pings this peer, only the round-trip time needs pings in the other direction. */
+/** While a member is pinging us, we ping it only often enough to keep the round-trip time current. */
 export const roundTripAgeMsMax = 10_000
 
 export interface MemberSessionOptions {
@@ -29,9 +28,9 @@ export interface MemberSessionOptions {
   readonly now: () => number
   readonly route: () => PeerRoute
   readonly send: (bytes: Uint8Array) => Promise<void> | undefined
-  /** Opens a connection and keeps it while messages are exchanged; false where that is impossible. */
+  /** Opens a connection, and keeps it while messages flow. Returns false if there is no route. */
   readonly keepConnected: () => boolean
-  /** Messages queued for a connection were dropped. */
+  /** Called when messages queued for a connection are dropped. */
   readonly sendFailed: (reason: string) => void
   readonly requestHandlerOf: (channel: string) => RequestHandler | undefined
   readonly streamOpened: (stream: IncomingStream) => void
@@ -43,18 +42,18 @@ export class MemberSession {
   readonly streams: ByteStreams
   /** Null until its hello arrives. */
   peer: RoomPeer | null = null
-  /** The random number of its page load. */
+  /** The random number that identifies its page load. */
   session: number | null = null
   isConnected = false
-  /** Over the current connection. */
+  /** Refers to the current connection. */
   hasReceivedHello = false
-  /** Ping intervals since the last message of the member: any message shows that it is present, also a late answer. */
+  /** Ping intervals since the member's last message. Any message shows that it is present, even a late pong. */
   silentIntervalCount = 0
   readonly #options: MemberSessionOptions
   readonly #outbox: Outbox
   #lastPingNumber = 0
   #pingedMs: number | null = null
-  /** Not of the first ping, whose round trip includes the set-up of the connection. */
+  /** Excludes the first ping, whose round trip includes the connection setup. */
   #periodicPingMs = Number.NEGATIVE_INFINITY
   #wasPinged = false
   #presence = ''
@@ -82,7 +81,7 @@ export class MemberSession {
     })
   }
 
-  /** Sends a message to this member only; without a connection it is queued until there is one. */
+  /** Sends a message to this member, or queues it until a connection opens. */
   send(message: RoomMessage): Promise<void> | undefined {
     if (isBackground(message) && !this.isConnected) return
     const canConnect = isBackground(message) || this.#options.keepConnected()
@@ -93,14 +92,14 @@ export class MemberSession {
     return queued
   }
 
-  /** A connection opened: sends the hello and the queued messages. */
+  /** Sends the hello and then the queued messages. */
   connected(): void {
     this.isConnected = true
     this.requestHello()
     this.#outbox.flush(bytes => this.#options.send(bytes))
   }
 
-  /** The connection closed, though the member may still be present. Questions and streams in progress fail. */
+  /** Fails the requests and streams in progress. The member may still be present through gossip. */
   disconnected(reason: string): void {
     this.isConnected = false
     this.hasReceivedHello = false
@@ -110,8 +109,8 @@ export class MemberSession {
   }
 
   /**
-   * Returns whether earlier state is lost: on the first hello, and on a later request, which means that the other side
-   * reconnected.
+   * Returns whether earlier state is lost. That is so for the first hello, and for a later one that expects a reply,
+   * which means that the other side has reconnected.
    */
   handleHello(expectsReply: boolean): boolean {
     const isReconnection = expectsReply && this.hasReceivedHello
@@ -145,19 +144,19 @@ export class MemberSession {
     return true
   }
 
-  /** Returns whether the message changed what is known of the peer. */
+  /** Returns whether the message changed `peer`. */
   receive(message: RoomMessage): boolean {
     if (message.type === 'ping') this.#handlePing(message.number)
     else if (message.type === 'pong') return this.#handlePong(message.number)
     else if (!isBackground(message)) {
-      this.#options.keepConnected() // traffic keeps the connection
+      this.#options.keepConnected() // Traffic keeps the connection open.
       this.requests.receive(message)
       this.streams.receive(message)
     }
     return false
   }
 
-  /** Called periodically. Where both sides pinged, an idle connection would carry twice as many messages. */
+  /** Call this once per ping interval. Only one side pings, which halves the traffic on an idle connection. */
   checkLiveness(): void {
     const nowMs = this.#options.now()
     if (this.#wasPinged && nowMs - this.#periodicPingMs < roundTripAgeMsMax) this.silentIntervalCount++
@@ -174,7 +173,7 @@ export class MemberSession {
     this.#sendNow({ type: 'ping', number: ++this.#lastPingNumber })
   }
 
-  /** The connection was lost: fails all questions and streams in progress. */
+  /** Fails all requests and streams in progress. */
   close(reason: string): void {
     this.requests.close(reason)
     this.streams.close(reason)
@@ -195,7 +194,7 @@ export class MemberSession {
   }
 
   #handlePong(number: number): boolean {
-    if (number !== this.#lastPingNumber || this.#pingedMs === null) return false // late, duplicate or forged
+    if (number !== this.#lastPingNumber || this.#pingedMs === null) return false // It is late, a duplicate or forged.
     this.peer = { ...this.peer!, roundTripMs: this.#options.now() - this.#pingedMs }
     this.#pingedMs = null
     return true

@@ -1,5 +1,5 @@
-// Membership of a room: tracks connected members by hellos and pings, and the others by the heartbeats that they
-// broadcast.
+// Tracks the members of a room: connected ones by hellos and pings, and the others by their broadcast heartbeats. Every
+// incoming message enters here and is charged to a member's budget.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
@@ -21,8 +21,8 @@ import type { RoomNetworkAdapter } from './room-network-adapter.ts'
 
 export const pingIntervalMs = 2000
 /**
- * A peer that sends nothing for this many ping intervals has failed: detected within eight seconds, or later where a hidden
- * tab's timers are throttled.
+ * A peer that is silent for this many ping intervals has failed. Detection takes up to eight seconds, or longer if a
+ * hidden tab's timers are throttled.
  */
 export const silentIntervalsMax = 3
 
@@ -42,7 +42,7 @@ export interface RoomMembershipOptions {
   readonly received: (
     from: PeerId,
     message: BroadcastMessage | Extract<RoomMessage, { type: 'message' }>,
-    /** Of a broadcast. */
+    /** Only broadcasts have copies. */
     copies?: BroadcastCopies,
   ) => void
   readonly requestHandlerOf: (peer: PeerId, channel: string) => RequestHandler | undefined
@@ -54,7 +54,7 @@ export class RoomMembership {
   readonly #adapter: RoomNetworkAdapter
   readonly #members = new Map<PeerId, MemberSession>()
   readonly #broadcaster: Broadcaster
-  /** Broadcasts of banned peers are not accepted through others either. */
+  /** Their broadcasts are rejected even when others forward them. */
   readonly #bannedPeers = new Set<PeerId>()
   readonly #closeAdapter: () => void
   readonly #stopPings: () => void
@@ -95,7 +95,7 @@ export class RoomMembership {
     return this.#peers
   }
 
-  /** A member that sent its name; messages to others are refused. */
+  /** Returns only members that have sent their name. Messages to others are refused. */
   member(id: PeerId): MemberSession | undefined {
     const member = this.#members.get(id)
     return member?.peer ? member : undefined
@@ -105,7 +105,7 @@ export class RoomMembership {
     return this.#profile
   }
 
-  /** Tells it to all members, also those that join later. */
+  /** Announces the profile to all members, including those that join later. */
   setProfile(profile: MemberProfile): void {
     this.#profile = profile
     this.#broadcaster.sendProfile()
@@ -129,7 +129,7 @@ export class RoomMembership {
     this.#stopPings()
     for (const member of this.#members.values()) member.close(reason)
     this.#members.clear()
-    const closed = this.#broadcaster.close() // first: it sends what it has collected
+    const closed = this.#broadcaster.close() // This comes first, because it flushes pending gossip.
     this.#closeAdapter()
     return closed
   }
@@ -186,9 +186,9 @@ export class RoomMembership {
   }
 
   #receive(from: PeerId, bytes: Uint8Array): void {
-    if (this.#bannedPeers.has(from)) return // received before its connection closed
+    if (this.#bannedPeers.has(from)) return // The message arrived before the connection closed.
     const member = this.#members.get(from) ?? this.#addMember(from)
-    if (!member.isConnected) member.connected() // its first message can precede the adapter's notification
+    if (!member.isConnected) member.connected() // Its first message can precede the adapter's notification.
     const { account } = member
     const { budget, limits, limitExceeded } = this.#options
     budget.measure(account, () => {
@@ -206,7 +206,7 @@ export class RoomMembership {
 
   #handleMessage(from: PeerId, member: MemberSession, message: RoomMessage): void {
     if (message.type === 'hello') return this.#handleHello(from, member, message)
-    if (!member.hasReceivedHello) return // only a hello may come first
+    if (!member.hasReceivedHello) return // The hello must come first.
     member.silentIntervalCount = 0
     if (isBroadcastMessage(message)) this.#broadcaster.receiveBroadcast(from, message)
     else if (message.type === 'gossip') this.#broadcaster.receiveGossip(from, message)
@@ -216,13 +216,13 @@ export class RoomMembership {
 
   #handleHello(from: PeerId, member: MemberSession, hello: Extract<RoomMessage, { type: 'hello' }>): void {
     this.#setSession(member, hello.session)
-    if (!this.#members.has(from)) return // banned by a listener
+    if (!this.#members.has(from)) return // A listener banned it.
     this.#setProfile(member, hello, () => {
       if (member.handleHello(hello.expectsReply)) this.#broadcaster.peerConnected(from, hello)
     })
   }
 
-  /** With gossip, a member can reload its page before it is missed. It is reported as having left, and with its profile as new. */
+  /** With gossip, a member can reload before anyone misses it. We report that as leaving and then joining again. */
   #setSession(member: MemberSession, session: number): void {
     const { peer, session: former } = member
     member.session = session
@@ -231,7 +231,7 @@ export class RoomMembership {
     this.#options.left(peer)
   }
 
-  /** Reports a new or changed member after it was handled, so that messages can be sent to it at once. */
+  /** Emits the event only after `handle`, so that listeners can send to the member at once. */
   #setProfile(member: MemberSession, profile: MemberProfile, handle = () => {}): void {
     const { joined, changed } = this.#options
     const isNew = member.peer === null
@@ -250,17 +250,15 @@ export class RoomMembership {
     const member = this.#members.get(author) ?? this.#addMember(author)
     const latestSession = () => this.#broadcaster.currentSessionOf(author) ?? member.session ?? message.session
     if (!member.hasReceivedHello) this.#setSession(member, latestSession())
-    else if (message.session !== member.session && message.session !== latestSession()) return // from before a reload
-    if (!this.#members.has(author)) return // banned by a listener
+    else if (message.session !== member.session && message.session !== latestSession()) return // It predates a reload.
+    if (!this.#members.has(author)) return // A listener banned it.
     if (message.type === 'heartbeat') this.#setProfile(member, message)
     else if (member.peer === null) this.#setProfile(member, { name: message.name, presence: '' })
-    if (this.#bannedPeers.has(author)) return // by a listener for new members
+    if (this.#bannedPeers.has(author)) return // A listener banned it on arrival.
     this.#options.received(author, message, copies)
   }
 
-  /**
-   * A page that was suspended runs its late timers at once, before it reads the answers: only the first of them counts.
-   */
+  /** A page that was suspended runs all its overdue timers before it reads any pongs, so only the first one counts. */
   #pingAll(): void {
     const nowMs = this.#options.now()
     if (nowMs - this.#pingedMs < pingIntervalMs / 2) return
@@ -271,7 +269,7 @@ export class RoomMembership {
       if (member.silentIntervalCount < silentIntervalsMax) member.checkLiveness()
       else if (member.peer !== null) {
         this.#removeMember(id, 'it did not answer pings')
-        this.#addMember(id).connected() // still connected: the peer may only be suspended
+        this.#addMember(id).connected() // The connection is still open, and the peer may only be suspended.
       } else member.requestHello()
     }
   }
