@@ -1,5 +1,5 @@
 // Records whose fields a stranger has named. V8 stores fields that are integers in an array: `{ 1023: 0, 2575: 0 }` takes 15 kB when
-// it is built field by field (test/security/integer-keys.test.ts).
+// it is built field by field (test/security/member/integer-keys.test.ts).
 
 const arrayIndexMax = 2 ** 32 - 2
 

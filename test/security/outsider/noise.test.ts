@@ -1,19 +1,19 @@
-// Goal: the remote side of a tunnel, or of a connection to a relay, cannot block this side by the way in which it divides its bytes.
-// Method: a real handshake of noise, after which the attacker sends above or below its encryption.
+// Guarantee: an outsider cannot crash the relay or grow its memory without bound, however it fragments its bytes. After
+// a real Noise handshake, the attacker writes above or below the encryption.
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { peerIdFromPrivateKey } from '@libp2p/peer-id'
 import { multiaddr } from '@multiformats/multiaddr'
 import { expect, it, vi } from 'vitest'
-import { generateKeyPair } from '../../src/network/identity/ed25519-key-pair.ts'
-import { noise, yamuxMuxer } from '../../src/network/libp2p/noise-and-yamux.ts'
-import { partsPerMessageMax } from '../../src/network/libp2p/noise-message-limits.ts'
-import { noopLogger } from '../../src/network/libp2p/noop-logger.ts'
-import { PortMultiaddrConnection } from '../../src/network/libp2p/port-multiaddr-connection.ts'
-import { polyfillPromiseWithResolvers } from '../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
-import { partsPerFrameMax, streamWindowBytes } from '../../src/network/libp2p/yamux-frame-limits.ts'
-import type { Port, PortListener } from '../../src/network/message-ports/message-port.ts'
-import { data, dataFrame, header } from '../unit/network/libp2p/yamux-frames.ts'
+import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
+import { noise, yamuxMuxer } from '../../../src/network/libp2p/noise-and-yamux.ts'
+import { partsPerMessageMax } from '../../../src/network/libp2p/noise-message-limits.ts'
+import { noopLogger } from '../../../src/network/libp2p/noop-logger.ts'
+import { PortMultiaddrConnection } from '../../../src/network/libp2p/port-multiaddr-connection.ts'
+import { polyfillPromiseWithResolvers } from '../../../src/network/libp2p/promise-with-resolvers-polyfill.ts'
+import { partsPerFrameMax, streamWindowBytes } from '../../../src/network/libp2p/yamux-frame-limits.ts'
+import type { Port, PortListener } from '../../../src/network/message-ports/message-port.ts'
+import { data, dataFrame, header } from '../../unit/network/libp2p/yamux-frames.ts'
 
 polyfillPromiseWithResolvers()
 

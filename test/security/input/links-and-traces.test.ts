@@ -1,15 +1,15 @@
-// Goal: a link or a file of somebody else neither runs for ever nor controls a terminal. Method: valid links and traces, opened
-// as the page and the command line do.
+// Guarantee: a link or file never runs as code, and invalid input gets a clear error. The tests open links and traces
+// the way the page and the CLI do.
 
 import { expect, it } from 'vitest'
-import { resultOf } from '../../src/engine/checkers/time-slicing.ts'
-import { memberIds } from '../../src/engine/core/ids.ts'
-import { parseJepsenHistory } from '../../src/engine/trace/operation-history/jepsen-format.ts'
-import { parseShareLink, sessionFromShareLink } from '../../src/lab/interactive/share-link.ts'
-import { parseRecordedRun, traceNodesMax } from '../../src/lab/recorded-run.ts'
-import { traceHeaderOf } from '../../src/lab/trace-header-from-experiment.ts'
-import raft from '../../src/protocols/raft/lab.ts'
-import { runCommand, temporaryFolder } from '../unit/cli/run-command.ts'
+import { resultOf } from '../../../src/engine/checkers/time-slicing.ts'
+import { memberIds } from '../../../src/engine/core/ids.ts'
+import { parseJepsenHistory } from '../../../src/engine/trace/operation-history/jepsen-format.ts'
+import { parseShareLink, sessionFromShareLink } from '../../../src/lab/interactive/share-link.ts'
+import { parseRecordedRun, traceNodesMax } from '../../../src/lab/recorded-run.ts'
+import { traceHeaderOf } from '../../../src/lab/trace-header-from-experiment.ts'
+import raft from '../../../src/protocols/raft/lab.ts'
+import { runCommand, temporaryFolder } from '../../unit/cli/run-command.ts'
 
 const experiment = { lab: raft, seed: 1 }
 const folder = temporaryFolder()
@@ -23,13 +23,13 @@ const traceText = (header: object, events: readonly object[] = []): string =>
     .map(line => `${JSON.stringify(line)}\n`)
     .join('')
 
-it('a link to a step that never comes is refused, although the clients of its empty cluster wait for ever', () => {
+it('a link to a step that never happens is refused, even though its clients would wait forever', () => {
   const faults = memberIds(5).map(node => ({ atMs: 0, fault: { type: 'leave', node } }))
   const link = parseShareLink(`v=1&step=1000&inputs=${JSON.stringify({ faults, plannedEndMs: yearsMs })}`)
   expect(() => resultOf(sessionFromShareLink(experiment, link))).toThrow('link.step: expected at most')
 })
 
-it('the error of a link quotes only the beginning of a long field name', () => {
+it("a link's error quotes only the start of a long field name", () => {
   expect(() => parseShareLink(`v=1&step=0&inputs={"${'x'.repeat(400)}":1}`)).toThrow(/inputs\.x{40}: no such field/)
 })
 
@@ -38,12 +38,12 @@ it('a page refuses a trace with more nodes than it can show', async () => {
   await expect(parseRecordedRun(text, async () => raft)).rejects.toThrow('line 1: nodes: expected at most')
 })
 
-it('a replay ends at the first difference, however long the header says that the run is', async () => {
+it('a replay stops at the first difference, whatever duration the header claims', async () => {
   const { code, out } = await runCommand('replay', folder.write('long.jsonl', traceText({ durationMs: yearsMs })))
   expect([code, out]).toEqual([1, expect.stringContaining('another run from #0 on')])
 })
 
-it('a message of a byzantine node that is no record is refused with its line', async () => {
+it("a Byzantine node's malformed message is refused with its line number", async () => {
   const text = traceText({}, [
     { type: 'fault', fault: { type: 'byzantine', node: 'n1', actions: [] } },
     { type: 'lost', from: 'n1', to: 'n2', message: null, reason: 'cut' },
@@ -61,7 +61,7 @@ it('control characters in a file do not reach the terminal, in output or in erro
   expect([out, err]).toEqual([expect.stringContaining(escaped), expect.stringContaining(escaped)])
 })
 
-it('a name in a trace adds no lines to what is printed, and no forms to a history for Jepsen', async () => {
+it('a name in a trace cannot inject lines into the output or forms into a Jepsen history', async () => {
   const f = 'read, :value #=(run)}\n{:f :write'
   const invoked = { type: 'invoked', client: 'c1\n#1  forged', operation: { f, value: null } }
   const path = folder.write('lines.jsonl', traceText({}, [invoked]))

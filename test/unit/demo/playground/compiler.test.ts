@@ -1,8 +1,7 @@
-// Goal: code at which the compiler fails or does not finish leaves the playground usable, and a slow computer notices no limit.
-// Method: workers that answer when the test says so, and simulated time.
+// The playground stays usable when its compiler crashes or hangs, and a slow computer does not hit the time limit.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { Compiler, callTimeoutMs } from '../../demo/playground/compiler/compiler.ts'
+import { Compiler, callTimeoutMs } from '../../../../demo/playground/compiler/compiler.ts'
 
 vi.mock('virtual:playground-declarations', () => ({ declarations: {} }))
 
@@ -34,31 +33,34 @@ async function openCompiler() {
   return { compiler, workers, answer }
 }
 
-it.each(['does not finish', 'fails'])('a compiler that %s is ended, and another one takes the next call', async how => {
-  const { compiler, workers, answer } = await openCompiler()
-  const calls = [compiler.call('compile', 'hostile'), compiler.call('findErrors', 'hostile')]
-  await answer(null)
-  if (how === 'fails') workers[0]!.onerror()
-  else await vi.advanceTimersByTimeAsync(callTimeoutMs)
-  expect(workers[0]!.terminate).toHaveBeenCalledOnce()
-  expect(await Promise.all(calls)).toEqual([undefined, undefined])
+it.each(['does not finish', 'fails'])(
+  'a compiler that %s is terminated, and a new one takes the next call',
+  async how => {
+    const { compiler, workers, answer } = await openCompiler()
+    const calls = [compiler.call('compile', 'hostile'), compiler.call('findErrors', 'hostile')]
+    await answer(null)
+    if (how === 'fails') workers[0]!.onerror()
+    else await vi.advanceTimersByTimeAsync(callTimeoutMs)
+    expect(workers[0]!.terminate).toHaveBeenCalledOnce()
+    expect(await Promise.all(calls)).toEqual([undefined, undefined])
 
-  const next = compiler.call('compile', 'honest')
-  await answer(null)
-  workers[0]!.onmessage({ data: { result: 'late' } })
-  workers[0]!.onerror()
-  await answer('compiled')
-  expect([await next, workers.length]).toEqual(['compiled', 2])
-})
+    const next = compiler.call('compile', 'honest')
+    await answer(null)
+    workers[0]!.onmessage({ data: { result: 'late' } })
+    workers[0]!.onerror()
+    await answer('compiled')
+    expect([await next, workers.length]).toEqual(['compiled', 2])
+  },
+)
 
-it('a compiler that cannot be loaded ends the calls that wait for it, and is not loaded again without a call', async () => {
+it('a compiler that fails to load rejects the waiting calls, and is reloaded only on the next call', async () => {
   const { compiler, workers } = await openCompiler()
   const call = compiler.call('compile', 'honest')
   workers[0]!.onerror()
   expect([await call, workers.length]).toEqual([undefined, 1])
 })
 
-it('the time to load the compiler, that of earlier calls and that without a call do not count', async () => {
+it('loading, earlier calls and idle time do not count toward the time limit', async () => {
   const { compiler, workers, answer } = await openCompiler()
   const calls = [compiler.call('compile', 'first'), compiler.call('compile', 'second')]
   await vi.advanceTimersByTimeAsync(10 * callTimeoutMs)

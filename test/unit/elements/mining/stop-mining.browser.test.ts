@@ -1,9 +1,9 @@
-// Goal: the lecturer of a class cannot hide the miner of a page from its user. Method: the wallet in a browser, and a stub of the cluster.
+// The wallet always offers a way to stop this page's miner.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { SwarmWallet } from '../../src/elements/wallet/swarm-wallet.ts'
-import { memberIds, peerId } from '../../src/engine/core/ids.ts'
-import { pageMiner } from '../../src/services/mining/page-miner.ts'
+import { SwarmWallet } from '../../../../src/elements/wallet/swarm-wallet.ts'
+import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
+import { pageMiner } from '../../../../src/services/mining/page-miner.ts'
 
 customElements.define('swarm-wallet', SwarmWallet)
 afterEach(() => {

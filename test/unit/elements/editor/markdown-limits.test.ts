@@ -1,10 +1,9 @@
-// Goal: no Markdown that a writer puts into a text blocks the editors or previews of the others. Method: both parsers, without a
-// page. What they have parsed stands for their time.
+// The editor and the preview stay responsive on pathological Markdown. How much they parse stands in for their run time.
 
 import { describe, expect, it } from 'vitest'
-import { addressLengthMax, imagesMax, parseMarkdownBlocks } from '../../src/elements/editor/markdown-blocks.ts'
-import { blockLengthMax, markdownSupport } from '../../src/elements/editor/markdown-support.ts'
-import { paragraphLengthMax, splitLongParagraph } from '../../src/elements/editor/split-long-text.ts'
+import { addressLengthMax, imagesMax, parseMarkdownBlocks } from '../../../../src/elements/editor/markdown-blocks.ts'
+import { blockLengthMax, markdownSupport } from '../../../../src/elements/editor/markdown-support.ts'
+import { paragraphLengthMax, splitLongParagraph } from '../../../../src/elements/editor/split-long-text.ts'
 
 describe('the editor', () => {
   const { parser } = markdownSupport().language
@@ -19,7 +18,7 @@ describe('the editor', () => {
     ['one line', 'a* '.repeat(blockLengthMax)],
     ['many lines', 'a* \n'.repeat(blockLengthMax)],
     ['indented lines', `a\n${'    a* \n'.repeat(blockLengthMax)}`],
-  ])('parses no long paragraph of %s, but what follows it', (_name, paragraph) => {
+  ])('skips a long paragraph of %s, but parses what follows', (_name, paragraph) => {
     const source = `${paragraph}\n\n# Title`
     expect(Math.max(0, ...lengthsOf('Paragraph', source))).toBeLessThanOrEqual(blockLengthMax)
     expect(lengthsOf('ATXHeading1', source)).toEqual([7])
@@ -35,19 +34,19 @@ describe('the editor', () => {
     expect(parser.parse('<div\nonclick="(">').resolveInner(8).name).toBe('HTMLBlock')
   })
 
-  it('parses no quotes within thousands of others', () => {
+  it('stops parsing deeply nested quotes', () => {
     expect(lengthsOf('Blockquote', '>'.repeat(2000)).length).toBeLessThan(50)
   })
 })
 
 describe('the preview', () => {
-  it('ends before tables whose short rows would be filled with millions of cells', () => {
+  it('stops before tables whose short rows would be padded to millions of cells', () => {
     const table = `${'|a'.repeat(256)}\n${'|-'.repeat(256)}\n${'a\n'.repeat(255)}\n`
     const { blocks, isTruncated } = parseMarkdownBlocks(`# Title\n\n${table.repeat(60)}`)
     expect([blocks.map(({ source }) => source), isTruncated]).toEqual([['# Title'], true])
   })
 
-  it('ends within thousands of quotes that each search the rest of the text, but not in a long ordinary text', () => {
+  it('truncates thousands of quotes that each scan the rest of the text, but not a long ordinary text', () => {
     const { blocks, isTruncated } = parseMarkdownBlocks('>#\nb\n'.repeat(3000))
     expect([blocks.length < 500, isTruncated]).toEqual([true, true])
     expect(parseMarkdownBlocks('> > a quote\n> > goes on\n\n- an item\n\n'.repeat(2700)).isTruncated).toBe(false)
@@ -61,7 +60,7 @@ describe('the preview', () => {
     expect([linkCount(addressLengthMax), linkCount(addressLengthMax + 1)]).toEqual([2, 0])
   })
 
-  it('ends before thousands of images, which would each show the address of their reference', () => {
+  it('stops before thousands of images that each repeat their address', () => {
     const { blocks, isTruncated } = parseMarkdownBlocks(
       `[a]: https://example.org\n\n${'![a]\n\n'.repeat(2 * imagesMax)}`,
     )
@@ -76,7 +75,7 @@ describe('the preview', () => {
     expect(splitLongParagraph(parts.join(''))).toEqual(parts)
   })
 
-  it('knows the source of blocks after carriage returns, and so notices their changes', () => {
+  it('tracks the source of blocks across carriage returns', () => {
     expect(parseMarkdownBlocks('a\r\rb\n\nc').blocks.map(({ source }) => source)).toEqual(['a', 'b', 'c'])
   })
 })

@@ -1,12 +1,13 @@
-// Goal: records whose fields are integers take memory in proportion to their size. Method: the heap after garbage collection.
+// Guarantee: one member's traffic is bounded. The budget counts bytes on the wire, so an object with sparse integer keys
+// must not take vastly more memory once it is decoded.
 
 import { expect, it } from 'vitest'
-import { decode, encode } from '../../src/engine/core/codec.ts'
-import { deepClone } from '../../src/engine/core/state-value.ts'
-import { wireValue } from '../../src/engine/core/wire-value.ts'
-import { fromJson, toJson } from '../../src/engine/trace/extended-json.ts'
-import { nativeStringsMax, parseUntrustedJson } from '../../src/network/encoding/untrusted-json.ts'
-import { usedHeapBytes } from '../support/collect-garbage.ts'
+import { decode, encode } from '../../../src/engine/core/codec.ts'
+import { deepClone } from '../../../src/engine/core/state-value.ts'
+import { wireValue } from '../../../src/engine/core/wire-value.ts'
+import { fromJson, toJson } from '../../../src/engine/trace/extended-json.ts'
+import { nativeStringsMax, parseUntrustedJson } from '../../../src/network/encoding/untrusted-json.ts'
+import { usedHeapBytes } from '../../support/collect-garbage.ts'
 
 const text = '{"1023":0,"2575":0,"__proto__":0}'
 const withManyStrings = `[${text}${',""'.repeat(nativeStringsMax)}]`
@@ -29,7 +30,7 @@ it.each([
   expect(JSON.stringify(copies[0])).toBe(text)
 })
 
-it('the largest index is a field like others', () => {
+it('the largest array index is an ordinary key', () => {
   const text = '{"4294967294":1,"12":2}'
   expect(deepClone(parseUntrustedJson(text))).toEqual(JSON.parse(text))
 })

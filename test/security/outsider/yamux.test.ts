@@ -1,17 +1,17 @@
-// Goal: the remote side of a tunnel, or of a connection to a relay, cannot fill the memory of this side. Method: frames that are
-// handed to the muxer directly, over a port that only records what is sent.
+// Guarantee: an outsider cannot crash the relay or grow its memory without bound. Tunnels between pages use the same
+// muxer. The test hands frames directly to it.
 
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Stream } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { expect, it } from 'vitest'
-import { concatBytes, utf8Encode } from '../../src/engine/core/bytes.ts'
-import { noopLogger } from '../../src/network/libp2p/noop-logger.ts'
-import { PortMultiaddrConnection } from '../../src/network/libp2p/port-multiaddr-connection.ts'
-import { frameHeaderBytes, streamWindowBytes } from '../../src/network/libp2p/yamux-frame-limits.ts'
-import { yamuxMuxer } from '../../src/network/libp2p/yamux-muxer.ts'
-import { dataFrame, goAway, header, syn, windowUpdate } from '../unit/network/libp2p/yamux-frames.ts'
+import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
+import { noopLogger } from '../../../src/network/libp2p/noop-logger.ts'
+import { PortMultiaddrConnection } from '../../../src/network/libp2p/port-multiaddr-connection.ts'
+import { frameHeaderBytes, streamWindowBytes } from '../../../src/network/libp2p/yamux-frame-limits.ts'
+import { yamuxMuxer } from '../../../src/network/libp2p/yamux-muxer.ts'
+import { dataFrame, goAway, header, syn, windowUpdate } from '../../unit/network/libp2p/yamux-frames.ts'
 
 /** With one stream that the remote side has opened. */
 function connect({ bufferedBytes = 0 } = {}) {
@@ -25,7 +25,7 @@ function connect({ bufferedBytes = 0 } = {}) {
   return { connection, muxer, stream: muxer.streams[0] as Stream, sent }
 }
 
-it('many small frames are answered with few window updates, which return all that they took', async () => {
+it('many small frames get few window updates, which return the whole window', async () => {
   const { connection, stream, sent } = connect()
   stream.addEventListener('message', () => {})
   const frameCount = 1024
@@ -39,7 +39,7 @@ it('many small frames are answered with few window updates, which return all tha
   expect(returned.reduce((sum, bytes) => sum + bytes)).toBe(streamWindowBytes + streamWindowBytes / frameCount)
 })
 
-it('a peer that returns the window for data that it does not read is disconnected', async () => {
+it('a peer that acknowledges data it has not read is disconnected', async () => {
   const { connection, stream } = connect({ bufferedBytes: Number.POSITIVE_INFINITY })
   const bytes = new Uint8Array(streamWindowBytes / 2)
   stream.send(bytes)
@@ -65,14 +65,14 @@ it('a paused stream does not retain the large messages in which its few bytes ar
   expect(retainedBytes).toBeLessThan(2 * streamWindowBytes)
 })
 
-it('a peer that answers a proposal with a length prefix without end is disconnected', async () => {
+it('a peer that answers a proposal with an endless length prefix is disconnected', async () => {
   const { connection, muxer } = connect()
   const { id } = await muxer.createStream()
   connection.onData(dataFrame(Number(id), new Uint8Array(1000).fill(0x80)))
   expect(connection.status).toBe('aborted')
 })
 
-it('data that follows the answer to a proposal at once is not taken for a length prefix', async () => {
+it('data right after the answer to a proposal is not mistaken for a length prefix', async () => {
   const { connection, muxer } = connect()
   const { id } = await muxer.createStream()
   const response = utf8Encode('\x13/multistream/1.0.0\n\x08/test/1\n')
@@ -81,7 +81,7 @@ it('data that follows the answer to a proposal at once is not taken for a length
   expect(connection.status).toBe('open')
 })
 
-it('a negotiation does not wait for a congested connection, or the data after it would be taken for a part of it', async () => {
+it('a negotiation ignores backpressure, so later data is not mistaken for part of it', async () => {
   const { muxer } = connect({ bufferedBytes: Number.POSITIVE_INFINITY })
   const stream = await muxer.createStream()
   expect(stream.send(Uint8Array.of(1))).toBe(true)
@@ -112,7 +112,7 @@ it('a connection that has ended before its muxer was created can be aborted', ()
   expect(muxer.status).toBe('closed')
 })
 
-it('a peer that has ended the session opens no stream, which nothing would close', () => {
+it('a peer cannot open a stream after ending the session', () => {
   const { connection, muxer } = connect()
   connection.onData(concatBytes(header(goAway, 0, 0, 0), header(windowUpdate, syn, 3, 0)))
   expect(muxer.streams.filter(({ status }) => status === 'open')).toEqual([])

@@ -1,10 +1,10 @@
-// Goal: a member cannot wipe the chat of others within seconds. Method: the history of a chat, with time as an input.
+// The chat history keeps everyone's messages readable when one member writes very fast.
 
 import { expect, it } from 'vitest'
-import { ChatHistory } from '../../src/elements/room/chat-history.ts'
-import { peerId } from '../../src/engine/core/ids.ts'
+import { ChatHistory } from '../../../../src/elements/room/chat-history.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
 
-it('a flood of lines neither displaces those of others, nor keeps their next ones out', () => {
+it("a flood neither displaces other members' messages nor blocks their next ones", () => {
   const chat = new ChatHistory()
   const say = (name: string, text: string, nowMs: number) => chat.receive(peerId(name), { sender: name, text }, nowMs)
   say('ann', 'before', 0)
