@@ -1,71 +1,49 @@
-// Accepts WebSockets within the relay's limits, and closes those whose connection was lost silently.
+// Accepts WebSockets up to the relay's capacity, and pings them to detect dead connections.
 
 import { randomUUID } from 'node:crypto'
 import type { IncomingMessage } from 'node:http'
 import { isIP } from 'node:net'
 import type { Duplex } from 'node:stream'
 import { type WebSocket, WebSocketServer } from 'ws'
-import { evictable } from '../network/limits/eviction.ts'
-import { RateLimiter } from '../network/limits/rate-limiter.ts'
 import { portMessageBytesMax } from '../network/message-ports/message-port.ts'
-import { clientAddress, networkOf } from './client-address.ts'
+import { roomIdInUrl } from '../network/network-adapters/relay-protocol.ts'
+import { clientAddress } from './client-address.ts'
 import type { RelayLimits } from './limits.ts'
 import type { Metrics } from './metrics.ts'
+import type { RelayClient } from './relay-node.ts'
 
 export interface AcceptorOptions {
   readonly limits: RelayLimits
   readonly metrics: Metrics
   readonly isBehindProxy: boolean
-  /** Origins of the pages that may connect; null for all. */
+  /** Origins whose pages may connect. Null allows all. */
   readonly allowedOrigins: readonly string[] | null
-  readonly onAccepted: (socket: WebSocket, address: string) => void
+  readonly onAccepted: (socket: WebSocket, client: RelayClient) => void
 }
 
-interface SocketState {
-  readonly socket: WebSocket
-  readonly network: string
-  /** The payload of the latest ping, until a pong repeats it. It is random, so that only a client that reads can answer. */
-  unansweredPing: string | null
-  /** Since the latest ping. */
-  pongCount: number
-}
-
-/** Browsers send a message in one frame, or a few. Each can keep 64 kB of what arrived with it in memory. */
-const fragmentsPerMessageMax = 16
-/** The largest frame takes 125 of the smallest usual TCP segments. The library removes them in quadratic time. */
-const segmentsPerFrameMax = 1024
-/** When the relay stops. A laptop that has fallen asleep would keep it waiting for half a minute. */
+/** How long `close` waits for clients. A sleeping laptop would otherwise delay shutdown by 30 seconds. */
 const closeTimeoutMs = 1000
-/** Browsers send one. No other limit counts them. */
-const pongsPerPingMax = 8
 
 export class Acceptor {
   readonly #options: AcceptorOptions
-  readonly #sockets = new Map<WebSocket, SocketState>()
-  /** By network. */
-  readonly #connectionRate: RateLimiter<string>
-  readonly #messageRate: RateLimiter<string>
-  readonly #byteRate: RateLimiter<string>
+  /** Each socket's unanswered ping. The payload is random, so only a client that reads its socket can answer. */
+  readonly #sockets = new Map<WebSocket, string | null>()
   readonly #server = new WebSocketServer({
     noServer: true,
     maxPayload: portMessageBytesMax,
-    maxFragments: fragmentsPerMessageMax,
-    maxBufferedChunks: segmentsPerFrameMax,
+    // A tiny fragment or chunk can pin the whole 64 kB buffer that it arrived in, so limit their number too.
+    maxFragments: 16,
+    maxBufferedChunks: 1024,
     perMessageDeflate: false,
+    autoPong: false,
   })
   readonly #pingTimer: ReturnType<typeof setInterval>
   #isOpen = true
 
   constructor(options: AcceptorOptions) {
     this.#options = options
-    const { connectionsPerSecondMax, connectionBurstMax, pingIntervalMs } = options.limits
-    this.#connectionRate = new RateLimiter({ perSecond: connectionsPerSecondMax, capacity: connectionBurstMax })
-    const { webSocketMessagesPerSecondMax: perSecond, webSocketMessageBurstMax: capacity } = options.limits
-    this.#messageRate = new RateLimiter({ perSecond, capacity })
-    const { webSocketBytesPerSecondMax, webSocketByteBurstMax } = options.limits
-    this.#byteRate = new RateLimiter({ perSecond: webSocketBytesPerSecondMax, capacity: webSocketByteBurstMax })
-    // After a stall, timers run before the pongs that have arrived meanwhile are read, and immediates after that.
-    this.#pingTimer = setInterval(() => setImmediate(() => this.#pingAll()), pingIntervalMs)
+    // After a stall, timers fire before pending pongs are read. Immediates run after them.
+    this.#pingTimer = setInterval(() => setImmediate(() => this.#pingAll()), options.limits.pingIntervalMs)
   }
 
   get connectionCount(): number {
@@ -73,90 +51,64 @@ export class Acceptor {
   }
 
   handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
-    const address = clientAddress(request, this.#options.isBehindProxy)
-    socket.on('error', () => socket.destroy()) // reset while it was being refused
-    if (isIP(address) === 0) return void socket.destroy() // a connection that was reset has no address
-    const refusal = !this.#isAllowedOrigin(request)
-      ? '403 Forbidden'
-      : !this.#hasPlaceFor(networkOf(address))
-        ? '503 Service Unavailable\r\nRetry-After: 2'
-        : null
-    if (refusal !== null) {
-      this.#options.metrics.increment('connections_refused_total')
-      socket.once('finish', () => socket.destroy()) // the client may never end its side
-      socket.end(`HTTP/1.1 ${refusal}\r\nConnection: close\r\n\r\n`)
-      return
+    const { limits, metrics, isBehindProxy } = this.#options
+    const refuse = (status: string) => {
+      metrics.increment('connections_refused_total')
+      socket.once('finish', () => socket.destroy()) // The client may never close its side.
+      socket.end(`HTTP/1.1 ${status}\r\nConnection: close\r\n\r\n`)
     }
-    this.#server.handleUpgrade(request, socket, head, opened => this.#accept(opened, address))
+    socket.on('error', () => socket.destroy())
+    const address = clientAddress(request, isBehindProxy)
+    const roomId = roomIdInUrl(request.url ?? '')
+    if (isIP(address) === 0) return void socket.destroy() // A socket that was already reset has no address.
+    if (roomId === null) return refuse('400 Bad Request')
+    if (!this.#isAllowedOrigin(request)) return refuse('403 Forbidden')
+    if (!this.#isOpen || this.#sockets.size >= limits.connectionsMax)
+      return refuse('503 Service Unavailable\r\nRetry-After: 2')
+    this.#server.handleUpgrade(request, socket, head, opened => this.#accept(opened, { address, roomId }))
   }
 
   close(): void {
     this.#isOpen = false
     clearInterval(this.#pingTimer)
-    for (const socket of this.#sockets.keys()) socket.close(1001, 'the relay stops')
+    for (const socket of this.#sockets.keys()) socket.close(1001, 'the relay is shutting down')
     setTimeout(() => {
       for (const socket of this.#sockets.keys()) socket.terminate()
     }, closeTimeoutMs).unref()
     this.#server.close()
   }
 
-  /** Browsers name the origin of a page truthfully; other programs need not. */
+  /** This only restricts browsers. Other programs can send any origin. */
   #isAllowedOrigin({ headers: { origin, host } }: IncomingMessage): boolean {
     const { allowedOrigins } = this.#options
     if (allowedOrigins === null || origin === undefined) return true
     return allowedOrigins.includes(origin) || isOwnOrigin(origin, host)
   }
 
-  #hasPlaceFor(network: string): boolean {
-    if (!this.#isOpen || !this.#connectionRate.take(network, 1, performance.now())) return false
-    return !this.#isFull || this.#replaceableBy(network) !== undefined
-  }
-
-  get #isFull(): boolean {
-    return this.#sockets.size >= this.#options.limits.connectionsMax
-  }
-
-  #replaceableBy(network: string): SocketState | undefined {
-    return evictable(this.#sockets.values(), state => state.network, network).at(-1)
-  }
-
-  /** Called after a valid handshake. Others lose their place only now. */
-  #accept(socket: WebSocket, address: string): void {
-    const network = networkOf(address)
-    const state: SocketState = { socket, network, unansweredPing: null, pongCount: 0 }
-    const replaced = this.#isFull ? this.#replaceableBy(network) : undefined
-    if (replaced !== undefined) {
-      this.#sockets.delete(replaced.socket)
-      replaced.socket.terminate()
-    }
+  #accept(socket: WebSocket, client: RelayClient): void {
     this.#options.metrics.increment('connections_total')
-    this.#sockets.set(socket, state)
+    this.#sockets.set(socket, null)
     socket.on('pong', payload => {
-      if (payload.toString() === state.unansweredPing) state.unansweredPing = null
-      if (++state.pongCount > pongsPerPingMax) socket.terminate()
+      if (payload.toString() === this.#sockets.get(socket)) this.#sockets.set(socket, null)
     })
-    const countMessage = ({ byteLength }: { readonly byteLength: number }) => {
-      const nowMs = performance.now()
-      if (!this.#messageRate.take(network, 1, nowMs) || !this.#byteRate.take(network, byteLength, nowMs))
-        socket.terminate()
-    }
-    socket.on('message', countMessage).on('ping', countMessage)
+    // Automatic pongs would pile up for a client that sends pings and reads nothing.
+    socket.on('ping', payload => socket.bufferedAmount === 0 && socket.pong(payload))
     socket.on('close', () => this.#sockets.delete(socket))
-    this.#options.onAccepted(socket, address)
+    this.#options.onAccepted(socket, client)
   }
 
   #pingAll(): void {
-    this.#pingTimer.refresh() // reading may have taken most of the interval
-    for (const [socket, state] of this.#sockets) {
-      if (state.unansweredPing !== null) socket.terminate()
-      state.unansweredPing = randomUUID()
-      state.pongCount = 0
-      socket.ping(state.unansweredPing)
+    this.#pingTimer.refresh() // Give clients a full interval even if this round is late.
+    for (const [socket, unansweredPing] of this.#sockets) {
+      if (unansweredPing !== null) socket.terminate()
+      const payload = randomUUID()
+      this.#sockets.set(socket, payload)
+      socket.ping(payload)
     }
   }
 }
 
-/** Without TLS, any site can point its own name at the relay (DNS rebinding). */
+/** Over plain HTTP a host name proves nothing, because any site can point its name at the relay (DNS rebinding). */
 function isOwnOrigin(origin: string, host = ''): boolean {
   const name = host.replace(/:\d+$/, '').replace(/^\[(.*)]$/, '$1')
   return origin === `https://${host}` || (origin === `http://${host}` && (name === 'localhost' || isIP(name) !== 0))

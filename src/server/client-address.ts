@@ -1,21 +1,19 @@
-// The address of a client, and the network by which the relay's limits count it.
+// A client's IP address, and the network that the fair queue groups it under.
 
 import type { IncomingMessage } from 'node:http'
-import { isIP, type Socket } from 'node:net'
+import { isIP } from 'node:net'
 
-/** Behind a trusted reverse proxy, the address that the proxy saw: the last entry, since clients can invent the others. */
+/** Behind a proxy, only the last X-Forwarded-For entry is trusted, because the client can forge the others. */
 export function clientAddress({ headers, socket }: IncomingMessage, isBehindProxy: boolean): string {
   const forwarded = isBehindProxy ? headers['x-forwarded-for']?.toString().split(',').at(-1)?.trim() : undefined
-  if (!forwarded) return socketAddress(socket)
+  if (!forwarded) return withoutIpv6Mapping(socket.remoteAddress ?? 'unknown')
   return isIP(forwarded) === 0 ? 'unknown' : withoutIpv6Mapping(forwarded)
 }
 
-export const socketAddress = ({ remoteAddress = 'unknown' }: Socket): string => withoutIpv6Mapping(remoteAddress)
-
-/** Of an IPv4 client of a server that listens on `::`. */
+/** A server that listens on `::` sees IPv4 clients as `::ffff:a.b.c.d`. */
 const withoutIpv6Mapping = (address: string): string => address.replace(/^::ffff:(?=\d+\.)/i, '')
 
-/** Addresses that one customer can have at the same time: one of IPv4, a /48 network of IPv6. */
+/** The addresses that one subscriber typically controls: a single IPv4 address, or an IPv6 /48. */
 export function networkOf(address: string): string {
   if (!address.includes(':')) return address
   const [head = '', tail] = address.split('::')

@@ -1,11 +1,11 @@
-// Noise for a relay, which refuses identity keys other than Ed25519 before libp2p parses them: an RSA key of 25 bytes can take its
-// DER parser ten seconds and gigabytes (test/security/relay-keys.test.ts). The code for browsers is built without that parser.
+// Noise that rejects identity keys other than Ed25519 before libp2p parses them. A crafted 25-byte RSA key makes its DER
+// parser use gigabytes of memory (test/security/outsider/relay-handshake.test.ts). Browser builds omit that parser.
 
 import { noise } from '@libp2p/noise'
 import type { Uint8ArrayList } from 'uint8arraylist'
 import { MalformedError } from '../engine/core/byte-reader-writer.ts'
 
-/** Private to the library, which has no hook between decrypting a handshake and parsing it. */
+/** A private interface of the library, which offers no hook between decrypting a handshake and parsing it. */
 interface NoiseCipher {
   decrypt(
     ciphertext: unknown,
@@ -22,7 +22,7 @@ export const ed25519Noise: ReturnType<typeof noise> = components => {
   const { decrypt } = cipher
   cipher.decrypt = (ciphertext, nonce, associatedData, ...rest) => {
     const plaintext = decrypt(ciphertext, nonce, associatedData, ...rest)
-    // Only the handshake has associated data. Its other encrypted part, the static key, has nonce 1.
+    // Only handshake messages have associated data. The payload has nonce 0, and the static key has nonce 1.
     const isPayload = associatedData.length > 0 && nonce.every(byte => byte === 0)
     if (isPayload && !isEd25519Payload(plaintext.subarray())) throw new MalformedError('identityKey: expected Ed25519')
     return plaintext
@@ -30,7 +30,7 @@ export const ed25519Noise: ReturnType<typeof noise> = components => {
   return encrypter
 }
 
-/** Protocol Buffers in hex: a key of 32 bytes, a signature of 64, and the length and content of the extensions. */
+/** The protobuf payload in hex: a 32-byte key, a 64-byte signature, and optional length-prefixed extensions. */
 const payloadFormat = /^0a2408011220.{64}1240.{128}(?:22([0-7].)(.*))?$/
 
 /** Nothing may follow the extensions: a second key would replace the first. */

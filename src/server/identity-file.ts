@@ -1,4 +1,4 @@
-// The file with the relay's private key, so that a restarted relay is the same peer.
+// Stores the relay's private key, so that it keeps its identity across restarts.
 
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
@@ -10,7 +10,7 @@ class IdentityFileError extends Error {
   override readonly name = 'IdentityFileError'
 }
 
-/** Without a path, the key is new at each start. */
+/** Without a path, returns a new key that is not saved. */
 export async function loadOrCreateRelayKey(path: string | null): Promise<PrivateKey> {
   const kept = path === null ? null : await readSeed(path)
   const seed = kept ?? newSeed()

@@ -1,60 +1,33 @@
-// The relay server: built pages, the relay itself, health and metrics, on one HTTP port.
+// The relay server. It serves the site, the relay's WebSocket, health and metrics on one HTTP port.
 
 import { createServer, type IncomingMessage, type RequestListener, type Server, type ServerResponse } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
 import { peerIdOfKey } from '../network/identity/ed25519-key-pair.ts'
-import { RateLimiter } from '../network/limits/rate-limiter.ts'
 import { relayProtocol } from '../network/network-adapters/relay-protocol.ts'
 import { Acceptor } from './acceptor.ts'
 import { ClientSession } from './client-session.ts'
 import { loadOrCreateRelayKey } from './identity-file.ts'
 import { type RelayLimits, relayLimits } from './limits.ts'
-import { MemoryLimit } from './memory-limit.ts'
 import { Metrics } from './metrics.ts'
 import { createRelayNode } from './relay-node.ts'
-import { RequestLimit } from './request-limit.ts'
 import { RoomRegistry } from './room-registry.ts'
-import { SocketLimit } from './socket-limit.ts'
 import { createSiteHandler, type PageHandler, requestPath, sendNotFound } from './static-site.ts'
-import { TrafficLimit } from './traffic-limit.ts'
-
-// Makes Node's HTTP parser stop at a request whose handler has closed the connection. It would go on through the 64 kB that it has
-// read, which can be 3,600 pipelined requests or 10,000 chunks of a body: a hundred such connections blocked a relay for ten seconds.
-
-/** Not public. The tests of `relay-resources.test.ts` notice when it changes. */
-interface HttpParser {
-  onIncoming: (request: unknown, keepAlive: boolean) => number
-}
-
-/** The result with which `onIncoming` tells the parser that what follows the headers is not HTTP. */
-const notHttp = 2
-
-/** To be called after the HTTP server has been given the connection. */
-function stopParsingWhenClosed(socket: Socket & { readonly parser?: HttpParser | null }): void {
-  const { parser } = socket
-  if (!parser) return
-  const { onIncoming } = parser
-  parser.onIncoming = (request, keepAlive) => {
-    const result = onIncoming(request, keepAlive)
-    return socket.destroyed ? notHttp : result
-  }
-}
 
 export interface RelayOptions {
   readonly port?: number
   readonly host?: string
-  /** The folder of built pages. Without it, only the relay is served. */
+  /** A folder of built pages to serve. Default: none. */
   readonly pagesFolder?: string
-  /** The path of the relay behind a reverse proxy, such as `/lab`. The proxy may strip it or leave it. */
+  /** The path under which a reverse proxy serves the relay, such as `/lab`. The proxy may strip it or not. */
   readonly pathPrefix?: string
-  /** The name or address of this computer for other devices, which the pages need for links. */
+  /** The host name or IP address at which other devices reach this computer. Pages use it in links. */
   readonly sharedHost?: string
-  /** Takes the addresses of clients from the header `X-Forwarded-For`. Only behind a proxy, or clients could invent them. */
+  /** Reads client addresses from `X-Forwarded-For`. Set this only behind a proxy, or clients can forge them. */
   readonly isBehindProxy?: boolean
-  /** Origins of other sites whose pages may connect; by default all. */
+  /** Other origins whose pages may connect. Default: all. */
   readonly allowedOrigins?: readonly string[]
-  /** Keeps the relay's identity. Without it, pages opened after a restart do not meet those opened before. */
+  /** Where to store the relay's key. Without it, pages loaded before and after a restart end up in different rooms. */
   readonly identityFile?: string
   readonly tls?: { readonly cert: string | Uint8Array; readonly key: string | Uint8Array }
   readonly limits?: Partial<RelayLimits>
@@ -86,15 +59,6 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   const limits = { ...relayLimits, ...options.limits }
   const metrics = new Metrics()
   const rooms = new RoomRegistry(limits)
-  const memoryLimit = new MemoryLimit(limits)
-  const shared = {
-    rooms,
-    limits,
-    metrics,
-    memoryLimit,
-    joinRate: new RateLimiter<string>({ perSecond: limits.joinsPerSecondMax, capacity: limits.joinBurstMax }),
-    trafficLimit: new TrafficLimit(limits),
-  }
   const server = tls
     ? createTlsServer({
         cert: pemOf(tls.cert),
@@ -104,14 +68,7 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
       })
     : createServer(httpOptions)
   server.setTimeout(limits.downloadTimeoutMs)
-  const socketLimit = new SocketLimit(limits.socketsMax)
-  const requestLimit = new RequestLimit({ limits, metrics, isBehindProxy })
-  server.on('connection', socket => {
-    if (isBehindProxy) return // all have the proxy's address
-    if (requestLimit.admitConnection(socket)) socketLimit.add(socket)
-  })
-  const httpConnectionEvent = tls ? 'secureConnection' : 'connection'
-  server.on(httpConnectionEvent, stopParsingWhenClosed)
+  if (!isBehindProxy) server.maxConnections = limits.socketsMax // A proxy may open one connection per request.
   const privateKey = await loadOrCreateRelayKey(identityFile)
   const id = peerIdOfKey(privateKey)
   const sharedAddress = () =>
@@ -123,32 +80,11 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   const { libp2p, accept } = await createRelayNode(privateKey, limits)
   await libp2p.handle(
     relayProtocol,
-    (stream, connection) => void new ClientSession({ stream, connection, ...shared }),
-    { maxInboundStreams: limits.roomsPerConnectionMax },
+    (stream, connection) => void new ClientSession({ stream, connection, rooms, limits, metrics }),
   )
   const acceptor = new Acceptor({ limits, metrics, isBehindProxy, allowedOrigins, onAccepted: accept })
   const httpHandler = stripPrefix(pathPrefix, createHttpHandler({ siteHandler, acceptor, rooms, metrics }))
-  const latestResponses = new WeakMap<object, ServerResponse>()
-  server.on('request', (request, response) => {
-    latestResponses.set(request.socket, response)
-    // Node handles pipelined requests at once, and queues the answers. Browsers do not pipeline.
-    if (response.socket === null) request.socket.destroy()
-    else if (!isPlain(request)) refuseAtOnce(request.socket)
-    else if (requestLimit.admitRequest(request, response)) httpHandler(request, response)
-  })
-  server.on('checkExpectation', request => request.socket.destroy()) // Node would answer by itself, without a limit
-  server.on('upgrade', (request, socket, head) => {
-    // Node no longer watches this socket: it has no timeout, and an error on it would end the process.
-    const isPipelined = !socket.writable || latestResponses.get(socket)?.socket === socket
-    if (isPipelined) socket.destroy()
-    else if (!isPlain(request)) refuseAtOnce(request.socket)
-    else if (isRelayPath(request)) acceptor.handleUpgrade(request, socket, head)
-    else {
-      // A server may ignore the header (RFC 9110 §7.8): curl and Java ask for HTTP/2 with it, and take HTTP/1.1.
-      socket.unshift(withoutUpgrade(request, head))
-      server.emit(httpConnectionEvent, socket)
-    }
-  })
+  routeRequests(server, tls ? 'secureConnection' : 'connection', httpHandler, acceptor)
   try {
     await listen(server, port, host)
   } catch (error) {
@@ -156,7 +92,7 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
     await libp2p.stop()
     throw error
   }
-  const memoryTimer = setInterval(() => memoryLimit.enforce(), limits.memoryCheckIntervalMs)
+  const memoryTimer = setInterval(() => rooms.enforceMemoryLimit(), limits.memoryCheckIntervalMs)
   const relay: Relay = {
     id,
     port: (server.address() as AddressInfo).port,
@@ -175,25 +111,53 @@ export async function startRelay(options: RelayOptions = {}): Promise<Relay> {
   return relay
 }
 
+/**
+ * Dispatches requests and upgrades, and closes connections that pipeline them. Browsers never pipeline, whereas Node
+ * would start all pipelined requests at once, with an open file and a queued response for each.
+ */
+function routeRequests(server: Server, connectionEvent: string, handler: RequestListener, acceptor: Acceptor): void {
+  const latestResponses = new WeakMap<object, ServerResponse>()
+  server.on('request', (request, response) => {
+    latestResponses.set(request.socket, response)
+    if (response.socket === null || request.socket.destroyed) request.socket.destroy()
+    else if (!isPlain(request)) refuseAtOnce(request.socket)
+    else handler(request, response)
+  })
+  // Node would answer these itself, bypassing the check above.
+  server.on('checkExpectation', request => request.socket.destroy())
+  server.on('upgrade', (request, socket, head) => {
+    // Node has detached from this socket: it has no timeout, and an unhandled error on it would crash the process.
+    const isPipelined = !socket.writable || latestResponses.get(socket)?.socket === socket
+    if (isPipelined) socket.destroy()
+    else if (!isPlain(request)) refuseAtOnce(request.socket)
+    else if (isRelayPath(request)) acceptor.handleUpgrade(request, socket, head)
+    else {
+      // curl and Java offer to upgrade to HTTP/2. Ignore that (RFC 9110 §7.8) and answer over HTTP/1.1.
+      socket.unshift(withoutUpgrade(request, head))
+      server.emit(connectionEvent, socket)
+    }
+  })
+}
+
 const httpOptions = {
-  // Otherwise connections without a request stay open for a minute or more, and use up the process's file descriptors.
+  // By default, an idle connection could hold a file descriptor for a minute or more.
   headersTimeout: 10_000,
   requestTimeout: 15_000,
   connectionsCheckingInterval: 5000,
-  // Node would answer by itself, and the check of pipelined requests would not see it.
+  // Node would reject such a request itself, bypassing the check for pipelining.
   requireHostHeader: false,
 }
 
-/** A browser sends twenty. Node obeys those after the thousandth, but leaves them out of `headers`. */
+/** Browsers send about 20. Node obeys headers past the 1,000th but omits them from `headers`. */
 const headersMax = 100
 
-/** Without a body, which a relay has no use for: Node would read it piece by piece, however small these are. */
+/** The relay has no use for request bodies, so it never reads one. */
 const isPlain = ({ headers, rawHeaders }: IncomingMessage): boolean =>
   rawHeaders.length <= 2 * headersMax &&
   !('transfer-encoding' in headers) &&
   Number(headers['content-length'] ?? 0) === 0
 
-/** Without an answer, a reverse proxy would take the relay for failed. */
+/** Responds before closing, or a reverse proxy would mark the relay as down. */
 function refuseAtOnce(socket: Socket): void {
   socket.write('HTTP/1.1 400 Bad Request\r\nConnection: close\r\nContent-Length: 0\r\n\r\n')
   socket.destroy()
@@ -210,7 +174,7 @@ function createHttpHandler({ siteHandler, acceptor, rooms, metrics }: HttpHandle
   const gauges = {
     connections: { help: 'Open connections.', read: () => acceptor.connectionCount },
     rooms: { help: 'Rooms with a member.', read: () => rooms.roomCount },
-    members: { help: 'Members of all rooms.', read: () => rooms.memberCount },
+    members: { help: 'Members of all rooms.', read: () => rooms.members.length },
   }
   return (request, response) => {
     const path = requestPath(request)
@@ -220,7 +184,7 @@ function createHttpHandler({ siteHandler, acceptor, rooms, metrics }: HttpHandle
         status: 'ok',
         connections: acceptor.connectionCount,
         rooms: rooms.roomCount,
-        members: rooms.memberCount,
+        members: rooms.members.length,
       }
       response.writeHead(200, { 'content-type': 'application/json' }).end(`${JSON.stringify(state)}\n`)
     } else if (path.endsWith('/metrics')) {
@@ -242,7 +206,7 @@ function stripPrefix(prefix: string, handler: RequestListener): RequestListener 
   }
 }
 
-/** The request as it was received, but for the header `Upgrade`, and what followed it. */
+/** Rebuilds the raw request without its Upgrade header, followed by the bytes that came after it. */
 function withoutUpgrade({ method, url, rawHeaders }: IncomingMessage, rest: Buffer): Buffer {
   const lines = [`${method} ${url} HTTP/1.1`]
   for (let at = 0; at < rawHeaders.length; at += 2)
@@ -250,7 +214,7 @@ function withoutUpgrade({ method, url, rawHeaders }: IncomingMessage, rest: Buff
   return Buffer.concat([Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1'), rest])
 }
 
-/** With any prefix: a proxy may strip it or leave it. */
+/** Accepts any prefix, since a proxy may or may not strip it. */
 const isRelayPath = (request: IncomingMessage): boolean => requestPath(request).endsWith('/relay')
 
 function listen(server: Server, port: number, host: string): Promise<void> {

@@ -1,4 +1,4 @@
-// Serves the built pages; the head of each names the relay that serves it.
+// Serves the built site, and injects meta tags that point each page at this relay.
 
 import { readdirSync, statSync } from 'node:fs'
 import { open } from 'node:fs/promises'
@@ -15,7 +15,7 @@ export type PageHandler = (request: IncomingMessage, response: ServerResponse) =
 export interface SiteOptions {
   readonly folder: string
   readonly site: string
-  /** The address of the site for other devices, with a slash at its end; null if none is known. */
+  /** The site's URL for other devices, with a trailing slash, or null if it is unknown. */
   readonly sharedAddress: () => string | null
 }
 
@@ -51,18 +51,18 @@ function indexSite({ folder, site, sharedAddress }: SiteOptions) {
   const serveFile = sirv(folder, {
     etag: true,
     extensions: [],
-    setHeaders: response => response.setHeader('access-control-allow-origin', '*'), // other sites load the elements
+    setHeaders: response => response.setHeader('access-control-allow-origin', '*'), // Other sites embed the elements.
   })
   return (request: IncomingMessage, response: ServerResponse, onMiss: () => void): void => {
     const path = requestPath(request)
     const page = path.endsWith('/') ? `${path}index.html` : path
     if (pages.has(page)) return void servePage({ folder, page, site, sharedAddress: sharedAddress() }, response)
-    delete request.headers.range // sirv throws on an invalid one; a server may ignore it (RFC 9110 §14.2)
+    delete request.headers.range // sirv throws on invalid ranges, and RFC 9110 §14.2 lets us ignore them.
     const onPipe = (file: Readable) => {
-      file.on('error', () => response.destroy()) // deleted since the start
-      response.on('close', () => file.destroy()) // aborted, which `pipe` ignores
+      file.on('error', () => response.destroy()) // The file was deleted after indexing.
+      response.on('close', () => file.destroy()) // `pipe` leaves the file open when a download is aborted.
       if (request.method !== 'HEAD') return endWithLastByte(file, response)
-      file.destroy() // sirv would read all of it, and Node discard that
+      file.destroy() // sirv would read the whole file for a HEAD request.
       response.end()
     }
     response.on('pipe', onPipe)
@@ -73,7 +73,7 @@ function indexSite({ folder, site, sharedAddress }: SiteOptions) {
   }
 }
 
-/** `pipe` ends it only after a further read. A request that arrives meanwhile would count as pipelined, and be refused. */
+/** `pipe` ends the response one read later. A request arriving in between would be refused as pipelined. */
 function endWithLastByte(file: Readable, response: ServerResponse): void {
   let remainingBytes = Number(response.getHeader('content-length'))
   file.on('data', ({ length }: Uint8Array) => {
@@ -92,7 +92,7 @@ export function requestPath(request: IncomingMessage): string {
   try {
     return decodeURIComponent(new URL(request.url ?? '/', 'http://relay').pathname)
   } catch {
-    return '/\0' // no such page
+    return '/\0' // Matches no page.
   }
 }
 
@@ -103,10 +103,10 @@ interface ServedPage {
   readonly sharedAddress: string | null
 }
 
-/** As a stream: each client that does not read would otherwise keep a copy of the whole page in memory. */
+/** Streams the page, so that a stalled client does not hold a whole copy in memory. */
 async function servePage({ folder, page, site, sharedAddress }: ServedPage, response: ServerResponse): Promise<void> {
   const file = await open(join(folder, page)).catch(() => null)
-  if (file === null) return sendNotFound(response) // deleted since the start
+  if (file === null) return sendNotFound(response) // The page was deleted after indexing.
   response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-cache' })
   const tags = `${relayMetaTag(page)}<meta name="${siteMetaName}" content="${site}">${sharedAddressMetaTag(sharedAddress, page)}`
   if (response.req.method === 'HEAD') response.end()
@@ -114,7 +114,7 @@ async function servePage({ folder, page, site, sharedAddress }: ServedPage, resp
   await file.close()
 }
 
-/** The start tag of the head has to be in the first chunk, of 64 kB. */
+/** The `<head>` tag must be within the first 64 kB chunk. */
 async function* withTagsInHead(chunks: AsyncIterable<Buffer>, tags: string): AsyncGenerator<Uint8Array> {
   let isFirst = true
   for await (const chunk of chunks) {
@@ -124,13 +124,13 @@ async function* withTagsInHead(chunks: AsyncIterable<Buffer>, tags: string): Asy
   }
 }
 
-/** The address is relative to the page, so that it is right behind a proxy with a prefix. */
+/** The URL is relative, so that it also works under a proxy's path prefix. */
 const relayMetaTag = (page: string): string =>
   `<meta name="${relayMetaName}" content="${posix.relative(posix.dirname(page), '/relay')}">`
 
-/** For links to a page that was opened on `localhost`. */
+/** Lets a page that was opened on `localhost` create links that work on other devices. */
 const sharedAddressMetaTag = (address: string | null, page: string): string =>
   address === null ? '' : `<meta name="tabswarm-shared-address" content="${address}${page.slice(1)}">`
 
-/** Hidden files and folders are not served, as sirv does not serve them. */
+/** Excludes dotfiles, as sirv does. */
 const isPage = (path: string): boolean => path.endsWith('.html') && !path.includes('/.')

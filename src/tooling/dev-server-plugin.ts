@@ -19,7 +19,10 @@ function relayPlugin(): Plugin {
       const { module } = await runnerImport<typeof RelayModule>(join(config.root, 'src/server/server.ts'))
       const relay = await module.startRelay({ host: '127.0.0.1', port: 0 })
       httpServer?.once('close', () => relay.stop())
-      config.server.proxy = { ...config.server.proxy, '^/relay$': { target: `ws://127.0.0.1:${relay.port}`, ws: true } }
+      config.server.proxy = {
+        ...config.server.proxy,
+        '^/relay\\?': { target: `ws://127.0.0.1:${relay.port}`, ws: true },
+      }
     },
     transformIndexHtml: () => [
       { tag: 'meta', attrs: { name: 'tabswarm-relay', content: '/relay' } },

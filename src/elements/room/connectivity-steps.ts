@@ -28,6 +28,9 @@ const connectionErrorMessages = {
   noCandidates: msg(
     'This browser finds no way to connect directly. Check the network, and whether a firewall or an extension blocks WebRTC.',
   ),
+  turnRejected: msg(
+    "The TURN server rejected the credentials. They may have expired: reload the page, or tell the site's operator.",
+  ),
   unreachable: msg(
     'A firewall or router blocks direct connections. Use the same Wi-Fi, a phone as a hotspot, or a page with a relay.',
   ),
@@ -46,6 +49,7 @@ export function connectivitySteps(
   t: Translator,
 ): ConnectivityStep[] {
   const directCount = routes.filter(route => route === 'direct').length
+  const turnCount = routes.filter(route => route === 'turn').length
   const relayWords = meetsAnywhere
     ? {
         none: t('This page has no relay, so other devices cannot be found automatically.'),
@@ -60,6 +64,13 @@ export function connectivitySteps(
   const { unreachedCount, cause } = failures
   const reason = cause === null ? '' : ` ${t(connectionErrorMessages[cause])}`
   const unreached = unreachedCount === 0 ? '' : ` ${unreachedDevicesText(failures, t)}`
+  const turn =
+    turnCount === 0
+      ? ''
+      : t(
+          '{count, plural, one {Data is sent to 1 peer through a TURN server.} other {Data is sent to {count} peers through a TURN server.}}',
+          { count: turnCount },
+        )
   return [
     { step: 'tabs', isReached: true, explanation: t('Tabs of the same browser find each other without a server.') },
     { step: 'relay', isReached: relay === 'joined', explanation: relayWords[relay] },
@@ -74,12 +85,12 @@ export function connectivitySteps(
       ? {
           step: 'direct',
           isReached: true,
-          explanation: `${t('{count, plural, one {Data is sent directly to 1 peer.} other {Data is sent directly to {count} peers.}}', { count: directCount })}${unreached}`,
+          explanation: `${t('{count, plural, one {Data is sent directly to 1 peer.} other {Data is sent directly to {count} peers.}}', { count: directCount })}${turn && ` ${turn}`}${unreached}`,
         }
       : {
           step: 'direct',
           isReached: false,
-          explanation: `${t('Tried with every peer. Until it works, one of the connections above is used.')}${unreached || reason}`,
+          explanation: `${turn || t('Tried with every peer. Until it works, one of the connections above is used.')}${unreached || reason}`,
         },
   ]
 }
@@ -97,9 +108,9 @@ export const unreachedDevicesText = ({ unreachedCount, cause }: ConnectionFailur
     : `${t('{count, plural, one {A device was found but cannot be reached.} other {{count} devices were found but cannot be reached.}}', { count: unreachedCount })} ${t(connectionErrorMessages[cause])}`
 
 /** Routes through further relays are named `relay2` and so on. */
-export function stepOfPeerConnection(route: string): ConnectionMethod | 'others' {
+export function stepOfPeerConnection(route: string): ConnectionMethod | 'turn' | 'others' {
   if (route === 'member' || route === 'others') return 'others'
-  return route === 'direct' || route === 'tabs' || route === 'invitation' ? route : 'relay'
+  return route === 'direct' || route === 'turn' || route === 'tabs' || route === 'invitation' ? route : 'relay'
 }
 
 export const routeMessages = {
@@ -107,5 +118,6 @@ export const routeMessages = {
   relay: msg('through the relay'),
   invitation: msg('by invitation'),
   direct: msg('direct'),
+  turn: msg('through a TURN server'),
   others: msg('through other peers'),
 }

@@ -1,9 +1,10 @@
-// Connection manager of a room: decides which peers this one is connected with. In a room of up to thirteen that is
-// everyone; in a larger one, the neighbours that the topology selects and the peers that messages are exchanged with. A
-// connection is closed only when those that replace it are open.
+// Decides which peers to stay connected to. In a room of up to 13 that is everyone. In a larger one, it is the
+// neighbors that the topology selects, plus the peers that we exchange messages with. A connection is closed only once
+// its replacement is open.
 
 import type { Connection } from '@libp2p/interface'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
+import { backoffMs } from '../async/backoff.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import { isPeerAddress } from '../libp2p/dialer-transport.ts'
 import { concurrentDialsMax, type Libp2pNode, largeRoomConcurrentDialsMax } from '../libp2p/node.ts'
@@ -19,34 +20,38 @@ import { NeighbourSelection } from './neighbour-selection.ts'
 import { ConnectError, PeerConnector, peerStreamProtocol } from './peer-connector.ts'
 import { UnusedConnections } from './unused-connections.ts'
 
-// When to ask a member of a small room for a dial: one to which the room seems large does not dial by itself. The intervals double,
-// since the member may be out of reach, and signaling scarce.
-
+/**
+ * A member that sees the room as large does not dial everyone, so the others have to ask it. They back off, because it
+ * may be unreachable and signaling may be scarce.
+ */
 class DialRequestBackoff {
-  #missingRounds = new Map<PeerId, number>()
+  #waits = new Map<PeerId, { count: number; sinceMs: number }>()
 
-  /** To be called periodically, with the peers that have not dialled. */
+  /** Call this periodically with the peers that have not dialed. Returns those to ask now. */
   takeDue(missing: readonly PeerId[]): PeerId[] {
-    this.#missingRounds = new Map(missing.map(peer => [peer, (this.#missingRounds.get(peer) ?? 0) + 1]))
-    return [...this.#missingRounds].flatMap(([peer, rounds]) =>
-      rounds > 1 && Number.isInteger(Math.log2(rounds)) ? [peer] : [],
-    )
+    const nowMs = performance.now()
+    this.#waits = new Map(missing.map(peer => [peer, this.#waits.get(peer) ?? { count: 1, sinceMs: nowMs }]))
+    // A little under the maintenance interval, so that timer jitter does not cost a whole round.
+    const backoff = { firstMs: 0.9 * maintenanceIntervalMs, maxMs: 30 * 60_000 }
+    const due = [...this.#waits].filter(([, { count, sinceMs }]) => nowMs - sinceMs >= backoffMs(count, backoff))
+    for (const [peer, { count }] of due) this.#waits.set(peer, { count: count + 1, sinceMs: nowMs })
+    return due.map(([peer]) => peer)
   }
 }
 
-/** Peers can disagree about the membership for a moment, so a new connection is kept at least this long. */
+/** Peers can briefly disagree about the membership, so a new connection is kept at least this long. */
 export const connectionLifetimeMsMin = 10_000
 /**
- * Up to this many peers are dialled as soon as they are discovered. When more arrive at once, dialling waits until the
- * membership is known: the topology of an incomplete membership selects the wrong neighbours.
+ * Up to this many peers are dialed as soon as they are discovered. With more, dialing waits for the membership to
+ * settle, because a partial membership yields the wrong neighbors.
  */
 const immediateDialsMax = 6
 const joinBurstDelayMs = 1000
 export const maintenanceIntervalMs = 2500
-/** A connection that only messages need is closed after this time without one. */
+/** An on-demand connection is closed after this long without a message. */
 export const onDemandIdleTimeoutMs = 60_000
 
-/** Peers that were discovered; the one that has been absent for the longest time is forgotten when there are more. */
+/** How many discovered peers are remembered. */
 const metPeersMax = 8 * adapterPeersMax
 
 export class ConnectionManager {
@@ -61,7 +66,7 @@ export class ConnectionManager {
   /** Peers that the dial rule wants connected regardless of the topology. */
   #pinned: ReadonlySet<PeerId> = new Set()
   readonly #metPeers = new Set<PeerId>()
-  /** Peers that are connected on demand, with the time of their last message. */
+  /** Peers connected on demand, with the time of their last message. */
   readonly #onDemand = new Map<PeerId, number>()
   readonly #unused = new UnusedConnections()
   readonly #connectedSinceMs = new Map<PeerId, number>()
@@ -82,13 +87,13 @@ export class ConnectionManager {
     this.#bannedPeers = bannedPeers
     this.#listener = listener
     this.#onConnectError = onConnectError
-    // A peer uses one stream, and a second one while it changes routes; a third is a bug or an attack.
+    // A peer uses one stream, or two while it changes routes.
     const limits = { maxInboundStreams: 2, maxOutboundStreams: 2 }
     void node.libp2p.handle(
       peerStreamProtocol,
       (stream, connection) => {
-        if (stream.status !== 'open') return // it has ended before this call, and will not report that again
-        // A relay has a connection with this peer as well, but has not proven that it knows the room's password.
+        if (stream.status !== 'open') return // It has already closed, and will fire no event.
+        // A relay is also connected to us, but it has not proven that it knows the password.
         if (!isPeerAddress(connection.remoteAddr)) return stream.abort(new Error('a relay is not a member'))
         const connector = this.#connectorFor(peerOf(connection))
         if (connector === null) connection.abort(new Error('the room is full, or closed'))
@@ -115,7 +120,7 @@ export class ConnectionManager {
     return [...this.connectors].filter(([, connector]) => connector.route !== null).map(([peer]) => peer)
   }
 
-  /** Discovered peers that this one has no connection with. */
+  /** Discovered peers that are neither connected nor neighbors. */
   unconnectedPeers(): PeerId[] {
     return this.#knownPeers().filter(
       peer => !this.#bannedPeers.has(peer) && !this.#neighbours.has(peer) && !this.connectors.get(peer)?.route,
@@ -126,7 +131,7 @@ export class ConnectionManager {
     return this.#metPeers.has(peer)
   }
 
-  /** Connects with the peer for as long as messages are exchanged with it. False when no route exists. */
+  /** Keeps a connection to the peer while messages are exchanged. Returns false if there is no route. */
   keepConnected(peer: PeerId): boolean {
     const isNew = !this.#onDemand.has(peer)
     if (this.#bannedPeers.has(peer) || (!this.#isNeeded(peer) && !this.#knownPeers().includes(peer))) return false
@@ -135,7 +140,7 @@ export class ConnectionManager {
     return true
   }
 
-  /** To be called when the peer has been added to the banned ones. */
+  /** Call this after adding the peer to the banned set. */
   disconnectBanned(peer: PeerId): void {
     this.#closeUnusedConnections()
     this.#disconnect(peer)
@@ -164,7 +169,7 @@ export class ConnectionManager {
       : new Set([...this.#pinned, ...this.#selection.neighbours])
   }
 
-  /** Peers that a signaling adapter reports, and connected peers that it no longer reports. Also banned ones: all must compute one topology. */
+  /** Discovered or connected peers. This includes banned ones, because everyone must compute the same topology. */
   #knownPeers(): PeerId[] {
     return [...new Set([...this.#node.dialer.peers(), ...this.peers()])]
   }
@@ -190,7 +195,7 @@ export class ConnectionManager {
 
   selectNeighbours(): void {
     this.#dialPinned()
-    // Peers that are no longer discovered may be known to this one only: they must not make a small room large.
+    // Other members may not know the peers that are no longer discovered, so those must not make a small room large.
     const discovered = this.#node.dialer.peers()
     const members = discovered.length <= fullMeshNeighboursMax ? discovered : this.#knownPeers()
     this.#node.dialSemaphore.permits =
@@ -202,10 +207,7 @@ export class ConnectionManager {
     this.#listener.peersChanged(this.peers())
   }
 
-  /**
-   * The peer with the lower id dials, so that two peers never dial each other at once; the other one can only request
-   * it.
-   */
+  /** Only the peer with the lower ID dials, so that dials never cross. The other one has to ask for it. */
   #connectOrRequestDial(peer: PeerId): void {
     const connector = this.#connectorFor(peer)
     if (connector === null || connector.route !== null) return
@@ -214,7 +216,7 @@ export class ConnectionManager {
   }
 
   #dialRequested(peer: PeerId): void {
-    if (this.keepConnected(peer)) void this.#connectorFor(peer)?.connect()
+    if (this.keepConnected(peer)) this.#connectorFor(peer)?.dialRequested()
   }
 
   /** Repeats unanswered dial requests, and closes connections that are no longer needed. */
@@ -247,7 +249,7 @@ export class ConnectionManager {
     return this.#neighbours.has(peer) || this.#onDemand.has(peer)
   }
 
-  /** Closes unneeded connections, but keeps as many of them as there are needed ones that are not open yet. */
+  /** Closes unneeded connections, but keeps one for each needed connection that is not open yet. */
   #prune(): void {
     const nowMs = performance.now()
     const eldestMs = nowMs - connectionLifetimeMsMin
@@ -256,7 +258,7 @@ export class ConnectionManager {
     ).length
     const unneeded = [...this.connectors].filter(([peer]) => !this.#isNeeded(peer))
     const known = new Set(this.#node.dialer.peers())
-    // A connection to a peer that is no longer discovered stays: it could not be opened again.
+    // Keep connections to peers that are no longer discovered, since they could not be reopened.
     const up = unneeded.filter(([peer, { route }]) => route !== null && known.has(peer))
     const idle = unneeded.filter(([, { route }]) => route === null)
     const spare = up.slice(missing).filter(([peer]) => (this.#connectedSinceMs.get(peer) ?? 0) <= eldestMs)
@@ -286,15 +288,12 @@ export class ConnectionManager {
     return connector
   }
 
-  /** A discovered peer always has one: others could take all of any smaller number, and the signaling adapters limit how many they report. */
+  /** A discovered peer always gets a slot. The signaling adapters limit how many they report. */
   #hasSlotFor(peer: PeerId): boolean {
     return this.connectors.size < adapterPeersMax || this.#node.dialer.peers().includes(peer)
   }
 
-  /**
-   * In a full room, a new connection replaces that of the latest peer which is no longer discovered. Not before it is open: a relay
-   * can report invented peers.
-   */
+  /** In a full room, a newly opened connection replaces that of the newest peer that is no longer discovered. */
   #evictIfFull(): void {
     const connected = this.peers()
     if (connected.length <= adapterPeersMax) return
@@ -306,9 +305,9 @@ export class ConnectionManager {
   #routeChanged(peer: PeerId, route: string | null): void {
     if (route === null) {
       this.#connectedSinceMs.delete(peer)
-      // The other end may have found it idle a moment sooner.
+      // The other side may have timed the connection out just before we would.
       if (performance.now() - (this.#onDemand.get(peer) ?? 0) > onDemandIdleTimeoutMs / 2) this.#onDemand.delete(peer)
-      if (!this.#isNeeded(peer)) this.#disconnect(peer) // closed remotely
+      if (!this.#isNeeded(peer)) this.#disconnect(peer)
       this.#removeIfUnreachable(peer)
     } else if (!this.#connectedSinceMs.has(peer)) {
       this.#connectedSinceMs.set(peer, performance.now())
@@ -317,7 +316,7 @@ export class ConnectionManager {
     if (this.#isOpen) this.#listener.peersChanged(this.peers())
   }
 
-  /** The listener has to forget what it knew of the peer's earlier connection. */
+  /** Reports a leave and a join, so that the listener discards its state for the earlier connection. */
   #reportReconnection(peer: PeerId): void {
     if (this.#isOpen) this.#listener.peersChanged(this.peers().filter(other => other !== peer))
     if (this.#isOpen) this.#listener.peersChanged(this.peers())

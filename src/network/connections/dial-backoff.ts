@@ -1,38 +1,50 @@
-// Delay between two attempts to dial a peer. It can also be shortened during the attempt, which may fail for a reason that has passed.
+// The delay between attempts to dial one peer. An event during an attempt also shortens the delay after it, because the
+// attempt may fail for a reason that no longer holds.
 
+import { backoffMs } from '../async/backoff.ts'
 import { sleep } from '../async/sleep.ts'
 import type { PeerRoute } from '../network-adapters/network-adapter.ts'
 
-/** Delays between attempts to reach a peer, or to find a direct path to a peer that is tunnelled. */
-const retryDelaysMs = [500, 1000, 2000, 5000, 10_000, 30_000] as const
-/** A change of routes or a request to be dialled shortens the delay, but not below these: any peer can cause both again and again. */
-const retryDelaysMsMin = [0, 500, 1000, 2000] as const
+const unreachedBackoff = { firstMs: 500, maxMs: 30_000 }
+/** A tunnel works, and a network that blocks WebRTC rarely stops doing so. Each retry costs both peers an ICE run. */
+const tunneledBackoff = { firstMs: 500, maxMs: 30 * 60_000 }
+/** The floor for a shortened delay, since a remote peer can trigger shortening at will. */
+const shortenedBackoff = { firstMs: 500, maxMs: 2000 }
 
 export class DialBackoff {
   #delay = new AbortController()
   #minimumDelay = new AbortController()
   #routes = ''
+  #failures = 0
 
   startAttempt(): void {
     this.#delay = new AbortController()
     this.#minimumDelay = new AbortController()
   }
 
-  async wait(retryCount: number): Promise<void> {
+  /** Counts a failed attempt, and waits until the next one is due. */
+  async wait(isTunneled: boolean): Promise<void> {
+    const failures = ++this.#failures
     await Promise.all([
-      sleep(retryDelaysMs[retryCount] ?? retryDelaysMs.at(-1)!, this.#delay.signal),
-      sleep(retryDelaysMsMin[retryCount] ?? retryDelaysMsMin.at(-1)!, this.#minimumDelay.signal),
+      sleep(backoffMs(failures, isTunneled ? tunneledBackoff : unreachedBackoff), this.#delay.signal),
+      sleep(failures === 1 ? 0 : backoffMs(failures - 1, shortenedBackoff), this.#minimumDelay.signal),
     ])
   }
 
-  /** Not while a tunnel works and the routes are the same: a large room checks its connections every few seconds. */
-  shorten(routes: readonly PeerRoute[], isConnected: boolean): void {
-    if (!isConnected || `${routes}` !== this.#routes) this.#delay.abort('shortened') // the default reason collects a stack trace
+  /** Shortens the delay unless a tunnel is up and the routes are unchanged: large rooms call this every few seconds. */
+  routesChecked(routes: readonly PeerRoute[], isConnected: boolean): void {
+    if (!isConnected || `${routes}` !== this.#routes) this.shorten()
     this.#routes = `${routes}`
   }
 
-  skip(): void {
-    this.#delay.abort()
-    this.#minimumDelay.abort()
+  shorten(): void {
+    this.#delay.abort('shortened') // The default reason would capture a stack trace.
+  }
+
+  /** Ends the current delay and starts over from the shortest one. */
+  reset(): void {
+    this.#failures = 0
+    this.#delay.abort('reset')
+    this.#minimumDelay.abort('reset')
   }
 }

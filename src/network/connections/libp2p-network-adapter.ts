@@ -1,5 +1,5 @@
-// Network adapter over libp2p connections: direct WebRTC where a path exists, tunnelled through a signaling adapter
-// where none does.
+// A network adapter over libp2p connections: WebRTC where a path exists, and otherwise a tunnel through a signaling
+// adapter.
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -10,27 +10,29 @@ import {
   adapterPeersMax,
   assertMessageFits,
   type DialRule,
+  directRoute,
   type NetworkAdapter,
   type NetworkAdapterListener,
   type PeerRoute,
+  turnRoute,
 } from '../network-adapters/network-adapter.ts'
 import { ConnectionManager } from './connection-manager.ts'
 import type { ConnectError } from './peer-connector.ts'
 
-/** Adapter that also reports the route to each peer, and can slow down or ban one. */
+/** Also reports the route to each peer, and can pause or ban one. */
 export interface Libp2pNetworkAdapter extends NetworkAdapter {
   routeTo(peer: PeerId): PeerRoute | null
-  /** Delivers no message of the peer for so long. Flow control then makes it wait. */
+  /** Stops reading from the peer for a while, so that flow control makes it wait. */
   pauseReading(peer: PeerId, delayMs: number): void
   /** Disconnects the peer and refuses its connections until the adapter is closed. */
   ban(peer: PeerId): void
-  /** Skips the retry delays of pending dials. */
+  /** Redials without delay. Call this when the local network changes. */
   retryNow(): void
   /** Discovered peers without a connection. */
   unconnectedPeers(): readonly PeerId[]
   /** Whether the peer was ever discovered. */
   hasMet(peer: PeerId): boolean
-  /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
+  /** Keeps a connection to the peer while messages are exchanged. Returns false if that is impossible. */
   keepConnected(peer: PeerId): boolean
   setDialRule(ruleFor: (peer: PeerId) => DialRule): void
   /** Closes all connections until `resume`. */
@@ -77,7 +79,10 @@ export function libp2pNetworkAdapter({
       dialRuleFor = ruleFor
       manager?.selectNeighbours()
     },
-    routeTo: peer => manager?.connectors.get(peer)?.route ?? null,
+    routeTo(peer) {
+      const route = manager?.connectors.get(peer)?.route ?? null
+      return route === directRoute && node.dialer.usesTurn(peer) ? turnRoute : route
+    },
     send(to, bytes) {
       assertMessageFits(bytes)
       return manager?.connectors.get(to)?.send(bytes)
@@ -87,7 +92,7 @@ export function libp2pNetworkAdapter({
       listener = opened
       connect()
       return () => {
-        if (listener !== opened) return // it was closed before
+        if (listener !== opened) return
         disconnect()
         bannedPeers.clear()
         listener = null

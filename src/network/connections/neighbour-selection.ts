@@ -1,17 +1,16 @@
-// Selection of the neighbours of one peer: those of the topology, and substitutes for those that it does not reach, or invented
-// peers could occupy all places.
+// Selects a peer's neighbors: those that the topology assigns, plus a substitute for each one that is unreachable.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { neighboursOf } from './topology.ts'
 
-/** Longer than a dial. On a busy computer it may take longer: a peer that is reached late needs no substitute any more. */
+/** Longer than a dial takes. A neighbor that connects later makes its substitute unnecessary. */
 export const neighbourTimeoutMs = 15_000
 
 export class NeighbourSelection {
   neighbours: ReadonlySet<PeerId> = new Set()
   readonly #missingSinceMs = new Map<PeerId, number>()
 
-  /** To be called periodically, and when the known peers change. */
+  /** Call this periodically, and whenever the known peers change. */
   select(self: PeerId, known: readonly PeerId[], connected: readonly PeerId[], nowMs: number): void {
     for (const peer of this.#missingSinceMs.keys())
       if (connected.includes(peer) || !known.includes(peer)) this.#missingSinceMs.delete(peer)
@@ -27,7 +26,7 @@ export class NeighbourSelection {
       if (!connected.includes(peer) && !this.#missingSinceMs.has(peer)) this.#missingSinceMs.set(peer, nowMs)
   }
 
-  /** Whether the peer has a substitute. It is dialled nevertheless. */
+  /** An unreachable neighbor gets a substitute, but is still dialed. */
   isUnreachable(peer: PeerId, nowMs: number): boolean {
     return nowMs - (this.#missingSinceMs.get(peer) ?? nowMs) >= neighbourTimeoutMs
   }

@@ -1,5 +1,5 @@
-// Connector of one remote peer: dials it over every available route, starts with the first that opens and migrates to a
-// better one. Only the peer with the lower id dials, so that two peers never dial each other at once.
+// Connects to one remote peer. It starts with the first route that opens, and upgrades to a better one without losing
+// messages. Only the peer with the lower ID dials, so that dials never cross.
 
 import type { Connection, Stream } from '@libp2p/interface'
 import { compareBytes, utf8Encode } from '../../engine/core/bytes.ts'
@@ -20,22 +20,23 @@ export const peerStreamProtocol = '/tabswarm/link/7.0.0'
 /** Direct dials get this head start over tunnels. Six tabs that open at once on two cores are a direct mesh within it. */
 export const directHeadStartMs = 1000
 const queuedDirectHeadStartMs = 4000
-/** Silent peers can fill the queue of dials, and a message waits ten seconds. After this time there, a tunnel goes first. */
+/**
+ * Unreachable peers can clog the dial queue. After waiting this long, open a tunnel so that messages do not time out.
+ */
 const queuedTunnelDelayMs = 5000
 const tunnelDialTimeoutMs = 8000
-/** Each holds unread messages. A further one aborts the oldest. */
+/** Each replaced stream holds unread messages, so the oldest is aborted beyond this number. */
 export const replacedStreamsMax = 2
 
 export interface PeerConnectorListener {
   received(bytes: Uint8Array): void
-  /** The route over which the peer can be reached now; null when the connection is lost. */
+  /** Called with the current route, or with null when the connection is lost. */
   routeChanged(route: PeerRoute | null): void
-  /** A replaced connection was lost, and what arrived over it has been read. The peer may have reloaded. */
   reconnected(): void
   failed(error: ConnectError): void
 }
 
-/** Error of a dial: names the route that was tried and the step that failed. */
+/** A failed dial. The message names the route and the step that failed. */
 export class ConnectError extends Error {
   override readonly name = 'ConnectError'
   /** Why the direct route failed, if it was tried. */
@@ -53,9 +54,11 @@ export class PeerConnector {
   readonly #listener: PeerConnectorListener
   readonly #abortController = new AbortController()
   #stream: PeerStream | null = null
-  /** Replaced streams that still have data to read or to send, oldest first: the messages of each precede those of the next. */
+  /**
+   * Replaced streams that are still draining, oldest first. Each one's messages are delivered before the next one's.
+   */
   readonly #replacedStreams = new Set<PeerStream>()
-  /** Settles when all streams that are being opened are open or have failed. */
+  /** Settles once every stream being opened has opened or failed. */
   #opening: Promise<unknown> = Promise.resolve()
   #tunnelDial: Promise<void> | null = null
   #isConnecting = false
@@ -71,7 +74,7 @@ export class PeerConnector {
     return this.#stream?.route ?? null
   }
 
-  /** Also a replaced tunnel, which may need long to deliver its rest. */
+  /** A replaced tunnel still counts, because it can take a long time to drain. */
   uses(connection: Connection): boolean {
     const tunnels = [...this.#replacedStreams].filter(({ route }) => route !== directRoute)
     return [this.#stream, ...tunnels].some(stream => stream?.connection === connection)
@@ -81,35 +84,43 @@ export class PeerConnector {
     return this.#stream?.send(bytes)
   }
 
-  /** A peer that has left is not waited for: its other messages are lost. */
+  /** If the stream has already closed, its unread messages are dropped instead. */
   pauseReading(delayMs: number): void {
     const reading = [...this.#replacedStreams].find(({ isRemoteEnded }) => !isRemoteEnded) ?? this.#stream
     if (this.#stream?.isOpen) void reading!.pauseUntil(() => sleep(delayMs))
     else reading?.abort('closed while it was read slowly')
   }
 
-  /** Dials if a better route than the current one exists. To be called whenever the routes may have changed. */
+  /** Dials until the best route is in use. Call this whenever the routes may have changed. */
   async connect(): Promise<void> {
-    this.#backoff.shorten(this.#node.dialer.routesTo(this.#peer), this.#stream !== null)
+    this.#backoff.routesChecked(this.#node.dialer.routesTo(this.#peer), this.#stream !== null)
     if (this.#isConnecting || this.#node.self > this.#peer) return
     this.#isConnecting = true
-    for (let tries = 0; this.#isBetterRouteAvailable(); tries++) {
+    while (this.#isBetterRouteAvailable()) {
       this.#backoff.startAttempt()
       const error = await this.#dialWhenPermitted().catch((error: ConnectError) => error)
       if (!this.#isBetterRouteAvailable()) break
       if (error) this.#listener.failed(error)
-      await this.#backoff.wait(tries)
+      await this.#backoff.wait(this.#stream !== null)
     }
+    this.#backoff.reset()
     this.#isConnecting = false
   }
 
-  /** For a change of this device's network, which no peer can cause. */
+  /** Call this when the local network changes, which may have opened a direct path. */
   retryNow(): void {
-    this.#backoff.skip()
+    this.#backoff.reset()
+    if (this.#node.self < this.#peer) void this.connect()
+    else if (this.#isBetterRouteAvailable()) this.#node.dialer.requestDial(this.#peer)
+  }
+
+  /** The remote peer has no connection, or its network has changed. */
+  dialRequested(): void {
+    this.#backoff.shorten()
     void this.connect()
   }
 
-  /** Accepts a stream that the remote peer opened. The greeting is this peer's id, and confirms that it now reads from it. */
+  /** Accepts an incoming stream. We greet with our ID, which confirms that we are now reading from it. */
   acceptStream(stream: Stream, connection: Connection): void {
     const peerStream = this.#createPeerStream(stream, connection, bytes => this.#listener.received(bytes))
     peerStream.send(utf8Encode(this.#node.self))
@@ -118,7 +129,7 @@ export class PeerConnector {
 
   disconnect(): void {
     this.#abortController.abort(new Error('this peer left the room'))
-    this.#backoff.skip()
+    this.#backoff.reset()
     for (const peerStream of [...this.#replacedStreams, this.#stream]) peerStream?.closeConnection()
     this.#replacedStreams.clear()
     this.#stream = null
@@ -129,9 +140,9 @@ export class PeerConnector {
     return !this.#abortController.signal.aborted && routes.length > 0 && this.#stream?.route !== routes[0]
   }
 
-  /** Acquires a permit of the dial semaphore, and releases it early when the dial is slow. */
+  /** Waits for a dial permit, and releases it early if the dial is slow. */
   async #dialWhenPermitted(): Promise<void> {
-    const cancelTunnel = startTimeout(queuedTunnelDelayMs, () => void this.#dialTunnel().catch(() => {})) // retried below
+    const cancelTunnel = startTimeout(queuedTunnelDelayMs, () => void this.#dialTunnel().catch(() => {})) // `#dialRoutes` retries.
     const release = await this.#node.dialSemaphore.acquire()
     cancelTunnel()
     const cancelTimeout = startTimeout(this.#directHeadStartMs, release)
@@ -143,14 +154,14 @@ export class PeerConnector {
     }
   }
 
-  /** Longer while other dials are queued, or many connections would be tunnelled that are direct a moment later. */
+  /** Longer while dials are queued, because a busy page would open many tunnels only to replace them a moment later. */
   get #directHeadStartMs(): number {
     return this.#node.dialSemaphore.waitingCount > 0 ? queuedDirectHeadStartMs : directHeadStartMs
   }
 
   /** Dials the direct route first, and the tunnels when its head start has elapsed or it has failed. */
   async #dialRoutes(): Promise<void> {
-    if (!this.#isBetterRouteAvailable()) return // the remote peer connected while this dial was queued
+    if (!this.#isBetterRouteAvailable()) return // The peer connected while this dial was queued.
     const attempts: Promise<void>[] = []
     if (this.#node.dialer.routesTo(this.#peer).includes(directRoute)) {
       const directAttempt = this.#dial(directRoute, directDialTimeoutMs)
@@ -175,7 +186,7 @@ export class PeerConnector {
     cancelTimeout()
   }
 
-  /** One at a time. */
+  /** Concurrent calls share one attempt. */
   #dialTunnel(): Promise<void> {
     this.#tunnelDial ??= this.#dialFirstReachableTunnel().finally(() => (this.#tunnelDial = null))
     return this.#tunnelDial
@@ -212,15 +223,15 @@ export class PeerConnector {
   }
 
   /**
-   * Opens streams one at a time, each until it is greeted. When two routes opened at once, each side could take the
-   * other stream for the newer one; both would then be closed, and messages sent in between lost.
+   * Opens streams one at a time, each until it is greeted. If two opened at once, the peers could disagree about which
+   * is newer, close both, and lose messages.
    */
   async #openStreamInTurn(connection: Connection, signal: AbortSignal): Promise<void> {
     const opening = this.#opening.then(async () => {
       if (this.#hasBetterRouteThan(routeOf(connection.remoteAddr))) await connection.close()
       else await this.#openStream(connection, signal)
     })
-    this.#opening = opening.catch(() => {}) // the caller handles the error
+    this.#opening = opening.catch(() => {}) // The caller handles the error.
     await opening
   }
 
@@ -231,7 +242,7 @@ export class PeerConnector {
 
   async #openStream(connection: Connection, signal: AbortSignal): Promise<void> {
     const stream = await connection.newStream(peerStreamProtocol, { signal })
-    if (stream.status !== 'open') throw new Error('it has ended already') // it will not report that again
+    if (stream.status !== 'open') throw new Error('it has ended already') // It will fire no close event.
     await new Promise<void>((resolve, reject) => {
       const giveUp = () => reject(new Error(`no greeting from ${this.#peer}`))
       signal.addEventListener('abort', giveUp, { once: true })
@@ -239,7 +250,7 @@ export class PeerConnector {
       let isGreeted = false
       const peerStream = this.#createPeerStream(stream, connection, bytes => {
         if (isGreeted) return this.#listener.received(bytes)
-        // A member can sign the session description of another one as its own (unknown key-share attack, RFC 8844).
+        // A member could sign another's session description as its own (an unknown key-share attack, RFC 8844).
         if (compareBytes(bytes, utf8Encode(this.#peer)) !== 0) return peerStream.abort('greeted by another peer')
         isGreeted = true
         signal.removeEventListener('abort', giveUp)
@@ -262,7 +273,7 @@ export class PeerConnector {
     if (this.#abortController.signal.aborted) return peerStream.closeConnection()
     const previous = this.#stream
     this.#stream = peerStream
-    // In a task of its own, or a peer could escape the end of its time slice by opening another stream.
+    // Start in a new task, or a peer could extend its time slice by opening another stream.
     void peerStream.pauseUntil(() => Promise.resolve(previous?.ended).then(nextTask))
     if (previous !== null) this.#retireStream(previous)
     this.#listener.routeChanged(peerStream.route)
@@ -278,7 +289,7 @@ export class PeerConnector {
     for (const oldest of [...this.#replacedStreams].slice(0, -replacedStreamsMax)) oldest.abort('replaced too often')
   }
 
-  /** The remote peer may have closed the stream because a new one is being opened: its greeting is then in transit. */
+  /** The peer may have closed this stream in favor of a new one whose greeting is still in flight, so wait for that. */
   async #closeWhenEnded(peerStream: PeerStream): Promise<void> {
     await peerStream.ended
     await this.#opening
@@ -289,7 +300,7 @@ export class PeerConnector {
     if (this.#replacedStreams.delete(peerStream) && this.#node.self < this.#peer) peerStream.closeConnection()
     if (peerStream !== this.#stream) return
     this.#stream = null
-    peerStream.closeConnection() // the peer may have reset only the stream
+    peerStream.closeConnection() // The peer may have reset only the stream.
     this.#listener.routeChanged(null)
     void this.connect()
   }

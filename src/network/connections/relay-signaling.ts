@@ -1,4 +1,4 @@
-// What a libp2p node needs for the relays of a room: the WebSocket transport, and a signaling adapter for each URL.
+// Sets up a room's relays: the WebSocket transport, and one signaling adapter per URL.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Semaphore } from '../async/semaphore.ts'
@@ -6,6 +6,7 @@ import type { DialRelay, Libp2pNodeOptions } from '../libp2p/node.ts'
 import { multiaddrFromUrl, type WebSocketFactory, webSocketTransport } from '../libp2p/web-socket-transport.ts'
 import type { NetworkAdapter } from '../network-adapters/network-adapter.ts'
 import { relayAdapter } from '../network-adapters/relay.ts'
+import { urlOfRoom } from '../network-adapters/relay-protocol.ts'
 import type { SignalingAdapter } from '../webrtc/dialer.ts'
 
 export interface RelaySignalingOptions {
@@ -30,11 +31,11 @@ export function relaySignaling(options: RelaySignalingOptions): RelaySignaling {
     transport: webSocketTransport(openWebSocket),
     adapters: dialRelay =>
       relays.map((url, index) => {
-        const connect = (signal: AbortSignal) => dialRelay(multiaddrFromUrl(url), signal)
+        const connect = (signal: AbortSignal) => dialRelay(multiaddrFromUrl(urlOfRoom(url, rendezvousId)), signal)
         const onStatus = (error: string | null) => options.onStatus(url, error)
         return {
           name: index === 0 ? 'relay' : `relay${index + 1}`,
-          adapter: throughServer(relayAdapter({ self, rendezvousId, connect, relayLocks, onStatus })),
+          adapter: throughServer(relayAdapter({ self, connect, relayLocks, onStatus })),
         }
       }),
   }

@@ -1,18 +1,14 @@
-// Topology of a large room: which peers each member is connected with. Every peer computes the same graph from the same
-// membership, without communication: a ring, which guarantees connectivity, and pseudo-random edges, which keep the
-// diameter small.
+// The connection graph of a large room. Every peer computes the same graph from the membership alone: a ring guarantees
+// connectivity, and pseudorandom edges keep the diameter small.
 
 import { utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { fullMeshNeighboursMax } from '../network-adapters/network-adapter.ts'
 
-/**
- * Degree of the graph in larger rooms. With 128 members its diameter is at most four, and thirty that join at once open
- * 120 connections.
- */
+/** The graph's degree. With 128 members, its diameter is at most four. */
 export const largeRoomNeighboursMax = 8
 
-/** The neighbours of `self` in the graph of the members, who may include itself. */
+/** `members` may or may not include `self`. */
 export function neighboursOf(self: PeerId, members: Iterable<PeerId>): ReadonlySet<PeerId> {
   const everyone = [...new Set([self, ...members])]
   if (everyone.length <= fullMeshNeighboursMax + 1) return new Set(everyone.filter(peer => peer !== self))
@@ -29,10 +25,7 @@ interface HashedPeer {
   readonly hash: number
 }
 
-/**
- * Adds edges while both ends have a free slot, heaviest first, so that a join or a leave changes few edges of other
- * members.
- */
+/** Edges are added heaviest first while both ends have a free slot, so a join or leave changes few other edges. */
 class TopologyGraph {
   readonly #neighbours: readonly Set<number>[]
 
@@ -53,9 +46,8 @@ class TopologyGraph {
 }
 
 /**
- * The weight of an edge depends only on its two ends, so it is the same for every peer and in every membership
- * (rendezvous hashing). Heaviest first. Sorting plain numbers takes a tenth of the time of sorting objects, and a room of 128
- * has 8,128 pairs.
+ * Yields edges heaviest first. A weight depends only on the edge's two ends (rendezvous hashing). Edges are packed into
+ * numbers, which sort ten times faster than objects, since a room of 128 has 8,128 of them.
  */
 function* edgesByWeight(hashedPeers: readonly HashedPeer[]): Generator<readonly [left: number, right: number]> {
   const size = hashedPeers.length
@@ -75,7 +67,7 @@ function* edgesByWeight(hashedPeers: readonly HashedPeer[]): Generator<readonly 
 
 const byHash = (one: HashedPeer, other: HashedPeer): number => one.hash - other.hash || (one.peer < other.peer ? -1 : 1)
 
-/** FNV-1a of the id with the finalizer of MurmurHash3: evenly distributed, not cryptographic. */
+/** FNV-1a with MurmurHash3's finalizer. It is evenly distributed, but not cryptographic. */
 function hashOf(peer: PeerId): number {
   let hash = 0x811c9dc5
   for (const byte of utf8Encode(peer)) hash = Math.imul(hash ^ byte, 0x01000193)

@@ -1,19 +1,19 @@
-// Limit of the connections that no peer uses: new ones, and those that were replaced. Each takes one of the 500 peer connections of a
-// page, or one of the few tunnels that a peer may have. Time is an input.
+// Closes connections that carry no member's stream, because they were never used or have been replaced. Each one holds
+// a tunnel or one of the page's 500 peer connections.
 
 import type { Connection } from '@libp2p/interface'
 import { evictable } from '../limits/eviction.ts'
 
-/** The dialling peer has given up by then. */
+/** The dialing peer has given up by then. */
 export const unusedLifetimeMs = 10_000
-/** Of all peers together, since ids cost nothing. A new connection is unused for one round trip, and a class may dial one member at once. */
+/** A new connection is unused for one round trip, and a whole class may dial one member at once. */
 export const unusedConnectionsMax = 64
 
 export class UnusedConnections {
-  /** The oldest first. */
+  /** Oldest first. */
   readonly #unusedSinceMs = new Map<Connection, number>()
 
-  /** Closes those that were unused for too long, and above the limit the oldest of the peer with the most. */
+  /** Closes expired connections and, above the limit, the oldest one of the peer that has the most. */
   enforce(unused: readonly Connection[], nowMs: number): void {
     const kept = this.#unusedSinceMs
     for (const connection of unused) if (!kept.has(connection)) kept.set(connection, nowMs)

@@ -1,9 +1,9 @@
-// ICE candidates in invitations: parses the useful ones of an SDP into compact fields, and formats them again.
+// Converts ICE candidates between SDP and the compact form used in invitations.
 
 import { fromHex, toHex } from '../../engine/core/bytes.ts'
 import { type CompactIceCandidate, invitationCandidatesMax } from './text-format.ts'
 
-/** Candidates of the local network first, then those behind a router. */
+/** Local addresses first, then public ones behind a NAT, then IPv6. */
 const candidateRank = (candidate: CompactIceCandidate): number =>
   candidate.isServerReflexive ? 1 : candidate.kind === 'v6' ? 2 : 0
 

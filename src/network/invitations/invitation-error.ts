@@ -1,4 +1,4 @@
-// Why an invitation or its answer was not created or accepted.
+// Why an invitation or its answer could not be created or accepted.
 
 export type InvitationErrorCode =
   | 'garbled'

@@ -1,4 +1,4 @@
-// The pending invitations of a page, and the connections that have come from them.
+// Creates and accepts invitations, and keeps the connections that result from them.
 
 import type { PrivateKey } from '@libp2p/interface'
 import { compareBytes, utf8Encode } from '../../engine/core/bytes.ts'
@@ -106,7 +106,7 @@ export class InvitedConnections {
     if (this.#pendingInvitations.has(terms.session) || this.#ports.has(from))
       throw new InvitationError('used', 'invitation: already accepted')
     const connection = this.#createConnection(terms)
-    this.#usedInvitations.add(terms.session) // or its author could also send an answer to it
+    this.#usedInvitations.add(terms.session) // Otherwise the inviter could also send us an answer for it.
     const own = await this.#discardOnError(terms, connection.acceptOffer(endpoint))
     void this.#connect(terms.session, from, connection)
     return await encodeInvitationAnswer(privateKey, invitation, own)
@@ -141,7 +141,7 @@ export class InvitedConnections {
     return connection
   }
 
-  /** So that it can be tried again, such as when the computer has joined a network. */
+  /** Discarding lets the user retry, for example after connecting to a network. */
   async #discardOnError<Result>({ session }: InvitationTerms, step: Promise<Result>): Promise<Result> {
     try {
       return await step
@@ -162,8 +162,8 @@ export class InvitedConnections {
   }
 
   /**
-   * Resolves to whether the peer has become a neighbour, if the connection opens. Each side first sends its id, because somebody can sign
-   * the invitation and the answer of two others as their own (unknown key-share attack, RFC 8844).
+   * Once the connection opens, resolves to whether the peer became a neighbor. Each side first sends its ID, because an
+   * attacker could re-sign two other peers' invitation and answer as its own (an unknown key-share attack, RFC 8844).
    */
   async #connect(session: number, id: PeerId, connection: ManualConnection): Promise<boolean> {
     const port = new FramedPort(await connection.port)
@@ -195,7 +195,7 @@ export class InvitedConnections {
   }
 
   #removeNeighbour(id: PeerId, port: FramedPort): void {
-    if (this.#ports.get(id) !== port) return // replaced by a newer connection, or the adapter is closed
+    if (this.#ports.get(id) !== port) return // It was replaced, or the adapter is closed.
     this.#ports.delete(id)
     this.#forwarder.removeNeighbour(id)
   }

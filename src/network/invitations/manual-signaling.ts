@@ -1,5 +1,5 @@
-// WebRTC connection with manual signaling: offer and answer are single texts that contain all ICE candidates and that
-// people transfer, which may take minutes.
+// A WebRTC connection with manual signaling. The offer and the answer each contain all ICE candidates, and people pass
+// them on by hand, which can take minutes.
 
 import { DataChannelPort } from '../message-ports/data-channel.ts'
 import type { Port } from '../message-ports/message-port.ts'
@@ -24,7 +24,7 @@ export function createManualConnection(ice: IceOptions): ManualConnection {
   if (!isWebRtcAvailable()) throw new InvitationError('noWay', 'invitation: this browser has no WebRTC')
   const prepared = new PreparedPeerConnection(ice)
   const { connection, channel } = prepared
-  // Connection failures are ignored: connectivity checks fail until the answer has been applied.
+  // Ignore ICE failures, which are expected until the answer has been applied.
   const port = new Promise<Port>(resolve => {
     channel.onopen = () => resolve(new DataChannelPort(connection, channel))
   })
@@ -46,7 +46,8 @@ export function createManualConnection(ice: IceOptions): ManualConnection {
     port,
     createOffer: async () => describe(await prepared.offer()),
     async acceptOffer(offer) {
-      // The inviter begins the DTLS handshake. It would keep the first ClientHello, also that of somebody else who has scanned the code.
+      // Make the inviter the DTLS client. As the server, it would latch on to the first ClientHello, even one from
+      // someone else who scanned the code.
       await applyRemoteDescription('offer', { ...offer, description: { ...offer.description, setup: 'active' } })
       return await describe(await connection.createAnswer())
     },

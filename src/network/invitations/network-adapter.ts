@@ -1,6 +1,5 @@
-// Network adapter for peers that connected by invitation, without a server. A peer with several such connections
-// forwards messages between them: a teacher who invites a class by hand serves as its relay until direct connections
-// exist.
+// A network adapter for peers that connected by invitation. The inviter forwards messages between its guests until they
+// have connected to each other.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { raceWithSignal } from '../async/deadline.ts'
@@ -23,7 +22,7 @@ export interface Invitations {
    * connected.
    */
   accept(text: string): Promise<string | null>
-  /** Closes the invited connection with the peer, over which it would be introduced to other guests. */
+  /** Closes the peer's invited connection, so that it is no longer introduced to other guests. */
   disconnect(peer: PeerId): void
 }
 
@@ -39,7 +38,7 @@ export function invitationAdapter(options: InvitationOptions): NetworkAdapter & 
   }
 }
 
-/** Most pages use no invitations, so joining a room does not wait for their code. */
+/** Most pages never use invitations, so their code is loaded on demand. */
 function openSession(options: InvitationOptions, listener: NetworkAdapterListener) {
   const closing = new AbortController()
   const cancelPrefetch = prefetch(importConnections)
@@ -51,7 +50,7 @@ function openSession(options: InvitationOptions, listener: NetworkAdapterListene
     async run<Result>(operation: (connections: InvitedConnections) => Promise<Result>): Promise<Result> {
       const { InvitedConnections } = await importConnections()
       connections ??= new InvitedConnections(options, listener, closing.signal)
-      // The promises of a peer connection never settle once it is closed.
+      // A closed peer connection's promises never settle.
       return await raceWithSignal(closing.signal, operation(connections))
     },
     close() {

@@ -1,5 +1,5 @@
-// Text format of invitations: a signed WebRTC offer, short enough for a QR code or a chat message, and the signed
-// answer to it. An invitation contains no password; a room with one still requires it.
+// The text form of invitations and answers: a signed WebRTC description that is short enough for a QR code or a chat
+// message. An invitation never contains the room's password.
 
 import { publicKeyFromRaw } from '@libp2p/crypto/keys'
 import type { PrivateKey } from '@libp2p/interface'
@@ -31,9 +31,9 @@ const invitationPrefix = 'swarm1.'
 /** Fits the longest room name, all six candidates, and a URL around the text. */
 export const invitationTextLengthMax = 8192
 const roomNameBytesMax = 1024
-/** A computer with VPNs has more; these are the most likely to work. */
+/** A computer with VPNs has more, so only the most promising are kept. */
 export const invitationCandidatesMax = 6
-/** Tolerated clock difference: computers without a network have inaccurate clocks. */
+/** Offline computers often have inaccurate clocks. */
 export const clockSkewSMax = 120
 
 /** `name` is the mDNS name of a browser that hides its address: the 16 bytes of its UUID. */
@@ -128,7 +128,7 @@ export async function decodeInvitationOrAnswer(text: string): Promise<Invitation
     try {
       return await publicKey.verify(encodeStatement(from, to, terms, endpoint), signature)
     } catch {
-      return false // not a valid public key
+      return false // The public key is invalid.
     }
   }
   if (message.type === 'answer') return { from, session, endpoint, isSignedFor }
@@ -145,12 +145,13 @@ export function roomNameInInvitation(text: string): string {
 }
 
 function parseInvitationText(text: string): Infer<typeof invitationOrAnswer> {
-  const fragmentStart = Math.max(0, text.indexOf('#invitation=')) // the query of a link can be that of a stranger
+  const fragmentStart = Math.max(0, text.indexOf('#invitation=')) // Skip the query string, which someone else may control.
   const compact = text.slice(fragmentStart).slice(0, invitationTextLengthMax).replace(/\s/g, '')
   const [, base64] = /swarm1\.([\w-]+)/.exec(compact) ?? []
   if (base64 === undefined)
     throw new InvitationError('garbled', `invitation: expected text with ${invitationPrefix}..., got other text`)
-  // Words after it are now part of the match, and their bytes are not read. A single character of a group is no byte.
+  // Text after the invitation may be part of the match, but is never decoded. A single leftover character is invalid
+  // base64.
   const bytes = fromBase64Url(base64.length % 4 === 1 ? base64.slice(0, -1) : base64)
   try {
     return invitationOrAnswer.read(new ByteReader(bytes, 'invitation'))

@@ -17,12 +17,13 @@ export type WebSocketFactory = (url: string) => WebSocketLike
 
 /** `wss://school.example/lab/relay` becomes `/dns4/school.example/tcp/443/tls/ws/http-path/lab%2Frelay`. */
 export function multiaddrFromUrl(url: string | URL): Multiaddr {
-  const { protocol, hostname, port, pathname } = new URL(url)
+  const { protocol, hostname, port, pathname, search } = new URL(url)
   const isSafe = protocol === 'wss:' || protocol === 'https:'
   const host = hostname.startsWith('[')
     ? `/ip6/${hostname.slice(1, -1)}`
     : `/${isIpv4(hostname) ? 'ip4' : 'dns4'}/${hostname}`
-  const path = pathname === '/' ? '' : `/http-path/${encodeURIComponent(pathname.slice(1))}`
+  const target = pathname.slice(1) + search
+  const path = target === '' ? '' : `/http-path/${encodeURIComponent(target)}`
   return multiaddr(`${host}/tcp/${port || (isSafe ? 443 : 80)}${isSafe ? '/tls' : ''}/ws${path}`)
 }
 

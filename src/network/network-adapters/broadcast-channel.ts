@@ -1,5 +1,5 @@
-// Network adapter between the tabs of one browser, over BroadcastChannel. Tabs of one origin trust each other like the
-// scripts of one page; peers are authenticated one layer up, by the transport.
+// A network adapter between the tabs of one browser. Tabs of one origin trust each other, and the transport above this
+// adapter authenticates peers.
 
 import { type PeerId, peerIdBytesMax } from '../../engine/core/ids.ts'
 import { isRecord } from '../../engine/core/schema.ts'
@@ -15,8 +15,7 @@ import {
 import { pairwiseChannelName } from './pairwise-channel-name.ts'
 
 /**
- * Discovery interval. Timers of a hidden tab may be delayed by a minute, but its messages are not: one tab's request
- * makes all tabs answer.
+ * A hidden tab's timers can be delayed by a minute, but its messages are not, so any tab's request makes all respond.
  */
 export const discoveryIntervalMs = 2000
 /** Random delay, so that usually only one tab sends the request. */
@@ -26,8 +25,8 @@ const discoveryRoundMsMin = 0.9 * discoveryIntervalMs
 export const unansweredRoundsMax = 2
 
 /**
- * `hello` requests a `here` on the same channel. `here.to` names the requesting tab if the sender listens on the
- * channel of the pair. `bye` announces that a tab closes.
+ * `hello` asks for a `here` on the same channel. `here.to` names the requester if the sender is already listening on
+ * their pair channel. `bye` announces that a tab is closing.
  */
 type TabMessage = { readonly from: PeerId } & (
   | { readonly type: 'hello' | 'bye' }
@@ -46,14 +45,14 @@ export function broadcastChannelAdapter({ channel, self }: BroadcastChannelAdapt
 }
 
 interface DiscoveredTab {
-  /** Channel of this pair of tabs. Data is not sent on the shared channel, where every message would wake all tabs. */
+  /** Data uses a channel per pair, because a message on the shared channel would wake every tab. */
   readonly pairChannel: BroadcastChannel
   /** The other tab is known to listen on the pair channel. */
   isReachable: boolean
   unansweredRounds: number
 }
 
-/** One open adapter: a shared channel for discovery, and one channel for each other tab. */
+/** Uses a shared channel for discovery, and one more for each other tab. */
 class BroadcastChannelSession {
   readonly #channelName: string
   readonly #self: PeerId
@@ -97,8 +96,8 @@ class BroadcastChannelSession {
   #openChannel(name: string, onMessage: (message: TabMessage) => void): BroadcastChannel {
     const channel = new BroadcastChannel(name)
     channel.onmessage = ({ data: message }) => {
-      if (!this.#isOpen) return // posted before the channel closed
-      if (!isTabMessage(message) || message.from === this.#self) return // from another script, or a duplicate of our id
+      if (!this.#isOpen) return
+      if (!isTabMessage(message) || message.from === this.#self) return // Another script's message, or a tab with our ID.
       onMessage(message)
       if (message.type !== 'hello' || !this.#isOpen) return
       this.#post(channel, {
@@ -116,7 +115,7 @@ class BroadcastChannelSession {
 
   #handleSharedMessage(message: TabMessage): void {
     if (message.type === 'bye') return this.#removeTab(message.from)
-    if (message.type === 'message') return // data belongs on pair channels
+    if (message.type === 'message') return // Data belongs on pair channels.
     const other = this.#otherTabs.get(message.from) ?? this.#openPairChannel(message.from)
     if (other !== null) other.unansweredRounds = 0
     if (other !== null && message.type === 'here' && message.to === this.#self) this.#markReachable(other)
@@ -125,7 +124,7 @@ class BroadcastChannelSession {
 
   /** Opens the pair channel. The other tab confirms on either channel that it listens there. */
   #openPairChannel(peer: PeerId): DiscoveredTab | null {
-    if (this.#otherTabs.size === adapterPeersMax) return null // the room is full
+    if (this.#otherTabs.size === adapterPeersMax) return null
     const pairChannel = this.#openChannel(pairwiseChannelName(this.#channelName, this.#self, peer), message => {
       if (message.from === peer) this.#handlePairMessage(peer, message)
     })
@@ -137,7 +136,7 @@ class BroadcastChannelSession {
 
   #handlePairMessage(peer: PeerId, message: TabMessage): void {
     const other = this.#otherTabs.get(peer)
-    if (other === undefined) return // removed while the message was in transit
+    if (other === undefined) return
     other.unansweredRounds = 0
     this.#markReachable(other)
     if (message.type === 'message' && this.#isOpen) this.#listener.receive(peer, message.bytes)
@@ -151,7 +150,7 @@ class BroadcastChannelSession {
 
   #removeTab(peer: PeerId): void {
     const other = this.#otherTabs.get(peer)
-    if (other === undefined) return // unknown
+    if (other === undefined) return
     other.pairChannel.close()
     this.#otherTabs.delete(peer)
     if (other.isReachable) this.#listener.peersChanged(this.peers())
@@ -163,8 +162,8 @@ class BroadcastChannelSession {
   }
 
   /**
-   * A discovery request was sent by this or another tab: drops tabs that missed too many rounds. A delayed tab
-   * processes the answers right after the request, so it drops nobody by mistake.
+   * Runs whenever any tab sends a discovery request, and drops tabs that have missed too many rounds. Counting rounds
+   * instead of time keeps a throttled tab from dropping live peers.
    */
   #startDiscoveryRound(): void {
     const nowMs = performance.now()

@@ -1,5 +1,5 @@
-// Encrypting network adapter: wraps one whose messages pass through a server, which then sees only who talks to whom, when
-// and how much. Peer ids contain public keys, so that two peers have a common key without an exchange.
+// Encrypts the messages of an adapter that passes through a server, which then sees only metadata. Peer IDs contain
+// public keys, so two peers can derive a shared key without a handshake.
 
 import type { PrivateKey } from '@libp2p/interface'
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
@@ -15,7 +15,7 @@ const nonceBytes = 24
 /** Message type, length, nonce, and the Poly1305 tag. */
 const encryptionOverheadBytesMax = 48
 
-/** `unchanged` carries a message that is encrypted end to end already. */
+/** `unchanged` carries a message that is already encrypted end to end. */
 const encryptedMessage = variantOf({
   encrypted: { nonce: bytesOf(nonceBytes), bytes: bytesOf(adapterMessageBytesMax) },
   unchanged: { bytes: bytesOf(adapterMessageBytesMax) },
@@ -32,7 +32,7 @@ export interface EncryptedAdapterOptions {
 export function encryptedAdapter({ adapter, privateKey, isEncrypted }: EncryptedAdapterOptions): NetworkAdapter {
   const { self } = adapter
   const messageBytesMax = adapter.messageBytesMax - encryptionOverheadBytesMax
-  /** Of listed peers only, and also the failures: each attempt takes time. */
+  /** Key agreement is slow, so results are cached for listed peers, including failures. */
   const sharedSecrets = new Map<PeerId, Uint8Array | null>()
   const keyOf = (from: PeerId, to: PeerId): Uint8Array | null => {
     const peer = from === self ? to : from
@@ -54,7 +54,7 @@ export function encryptedAdapter({ adapter, privateKey, isEncrypted }: Encrypted
     try {
       return key && xchacha20poly1305(key, message.nonce).decrypt(message.bytes)
     } catch {
-      return null // not from this peer, or altered
+      return null // Forged or corrupted.
     }
   }
   return {

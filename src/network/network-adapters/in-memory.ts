@@ -1,4 +1,4 @@
-// In-memory network adapters between peers of one process, for tests and single-page demos.
+// Network adapters between peers in one process, for tests and single-page demos.
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -9,7 +9,7 @@ import {
   type NetworkAdapterListener,
 } from './network-adapter.ts'
 
-/** Network that its adapters connect to, with simulated partitions. */
+/** Connects its adapters, and can simulate a partition. */
 export class InMemoryNetwork {
   readonly #listeners = new Map<PeerId, NetworkAdapterListener>()
   /** One side of the current partition; empty when there is none. */
@@ -49,7 +49,7 @@ export class InMemoryNetwork {
     this.#listeners.set(self, listener)
     this.#notifyPeersChanged()
     return () => {
-      if (this.#listeners.get(self) !== listener) return // it was closed before
+      if (this.#listeners.get(self) !== listener) return
       this.#listeners.delete(self)
       this.#notifyPeersChanged()
     }
@@ -58,7 +58,7 @@ export class InMemoryNetwork {
   #send(from: PeerId, to: PeerId, bytes: Uint8Array): undefined {
     assertMessageFits(bytes)
     const listener = this.#listeners.get(to)
-    if (listener === undefined || !this.#canReach(from, to)) return // unknown peers (L4)
+    if (listener === undefined || !this.#canReach(from, to)) return
     const copy = bytes.slice()
     queueMicrotask(() => {
       if (this.#listeners.get(to) === listener) listener.receive(from, copy)

@@ -1,14 +1,13 @@
-// Message forwarder: a peer connects its neighbours with each other by forwarding their messages, each at most once. So
-// peers reach the neighbours of their neighbours.
+// Lets a peer reach its neighbors' neighbors. Each message is forwarded at most once.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf, type Infer, list, peer, variantOf } from '../../engine/core/schema.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { RateLimiter, TokenBucket } from '../limits/rate-limiter.ts'
+import { TokenBucket } from '../limits/rate-limiter.ts'
 import { adapterMessageBytesMax, adapterPeersMax, type NetworkAdapterListener } from './network-adapter.ts'
 
-/** `neighbours` announces the peers that the sender can forward messages to, and `requestNeighbours` asks for them. */
+/** `neighbours` lists the peers that the sender can forward to, and `requestNeighbours` asks for that list. */
 const forwardingMessage = variantOf({
   neighbours: { peers: list(peer, adapterPeersMax) },
   message: { from: peer, to: peer, bytes: bytesOf(adapterMessageBytesMax) },
@@ -16,15 +15,11 @@ const forwardingMessage = variantOf({
 })
 type ForwardedMessage = Extract<Infer<typeof forwardingMessage>, { type: 'message' }>
 
-/** A dial takes no longer. */
+/** Matches the dial timeout. */
 export const responseTimeoutMs = 8000
-/** A neighbour announces each change of its own neighbours. For each, this peer compares all that it knows. */
-export const announcementRate = { perSecond: 10, capacity: 2 * adapterPeersMax } as const
-/** Of the peers that one neighbour adds to its announcements. Each can cost a key exchange, and ids cost nothing. */
-export const announcedPeerRate = { perSecond: 10, capacity: 2 * adapterPeersMax } as const
-/** Of this peer's own announcements: below what its neighbours accept. Changes beyond it are announced together, later. */
-const ownAnnouncementRate = { perSecond: 0.9 * announcementRate.perSecond, capacity: 64 } as const
-/** Each neighbour is told all others, so an announcement to many counts as several: one for about 25 kB. */
+/** When a class joins at once, changes beyond this rate are announced together, later. */
+const announcementRate = { perSecond: 9, capacity: 64 } as const
+/** Every neighbor is told about every other, so announcements are charged by size. This many IDs take about 25 kB. */
 const idsPerAnnouncement = 512
 
 interface Route {
@@ -32,10 +27,9 @@ interface Route {
   readonly unansweredSinceMs?: number
 }
 
-/** Connection to a neighbour. */
 export interface NeighbourLink {
   send(bytes: Uint8Array): Promise<void> | undefined
-  /** Sends a message of another peer, which gets no backpressure. */
+  /** Sends another peer's message. That peer gets no backpressure, so this may drop it. */
   forward(bytes: Uint8Array, from: PeerId): void
 }
 
@@ -43,11 +37,9 @@ export class MessageForwarder {
   readonly #self: PeerId
   readonly #listener: NetworkAdapterListener
   readonly #links = new Map<PeerId, NeighbourLink>()
-  /** What each neighbour announced, which can arrive before this side knows that it is a neighbour. */
+  /** Each neighbor's list. It can arrive before we know that its sender is a neighbor. */
   readonly #announced = new Map<PeerId, readonly PeerId[]>()
-  readonly #announcementRate = new RateLimiter<PeerId>(announcementRate)
-  readonly #announcedPeerRate = new RateLimiter<PeerId>(announcedPeerRate)
-  readonly #ownAnnouncementRate = new TokenBucket({ ...ownAnnouncementRate, nowMs: performance.now() })
+  readonly #announcementRate = new TokenBucket({ ...announcementRate, nowMs: performance.now() })
   readonly #routes = new Map<PeerId, Route>()
   #peers: PeerId[] = []
   #isAnnouncementDue = false
@@ -57,14 +49,14 @@ export class MessageForwarder {
     this.#listener = listener
   }
 
-  /** The neighbours, and the peers that they forward messages to. */
+  /** Our neighbors, and the peers that they can forward to. */
   peers(): PeerId[] {
     return this.#peers
   }
 
   addNeighbour(id: PeerId, link: NeighbourLink): void {
     this.#links.set(id, link)
-    // A neighbour that was removed because it was suspended has noticed no change, and would announce nothing.
+    // A neighbor that we dropped while it was suspended has seen no change, so it would not announce by itself.
     if (!this.#announced.has(id)) void link.send(encodeWithSchema(forwardingMessage, { type: 'requestNeighbours' }))
     this.#neighboursChanged()
   }
@@ -79,31 +71,25 @@ export class MessageForwarder {
     return link?.send(encodeWithSchema(forwardingMessage, { type: 'message', from: this.#self, to, bytes }))
   }
 
-  /** To be called with what a neighbour sent; false if it is malformed. */
+  /** Returns false if the message is malformed. */
   receive(id: PeerId, bytes: Uint8Array): boolean {
     const message = decodeOrNull(forwardingMessage, bytes, 'forwarding')
     if (message === null) return false
     if (message.type === 'message') this.#forwardOrReceive(id, message)
-    else if (this.#announcementRate.take(id, 1, performance.now())) {
-      if (message.type === 'neighbours') this.#setAnnounced(id, message.peers)
-      else this.#announceTo(id)
-    }
+    else if (message.type === 'neighbours') this.#setAnnounced(id, message.peers)
+    else this.#announceTo(id)
     return true
   }
 
   #setAnnounced(id: PeerId, peers: readonly PeerId[]): void {
-    // Known peers keep their order, which decides who is listed: changing it would replace listed ones without a limit.
-    const [before, now] = [new Set(this.#announced.get(id)), new Set(peers)]
-    const kept = [...before].filter(peer => now.has(peer))
-    const isAdded = (peer: PeerId) => !before.has(peer) && this.#announcedPeerRate.take(id, 1, performance.now())
-    this.#announced.set(id, [...kept, ...[...now].filter(isAdded)])
-    // A sender that never becomes a neighbour is never removed as one.
+    this.#announced.set(id, peers)
+    // `removeNeighbour` is never called for a sender that does not become a neighbor.
     const strangers = [...this.#announced.keys()].filter(sender => !this.#links.has(sender))
     if (strangers.length > adapterPeersMax) this.#announced.delete(strangers[0]!)
     this.#peersChanged()
   }
 
-  /** A neighbour may forward nothing to a peer that it announced: without an answer, the next one is tried. */
+  /** Switches to the next neighbor when the current one brings no response. */
   #linkThrough(to: PeerId): NeighbourLink | undefined {
     const neighbours = [...this.#links.keys()].filter(id => this.#announced.get(id)?.includes(to))
     const nowMs = performance.now()
@@ -118,7 +104,7 @@ export class MessageForwarder {
     return this.#links.get(neighbour)
   }
 
-  /** The peer with the lower id chooses the neighbour, so that both use the same. */
+  /** The peer with the lower ID picks the neighbor, so that both directions use the same one. */
   #updateRoute(from: PeerId, neighbour: PeerId): void {
     if (this.#self > from || this.#routes.get(from)?.neighbour === neighbour) this.#routes.set(from, { neighbour })
   }
@@ -126,19 +112,18 @@ export class MessageForwarder {
   #forwardOrReceive(id: PeerId, message: ForwardedMessage): void {
     const { from, to, bytes } = message
     const isFromNeighbour = from === id
-    if (from === this.#self) return // a neighbour can announce any id
+    if (from === this.#self) return // A neighbor can announce any ID, including ours.
     if (to === this.#self && (isFromNeighbour || this.#announced.get(id)?.includes(from))) {
       if (!isFromNeighbour) this.#updateRoute(from, id)
       this.#listener.receive(from, bytes)
     } else if (isFromNeighbour && to !== id)
       this.#links.get(to)?.forward(encodeWithSchema(forwardingMessage, message), from)
-    // otherwise the sender is neither the neighbour nor reachable through it
   }
 
   #neighboursChanged(): void {
     if (!this.#isAnnouncementDue) {
       const cost = Math.ceil(this.#links.size ** 2 / idsPerAnnouncement)
-      const waitMs = this.#ownAnnouncementRate.overdraw(cost, performance.now())
+      const waitMs = this.#announcementRate.overdraw(cost, performance.now())
       this.#isAnnouncementDue = true
       if (waitMs === 0) this.#announce()
       else startTimeout(waitMs, () => this.#announce())
@@ -156,15 +141,9 @@ export class MessageForwarder {
     void this.#links.get(id)?.send(encodeWithSchema(forwardingMessage, { type: 'neighbours', peers }))
   }
 
-  /** The neighbours first. They take turns at adding a peer that is not listed yet, so that none crowds out those of the others. */
   #peersChanged(): void {
-    const peers = new Set(this.#links.keys())
-    const remaining = [...peers].map(id => this.#announced.get(id)?.toReversed() ?? [])
-    for (let round = 0; round < adapterPeersMax && peers.size <= adapterPeersMax; round++)
-      for (const announced of remaining) {
-        const { size } = peers
-        while (announced.length > 0 && peers.size === size) peers.add(announced.pop()!)
-      }
+    const neighbors = [...this.#links.keys()]
+    const peers = new Set([...neighbors, ...neighbors.flatMap(id => this.#announced.get(id) ?? [])])
     peers.delete(this.#self)
     this.#peers = [...peers].slice(0, adapterPeersMax)
     for (const peer of this.#routes.keys()) if (!peers.has(peer)) this.#routes.delete(peer)

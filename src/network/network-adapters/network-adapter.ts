@@ -1,25 +1,29 @@
-// Network adapter: the interface that carries messages between the members of a room, over memory, a BroadcastChannel,
-// a relay or libp2p. Every implementation passes the acceptance suite of the guarantees L1 to L8,
-// test/unit/network/network-adapters/network-adapter.acceptance.ts.
+// The interface that carries messages between the members of a room, whether in memory, over a BroadcastChannel,
+// through a relay or over libp2p. Every implementation must pass network-adapter.acceptance.ts in the unit tests.
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 
 /** 256 KiB: the largest data channel message that Chromium and Firefox accept. Larger data needs a stream. */
 export const adapterMessageBytesMax = 262_144
-/** A class of sixty, with a second tab each. */
+/** A class of 60, with two tabs each. */
 export const adapterPeersMax = 128
 
-/** How the messages of a peer travel: `direct`, `others`, or the name of the signaling adapter that tunnels the data: `tabs`, `relay`, `invitation`, `member`. */
+/**
+ * How a peer's messages travel: `direct` or `turn` over WebRTC, `others` without a connection, or else the name of the
+ * signaling adapter that tunnels them: `tabs`, `relay`, `invitation` or `member`.
+ */
 export type PeerRoute = string
 
 export const directRoute: PeerRoute = 'direct'
+/** A WebRTC connection through a TURN server. The dialer treats it as `directRoute`, since ICE chooses between them. */
+export const turnRoute: PeerRoute = 'turn'
 /** No connection: broadcasts are forwarded by other members, and a message to the peer opens a connection. */
 export const viaOtherPeers: PeerRoute = 'others'
-/** A connection that is tunnelled through a member with which both peers are connected. */
+/** A tunnel through a member that both peers are connected to. */
 export const viaMember: PeerRoute = 'member'
 
-/** Up to thirteen members form a full mesh, with twelve connections each: nobody is reached `viaOtherPeers`. */
+/** Up to 13 members form a full mesh, so that none is reached `viaOtherPeers`. */
 export const fullMeshNeighboursMax = 12
 
 /** Whether to open a connection to a discovered peer: in any case, if the room's topology calls for it, or not at all. */
@@ -29,8 +33,6 @@ export interface NetworkAdapterListener {
   receive(from: PeerId, bytes: Uint8Array): void
   /** Called with all other members whenever they change. */
   peersChanged(peers: readonly PeerId[]): void
-  /** Asks an adapter that has `accept` to deliver only as much as key exchanges need from peers that are not accepted. */
-  readonly requiresAcceptance?: boolean
 }
 
 /**
@@ -50,9 +52,7 @@ export interface NetworkAdapter {
   peers(): readonly PeerId[]
   /** A returned promise asks the caller to wait before sending more to this peer. */
   send(to: PeerId, bytes: Uint8Array): Promise<void> | undefined
-  /** See `requiresAcceptance`. It takes effect before what is sent next arrives, and lasts while the peer is listed. */
-  acceptPeer?(peer: PeerId): void
-  /** Starts to send and receive; the returned function closes the adapter. An adapter is open once at a time. */
+  /** Starts the adapter, and returns a function that closes it. It must be closed before it is opened again. */
   open(listener: NetworkAdapterListener): () => void
 }
 
@@ -71,7 +71,7 @@ export interface SessionAdapter<Session> extends NetworkAdapter {
   session(): Session | null
 }
 
-/** Makes an adapter of a class whose instance is one session: the time from opening the adapter to closing it. */
+/** Builds an adapter from a session object, which lives from each `open` until the matching close. */
 export function sessionAdapter<Session extends AdapterSession>(
   self: PeerId,
   messageBytesMax: number,

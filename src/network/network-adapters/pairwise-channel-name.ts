@@ -1,4 +1,4 @@
-// Name of the BroadcastChannel between two tabs, the same from either side.
+// The name of the BroadcastChannel between two tabs. Both sides compute the same one.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 

@@ -1,27 +1,38 @@
-// Wire schemas of the messages between a relay and its clients. Each room uses one libp2p stream.
+// The protocol between a relay and its clients. A client names its room in the WebSocket's URL, and joins it by opening
+// the connection's only libp2p stream.
 
 import { bytesOf, type Infer, list, peer, variantOf } from '../../engine/core/schema.ts'
 import { adapterMessageBytesMax, adapterPeersMax } from './network-adapter.ts'
 
-export const relayProtocol = '/tabswarm/relay/1.0.0'
-export const roomIdBytes = 32
-/** An adapter message with the ids of its sender and its receiver. */
+export const relayProtocol = '/tabswarm/relay/2.0.0'
+/** Leaves room for a peer ID next to the largest adapter message. */
 export const relayMessageBytesMax = adapterMessageBytesMax + 512
 
-/** The sender is not included: noise authenticated it when the connection opened. */
+/**
+ * Adds the room to a relay's URL, where a load balancer can route by it. URLs end up in access logs, so this must be
+ * the rendezvous ID, which does not depend on the password.
+ */
+export function urlOfRoom(relayUrl: string, rendezvousId: string): string {
+  const url = new URL(relayUrl)
+  url.searchParams.set('room', rendezvousId)
+  return url.href
+}
+
+/** Returns null unless the URL names exactly one room: with two, a load balancer and the relay could disagree. */
+export function roomIdInUrl(url: string): string | null {
+  const rooms = new URLSearchParams(/\?(.*)/.exec(url)?.[1]).getAll('room')
+  return rooms.length === 1 && /^[0-9a-f]{64}$/.test(rooms[0]!) ? rooms[0]! : null
+}
+
+/** Messages do not name their sender, because the Noise handshake has already authenticated it. */
 export const relayClientMessage = variantOf({
-  join: { roomId: bytesOf(roomIdBytes) },
   message: { to: peer, bytes: bytesOf(adapterMessageBytesMax) },
-  /** Sent before `join`: this client wants only as much as key exchanges need from members that it has not accepted. */
-  requireAcceptance: {},
-  /** Lasts until one of the two leaves. */
-  accept: { peer },
-  /** Answered with `pong`, unless other messages are on their way. Browsers do not show a page the pings of a WebSocket. */
+  /** Browsers hide WebSocket pings from the page, so clients need their own to detect a dead relay. */
   ping: {},
 })
 
 export const relayServerMessage = variantOf({
-  /** The first message. */
+  /** Sent first, to confirm that the client has joined. */
   members: { peers: list(peer, adapterPeersMax) },
   joined: { peer },
   left: { peer },

@@ -1,8 +1,8 @@
-// Network adapter through a relay server. While it is open it reconnects to the relay whenever the connection is lost.
+// A network adapter that reaches peers through a relay, and reconnects whenever the connection drops.
 
 import type { Connection, Stream, StreamMessageEvent } from '@libp2p/interface'
-import { fromHex } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { backoffMs } from '../async/backoff.ts'
 import { deadline } from '../async/deadline.ts'
 import { Semaphore } from '../async/semaphore.ts'
 import { sleep } from '../async/sleep.ts'
@@ -26,36 +26,30 @@ import {
 } from './relay-protocol.ts'
 
 const joinTimeoutMs = 8000
-/** A relay that restarts is reconnected within two and a half seconds. */
-const reconnectDelaysMs = [100, 250, 500, 1000, 2000] as const
-/** Doubles with each refused join: all rooms of a network share its rates at the relay, which a displaced class would use up. */
-const refusedDelayMsMin = 250
-const refusedDelayMsMax = 30_000
-/** Spreads the reconnections of a whole class. */
+/** The low maximum lets a class reconnect within seconds of a relay's restart. */
+const reconnectBackoff = { firstMs: 100, maxMs: 2000 }
+/** Keeps a whole class from reconnecting at the same instant. */
 const reconnectJitter = 0.25
-/** A relay that has sent nothing for this long is pinged: it may hang, or the path to it may be gone. */
+/** A relay that has been silent for this long is pinged. */
 export const keepAliveIntervalMs = 4000
 export const unansweredKeepAlivesMax = 2
-/** More than a room has: arrivals can overtake hundreds of departures, and are listed after them. */
+/** Larger than a room, because join notices can overtake leave notices in the relay's queue. */
 const knownPeersMax = 8 * adapterPeersMax
 
 export interface RelayAdapterOptions {
   readonly self: PeerId
-  /** See room/keys.ts. */
-  readonly rendezvousId: string
+  /** Dials the relay. The URL names the room; see `urlOfRoom`. */
   readonly connect: (signal: AbortSignal) => Promise<Connection>
-  /** Shared by the adapters of a room: a lock for each relay that is in use, by its id. */
+  /** Locks by relay ID, shared by all of a room's relay adapters. */
   readonly relayLocks?: Map<string, Semaphore>
-  /** Null when the relay is joined; otherwise the error. */
+  /** Called with null after joining, and with the reason after a failure. */
   readonly onStatus?: (error: string | null) => void
 }
 
 export function relayAdapter(options: RelayAdapterOptions): NetworkAdapter {
-  const adapter = sessionAdapter(options.self, adapterMessageBytesMax, listener => new RelaySession(options, listener))
-  return { ...adapter, acceptPeer: peer => adapter.session()?.accept(peer) }
+  return sessionAdapter(options.self, adapterMessageBytesMax, listener => new RelaySession(options, listener))
 }
 
-/** One open adapter, with its reconnection loop. */
 class RelaySession {
   readonly #options: RelayAdapterOptions
   readonly #listener: NetworkAdapterListener
@@ -77,40 +71,34 @@ class RelaySession {
     return this.#peers.has(to) ? this.#sendToRelay({ type: 'message', to, bytes }) : undefined
   }
 
-  accept(peer: PeerId): void {
-    void this.#sendToRelay({ type: 'accept', peer })
-  }
-
   close(): void {
     this.#closed.abort()
     this.#peers.clear()
-    this.#stream?.close().catch(() => {}) // the relay closed it first
+    this.#stream?.close().catch(() => {}) // The relay may have closed it first.
     this.#stream = null
   }
 
   #sendToRelay(message: RelayClientMessage): Promise<void> | undefined {
-    if (this.#stream === null) return // not connected: the message is lost, as on any network
+    if (this.#stream === null) return // While disconnected, messages are lost.
     return sendWithBackpressure(this.#stream, withLengthPrefix(encodeWithSchema(relayClientMessage, message)))
   }
 
   async #reconnectForever(): Promise<void> {
-    let refusedDelayMs = 0
-    for (let tries = 0; !this.#closed.signal.aborted; tries++) {
+    for (let failures = 1; !this.#closed.signal.aborted; failures++) {
       try {
-        if (await this.#joinOnce()) tries = refusedDelayMs = 0
-        else refusedDelayMs = Math.min(2 * refusedDelayMs || refusedDelayMsMin, refusedDelayMsMax)
+        if (await this.#joinOnce()) failures = 1
         this.#options.onStatus?.('the relay closed the connection')
       } catch (error) {
         if (!this.#closed.signal.aborted) this.#options.onStatus?.((error as Error).message)
       }
-      const baseMs = Math.max(reconnectDelaysMs[tries] ?? reconnectDelaysMs.at(-1)!, refusedDelayMs)
+      const baseMs = backoffMs(failures, reconnectBackoff)
       await sleep(baseMs * (1 + reconnectJitter * Math.random()), this.#closed.signal)
     }
   }
 
   /**
-   * Resolves when the connection ends, to whether the room was joined; rejects if none opens. URLs that lead to the same relay take
-   * turns: there, their sessions would replace each other forever.
+   * Runs one connection until it ends, and returns whether it joined the room. URLs that lead to the same relay take
+   * turns, because their sessions would otherwise keep replacing each other.
    */
   async #joinOnce(): Promise<boolean> {
     const { connect, relayLocks } = this.#options
@@ -137,7 +125,7 @@ class RelaySession {
   async #runSession(connection: Connection): Promise<boolean> {
     const stream = await this.#withinJoinTimeout(signal => connection.newStream(relayProtocol, { signal }))
     if (this.#closed.signal.aborted) return false
-    if (stream.status !== 'open') return false // it has ended already, and will not report that again
+    if (stream.status !== 'open') return false // It has already closed, and will fire no event.
     let hasJoined = false
     const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
     const ended = new Promise<void>(resolve => {
@@ -153,8 +141,6 @@ class RelaySession {
       }
     })
     this.#stream = stream
-    if (this.#listener.requiresAcceptance) void this.#sendToRelay({ type: 'requireAcceptance' })
-    void this.#sendToRelay({ type: 'join', roomId: fromHex(this.#options.rendezvousId) })
     const stopKeepAlive = this.#keepAlive(stream, connection)
     await ended
     stopKeepAlive()
@@ -165,14 +151,14 @@ class RelaySession {
     return hasJoined
   }
 
-  /** Counts checks, not time: a page that was suspended has not read the answers yet. Returns the function that stops it. */
+  /** Counts checks rather than elapsed time, because a page that was suspended has not read the pongs yet. */
   #keepAlive(stream: Stream, connection: Connection): () => void {
     let silentCount = 0
     stream.addEventListener('message', () => (silentCount = 0))
     const check = () => {
       if (silentCount > unansweredKeepAlivesMax) return connection.abort(new Error('the relay does not answer'))
       if (silentCount++ > 0) void this.#sendToRelay({ type: 'ping' })
-      cancel = startTimeout(keepAliveIntervalMs, check) // an interval that is late would fire twice in a row
+      cancel = startTimeout(keepAliveIntervalMs, check) // A late interval could fire twice in a row.
     }
     let cancel = startTimeout(keepAliveIntervalMs, check)
     return () => cancel()
@@ -187,9 +173,9 @@ class RelaySession {
     }
   }
 
-  /** Returns whether the message confirms that the relay was joined. */
+  /** Returns true if the message confirms the join. */
   #handleMessage(stream: Stream, bytes: Uint8Array): boolean {
-    if (stream !== this.#stream) return false // from a previous connection
+    if (stream !== this.#stream) return false
     const message = decodeOrNull(relayServerMessage, bytes, 'relay')
     if (message === null) throw new Error('malformed message from the relay')
     if (message.type === 'pong') return false

@@ -1,5 +1,5 @@
-// Content of the events that the members of a room exchange over Nostr relays. It is encrypted with a key that depends on
-// the name of the room, so that relays see neither peer ids nor how many people are in it, unless they guess the name.
+// The content of our Nostr events. It is encrypted with a key derived from the room's name, so a relay that has not
+// guessed the name sees no peer IDs.
 
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
 import { hkdfSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
@@ -16,8 +16,8 @@ export const messagesPerEventMax = 32
 const nonceBytes = 24
 
 /**
- * `page` is the public key of the page that the messages are for: a peer that reloads its page gets another. `signature`
- * proves that the page of the sender belongs to `from`.
+ * `page` is the recipient's Nostr key, which changes on every reload. `signature` proves that the sender's Nostr key
+ * belongs to `from`.
  */
 const envelope = variantOf({
   announcement: { from: peer, signature: bytesOf(signatureBytes), isResponse: bool },
@@ -33,7 +33,7 @@ const envelope = variantOf({
 export type Envelope = Infer<typeof envelope>
 
 export class EnvelopeCodec {
-  /** Public name of the meeting point. */
+  /** The public tag under which the room's events are published. */
   readonly topic: string
   readonly #key: Uint8Array
 
@@ -42,7 +42,7 @@ export class EnvelopeCodec {
     this.#key = hkdfSha256({ secret: fromHex(rendezvousId), purpose: utf8Encode('tabswarm nostr content 1') })
   }
 
-  /** Bound to the key of its event: or any subscriber could publish copies, whose signatures all members would verify. */
+  /** Binds the content to its author's key, so that nobody else can republish it. */
   encode(content: Envelope, pubkey: string): string {
     const nonce = crypto.getRandomValues(new Uint8Array(nonceBytes))
     const encrypted = xchacha20poly1305(this.#key, nonce, utf8Encode(pubkey)).encrypt(
@@ -51,7 +51,7 @@ export class EnvelopeCodec {
     return toBase64Url(concatBytes(nonce, encrypted))
   }
 
-  /** Null for events of others on the same topic. */
+  /** Returns null for events that were not encrypted for this room. */
   decode({ content, pubkey }: Pick<NostrEvent, 'content' | 'pubkey'>): Envelope | null {
     const bytes = fromBase64Url(content)
     if (bytes.length <= nonceBytes) return null

@@ -1,8 +1,8 @@
-// Clock for the times of Nostr events: that of this computer, corrected once the page's server has told the time.
+// The clock for Nostr timestamps: the local one, corrected once the page's server has reported its time.
 
-/** Events further from now can be replays. Relays accept clocks from a minute behind to 15 minutes ahead. */
+/** Events further off may be replays. Relays accept timestamps from 1 minute behind to 15 minutes ahead. */
 export const eventAgeMsMax = 17 * 60_000
-/** Half of what relays accept. A smaller offset can be the delay of the server's response. */
+/** Half of what relays accept. A smaller offset may just be network delay. */
 export const toleratedOffsetMs = 30_000
 
 export class EventClock {
@@ -13,7 +13,7 @@ export class EventClock {
     return Date.now() + (this.#offsetMs ?? 0)
   }
 
-  /** True if the clock was wrong. */
+  /** Returns true if the local clock was wrong. */
   correct(offsetMs: number): boolean {
     const wasWrong = Math.abs(offsetMs) > toleratedOffsetMs
     this.#offsetMs = wasWrong ? offsetMs : 0

@@ -1,5 +1,4 @@
-// Events of the Nostr protocol (NIP-01), as far as signaling needs them: one kind that relays forward but do not store,
-// and one tag with the topic.
+// The part of Nostr (NIP-01) that signaling needs: one ephemeral event kind, and one tag for the topic.
 
 import { schnorr } from '@noble/curves/secp256k1.js'
 import { sha256Hex } from '../../algorithms/crypto/hash.ts'
@@ -21,7 +20,7 @@ export interface NostrEvent {
   readonly sig: string
 }
 
-/** Creates the events of one page, which has a key of its own, so that relays cannot recognize the user. */
+/** Signs one page's events with a throwaway key, so that relays cannot recognize a returning user. */
 export class EventAuthor {
   readonly #secretKey = schnorr.utils.randomSecretKey()
   readonly publicKey = toHex(schnorr.getPublicKey(this.#secretKey))
@@ -35,19 +34,19 @@ export class EventAuthor {
   }
 }
 
-/** A relay that knows the name of the room could otherwise say that others leave, or number messages for them. */
+/** Without this check, a relay that knows the room's name could forge other pages' events. */
 export function isSignedByAuthor(event: NostrEvent): boolean {
   try {
     return schnorr.verify(fromHex(event.sig), fromHex(event.id), fromHex(event.pubkey))
   } catch {
-    return false // not hexadecimal digits, or not of a valid length
+    return false // Malformed hex, or the wrong length.
   }
 }
 
 export const eventIdOf = ({ pubkey, created_at, kind, tags, content }: Omit<NostrEvent, 'id' | 'sig'>): string =>
   sha256Hex(utf8Encode(JSON.stringify([0, pubkey, created_at, kind, tags, content])))
 
-/** With another id, a changed copy could be taken for the event itself. */
+/** Also checks the ID, or a modified copy could pass as a duplicate of the real event. */
 export function isNostrEvent(value: unknown): value is NostrEvent {
   const event = value as Partial<NostrEvent> | null
   return (

@@ -1,5 +1,5 @@
-// Introductions reach only the neighbours of neighbours, and the topology of a large room is wider than that. So each member also
-// stays connected with the hosts: then all discover the same members, and can signal to each of them.
+// Keeps every member of a large room connected to the hosts. Introductions reach only two hops, so this gives any two
+// members a common neighbor to signal through.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
@@ -8,7 +8,7 @@ import { fullMeshNeighboursMax } from '../network-adapters/network-adapter.ts'
 import type { Room } from '../room/room.ts'
 import { hostsAmong } from './rendezvous-hosts.ts'
 
-/** Any message opens a connection, and keeps it for a minute. A host that is not introduced yet is, once a neighbour has connected with it. */
+/** Any message opens a connection and keeps it for a minute, so an empty one is enough. */
 export function stayConnectedWithHosts(room: Room, introducedPeers: () => readonly PeerId[]): void {
   const channel = room.channel('tabswarm hosts')
   const stop = startInterval(connectionLifetimeMsMin / 2, () => {

@@ -1,4 +1,4 @@
-// The pages of other peers that have been seen on the Nostr relays, by their public keys, in limited memory.
+// A bounded table of the pages seen on the Nostr relays, by Nostr key.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
@@ -9,12 +9,12 @@ import type { RemotePage } from './remote-page.ts'
 const pagesMax = 2 * adapterPeersMax
 
 export class KnownPages {
-  /** The latest heard last. */
+  /** Least recently heard first. */
   readonly #pages = new Map<string, RemotePage>()
-  /** Their announcements can arrive later, as relays reorder events. */
+  /** Pages that have left. Relays reorder events, so their announcements can still arrive. */
   readonly #left = new Set<string>()
   readonly #changed: () => void
-  /** Above the numbers of all batches to evicted pages: one that is heard again ignores those that it has seen. */
+  /** Higher than any batch number sent to an evicted page, which would ignore a repeated number if it came back. */
   #firstBatchNumber = 0
 
   constructor(changed: () => void) {
@@ -25,7 +25,7 @@ export class KnownPages {
     return this.#pages.has(publicKey)
   }
 
-  /** However long ago it was heard. */
+  /** Includes expired pages. */
   hasPageOf(peer: PeerId): boolean {
     return [...this.#pages.values()].some(page => page.peer === peer)
   }
@@ -38,7 +38,7 @@ export class KnownPages {
     return [...new Set(this.recent().map(({ peer }) => peer))]
   }
 
-  /** To be called with each event. Null if the page has left, or has used another id. */
+  /** Call this for each event. Returns null if the page has left, or has used another peer ID before. */
   record(publicKey: string, peer: PeerId, create: (firstBatchNumber: number) => RemotePage): RemotePage | null {
     const known = this.#pages.get(publicKey)
     if (this.#left.has(publicKey) || (known !== undefined && known.peer !== peer)) return null
@@ -61,7 +61,7 @@ export class KnownPages {
     for (const [publicKey, page] of this.#pages) if (isRemoved(page)) this.#remove(publicKey)
   }
 
-  /** Reports no change. */
+  /** Does not call `changed`. */
   clear(): void {
     for (const page of this.#pages.values()) page.close()
     this.#pages.clear()

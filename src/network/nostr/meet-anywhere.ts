@@ -1,5 +1,5 @@
-// Meeting without a server of one's own: newcomers find a member over public Nostr relays, and the members introduce them to
-// each other.
+// Meeting without your own server. A newcomer finds one member over public Nostr relays, and members introduce it to
+// the rest.
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -27,7 +27,7 @@ export interface MeetAnywhereOptions {
 
 export interface MeetingAnywhere {
   readonly signalingAdapters: readonly SignalingAdapter[]
-  /** To be called with the room whose members meet. */
+  /** Call this once the room exists. */
   start(room: Room): void
 }
 

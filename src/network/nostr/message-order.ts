@@ -1,10 +1,10 @@
-// Restores the order of one sender's messages, which Nostr relays reorder and repeat. A message that does not arrive in
-// time is skipped.
+// Restores the order of one sender's messages, which Nostr relays reorder and duplicate. A message that does not arrive
+// in time is skipped.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
 
 export const missingMessageTimeoutMs = 1500
-/** More means that the sender ignores its own order. */
+/** Further out-of-order messages are dropped. */
 export const waitingMessagesMax = 64
 
 export class MessageOrder<Message> {
@@ -20,7 +20,7 @@ export class MessageOrder<Message> {
   receive(number: number, message: Message): void {
     if (number < this.#next || (number > this.#next && this.#waiting.size === waitingMessagesMax)) return
     this.#waiting.set(number, message)
-    if (number === this.#next || this.#cancelSkip === null) this.#deliverNext() // others must not restart the timeout
+    if (number === this.#next || this.#cancelSkip === null) this.#deliverNext() // Later messages do not restart the timeout.
   }
 
   close(): void {

@@ -1,10 +1,10 @@
-// Network adapter over public Nostr relays, for signaling between the visitors of a page without a server of its own.
+// A network adapter over public Nostr relays, used only for signaling.
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
+import { TokenBucket } from '../limits/rate-limiter.ts'
 import {
   type NetworkAdapter,
   type NetworkAdapterListener,
@@ -13,13 +13,6 @@ import {
 import { announcementDelaysMs, nextAnnouncementDelayMs, responseDelayMs } from './announcement-times.ts'
 import { type Envelope, EnvelopeCodec, signalingMessageBytesMax } from './envelope.ts'
 import { EventClock } from './event-clock.ts'
-import {
-  announcementsPerMinuteMax,
-  costOf,
-  messageEventsPerMinuteMax,
-  perMinute,
-  verificationRate,
-} from './event-rates.ts'
 import { EventAuthor, isSignedByAuthor, type NostrEvent } from './events.ts'
 import { KnownPages } from './known-pages.ts'
 import { isPageOf, type SignedPage, signPage } from './page-signature.ts'
@@ -27,8 +20,15 @@ import { RelayPool } from './relay-pool.ts'
 import { latestPages, type MessageBatch, RemotePage } from './remote-page.ts'
 import { HostElection, hostsAmong, hostTimeoutMs, lingerMs } from './rendezvous-hosts.ts'
 
-/** Of a peer, the latest. More than one: a relay can repeat the announcement of a closed page whose clock was ahead. */
+/**
+ * Messages go to a peer's newest few pages, because the newest timestamp may belong to a closed page with a fast clock.
+ */
 const addressedPagesMax = 3
+/** Public relays block clients that publish too much. One response serves all newcomers, so a few are enough. */
+const announcementsPerMinuteMax = 30
+const messageEventsPerMinuteMax = 90
+
+const perMinute = (capacity: number) => new TokenBucket({ perSecond: capacity / 60, capacity, nowMs: 0 })
 
 export interface NostrAdapterOptions {
   readonly self: PeerId
@@ -43,9 +43,9 @@ export interface NostrAdapterOptions {
 }
 
 export interface NostrAdapter extends NetworkAdapter {
-  /** To be called with the other members of the room whenever they change. */
+  /** Call this whenever the room's other members change. */
   setMembers(members: readonly PeerId[]): void
-  /** Skips the delay after which failed relays are tried again. */
+  /** Retries failed relays without delay. */
   retryNow(): void
 }
 
@@ -69,7 +69,6 @@ class NostrSession {
   readonly #clock = new EventClock()
   readonly #announcementRate = perMinute(announcementsPerMinuteMax)
   readonly #messageRate = perMinute(messageEventsPerMinuteMax)
-  readonly #verificationRate = new RateLimiter<string>(verificationRate)
   readonly #pages = new KnownPages(() => this.#pagesChanged())
   readonly #election: HostElection
   #pool: RelayPool | null = null
@@ -95,7 +94,7 @@ class NostrSession {
     void options.clockOffsetMs.then(offsetMs => this.#correctClock(offsetMs))
   }
 
-  /** Hosts connect with everybody, others only with hosts and with those who write to them. */
+  /** Hosts list everyone. Other pages list only the hosts and the peers that have written to them. */
   peers(): PeerId[] {
     if (this.#pool === null) return []
     const heard = this.#pages.recentPeers()
@@ -135,7 +134,7 @@ class NostrSession {
     const wasWrong = this.#clock.correct(offsetMs)
     this.#pages.removeAll(({ createdAtS }) => !this.#clock.isCurrent(createdAtS))
     if (!wasWrong || this.#announcementCount === 0) return
-    // Relays that refused the wrong time are retired, and peers that received it may have forgotten this page.
+    // Start over with a new key, since relays and peers may have rejected our earlier timestamps.
     this.#closePage()
     this.#author = new EventAuthor()
     void this.#openPage()
@@ -153,7 +152,7 @@ class NostrSession {
     this.#pages.clear()
   }
 
-  /** Only hosts stay. */
+  /** Only hosts and pages that are still alone stay on the relays. */
   #joinOrLeaveRelays(): void {
     if (this.#election.isAlone || this.#election.isHost) {
       this.#cancelLeaving?.()
@@ -171,7 +170,7 @@ class NostrSession {
       topic: this.#codec.topic,
       openWebSocket,
       onStatus,
-      received: (event, url) => this.#receive(event, url),
+      received: event => this.#receive(event),
       opened: () =>
         this.#scheduleAnnouncement(Math.max(0, this.#announcedMs + announcementDelaysMs[1] - performance.now())),
     })
@@ -198,7 +197,7 @@ class NostrSession {
     if (isFirstAnnouncement || this.#election.isFirstOnRelays) this.#publishAnnouncement(false)
     this.#announcedMs = performance.now()
     this.#scheduleAnnouncement(nextAnnouncementDelayMs(++this.#announcementCount, !this.#election.isAlone))
-    this.#listener.peersChanged(this.peers()) // some have expired, and others are tried now
+    this.#listener.peersChanged(this.peers()) // Peers expire, and the number of hosts grows, with time.
   }
 
   #publishAnnouncement(isResponse: boolean): void {
@@ -212,12 +211,11 @@ class NostrSession {
     this.#pool.publish(this.#author.create({ topic: this.#codec.topic, content, createdAtMs: this.#clock.nowMs }))
   }
 
-  #receive(event: NostrEvent, url: string): boolean {
+  #receive(event: NostrEvent): boolean {
     const message = this.#clock.isCurrent(event.created_at) ? this.#codec.decode(event) : null
     if (message === null || message.from === this.#options.self) return false
     if (message.type === 'messages' && message.page !== this.#author.publicKey) return false
-    const cost = costOf(message, { isPageKnown: this.#pages.has(event.pubkey) })
-    if (!this.#verificationRate.take(url, cost, performance.now()) || !isSignedByAuthor(event)) return false
+    if (!isSignedByAuthor(event)) return false
     void this.#handle(event, message)
     return true
   }
@@ -226,7 +224,7 @@ class NostrSession {
     const { pubkey } = event
     if (message.type === 'leaving') return this.#pages.recordLeaving(pubkey)
     if (!this.#pages.has(pubkey) && !(await isPageOf(message.from, this.#pageWith(pubkey), message.signature))) return
-    if (this.#pool === null) return // possibly since the signature was checked
+    if (this.#pool === null) return // We may have left during the signature check.
     if (message.type === 'announcement') this.#handleAnnouncement(event, message)
     else this.#recordPage(event, message.from)?.receive(message)
   }

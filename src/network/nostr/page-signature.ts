@@ -1,5 +1,5 @@
-// Signature of a page: proves that its Nostr key belongs to a peer of this room. Without it, anybody could publish the
-// encrypted content of another page's events under a key of their own, and receive the messages to that peer.
+// Proves that a page's Nostr key belongs to a peer. Without it, anyone could announce that peer's ID and receive its
+// messages.
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../engine/core/ids.ts'

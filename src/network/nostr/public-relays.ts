@@ -1,9 +1,9 @@
-// Public Nostr relays, and the choice of those on which the members of a room meet.
+// The default Nostr relays, and how a room chooses among them.
 
 import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../engine/core/bytes.ts'
 
-/** They accept ephemeral events from anybody. Some disappear every year; four suffice. */
+/** These accept ephemeral events from anyone. A few disappear every year, and a room needs only four. */
 export const publicNostrRelays: readonly string[] = [
   'wss://bucket.coracle.social',
   'wss://chorus.pjv.me',

@@ -1,4 +1,4 @@
-// Connection to one Nostr relay: publishes events, and subscribes to those of one topic.
+// A connection to one Nostr relay, which publishes events and subscribes to one topic.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { parseUntrustedJson } from '../encoding/untrusted-json.ts'
@@ -6,13 +6,16 @@ import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../message-ports/web-socket.ts'
 import { contentLengthMax, isNostrEvent, type NostrEvent, signalingKind, topicTag } from './events.ts'
 
-/** An `interrupted` connection had worked. A relay has `refused` for now, as at its rate limit, or `excluded` this page by a policy. */
+/**
+ * `interrupted`: a working connection dropped. `refused`: a temporary refusal, such as a rate limit. `excluded`: a
+ * refusal by policy.
+ */
 export type RelayFailure = 'unreachable' | 'interrupted' | 'refused' | 'excluded'
 
 export interface RelayConnectionListener {
   opened(): void
   received(event: NostrEvent): void
-  /** The relay has accepted an event of this page. Some never say so. */
+  /** The relay accepted one of our events. Some relays never acknowledge. */
   acknowledged(): void
   /** The connection failed or ended, or the relay refuses to serve this page. Called once. */
   ended(reason: string, failure: RelayFailure): void
@@ -29,10 +32,10 @@ export interface RelayConnectionOptions {
 const connectTimeoutMs = 10_000
 /** A connection that was open for this long has worked. */
 export const stableMs = 10_000
-/** Prefixes of NIP-01 and NIP-42 that name a policy. */
+/** The NIP-01 and NIP-42 prefixes that indicate a policy. */
 const policyPattern = /^(pow|blocked|restricted|auth-required):/
 const subscription = 'room'
-/** An event with its quotation marks escaped, and the fields around its content. */
+/** Leaves room for JSON escaping and the event's other fields. */
 const messageLengthMax = 2 * contentLengthMax
 
 export class RelayConnection {
@@ -47,7 +50,7 @@ export class RelayConnection {
     try {
       this.#socket = openWebSocket(url)
     } catch (error) {
-      // Not at once: the caller has yet to store this connection.
+      // Deferred, because the caller has not stored this connection yet.
       this.#cancelTimeout = startTimeout(0, () => this.#end(`the connection could not be opened: ${error}`))
       return
     }
@@ -60,7 +63,7 @@ export class RelayConnection {
       listener.opened()
     })
     this.#socket.addEventListener('message', ({ data }) => this.#receive(data))
-    this.#socket.addEventListener('error', () => {}) // a close event follows
+    this.#socket.addEventListener('error', () => {}) // A close event follows.
     this.#socket.addEventListener('close', () => {
       const hasWorked = this.#openedMs !== null && performance.now() - this.#openedMs >= stableMs
       this.#end('the connection was closed', hasWorked ? 'interrupted' : 'unreachable')

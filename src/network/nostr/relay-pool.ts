@@ -1,6 +1,7 @@
-// Pool of connections to the first relays of a ranking. A relay that fails or refuses is replaced by the next one, until it
-// works again: newcomers look for this page on the first relays.
+// Keeps connections to the top-ranked Nostr relays. The next one stands in for a relay that fails, but only until it
+// recovers, because newcomers look for us on the top-ranked ones.
 
+import { backoffMs } from '../async/backoff.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import type { WebSocketFactory } from '../libp2p/web-socket-transport.ts'
 import { addAsLatest } from '../limits/least-recently-used.ts'
@@ -12,9 +13,9 @@ import { RelayConnection, type RelayFailure } from './relay-connection.ts'
 export const connectedRelaysMax = 4
 /** A relay that failed or refused is left alone for this long. */
 export const retiredMs = 60_000
-/** After a connection that had worked, the delay begins with this, and grows with the outage: this computer may be offline. */
+/** A relay that was working is retried sooner, since the outage may be on our side. */
 export const reconnectDelayMs = 5000
-/** Each relay delivers the same events. */
+/** For deduplication, since every relay delivers the same events. */
 export const seenEventsMax = 1024
 
 export interface RelayPoolOptions {
@@ -22,10 +23,10 @@ export interface RelayPoolOptions {
   readonly topic: string
   readonly openWebSocket: WebSocketFactory
   /** Returns whether the event is accepted. Further copies of an accepted one are dropped. */
-  readonly received: (event: NostrEvent, url: string) => boolean
-  /** A relay can be used: events published before did not reach it. */
+  readonly received: (event: NostrEvent) => boolean
+  /** A relay has connected. It missed the events that were published earlier. */
   readonly opened: () => void
-  /** Null when the relay can be used; otherwise why not. */
+  /** Called with null when the relay connects, and with the reason when it fails. */
   readonly onStatus: (url: string, error: string | null) => void
 }
 
@@ -33,12 +34,16 @@ export class RelayPool {
   readonly #options: RelayPoolOptions
   #ranked: readonly string[]
   readonly #connections = new Map<string, RelayConnection>()
-  /** Retired relays, with the cancellation of their return. */
+  /** Relays that we are avoiding for now, each with a function that cancels its retry timer. */
   readonly #retired = new Map<string, () => void>()
-  readonly #interruptedMs = new Map<string, number>()
-  /** Relays that have accepted an event. Newcomers can use them, even if they block this page, as after a flood that it has answered. */
+  /** Consecutive failures of each relay since a working connection to it dropped. */
+  readonly #outages = new Map<string, number>()
+  /**
+   * Relays that have accepted an event. They keep their rank even if they block us later, since newcomers still use
+   * them.
+   */
   readonly #proven = new Set<string>()
-  /** Ids of accepted events only, or a relay could hide an event by sending it first with a false signature. */
+  /** Only accepted events count as seen, or a relay could suppress one by sending it first with a bad signature. */
   readonly #seen = new Set<string>()
 
   constructor(options: RelayPoolOptions) {
@@ -51,7 +56,7 @@ export class RelayPool {
     for (const connection of this.#connections.values()) connection.publish(event)
   }
 
-  /** For a change of this computer's network. */
+  /** Call this when the local network changes. */
   retryNow(): void {
     this.#endRetirements()
     this.#connect()
@@ -81,7 +86,7 @@ export class RelayPool {
           onStatus(url, null)
           opened()
         },
-        received: (event: NostrEvent) => this.#receive(event, url),
+        received: (event: NostrEvent) => this.#receive(event),
         acknowledged: () => this.#proven.add(url),
         ended: (reason: string, failure: RelayFailure) => this.#retire(url, reason, failure),
       }
@@ -98,15 +103,16 @@ export class RelayPool {
 
   #retire(url: string, reason: string, failure: RelayFailure): void {
     this.#connections.delete(url)
-    // It would accept the connection again, and displace a relay that works.
+    // Rank it last, or it would keep accepting our connection and displacing a relay that works.
     if (failure === 'excluded' && !this.#proven.has(url))
       this.#ranked = [...this.#ranked.filter(other => other !== url), url]
-    if (failure === 'interrupted') this.#interruptedMs.set(url, performance.now())
-    else if (failure !== 'unreachable') this.#interruptedMs.delete(url)
-    const outageMs = performance.now() - (this.#interruptedMs.get(url) ?? Number.NEGATIVE_INFINITY)
+    const earlier = failure === 'unreachable' ? this.#outages.get(url) : failure === 'interrupted' ? 0 : undefined
+    if (earlier === undefined) this.#outages.delete(url)
+    else this.#outages.set(url, earlier + 1)
+    const delayMs = backoffMs(this.#outages.get(url) ?? Infinity, { firstMs: reconnectDelayMs, maxMs: retiredMs })
     this.#retired.set(
       url,
-      startTimeout(Math.min(Math.max(reconnectDelayMs, outageMs / 2), retiredMs), () => {
+      startTimeout(delayMs, () => {
         this.#retired.delete(url)
         this.#connect()
       }),
@@ -115,8 +121,8 @@ export class RelayPool {
     this.#connect()
   }
 
-  #receive(event: NostrEvent, url: string): void {
+  #receive(event: NostrEvent): void {
     if (this.#seen.has(event.id)) return
-    if (this.#options.received(event, url)) addAsLatest(this.#seen, event.id, seenEventsMax)
+    if (this.#options.received(event)) addAsLatest(this.#seen, event.id, seenEventsMax)
   }
 }

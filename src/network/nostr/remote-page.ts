@@ -1,14 +1,14 @@
-// One page of another peer, as seen over Nostr relays: collects the messages to it into few events, and restores the order
-// of those from it.
+// Another peer's page on the Nostr relays. Batches the messages to it into few events, and reorders the messages from
+// it.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { messagesPerEventMax } from './envelope.ts'
 import { MessageOrder } from './message-order.ts'
 
-/** Offer and candidates of a connection fit into one event. */
+/** Long enough for an offer and its candidates to share one event. */
 export const batchDelayMs = 150
-/** An event that exceeds this by the largest message still has less than 8 kB of text, which relays accept. */
+/** Even with one more full-size message, the event stays under the 8 kB that relays accept. */
 const batchBytesMax = 2048
 
 export interface MessageBatch {
@@ -18,25 +18,25 @@ export interface MessageBatch {
 
 export interface RemotePageOptions {
   readonly peer: PeerId
-  /** The signed time of the first event that was received from it. */
+  /** The signed timestamp of the first event that we received from it. */
   readonly createdAtS: number
-  /** Of the first batch that is sent to it. */
+  /** The number of the first batch that we send to it. */
   readonly firstNumber: number
   readonly publish: (batch: MessageBatch) => void
   readonly received: (message: Uint8Array) => void
 }
 
-/** By their signed times, which no relay can change. */
+/** Sorts by signed timestamp, which relays cannot change. */
 export const latestPages = (pages: readonly RemotePage[], count: number): RemotePage[] =>
   pages.toSorted((left, right) => left.createdAtS - right.createdAtS).slice(-count)
 
 export class RemotePage {
   readonly peer: PeerId
   readonly createdAtS: number
-  /** It has sent messages to this peer, which must be able to answer. */
+  /** True once it has sent us a message, after which we must be able to reply. */
   hasWritten = false
   heardMs = 0
-  /** Of the next batch that is sent to it. */
+  /** The number of the next batch that we send to it. */
   nextNumber: number
   readonly #options: RemotePageOptions
   readonly #order: MessageOrder<readonly Uint8Array[]>

@@ -1,20 +1,20 @@
-// Hosts of a room that meets over Nostr: the members that stay on the relays and connect newcomers. All others leave the
-// relays once they are connected, so that a class sends few events.
+// Hosts are the members that stay on the Nostr relays to admit newcomers. Everyone else leaves the relays once
+// connected, so that a class publishes few events.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { KnownPages } from './known-pages.ts'
 
-/** One may leave and one may be slow. */
+/** Tolerates one host that has left and one that is slow. */
 export const hostsMax = 3
-/** A peer that stays alone this long expects twice as many hosts, because ids that are only announced can be invented. */
+/** A peer that is still alone after this long tries twice as many hosts, since announced peers may be unreachable. */
 export const hostTimeoutMs = 15_000
-/** Time for a member to connect with everybody before it leaves the relays. */
+/** Gives a member time to connect to everyone before it leaves the relays. */
 export const lingerMs = 20_000
 
 /** The members with the lowest ids, so that all members agree without a message. */
 export const hostsAmong = (peers: Iterable<PeerId>, count = hostsMax): PeerId[] => [...peers].sort().slice(0, count)
 
-/** What one page knows of the hosts. */
+/** One page's view of who the hosts are. */
 export class HostElection {
   readonly #self: PeerId
   readonly #pages: KnownPages
@@ -35,7 +35,9 @@ export class HostElection {
     return hostsMax * 2 ** Math.floor(aloneMs / hostTimeoutMs)
   }
 
-  /** Whether no member with a lower id is known to use the relays: it may have come by an invitation, or its network may block them. */
+  /**
+   * True if no lower ID is known to use the relays. Members may have joined by invitation, or be unable to reach Nostr.
+   */
   get isFirstOnRelays(): boolean {
     return !this.#members.some(member => member < this.#self && this.#pages.hasPageOf(member))
   }
@@ -45,7 +47,7 @@ export class HostElection {
     this.#members = members
   }
 
-  /** Among the members, once there are any: ids that are only announced can be invented. */
+  /** Once we are connected, only actual members count, because anyone can announce an ID. */
   get isHost(): boolean {
     const others = this.isAlone ? this.#pages.recentPeers() : this.#members
     const isLow = hostsAmong(new Set([this.#self, ...others]), this.hostCount).includes(this.#self)

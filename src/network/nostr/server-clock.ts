@@ -1,15 +1,15 @@
-// Clock of the server that served the page. Nostr relays refuse events with wrong times, and school computers can be hours
-// off.
+// Reads the time from the page's web server. Nostr relays reject events with wrong timestamps, and school computers can
+// be hours off.
 
 import { baseUrlOfPage } from '../room/site.ts'
 import { toleratedOffsetMs } from './event-clock.ts'
 
-/** Relays accept a time that is so far ahead, as it is if a cache has renewed the date. */
+/** If a cache has already refreshed the Date header, adding its age puts us ahead. Relays tolerate this much. */
 const addedAgeMsMax = 10 * 60_000
-/** It is asked once, perhaps while a whole class loads the page over one slow link. */
+/** Generous, because there is no retry and a whole class may be loading the page over one slow link. */
 const clockRequestTimeoutMs = 5000
 
-/** The difference to this computer's clock; null where the page's server does not tell the time. */
+/** Returns the server's time minus ours, or null if the server does not report it. */
 export async function serverClockOffsetMs(): Promise<number | null> {
   if (typeof document === 'undefined') return null
   try {
@@ -17,13 +17,13 @@ export async function serverClockOffsetMs(): Promise<number | null> {
     const { headers } = await fetch(baseUrlOfPage(), { method: 'HEAD', cache: 'no-store', signal })
     const serverMs = Date.parse(headers.get('date') ?? '')
     if (Number.isNaN(serverMs)) return null
-    // Some caches keep the date of a response (RFC 9111 §4.2.3), and others renew it: both send its age.
+    // Some caches keep a response's original Date (RFC 9111 §4.2.3) and others refresh it. Both kinds send Age.
     const ageMs = 1000 * (Number(headers.get('age')) || 0)
     const earliestMs = serverMs - Date.now()
     const latestMs = earliestMs + ageMs
-    if (earliestMs <= toleratedOffsetMs && latestMs >= -toleratedOffsetMs) return 0 // this computer's clock may be right
+    if (earliestMs <= toleratedOffsetMs && latestMs >= -toleratedOffsetMs) return 0 // Our clock is plausible.
     return earliestMs + Math.min(ageMs, addedAgeMsMax)
   } catch {
-    return null // no longer served, or not by http
+    return null // Offline, or not served over HTTP.
   }
 }

@@ -1,6 +1,6 @@
-// CPace: a key exchange authenticated by a password (draft-irtf-cfrg-cpace, suite CPACE-RISTR255-SHA512, with initiator
-// and responder). Both sides get the same key if they know the same password. Whoever does not can test one password in
-// each exchange, and none offline.
+// CPace, a password-authenticated key exchange (draft-irtf-cfrg-cpace, suite CPACE-RISTR255-SHA512, initiator-responder
+// setting). Both sides derive the same key only if they know the same password. An attacker can test one guess per
+// exchange, and none offline.
 
 import { ristretto255, ristretto255_hasher } from '@noble/curves/ed25519.js'
 import { bytesToNumberLE } from '@noble/curves/utils.js'
@@ -49,13 +49,13 @@ export function generatorOf({ password, channel, session }: CpaceInputs): typeof
   return ristretto255_hasher.deriveToCurve!(sha512(generatorString))
 }
 
-/** K, from which only `sessionKeyOf` may derive anything; null if the other side's share is invalid. */
+/** K, which must be used only as input to `sessionKeyOf`. Returns null if the other side's share is invalid. */
 export function sharedSecretOf(scalar: bigint, share: Uint8Array): Uint8Array | null {
   try {
     const point = ristretto255.Point.fromBytes(share).multiply(scalar)
     return point.is0() ? null : point.toBytes()
   } catch {
-    return null // not an encoded element of the group
+    return null // Not a valid group element.
   }
 }
 

@@ -1,30 +1,27 @@
-// Timeout of the key exchange with each peer. An answer that comes too late doubles it, or each exchange over a slow link would be
-// replaced by the next one. A lost answer does not: that would only delay the next attempt.
+// The key exchange timeout for each peer. A late response doubles it, or no exchange over a slow link would ever
+// finish. A lost response does not, since that would only delay the retry.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import { backoffMs } from '../async/backoff.ts'
 
-/** An exchange that takes longer has lost a message or a page: the responder then asks for another one. */
+/** After this long, the responder assumes that a message was lost and requests a new exchange. */
 export const exchangeTimeoutMs = 3000
-/** Anybody who passes on signaling can forge a late answer. */
-const exchangeTimeoutMsMax = 4 * exchangeTimeoutMs
+/** The maximum is low because a relay can forge late responses. */
+const timeoutBackoff = { firstMs: exchangeTimeoutMs, maxMs: 4 * exchangeTimeoutMs }
 
 export class ExchangeTimeouts {
-  readonly #timeoutsMs = new Map<PeerId, number>()
+  readonly #lateCounts = new Map<PeerId, number>()
 
   isOverdue(peer: PeerId, { sinceMs }: { readonly sinceMs: number }): boolean {
-    return performance.now() - sinceMs >= this.#timeoutMsOf(peer)
+    return performance.now() - sinceMs >= backoffMs((this.#lateCounts.get(peer) ?? 0) + 1, timeoutBackoff)
   }
 
-  /** The answer belongs to an earlier exchange, or this side has requested another one meanwhile. */
+  /** Call this for a response to an exchange that has already timed out. */
   handleLateResponse(peer: PeerId): void {
-    this.#timeoutsMs.set(peer, Math.min(2 * this.#timeoutMsOf(peer), exchangeTimeoutMsMax))
+    this.#lateCounts.set(peer, (this.#lateCounts.get(peer) ?? 0) + 1)
   }
 
   forget(peer: PeerId): void {
-    this.#timeoutsMs.delete(peer)
-  }
-
-  #timeoutMsOf(peer: PeerId): number {
-    return this.#timeoutsMs.get(peer) ?? exchangeTimeoutMs
+    this.#lateCounts.delete(peer)
   }
 }

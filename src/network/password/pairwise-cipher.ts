@@ -1,4 +1,4 @@
-// Cipher of one pair of peers (ChaCha20-Poly1305): one key for each direction, and the number of the message as nonce.
+// ChaCha20-Poly1305 between two peers, with one key per direction and the message number as the nonce.
 
 import { chacha20poly1305 } from '@noble/ciphers/chacha.js'
 
@@ -26,7 +26,7 @@ export class PairwiseCipher {
     return { number, bytes: chacha20poly1305(this.#keys.sendKey, nonceOf(number)).encrypt(bytes) }
   }
 
-  /** Null for a message that is forged, repeated, or older than the last one. Messages between them may be lost. */
+  /** Returns null for a forged, replayed or reordered message. Gaps are allowed. */
   decrypt({ number, bytes }: EncryptedMessage): Uint8Array | null {
     if (number < this.#nextReceived) return null
     try {

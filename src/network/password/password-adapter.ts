@@ -1,12 +1,10 @@
-// Network adapter for the members of a room with a password: wraps another one, lists only peers that have proven that
-// they know the password, and encrypts the messages between them. Without the password, only who talks to whom, when and
-// how much is visible.
+// Wraps an adapter for a password-protected room. It lists only peers that have proven the password, and encrypts the
+// messages between them. Anyone else sees only metadata.
 
 import { equalBytes } from '@noble/ciphers/utils.js'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
 import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
-import { RateLimiter } from '../limits/rate-limiter.ts'
 import {
   adapterPeersMax,
   type NetworkAdapter,
@@ -20,16 +18,14 @@ import { type ExchangedKeys, PasswordExchange, sessionBytes } from './password-e
 import { type PasswordMessage, type PasswordMessageOf, passwordMessage } from './password-messages.ts'
 import { RateLimitedQueue } from './rate-limited-queue.ts'
 
-export const requestsMax = 5
+const requestsMax = 5
 /**
- * An unanswered request is repeated so often after the first ones, which a flood may have crowded out. So is a failed exchange with a
- * peer that has proven the password before: others can send in its name.
+ * The slow retry, for requests that stay unanswered and for failed exchanges with a peer that has proven the password
+ * before, since someone else may have sent in its name.
  */
 const retryIntervalMs = 30_000
-/** `start` allows no guess, but takes 4 ms to compute: a full room at once, and then 12 % of a processor. */
+/** `start` allows no guess, but takes about 4 ms to compute. The burst covers a full room. */
 export const startRate = { perSecond: 32, capacity: adapterPeersMax }
-/** Of the `delayed` messages of one peer that are reported. Honest ones send one in `retryIntervalMs`. */
-const noticeRate = { perSecond: 0.1, capacity: 1 }
 /** Message type, length, number, and the Poly1305 tag. */
 const encryptionOverheadBytesMax = 48
 
@@ -42,7 +38,7 @@ export interface PasswordAdapterOptions {
   /** Whether the layer above has encrypted this message end to end. */
   readonly isEncrypted?: (bytes: Uint8Array) => boolean
   readonly onWrongPassword?: (peer: PeerId) => void
-  /** The exchange waits for the limit of guesses of either side. Repeated while it does. */
+  /** Called repeatedly while the exchange waits for either side's guess limit. */
   readonly onDelay?: (peer: PeerId) => void
 }
 
@@ -59,7 +55,6 @@ class PasswordSession {
   readonly #states = new Map<PeerId, ExchangeState>()
   readonly #timeouts = new ExchangeTimeouts()
   readonly #starts = new RateLimitedQueue(startRate)
-  readonly #notices = new RateLimiter<PeerId>(noticeRate)
   readonly #closeAdapter: () => void
   readonly #stopTimeouts: () => void
   readonly #stopRetrying: () => void
@@ -71,7 +66,6 @@ class PasswordSession {
     this.#closeAdapter = options.adapter.open({
       receive: (from, bytes) => this.#receive(from, bytes),
       peersChanged: peers => this.#peersChanged(peers),
-      requiresAcceptance: true,
     })
     this.#stopTimeouts = startInterval(exchangeTimeoutMs, () => this.#handleTimeouts())
     this.#stopRetrying = startInterval(retryIntervalMs, () => this.#retryFailedExchanges())
@@ -135,7 +129,6 @@ class PasswordSession {
 
   #handleTimeouts(): void {
     for (const [peer, state] of this.#states) {
-      if (state.type === 'confirmed' && this.#timeouts.isOverdue(peer, state)) this.#beginExchange(peer)
       if (state.type === 'waiting' && performance.now() >= state.nextNoticeMs) this.#announceDelay(peer, state)
       if ('requestCount' in state && this.#timeouts.isOverdue(peer, state) && state.requestCount < requestsMax)
         this.#request(peer, state.requestCount + 1)
@@ -150,7 +143,7 @@ class PasswordSession {
 
   #receive(from: PeerId, bytes: Uint8Array): void {
     const message = decodeOrNull(passwordMessage, bytes, 'password')
-    if (message === null) return // from a peer of another version, or without a password
+    if (message === null) return // The peer runs another version, or has no password.
     if (message.type === 'encrypted' || message.type === 'unchanged') return this.#handleContent(from, message)
     if (!this.#adapter.peers().includes(from)) return
     if (message.type === 'request') this.#handleRequest(from)
@@ -158,8 +151,7 @@ class PasswordSession {
     else if (!this.#states.has(from)) return
     else if (message.type === 'reply') this.#handleReply(from, message)
     else if (message.type === 'confirm') this.#handleConfirm(from, message)
-    else if (message.type === 'delayed') this.#handleDelayed(from)
-    else this.#handleAccepted(from)
+    else this.#handleDelayed(from)
   }
 
   #startInTurn(peer: PeerId): void {
@@ -168,7 +160,7 @@ class PasswordSession {
     this.#starts.add(task)
   }
 
-  /** Nothing may depend on a share of the peer before its turn: it may be a guess. A later share takes the place of an earlier one. */
+  /** A share may be a guess, so nothing is computed from it before its turn. A newer share replaces a waiting one. */
   #respondInTurn(peer: PeerId, answer: () => void): void {
     const state = this.#states.get(peer)
     if (state?.type === 'waiting') return void this.#states.set(peer, { ...state, answer })
@@ -196,18 +188,18 @@ class PasswordSession {
   #handleRequest(from: PeerId): void {
     const state = this.#states.get(from)
     if (this.#adapter.self > from || state?.type === 'starting' || state?.type === 'waiting') return
-    if (state?.type === 'started' && !this.#timeouts.isOverdue(from, state)) return // a reply may be in transit
+    if (state?.type === 'started' && !this.#timeouts.isOverdue(from, state)) return // A reply may be in flight.
     this.#startInTurn(from)
   }
 
   #handleStart(from: PeerId, message: PasswordMessageOf<'start'>): void {
-    if (this.#adapter.self > from) this.#respondInTurn(from, () => this.#reply(from, message)) // otherwise this side is the initiator
+    if (this.#adapter.self > from) this.#respondInTurn(from, () => this.#reply(from, message)) // Only the lower ID may initiate.
   }
 
   #reply(to: PeerId, { session, share }: PasswordMessageOf<'start'>): void {
     const exchange = this.#createExchange(to, 'responder', session)
     const keys = exchange.keysWith(share)
-    if (keys === null) return this.#setState(to, { type: 'wrongPassword' }) // an invalid share
+    if (keys === null) return this.#setState(to, { type: 'wrongPassword' }) // The share is invalid.
     this.#setState(to, { type: 'replied', sinceMs: performance.now(), requestCount: 0, session, keys })
     this.#send(to, { type: 'reply', session, share: exchange.share, tag: keys.ownTag })
   }
@@ -221,11 +213,10 @@ class PasswordSession {
 
   #confirm(to: PeerId, exchange: PasswordExchange, { session, share, tag }: PasswordMessageOf<'reply'>): void {
     const keys = exchange.keysWith(share)
-    if (keys === null) return this.#setState(to, { type: 'wrongPassword' }) // an invalid share
+    if (keys === null) return this.#setState(to, { type: 'wrongPassword' }) // The share is invalid.
     const cipher = this.#verify(to, keys, tag)
     this.#send(to, { type: 'confirm', session, tag: keys.ownTag })
     if (cipher === null) this.#reject(to)
-    else if (this.#adapter.acceptPeer) this.#setState(to, { type: 'confirmed', sinceMs: performance.now(), cipher })
     else this.#setState(to, { type: 'authenticated', cipher })
   }
 
@@ -235,27 +226,18 @@ class PasswordSession {
     if (state.requestCount > 0) this.#timeouts.handleLateResponse(from)
     const cipher = this.#verify(from, state.keys, tag)
     if (cipher === null) return this.#reject(from)
-    if (this.#adapter.acceptPeer) this.#send(from, { type: 'accepted' })
     this.#setState(from, { type: 'authenticated', cipher })
-  }
-
-  #handleAccepted(from: PeerId): void {
-    const state = this.#states.get(from)
-    if (state?.type === 'confirmed') this.#setState(from, { type: 'authenticated', cipher: state.cipher })
-    else this.#timeouts.handleLateResponse(from)
   }
 
   #handleDelayed(from: PeerId): void {
     const type = this.#states.get(from)?.type
-    if (type !== 'started' && type !== 'replied') return // this side waits for no answer
-    if (this.#notices.take(from, 1, performance.now())) this.#options.onDelay?.(from)
+    if (type === 'started' || type === 'replied') this.#options.onDelay?.(from)
   }
 
-  /** Accepts a peer whose tag proves the password; otherwise returns null. */
+  /** Returns the cipher if the tag proves the password, and null otherwise. */
   #verify(peer: PeerId, keys: ExchangedKeys, tag: Uint8Array): PairwiseCipher | null {
     if (!equalBytes(tag, keys.expectedTag)) return null
     this.#options.guessLimit.proven(peer)
-    this.#adapter.acceptPeer?.(peer)
     return new PairwiseCipher(keys)
   }
 
@@ -264,7 +246,7 @@ class PasswordSession {
     this.#options.onWrongPassword?.(peer)
   }
 
-  /** Reports a peer that was authenticated as absent until it is again: it has lost its state. */
+  /** A peer that restarts its exchange has lost its keys, so it is unlisted until it authenticates again. */
   #setState(peer: PeerId, state: ExchangeState): void {
     const wasAuthenticated = this.#states.get(peer)?.type === 'authenticated'
     this.#states.set(peer, state)
@@ -290,9 +272,11 @@ type ExchangeState =
   | { readonly type: 'requested'; readonly sinceMs: number; readonly requestCount: number }
   /** This side has sent `start`. */
   | { readonly type: 'started'; readonly sinceMs: number; readonly exchange: PasswordExchange }
-  /** The peer has sent a share, whose `answer` waits for the limit of guesses. `task` holds its place there. */
+  /** The peer's share is waiting for the guess limit, where `task` holds its place. */
   | { readonly type: 'waiting'; readonly task: () => void; readonly answer: () => void; readonly nextNoticeMs: number }
-  /** This side has sent `reply`. It keeps the keys while it requests another exchange, since `confirm` may only be waiting. */
+  /**
+   * This side has sent `reply`. It keeps the keys even while requesting a new exchange, as `confirm` may just be late.
+   */
   | {
       readonly type: 'replied'
       readonly sinceMs: number
@@ -300,7 +284,5 @@ type ExchangeState =
       readonly session: Uint8Array
       readonly keys: ExchangedKeys
     }
-  /** This side has sent `confirm`, and waits for `accepted`. */
-  | { readonly type: 'confirmed'; readonly sinceMs: number; readonly cipher: PairwiseCipher }
   | { readonly type: 'authenticated'; readonly cipher: PairwiseCipher }
   | { readonly type: 'wrongPassword' }

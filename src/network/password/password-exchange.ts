@@ -1,4 +1,4 @@
-// One side of the key exchange between two peers of a room with a password: CPace, bound to both peer ids.
+// One side of a CPace exchange, bound to both peer IDs.
 
 import { equalBytes } from '@noble/ciphers/utils.js'
 import { hkdfSha256 } from '../../algorithms/crypto/hash.ts'
@@ -49,7 +49,7 @@ export class PasswordExchange {
     this.share = shareOf(this.#scalar, inputs)
   }
 
-  /** Null if the other side's share is invalid, or this side's own: both tags would be the same. */
+  /** Returns null if the share is invalid, or is our own reflected back, which would make both tags equal. */
   keysWith(remoteShare: Uint8Array): ExchangedKeys | null {
     if (equalBytes(remoteShare, this.share)) return null
     const sharedSecret = sharedSecretOf(this.#scalar, remoteShare)

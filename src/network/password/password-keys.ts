@@ -1,12 +1,12 @@
-// Stretches the password of a room with scrypt. Rooms without one do not load it.
+// Stretches a room's password with scrypt. Rooms without a password never load this module.
 
 import { scryptAsync } from '@noble/hashes/scrypt.js'
 import { hkdfSha256 } from '../../algorithms/crypto/hash.ts'
 import { toHex, utf8Encode } from '../../engine/core/bytes.ts'
 
 /**
- * OWASP recommends at least N = 2^17. A tab needs a tenth of a second and 32 MB for 2^15, and so does each guess of
- * somebody who reads the names of this browser's data.
+ * OWASP recommends N = 2^17. We use 2^15 (32 MB, about 0.1 s) to keep joining fast. This cost matters only against
+ * someone who can read this browser's storage.
  */
 const scryptCost = { N: 2 ** 15, r: 8, p: 1, dkLen: 32 } as const
 

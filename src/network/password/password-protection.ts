@@ -1,4 +1,4 @@
-// Protection of the signaling in a room with a password. Other rooms do not load it.
+// Protects signaling in a room with a password. Other rooms never load this module.
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -14,14 +14,17 @@ export interface PasswordProtectionOptions
   readonly passwordKey: Uint8Array
 }
 
-/** An exchange also takes the key of one of its two ids: who passes it on can neither complete it in their name, nor test a guess. */
+/**
+ * Mixes the pair's shared secret into the password, so that a relay can neither finish an exchange in a peer's name nor
+ * test a guess.
+ */
 export function passwordProtection({
   privateKey,
   passwordKey,
   ...options
 }: PasswordProtectionOptions): (adapter: NetworkAdapter) => NetworkAdapter {
   const guessLimit = new GuessLimit()
-  // An id without a valid key belongs to nobody, and needs only the password.
+  // An ID without a valid key cannot be impersonated, so the password alone is enough.
   const passwordFor = (peer: PeerId) => withLengths(passwordKey, sharedSecretWith(peer, privateKey) ?? new Uint8Array())
   return adapter => passwordAdapter({ ...options, adapter, passwordFor, guessLimit })
 }

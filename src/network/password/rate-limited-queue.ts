@@ -1,9 +1,9 @@
-// Queue of tasks that run at a limited rate, in the order of their arrival, so that nobody waits for those who come later.
+// Runs tasks in arrival order, at a limited rate.
 
 import { startTimeout } from '../async/unthrottled-timers.ts'
 import { type Rate, TokenBucket } from '../limits/rate-limiter.ts'
 
-/** While the rate is used up. */
+/** How often to check for a token while the bucket is empty. */
 const checkIntervalMs = 250
 
 export class RateLimitedQueue {
@@ -24,12 +24,12 @@ export class RateLimitedQueue {
     this.#tasks.delete(task)
   }
 
-  /** One task that has run does not count. */
+  /** Returns one task's token. */
   refund(): void {
     this.#bucket.refund(1)
   }
 
-  /** Each task computes for some milliseconds, so the page does other things between them. */
+  /** Tasks take milliseconds each, so each one runs in its own turn of the event loop. */
   #schedule(delayMs: number): void {
     if (this.#isScheduled || this.#tasks.size === 0) return
     this.#isScheduled = true

@@ -1,5 +1,5 @@
-// Protection of a room's signaling, which contains IP addresses. With a password, only members take part in it and can
-// read it. Without one, servers on the way cannot read it.
+// Protects a room's signaling, which contains IP addresses. With a password, only members can take part in it. Without
+// one, it is still hidden from the servers that carry it.
 
 import type { PrivateKey } from '@libp2p/interface'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -13,7 +13,7 @@ export interface SignalingProtectionOptions {
   /** Whether any signaling passes through a server. */
   readonly hasServers: boolean
   readonly onWrongPassword: (peer: PeerId) => void
-  /** The key exchange with this peer waits, because of wrong guesses of others, or their unfinished exchanges. */
+  /** Called while the key exchange with this peer waits for the guess limit. */
   readonly onDelay?: (peer: PeerId) => void
 }
 

@@ -1,5 +1,5 @@
-// Introductions: members of a room forward signaling between the peers that they are connected with. So a newcomer that
-// has reached one member reaches all others without a server.
+// Members forward signaling between the peers that they are connected to, so a newcomer that reaches one member can
+// reach the rest without a server.
 
 import { assert } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -21,23 +21,23 @@ import { defaultLimits } from './limits.ts'
 import type { Room } from './room.ts'
 
 export interface IntroductionAdapter extends NetworkAdapter {
-  /** To be called with the room whose signaling this adapter carries. */
+  /** Call this once, with the room whose signaling this adapter carries. */
   useConnectionsOf(room: Room): void
 }
 
-/** A room message contains at most 255 kB, including the ids of both peers. */
+/** Leaves room for both peer IDs within one room message. */
 const introductionBytesMax = 131_072
-/** The receiver reads this peer more slowly when it forwards more than the default limits. Gossip needs the other half. */
+/** Forwarded traffic counts against our budget at the receiver, so it may use only half of that. */
 const linkRate = { perSecond: defaultLimits.messagesPerSecondMax / 2, capacity: defaultLimits.messageBurstMax / 2 }
-/** Of one member, so that two leave some of a link's rate to others. */
+/** Even two members at this rate leave part of the link to others. */
 export const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 * linkRate.capacity }
-/** Of this peer's own messages: below what its neighbour forwards, also if that was busy. A tunnel ends if one is dropped. */
+/** Our own messages stay well below what a neighbor forwards, because one dropped message breaks a tunnel. */
 const ownRate = { perSecond: 0.9 * senderRate.perSecond, capacity: senderRate.capacity / 4 }
-/** Signaling does not wait when it is asked to, and others can cause it: its debt, and a timer for each message, would grow for ever. */
+/** Signaling ignores backpressure, so its debt has to be capped. */
 export const sendWaitMsMax = 4000
-/** A large message counts as several, so that these rates also keep the limits of bytes. */
+/** A large message counts as several, so that these rates also limit bytes. */
 const bytesPerMessage = 16_384
-/** A tunnel combines small messages while it waits: twelve members that send them to one peer stay within its link's rate. */
+/** Tunnels batch small messages while they wait. At this cost, 12 senders together stay within one link's rate. */
 const smallMessageCost = (12 * ownRate.perSecond) / (0.9 * linkRate.perSecond)
 
 export function introductionAdapter(self: PeerId): IntroductionAdapter {
@@ -63,7 +63,7 @@ export function introductionAdapter(self: PeerId): IntroductionAdapter {
     useConnectionsOf(room) {
       const channel = room.channel(introductionsChannelName, {
         message: bytesOf(introductionBytesMax),
-        mayBeBroadcast: () => false, // each neighbour of its receiver would forward a copy
+        mayBeBroadcast: () => false, // Every neighbor of the recipient would forward a copy.
       })
       channel.onMessage((from, bytes) => forwarder?.receive(from, bytes))
       const update = () => {

@@ -1,12 +1,12 @@
-// Closing of peer connections. Chromium never frees one that is closed while a change of its state waits to be dispatched,
-// and counts it towards its limit of 500. Measured: one in ten of those that are closed while they connect.
+// Closes peer connections without leaking them. Chromium never frees one that is closed while a state change is waiting
+// to be dispatched, and keeps counting it toward its limit of 500.
 
-/** A page that is kept busy runs no background task, and would run out of peer connections. */
+/** A busy page never gets to its background tasks, so they need a deadline. */
 export const closeDelayMsMax = 1000
 
 /**
- * Closes the connection in a background task, which runs only when no event waits. One that expects no change is closed at
- * once, because a page that the browser keeps for its Back button runs no further task.
+ * Closes in a background task, which runs only when no event is pending. A settled connection is closed immediately,
+ * because a page entering the back/forward cache runs no more tasks.
  */
 export function closePeerConnection(connection: RTCPeerConnection, channel: RTCDataChannel): void {
   channel.close()

@@ -1,6 +1,5 @@
-// Compact form of a WebRTC session description: the four fields in which data-only sessions differ, in about a hundred
-// bytes. A remote description is validated and rebuilt from these fields, so that untrusted SDP never reaches the
-// browser's parser.
+// A session description reduced to the four fields in which data-only sessions differ, about 100 bytes. Remote
+// descriptions are validated and rebuilt from these fields, so untrusted SDP never reaches the browser's parser.
 
 import { fromHex, toHex } from '../../engine/core/bytes.ts'
 import { bytesOf, enumOf, type Infer, record, textOf } from '../../engine/core/schema.ts'
@@ -13,16 +12,16 @@ export const sessionDescription = record({
 })
 export type SessionDescription = Infer<typeof sessionDescription>
 
-/** RFC 8839 §5.4 allows up to 256 of these characters. Any other could inject a line into the SDP. */
+/** The characters that RFC 8839 §5.4 allows. Others could inject a line into the SDP. */
 const iceCredentialPattern = /^[A-Za-z0-9+/]{4,256}$/
 /**
- * Only UDP, which includes TURN over TCP. The browser would connect to the port of a TCP candidate and read whatever is sent: a megabyte of
- * tiny packets a second stalls the network of all tabs of Chromium, and takes gigabytes.
+ * Only UDP candidates, which still covers TURN over TCP. Through a TCP candidate, a peer could flood the browser's
+ * network process from outside any of our limits.
  */
 const candidatePattern = /^candidate:[\x21-\x7e]{1,32} \d udp \d{1,10} (\S{1,45}) [\x20-\x7e]{1,150}$/i
-/** Chromium takes `999.1.1.1` and `08.1.1.1` for names. */
+/** Strict, because Chromium treats `999.1.1.1` and `08.1.1.1` as host names. */
 const octet = '(25[0-5]|2[0-4][0-9]|1[0-9]{2}|[1-9]?[0-9])'
-/** IPv4, IPv6 or an mDNS name. Chromium would look up other names, also after the connection is closed, which delays DNS in all tabs. */
+/** IPv4, IPv6 or an mDNS name. Any other name would make the browser send DNS queries of the peer's choosing. */
 const addressPattern = new RegExp(`^(${octet}([.]${octet}){3}|[0-9a-f]*:[0-9a-f:]+|[0-9a-f-]{36}[.]local)$`, 'i')
 
 export const isValidSessionDescription = ({
@@ -41,7 +40,7 @@ export class SessionDescriptionError extends Error {
   override readonly name = 'SessionDescriptionError'
 }
 
-/** Extracts the four fields from the SDP of this browser. */
+/** Extracts the four fields from a local SDP. */
 export function compactSdp(sdp: string): SessionDescription {
   const line = (name: string): string => {
     const found = new RegExp(`^a=${name}:(.*?)\\s*$`, 'm').exec(sdp)
@@ -60,7 +59,7 @@ export function compactSdp(sdp: string): SessionDescription {
   return { usernameFragment: line('ice-ufrag'), icePassword: line('ice-pwd'), fingerprint, setup }
 }
 
-/** `tracks`: sections for media, each beginning with its `m=` line. They share the transport of the data channel, which comes last. */
+/** Each of `tracks` is a media section that starts with its `m=` line. All sections share one transport. */
 export function expandSdp(
   { usernameFragment, icePassword, fingerprint, setup }: SessionDescription,
   tracks: readonly (readonly string[])[] = [],

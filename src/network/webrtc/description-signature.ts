@@ -1,4 +1,4 @@
-// Signature of a session description, which authenticates a direct connection.
+// The signature on a session description, which authenticates a WebRTC connection.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { enumOf, peer, record, textOf, uint } from '../../engine/core/schema.ts'
@@ -7,10 +7,9 @@ import { isSignedBy } from '../identity/ed25519-key-pair.ts'
 import { type SessionDescription, sessionDescription } from './compact-sdp.ts'
 
 /**
- * The signed content. DTLS proves that the remote side owns the certificate with this fingerprint; the signature proves
- * that the peer uses this certificate for this session with this other peer. So a signaling server can delay or drop
- * messages, but cannot intercept the connection, and a replayed offer fails because its certificate's private key is
- * missing.
+ * DTLS proves that the remote side holds the certificate with this fingerprint, and the signature binds the certificate
+ * to both peers and the session. A signaling server therefore cannot intercept the connection, and a replayed offer is
+ * useless without the certificate's private key.
  */
 const signedStatement = record({
   purpose: textOf(32),

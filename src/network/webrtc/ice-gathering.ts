@@ -1,9 +1,6 @@
-// Waits for all ICE candidates of a connection whose description is sent once, and must contain them.
+// Waits for ICE gathering, for descriptions that are sent only once and must contain all candidates.
 
-/**
- * Without STUN servers a browser finds its candidates at once; this limits the wait for a STUN server that does not
- * answer.
- */
+/** Bounds the wait for a STUN server that does not respond. */
 const iceGatheringTimeoutMs = 3000
 
 export function iceGatheringCompleted(connection: RTCPeerConnection): Promise<void> {

@@ -1,5 +1,4 @@
-// Negotiation of one direct WebRTC connection: exchanges offer, answer and ICE candidates through a signaling adapter
-// until the data channel opens.
+// Negotiates one WebRTC connection: exchanges the offer, the answer and ICE candidates until the data channel opens.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { DataChannelPort } from '../message-ports/data-channel.ts'
@@ -10,24 +9,27 @@ import { encodeSignedStatement, isSignatureValid, type SignedStatement } from '.
 import type { PreparedPeerConnection } from './prepared-peer-connection.ts'
 import type { SignalingMessage } from './signaling-messages.ts'
 
-/** A computer with VPNs and containers has about a dozen; more is an attack. */
+/** Even a computer with VPNs and containers has only about a dozen candidates. */
 export const negotiatedCandidatesMax = 32
 
 export interface NegotiationOptions {
   readonly self: PeerId
   readonly peer: PeerId
   readonly session: number
-  /** Unused so far; closed when the negotiation fails. */
+  /** A fresh connection, which is closed if the negotiation fails. */
   readonly preparedConnection: PreparedPeerConnection
   readonly sign: (bytes: Uint8Array) => Promise<Uint8Array> | Uint8Array
   readonly send: (message: SignalingMessage) => void
   /** Aborts the negotiation; its reason is reported. */
   readonly signal: AbortSignal
+  /** Runs when the channel opens, and `port` waits for it. `mayUseTurn` says whether either side has a TURN candidate. */
+  readonly opened?: (mayUseTurn: boolean) => Promise<void>
 }
 
-/** Why no direct connection was possible, for a page to translate. */
+/** Why a WebRTC connection failed, as a code that pages can translate. */
 export type DirectConnectionFailure =
   | 'noCandidates'
+  | 'turnRejected'
   | 'unreachable'
   | 'late'
   | 'declined'
@@ -35,6 +37,11 @@ export type DirectConnectionFailure =
   | 'otherPassword'
   | 'guessLimit'
   | 'other'
+
+/** Failures that a working TURN server would have prevented. */
+const pathFailures: readonly DirectConnectionFailure[] = ['noCandidates', 'unreachable']
+/** STUN's Unauthenticated (RFC 8489 §14.8) and TURN's Wrong Credentials (RFC 8656 §19). */
+const credentialErrorCodes = [401, 441]
 
 export class NegotiationError extends Error {
   override readonly name = 'NegotiationError'
@@ -54,12 +61,14 @@ export class Negotiation {
   #progress = 'started'
   #localCandidateCount = 0
   #remoteCandidateCount = 0
-  /** Candidates wait for their description: remote ones until it arrives, local ones until it is signed and sent. */
+  /** Remote candidates wait until the remote description arrives, and local ones until ours has been sent. */
   #earlyRemoteCandidates: string[] = []
   #unsentLocalCandidates: string[] = []
   #isDescriptionSent = false
   #isDeclinedByPeer = false
-  #resolve!: (port: Port) => void
+  #hasTurnCandidate = false
+  #rejectingTurnUrl: string | null = null
+  #resolve!: (port: Promise<Port>) => void
   #reject!: (error: Error) => void
   #isSettled = false
   #hasRemoteDescription = false
@@ -73,7 +82,11 @@ export class Negotiation {
       this.#resolve = resolve
       this.#reject = reject
     })
-    channel.onopen = () => this.#settle(() => this.#resolve(port))
+    channel.onopen = () =>
+      this.#settle(() => this.#resolve(Promise.resolve(options.opened?.(this.#hasTurnCandidate)).then(() => port)))
+    this.#connection.onicecandidateerror = ({ errorCode, url }) => {
+      if (credentialErrorCodes.includes(errorCode)) this.#rejectingTurnUrl = url
+    }
     this.#connection.onicecandidate = ({ candidate }) => this.#handleLocalCandidate(candidate)
     this.#connection.onconnectionstatechange = () => {
       if (this.#connection.connectionState === 'failed') this.fail('no pair of candidates connects', 'unreachable')
@@ -89,8 +102,8 @@ export class Negotiation {
   async receive(message: SignalingMessage): Promise<void> {
     if (message.type === 'end') return this.#handleEnd()
     if (message.type === 'candidate') return this.#handleRemoteCandidate(message.candidate)
-    if (message.type !== 'offer' && message.type !== 'answer') return // not part of a negotiation
-    if (this.#hasRemoteDescription) return // each further offer would be answered, without a limit
+    if (message.type !== 'offer' && message.type !== 'answer') return
+    if (this.#hasRemoteDescription) return // Ignore duplicates, or each one would be answered.
     this.#hasRemoteDescription = true
     const { description, signature } = message
     const { self, peer, session, preparedConnection } = this.#options
@@ -113,23 +126,26 @@ export class Negotiation {
     this.#settle(() => {
       closePeerConnection(this.#connection, this.#options.preparedConnection.channel)
       const candidates = `${this.#localCandidateCount} candidates sent, ${this.#remoteCandidateCount} received`
-      this.#reject(new NegotiationError(failure, `${reason} (${this.#progress}; ${candidates})`))
+      const details = `(${this.#progress}; ${candidates})`
+      this.#reject(
+        this.#rejectingTurnUrl !== null && pathFailures.includes(failure)
+          ? new NegotiationError('turnRejected', `${this.#rejectingTurnUrl} rejected the TURN credentials ${details}`)
+          : new NegotiationError(failure, `${reason} ${details}`),
+      )
     })
   }
 
-  /**
-   * The other side gave up. If this browser is still gathering candidates, wait: finding none is a more precise reason.
-   */
+  /** Without a candidate yet, waits until gathering ends, since its outcome explains the failure better. */
   #handleEnd(): void {
     this.#isDeclinedByPeer = true
-    if (this.#localCandidateCount > 0 || this.#connection.iceGatheringState !== 'gathering')
+    if (this.#localCandidateCount > 0 || this.#connection.iceGatheringState === 'complete')
       this.fail('the other side gave up', this.#hasTriedPaths ? 'unreachable' : 'declined')
   }
 
   readonly #abort = (): void =>
     this.fail(String(this.#options.signal.reason?.message ?? 'given up'), this.#hasTriedPaths ? 'unreachable' : 'late')
 
-  /** Browsers report that no path exists only long after the dialling peer has stopped waiting. */
+  /** Browsers report an ICE failure long after our timeout, so we infer it. */
   get #hasTriedPaths(): boolean {
     return this.#localCandidateCount > 0 && this.#remoteCandidateCount > 0
   }
@@ -163,6 +179,7 @@ export class Negotiation {
     if (this.#isDeclinedByPeer) return this.fail('the other side gave up', 'declined')
     if (this.#localCandidateCount === negotiatedCandidatesMax || !isValidCandidate(candidate.candidate)) return
     this.#localCandidateCount++
+    this.#hasTurnCandidate ||= isTurnCandidate(candidate.candidate)
     if (this.#isDescriptionSent) this.#sendCandidate(candidate.candidate)
     else this.#unsentLocalCandidates.push(candidate.candidate)
   }
@@ -175,6 +192,7 @@ export class Negotiation {
     if (this.#isSettled || this.#remoteCandidateCount === negotiatedCandidatesMax || !isValidCandidate(candidate))
       return
     this.#remoteCandidateCount++
+    this.#hasTurnCandidate ||= isTurnCandidate(candidate)
     if (this.#connection.remoteDescription === null) this.#earlyRemoteCandidates.push(candidate)
     else this.#options.preparedConnection.addRemoteCandidate(candidate)
   }
@@ -184,7 +202,10 @@ export class Negotiation {
     this.#isSettled = true
     this.#options.signal.removeEventListener('abort', this.#abort)
     this.#connection.onicecandidate = null
+    this.#connection.onicecandidateerror = null
     this.#connection.onconnectionstatechange = null
     settle()
   }
 }
+
+const isTurnCandidate = (candidate: string): boolean => candidate.includes(' typ relay')

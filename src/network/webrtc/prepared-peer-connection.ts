@@ -1,24 +1,14 @@
-// Peer connection with an offer, prepared before the remote peer is known, because the first one of a page takes long
-// to create.
-
-import { TokenBucket } from '../limits/rate-limiter.ts'
+// A peer connection that can be created before the remote peer is known, because a page's first one is slow to set up.
 
 export interface IceOptions {
-  /** STUN and TURN servers. A function is called for each connection, for passwords that expire. */
+  /** STUN and TURN servers. A function is called for each connection, so it can fetch short-lived credentials. */
   readonly iceServers: readonly RTCIceServer[] | (() => Promise<readonly RTCIceServer[]>)
   /** `relay` hides the IP address from the other peers, and needs a TURN server. */
   readonly iceTransportPolicy?: RTCIceTransportPolicy
 }
 
-/** Of this page. */
 let createdCount = 0
 const connectionsPerCollection = 64
-/**
- * Of this page; a class of sixty has two names each. Chromium gives up on only 21 unknown names a second, also after their connection is
- * closed, and the lookups of all tabs wait behind them. Two peers still connect if one of them looks up the other.
- */
-export const mdnsLookupRate = { perSecond: 2, capacity: 128 } as const
-const mdnsLookups = new TokenBucket({ ...mdnsLookupRate, nowMs: 0 })
 
 export class PreparedPeerConnection {
   readonly connection: RTCPeerConnection
@@ -36,13 +26,13 @@ export class PreparedPeerConnection {
     this.channel = this.connection.createDataChannel('tabswarm', { negotiated: true, id: 0 })
   }
 
-  /** Created once: some browsers number the parts of a second offer differently. */
+  /** Cached, because some browsers number the sections of a second offer differently. */
   offer(): Promise<RTCSessionDescriptionInit> {
     this.#offer ??= this.connection.createOffer()
     return this.#offer
   }
 
-  /** Starts the search for ICE candidates. */
+  /** Starts ICE gathering. */
   async setLocalDescription(own: RTCSessionDescriptionInit): Promise<void> {
     const { iceServers } = this.#ice
     if (typeof iceServers === 'function')
@@ -50,20 +40,19 @@ export class PreparedPeerConnection {
     await this.connection.setLocalDescription(own)
   }
 
-  /** A candidate type that this browser does not know is not an error. */
+  /** Ignores candidates that this browser does not support. */
   addRemoteCandidate(candidate: string): void {
-    if (/\.local /i.test(candidate) && !mdnsLookups.take(1, performance.now())) return
     this.connection.addIceCandidate({ candidate, sdpMLineIndex: 0 }).catch(() => {})
   }
 }
 
 /**
- * Chromium counts closed peer connections towards its limit of 500 until they are collected, which may never happen on a quiet page.
- * A large buffer starts a collection; it takes half a millisecond, and no memory, as it is hardly written to. Measured: of 1,300 connections
- * that are closed at once, 800 cannot be created without it, and none with it.
+ * Chromium counts closed peer connections toward its limit of 500 until they are garbage collected, which may never
+ * happen on a quiet page. Allocating a large buffer triggers a collection, and uses almost no memory as long as its
+ * pages are untouched.
  */
 function requestGarbageCollection(): void {
-  crypto.getRandomValues(new Uint8Array(new ArrayBuffer(134_217_728), 0, 1)) // used, or a minifier would remove it
+  crypto.getRandomValues(new Uint8Array(new ArrayBuffer(134_217_728), 0, 1)) // Use it, or a minifier removes it.
 }
 
 const configurationOf = (
@@ -74,11 +63,11 @@ const configurationOf = (
 /** Makes the browser start its WebRTC threads and create a certificate early. */
 export function preparePeerConnection(ice: IceOptions): PreparedPeerConnection | null {
   const prepared = createPeerConnection(ice)
-  prepared?.offer().catch(() => {}) // it was closed, or the dialler gets the same error
+  prepared?.offer().catch(() => {}) // A dial that uses this offer reports the error.
   return prepared
 }
 
-/** Null where WebRTC is missing, or the page has too many peer connections. Invalid options throw. */
+/** Returns null if WebRTC is unavailable or the page has run out of peer connections. Throws on invalid options. */
 export function createPeerConnection(ice: IceOptions): PreparedPeerConnection | null {
   if (!isWebRtcAvailable()) return null
   try {

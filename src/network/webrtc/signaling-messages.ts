@@ -1,4 +1,4 @@
-// Signaling messages: what two peers exchange through a signaling adapter to open a connection.
+// The messages that two peers exchange through a signaling adapter to open a connection.
 
 import { bytesOf, type Infer, textOf, uint, variantOf } from '../../engine/core/schema.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
@@ -7,8 +7,8 @@ import { portMessageBytesMax } from '../message-ports/message-port.ts'
 import { sessionDescription } from './compact-sdp.ts'
 
 /**
- * The dialling peer chooses the session number. `end` means that the session does not exist at the sender, or no
- * longer. `dialRequest` asks the peer with the lower id, which is the one that dials, to do so.
+ * The dialing peer picks the session number. `end` says that the sender has no such session. `dialRequest` asks the
+ * peer with the lower ID to dial.
  */
 export const signalingMessage = variantOf({
   dialRequest: {},
@@ -23,10 +23,10 @@ export type SignalingMessage = Infer<typeof signalingMessage>
 /** Messages that belong to a session. */
 export type SessionSignalingMessage = Exclude<SignalingMessage, { type: 'dialRequest' }>
 
-/** Tunnel data is encrypted end to end by noise. */
+/** Tunnel data is already encrypted end to end by Noise. */
 export const isTunnelData = (bytes: Uint8Array): boolean => bytes[0] === tunnelDataTag
 
 const [tunnelDataTag] = encodeWithSchema(signalingMessage, { type: 'tunnelData', session: 0, bytes: new Uint8Array(0) })
 
-/** 48 random bits: unique among the sessions of a pair, and a safe integer. */
+/** 48 random bits are enough to be unique between two peers, and fit in a safe integer. */
 export const newSessionNumber = (): number => randomInteger(16) * 2 ** 32 + randomInteger(32)

@@ -71,7 +71,7 @@ it('messages queued for a slow relay are compacted', async () => {
   const { stream, sendData, returnWindow } = await queueSmallMessages(0)
   const [self, eve] = [peerId('ann'), peerId('eve')]
   const connection = { newStream: async () => stream, abort() {} } as unknown as Connection
-  const adapter = relayAdapter({ self, rendezvousId: '00', connect: async () => connection })
+  const adapter = relayAdapter({ self, connect: async () => connection })
   const close = adapter.open({ receive() {}, peersChanged() {} })
   await nextTurn()
   stream.onData(withLengthPrefix(encodeWithSchema(relayServerMessage, { type: 'members', peers: [eve] })))

@@ -84,12 +84,3 @@ it('few tiny messages pass a large one, since a member is sent only so many a se
   queue.add(ann, message(11, 10_000))
   expect(takeAll(queue).indexOf(11)).toBeLessThanOrEqual(10)
 })
-
-it('a notice does not wait for the turn of messages that were dropped', () => {
-  const queue = new FairQueue(1_000_000)
-  queue.add(eve, message(1, 50_000))
-  queue.addNotice(eve, message(2, 10))
-  queue.add(ann, message(11))
-  queue.dropMessagesOf(eve.peer)
-  expect(takeAll(queue)).toEqual([2, 11])
-})

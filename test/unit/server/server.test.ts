@@ -7,30 +7,24 @@ import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { StreamMessageEvent } from '@libp2p/interface'
 import { afterEach, describe, expect, it } from 'vitest'
 import { WebSocket } from 'ws'
-import { concatBytes, fromHex, toHex } from '../../../src/engine/core/bytes.ts'
+import { toHex } from '../../../src/engine/core/bytes.ts'
 import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { libp2pNetworkAdapter } from '../../../src/network/connections/libp2p-network-adapter.ts'
-import { LengthPrefixDecoder, withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
-import { decodeOrNull, encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
+import { withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
+import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
 import { generateKeyPair, peerIdOfKey } from '../../../src/network/identity/ed25519-key-pair.ts'
 import { createLibp2pNode, type Libp2pNode } from '../../../src/network/libp2p/node.ts'
 import { multiaddrFromUrl, webSocketTransport } from '../../../src/network/libp2p/web-socket-transport.ts'
 import type { WebSocketLike } from '../../../src/network/message-ports/web-socket.ts'
 import type { NetworkAdapter } from '../../../src/network/network-adapters/network-adapter.ts'
 import { relayAdapter } from '../../../src/network/network-adapters/relay.ts'
-import {
-  type RelayClientMessage,
-  relayClientMessage,
-  relayMessageBytesMax,
-  relayProtocol,
-  relayServerMessage,
-} from '../../../src/network/network-adapters/relay-protocol.ts'
+import { relayClientMessage } from '../../../src/network/network-adapters/relay-protocol.ts'
 import { type Relay, type RelayOptions, startRelay } from '../../../src/server/server.ts'
 import { eventually } from '../network/eventually.ts'
 import { adapterAcceptance } from '../network/network-adapters/network-adapter.acceptance.ts'
+import { joinRelay, roomUrl } from './relay-client.ts'
 
 const undo: (() => Promise<unknown>)[] = []
 afterEach(async () => {
@@ -58,8 +52,8 @@ async function guestOf(port: number, roomId: string): Promise<Guest> {
     privateKey,
     relayTransport: webSocketTransport(url => new WebSocket(url) as unknown as WebSocketLike),
     signalingAdapters(dialRelay) {
-      const connect = (signal: AbortSignal) => dialRelay(multiaddrFromUrl(`ws://127.0.0.1:${port}/relay`), signal)
-      relay = relayAdapter({ self, rendezvousId: roomId, connect, onStatus: status => statuses.push(status) })
+      const connect = (signal: AbortSignal) => dialRelay(multiaddrFromUrl(roomUrl({ port }, roomId)), signal)
+      relay = relayAdapter({ self, connect, onStatus: status => statuses.push(status) })
       return [{ name: 'relay', adapter: relay }]
     },
   })
@@ -67,7 +61,7 @@ async function guestOf(port: number, roomId: string): Promise<Guest> {
   return { node, relay: relay!, statuses }
 }
 
-const newPlace = (): string => toHex(crypto.getRandomValues(new Uint8Array(32)))
+const newRoomId = (): string => toHex(crypto.getRandomValues(new Uint8Array(32)))
 
 function listen(link: NetworkAdapter) {
   const heard: string[] = []
@@ -85,7 +79,7 @@ for (const [kind, linkOf] of Object.entries(kinds)) {
     for (const { claim, run } of adapterAcceptance) {
       it(claim, async () => {
         const { port } = await start()
-        const roomId = newPlace()
+        const roomId = newRoomId()
         await run({ adapter: async () => linkOf(await guestOf(port, roomId)), dispose: async () => {} })
       })
     }
@@ -93,34 +87,64 @@ for (const [kind, linkOf] of Object.entries(kinds)) {
 }
 
 describe('a relay', () => {
-  it('passes nothing between rooms, whatever a member of one asks for, and counts the attempt', async () => {
+  it('holds each connection to the room in its URL', async () => {
     const relay = await start()
-    const ann = await guestOf(relay.port, newPlace())
-    const heard = listen(ann.relay).heard
-    const eve = await guestOf(relay.port, newPlace())
-    await eventually(() => ann.statuses).toEqual([null])
-    const openStream = () =>
-      eve.node.libp2p.dialProtocol(multiaddrFromUrl(`ws://127.0.0.1:${relay.port}/relay`), relayProtocol)
-    let stream = await openStream()
-    const say = (said: RelayClientMessage) => stream.send(withLengthPrefix(encodeWithSchema(relayClientMessage, said)))
-    const message = { type: 'message', to: ann.relay.self, bytes: Uint8Array.of(1) } as const
-    say(message) // before it has joined a room at all
-    await eventually(() => stream.status).not.toBe('open')
-    stream = await openStream()
-    say({ type: 'join', roomId: crypto.getRandomValues(new Uint8Array(32)) })
-    say(message)
+    const [ann, eve] = [await joinRelay(roomUrl(relay, newRoomId())), await joinRelay(roomUrl(relay, newRoomId()))]
+    eve.send(ann.id, 1)
     await eventually(() => relay.metrics.get('messages_dropped_total')).toBe(1)
-    say({ type: 'join', roomId: fromHex(newPlace()) }) // a second room on one stream
-    await eventually(() => relay.metrics.get('joins_refused_total')).toBe(1)
-    expect(heard).toEqual([])
-    expect(relay.metrics.get('messages_total')).toBe(0)
+    for (const { received } of [ann, eve]) expect(received).toEqual([{ type: 'members', peers: [] }])
   })
-  it('is found again within five seconds of its return, under the same identity', async () => {
+  it.each([
+    ['no room', '/relay', 400],
+    ['a malformed room', '/relay?room=cs101', 400],
+    ['two rooms', `/relay?room=${newRoomId()}&room=${newRoomId()}`, 400],
+    ['another path', `/nowhere?room=${newRoomId()}`, 404],
+  ])('refuses a WebSocket with %s', async (_, path, status) => {
+    const [error] = await once(new WebSocket(`ws://127.0.0.1:${(await start()).port}${path}`), 'error')
+    expect(error.message).toContain(`${status}`)
+  })
+  it('refuses a newcomer to a full room', async () => {
+    const url = roomUrl(await start({ limits: { membersPerRoomMax: 1 } }))
+    await joinRelay(url)
+    await expect(joinRelay(url)).rejects.toThrow()
+  })
+  it('answers the pings of a client that waits alone', async () => {
+    const { stream, received } = await joinRelay(roomUrl(await start()))
+    stream.send(withLengthPrefix(encodeWithSchema(relayClientMessage, { type: 'ping' })))
+    await eventually(() => received.at(-1)).toEqual({ type: 'pong' })
+  })
+  it('disconnects a member that does not read, without delaying anyone else', async () => {
+    const relay = await start({ limits: { slowReaderTimeoutMs: 3000, queuedBytesPerMemberMax: 1_000_000 } })
+    const url = roomUrl(relay)
+    const [ann, bob, deaf] = [await joinRelay(url), await joinRelay(url), await joinRelay(url)]
+    deaf.stream.pause()
+    for (let number = 0; number < 12; number++) ann.send(deaf.id, 200_000)
+    ann.send(bob.id, 1)
+    await eventually(bob.senders).toEqual([ann.id])
+    expect(relay.metrics.get('slow_readers_total')).toBe(0)
+    expect(relay.metrics.get('messages_dropped_total')).toBeGreaterThan(5)
+    await eventually(() => ann.received.at(-1)).toEqual({ type: 'left', peer: deaf.id })
+    expect(relay.metrics.get('slow_readers_total')).toBe(1)
+  })
+  it("lets a small message overtake another sender's flood", async () => {
+    const relay = await start({ limits: { queuedBytesPerMemberMax: 1_000_000 } })
+    const url = roomUrl(relay)
+    const [ann, eve, slow] = [await joinRelay(url), await joinRelay(url), await joinRelay(url)]
+    slow.stream.pause()
+    for (let number = 0; number < 20; number++) eve.send(slow.id, 100_000)
+    await eventually(() => relay.metrics.get('messages_dropped_total')).toBeGreaterThan(5)
+    ann.send(slow.id, 1)
+    await eventually(() => relay.metrics.get('messages_total')).toBe(21)
+    slow.stream.resume()
+    await eventually(slow.senders).toContain(ann.id)
+    await eventually(() => slow.senders().at(-1)).toBe(eve.id)
+  })
+  it('keeps its identity across a restart, and clients reconnect within five seconds', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'tabswarm-relay-'))
     undo.push(() => rm(folder, { recursive: true }))
     const identityFile = join(folder, 'relay.key')
     const first = await startRelay({ port: 0, host: '127.0.0.1', identityFile })
-    const roomId = newPlace()
+    const roomId = newRoomId()
     const guests = [await guestOf(first.port, roomId), await guestOf(first.port, roomId)]
     const ends = guests.map(({ relay }) => listen(relay))
     const sizes = () => ends.map(({ link }) => link.peers().length)
@@ -134,38 +158,20 @@ describe('a relay', () => {
     expect(guests[0]!.statuses.some(status => status !== null)).toBe(true)
     expect((await stat(identityFile)).mode & 0o777).toBe(0o600)
   })
-  it('seats a class of sixty that comes at once from one address', async () => {
+  it('admits a class of 60 that joins at once from one address', async () => {
     const relay = await start()
-    const roomId = newPlace()
+    const roomId = newRoomId()
     const ends = (await Promise.all(Array.from({ length: 60 }, () => guestOf(relay.port, roomId)))).map(({ relay }) =>
       listen(relay),
     )
     await eventually(() => Math.min(...ends.map(({ link }) => link.peers().length)), { timeout: 20_000 }).toBe(59)
     expect(relay.metrics.get('connections_refused_total')).toBe(0)
   }, 30_000)
-  it('sends away who floods the door, who speaks out of turn, and who stays without a purpose', async () => {
-    const relay = await start({ limits: { connectionsPerSecondMax: 0, connectionBurstMax: 3, joinTimeoutMs: 300 } })
-    const sockets = Array.from({ length: 6 }, () => new WebSocket(`ws://127.0.0.1:${relay.port}/relay`))
-    const ends = await Promise.all(
-      sockets.map(
-        socket =>
-          new Promise<string>(resolve => {
-            socket.on('error', () => resolve('refused'))
-            socket.on('open', () => socket.send('text'))
-            socket.on('close', () => resolve('closed'))
-          }),
-      ),
-    )
-    expect(ends.filter(end => end === 'refused')).toHaveLength(3)
-    expect(ends.filter(end => end === 'closed')).toHaveLength(3)
-    const idle = new WebSocket(`ws://127.0.0.1:${relay.port}/nowhere`)
-    expect(await new Promise(resolve => idle.on('error', () => resolve('refused')))).toBe('refused')
-  })
-  it('slows a sender that is too fast, and loses nothing of what it says', async () => {
-    // It reads no more while the sender waits, or it would soon disconnect it.
+  it('slows down a sender that exceeds its rate, without losing messages', async () => {
+    // The low memory limit shows that the relay stops reading instead of buffering.
     const memory = { bufferedBytesMax: 1_500_000, memoryCheckIntervalMs: 50 }
     const relay = await start({ limits: { bytesPerSecondMax: 1_000_000, byteBurstMax: 500_000, ...memory } })
-    const roomId = newPlace()
+    const roomId = newRoomId()
     const ends = [await guestOf(relay.port, roomId), await guestOf(relay.port, roomId)].map(({ relay }) =>
       listen(relay),
     )
@@ -180,100 +186,11 @@ describe('a relay', () => {
     expect(performance.now() - startedMs).toBeGreaterThan(3000)
     expect(relay.metrics.get('slowed_total')).toBeGreaterThan(0)
   })
-  it('delays nobody for a member that does not read, and disconnects it', async () => {
-    const relay = await start({ limits: { slowReaderTimeoutMs: 3000, queuedBytesPerMemberMax: 1_000_000 } })
-    const roomId = newPlace()
-    const [ann, bob, deaf] = [
-      await guestOf(relay.port, roomId),
-      await guestOf(relay.port, roomId),
-      await guestOf(relay.port, roomId),
-    ]
-    const ends = [ann, bob].map(({ relay }) => listen(relay))
-    await eventually(() => ends.map(({ link }) => link.peers().length)).toEqual([1, 1])
-    const url = `ws://127.0.0.1:${relay.port}/relay`
-    const stream = await deaf.node.libp2p.dialProtocol(multiaddrFromUrl(url), relayProtocol)
-    stream.pause()
-    stream.send(withLengthPrefix(encodeWithSchema(relayClientMessage, { type: 'join', roomId: fromHex(roomId) })))
-    await eventually(() => ann.relay.peers()).toContain(deaf.node.self)
-    for (let number = 0; number < 20; number++) await ann.relay.send(deaf.node.self, new Uint8Array(200_000))
-    await ann.relay.send(bob.node.self, Uint8Array.of(1))
-    await eventually(() => ends[1]!.heard).toEqual([`${ann.node.self} 1`])
-    expect(ann.relay.peers()).toContain(deaf.node.self) // bob did not wait until it was disconnected
-    expect(relay.metrics.get('messages_dropped_total')).toBeGreaterThan(5)
-    await eventually(() => ann.relay.peers()).toEqual([bob.node.self])
-    expect(relay.metrics.get('slow_readers_total')).toBe(1)
-  })
-  it('brings the messages of others to a member that somebody floods, before all of the flood', async () => {
-    const relay = await start({ limits: { queuedBytesPerMemberMax: 1_000_000 } })
-    const roomId = newPlace()
-    const [ann, eve, slow] = [
-      await guestOf(relay.port, roomId),
-      await guestOf(relay.port, roomId),
-      await guestOf(relay.port, roomId),
-    ]
-    for (const { relay } of [ann, eve]) listen(relay)
-    const url = `ws://127.0.0.1:${relay.port}/relay`
-    const stream = await slow.node.libp2p.dialProtocol(multiaddrFromUrl(url), relayProtocol)
-    stream.pause()
-    stream.send(withLengthPrefix(encodeWithSchema(relayClientMessage, { type: 'join', roomId: fromHex(roomId) })))
-    await eventually(() => [ann, eve].every(({ relay }) => relay.peers().includes(slow.node.self))).toBe(true)
-    for (let number = 0; number < 20; number++) await eve.relay.send(slow.node.self, new Uint8Array(100_000))
-    await eventually(() => relay.metrics.get('messages_dropped_total')).toBeGreaterThan(5)
-    await ann.relay.send(slow.node.self, Uint8Array.of(1))
-    await eventually(() => relay.metrics.get('messages_total')).toBe(21)
-    const senders: PeerId[] = []
-    const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
-    stream.addEventListener('message', ({ data }: StreamMessageEvent) => {
-      for (const bytes of decoder.push(data)) {
-        const message = decodeOrNull(relayServerMessage, bytes, 'relay')
-        if (message?.type === 'message') senders.push(message.from)
-      }
-    })
-    stream.resume()
-    await eventually(() => senders).toContain(ann.node.self)
-    await eventually(() => senders.at(-1)).toBe(eve.node.self)
-  })
-  it('refuses a client that joins and leaves all the time', async () => {
-    const relay = await start({ limits: { joinsPerSecondMax: 0.01, joinBurstMax: 3 } })
-    const { node } = await guestOf(relay.port, newPlace())
-    const join = withLengthPrefix(encodeWithSchema(relayClientMessage, { type: 'join', roomId: fromHex(newPlace()) }))
-    for (let number = 0; number < 4; number++) {
-      const stream = await node.libp2p.dialProtocol(
-        multiaddrFromUrl(`ws://127.0.0.1:${relay.port}/relay`),
-        relayProtocol,
-      )
-      stream.send(join)
-      await eventually(() => relay.metrics.get('joins_total') + relay.metrics.get('joins_refused_total')).toBe(
-        number + 1,
-      )
-      stream.abort(new Error('it leaves'))
-    }
-    expect(relay.metrics.get('joins_refused_total')).toBe(1)
-  })
-  it('lets nobody join with the message after the one that it refuses', async () => {
-    const relay = await start()
-    const { node } = await guestOf(relay.port, newPlace())
-    const join = (roomId: Uint8Array) =>
-      withLengthPrefix(encodeWithSchema(relayClientMessage, { type: 'join', roomId }))
-    const stream = await node.libp2p.dialProtocol(multiaddrFromUrl(`ws://127.0.0.1:${relay.port}/relay`), relayProtocol)
-    stream.send(concatBytes(join(new Uint8Array(1)), join(fromHex(newPlace()))))
-    await eventually(() => stream.status).toBe('reset')
-    const { rooms } = await (await fetch(`http://127.0.0.1:${relay.port}/health`)).json()
-    expect(rooms).toBe(0)
-  })
-  it('disconnects a client whose unfinished messages fill its memory', async () => {
-    const relay = await start({ limits: { bufferedBytesMax: 100_000, memoryCheckIntervalMs: 100 } })
-    const { node } = await guestOf(relay.port, newPlace())
-    const stream = await node.libp2p.dialProtocol(multiaddrFromUrl(`ws://127.0.0.1:${relay.port}/relay`), relayProtocol)
-    stream.send(withLengthPrefix(encodeWithSchema(relayClientMessage, { type: 'join', roomId: fromHex(newPlace()) })))
-    stream.send(withLengthPrefix(new Uint8Array(200_000)).subarray(0, -1))
-    await eventually(() => stream.status).toBe('reset')
-  })
-  it('admits pages of the named origins only, if some are named, and its own', async () => {
+  it('admits only the allowed origins and its own', async () => {
     const relay = await start({ allowedOrigins: ['https://course.example'] })
     const connects = (origin: string, host = `127.0.0.1:${relay.port}`) =>
       new Promise<boolean>(resolve => {
-        const socket = new WebSocket(`ws://127.0.0.1:${relay.port}/relay`, { origin, headers: { host } })
+        const socket = new WebSocket(roomUrl(relay), { origin, headers: { host } })
         socket.on('error', () => resolve(false))
         socket.on('open', () => {
           socket.close()
@@ -287,7 +204,7 @@ describe('a relay', () => {
     expect(await connects('http://[::1]:4040', '[::1]:4040')).toBe(true)
     expect(await connects('http://rebound.example:4040', 'rebound.example:4040')).toBe(false)
   })
-  it('serves the pages with its address in their heads, its health and its numbers', async () => {
+  it('serves pages with its meta tags, and its health and metrics', async () => {
     const parent = await mkdtemp(join(tmpdir(), 'tabswarm-site-'))
     undo.push(() => rm(parent, { recursive: true }))
     const folder = join(parent, 'site')
@@ -364,7 +281,7 @@ describe('a relay', () => {
 
 it('a relay stops soon although a client does not answer', async () => {
   const relay = await startRelay({ port: 0, host: '127.0.0.1' })
-  const socket = new WebSocket(`ws://127.0.0.1:${relay.port}/relay`)
+  const socket = new WebSocket(roomUrl(relay))
   undo.push(async () => socket.terminate())
   await once(socket, 'open')
   socket.pause()

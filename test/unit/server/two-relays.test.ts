@@ -1,9 +1,10 @@
-// One room at two relays: whoever reaches either is in it, and one that dies takes nobody along.
+// A room that uses two relays: peers meet at either one, and the room survives the loss of one.
 
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { joinRoom } from '../../../src/network/join-room.ts'
 import type { WebSocketLike } from '../../../src/network/message-ports/web-socket.ts'
+import { deriveRoomKeys } from '../../../src/network/room/keys.ts'
 import type { Room } from '../../../src/network/room/room.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { eventually } from '../network/eventually.ts'
@@ -98,4 +99,19 @@ it('a relay delivers all that a member has sent before it leaves, also more than
   await left
   await eventually(() => waysOf(second)).toEqual([])
   expect([second.heard.length, second.heard.at(-1)]).toEqual([4, 'one 1'])
+})
+
+it('a page puts the rendezvous ID in the URL, which is the same whatever the password', async () => {
+  const relay = await start()
+  const urlWith = async (password: string) => {
+    const openWebSocket = vi.fn((url: string) => new WebSocket(url) as unknown as WebSocketLike)
+    const options = { room: 'cs101', site: 'school', password, relays: [`${urlOf(relay)}?tenant=a`] }
+    const room = await joinRoom({ ...options, storage: 'memory', openWebSocket })
+    undo.push(() => room.leave())
+    await eventually(() => openWebSocket).toHaveBeenCalled()
+    return openWebSocket.mock.calls[0]![0]
+  }
+  const { rendezvousId } = await deriveRoomKeys({ room: 'cs101', site: 'school', password: 'a third one' })
+  for (const password of ['correct horse', 'battery staple'])
+    expect(await urlWith(password)).toBe(`${urlOf(relay)}?tenant=a&room=${rendezvousId}`)
 })

@@ -5,6 +5,7 @@ import { ConnectionFailures, failureLifetimeMs } from '../../../../src/elements/
 import {
   type ConnectivityStatus,
   connectivitySteps,
+  routeMessages,
   stepOfPeerConnection,
 } from '../../../../src/elements/room/connectivity-steps.ts'
 import { peerId } from '../../../../src/engine/core/ids.ts'
@@ -99,6 +100,22 @@ describe('connection failures', () => {
     expect(failures.summary([{ ...ben, route: 'relay' }], 1)).toEqual({ unreachedCount: 1, cause: 'unreachable' })
     expect(failures.summary([ben], 1)).toEqual({ unreachedCount: 1, cause: 'late' })
     expect(failures.summary([ben], failureLifetimeMs + 1)).toEqual({ unreachedCount: 0, cause: null })
+  })
+  it('explain a tunnel for as long as it lasts, but not a TURN route', () => {
+    const failures = new ConnectionFailures()
+    failures.add(ann.id, 'turnRejected', 0)
+    expect(failures.summary([{ ...ann, route: 'relay' }], 10 * failureLifetimeMs).cause).toBe('turnRejected')
+    expect(failures.summary([{ ...ann, route: 'turn' }], 0).cause).toBeNull()
+  })
+})
+
+it('does not count a TURN route as direct', async () => {
+  const t = await loadTranslator('en')
+  expect(t(routeMessages[stepOfPeerConnection('turn')])).toBe('through a TURN server')
+  expect(connectivitySteps({ ...alone, routes: ['turn'] }, t).at(-1)).toEqual({
+    step: 'direct',
+    isReached: false,
+    explanation: 'Data is sent to 1 peer through a TURN server.',
   })
 })
 

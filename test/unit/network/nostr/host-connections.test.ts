@@ -24,6 +24,7 @@ type ConnectorListener = { routeChanged(route: string | null): void }
 
 class Connector {
   readonly connect: () => void
+  readonly dialRequested = () => this.connect()
   readonly #listener: ConnectorListener
   #otherEnd: Connector | null = null
   #isClosed = false

@@ -85,7 +85,7 @@ describe('the relay pool', () => {
     expect(ranksInUse()).toEqual([0, 1, 2, 3])
   })
 
-  it('tries a relay that has worked again after half the time of the outage', () => {
+  it('retries a relay that was working with exponential backoff', () => {
     const { sockets, openAll } = start(relays(1))
     openAll()
     vi.advanceTimersByTime(stableMs)
@@ -95,7 +95,7 @@ describe('the relay pool', () => {
       vi.advanceTimersToNextTimer()
       return Math.round((performance.now() - closedMs) / 1000)
     })
-    expect(delaysS).toEqual([5, 5, 5, 8, 11, 17, 25, 38, 57, 60])
+    expect(delaysS).toEqual([5, 10, 20, 40, 60, 60, 60, 60, 60, 60])
   })
 
   it.each(['pow', 'blocked', 'restricted', 'auth-required'])('does not return to a relay that says "%s"', policy => {

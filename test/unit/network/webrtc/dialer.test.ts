@@ -10,14 +10,12 @@ import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-mem
 import type { NetworkAdapter } from '../../../../src/network/network-adapters/network-adapter.ts'
 import {
   Dialer,
-  offerRate,
-  refusalRate,
   type SignalingAdapter,
   sessionRate,
   sessionsPerPeerMax,
 } from '../../../../src/network/webrtc/dialer.ts'
 import { preparePeerConnection } from '../../../../src/network/webrtc/prepared-peer-connection.ts'
-import { type SignalingMessage, signalingMessage } from '../../../../src/network/webrtc/signaling-messages.ts'
+import { signalingMessage } from '../../../../src/network/webrtc/signaling-messages.ts'
 import { eventually } from '../eventually.ts'
 
 afterEach(() => {
@@ -36,7 +34,7 @@ const description = {
 } as const
 const offer = { type: 'offer', session: 1, description, signature: new Uint8Array(64) } as const
 
-function crossing(adapter: NetworkAdapter, options: Partial<SignalingAdapter> = {}) {
+function crossing(adapter: NetworkAdapter, options: Partial<SignalingAdapter> = {}, isBanned = (_: PeerId) => false) {
   const arrivals: { peer: PeerId; route: string; port: Port }[] = []
   const made = new Dialer({
     self: adapter.self,
@@ -46,7 +44,7 @@ function crossing(adapter: NetworkAdapter, options: Partial<SignalingAdapter> = 
   })
   const close = made.open({
     peersChanged: () => {},
-    isBanned: () => false,
+    isBanned,
     dialRequested: () => {},
     notReached: () => {},
     accepted: (peer, route, port) => arrivals.push({ peer, route, port }),
@@ -134,30 +132,24 @@ describe('the dialer', () => {
     const stray = encodeWithSchema(signalingMessage, { type: 'tunnelData', session: 1, bytes: new Uint8Array(0) })
     for (let count = 0; count < 1000; count++) stranger.send(ann, stray)
     await nextTurn()
-    expect(refusalCount).toBe(refusalRate.capacity)
+    expect(refusalCount).toBe(sessionRate.capacity)
   })
-  it('accepts a peer over one adapter, although its rate was used up in its name over another', async () => {
-    const [forged, honest] = [new InMemoryNetwork(), new InMemoryNetwork()]
-    const signalingAdapters = [
-      { name: 'invitation', adapter: forged.adapter(ann) },
-      { name: 'relay', adapter: honest.adapter(ann) },
-    ]
-    const target = new Dialer({ self: ann, signalingAdapters, ice: { iceServers: [] }, sign: bytes => key.sign(bytes) })
-    const accepted = vi.fn()
-    target.open({ peersChanged() {}, isBanned: () => false, dialRequested() {}, notReached() {}, accepted })
-    vi.useFakeTimers({ toFake: ['performance'] })
-    const send = (network: InMemoryNetwork, messages: readonly SignalingMessage[]) => {
-      const adapter = network.adapter(bob)
-      adapter.open({ receive: () => {}, peersChanged: () => {} })
-      for (const message of messages) adapter.send(ann, encodeWithSchema(signalingMessage, message))
-    }
-    const openAndEnd = (['openTunnel', 'end'] as const).map(type => ({ type, session: 1 }))
-    send(forged, Array(100).fill(openAndEnd).flat())
+  it('opens no session with a banned peer', async () => {
+    const network = new InMemoryNetwork()
+    const target = crossing(network.adapter(ann), {}, peer => peer === eve)
+    for (const peer of [eve, bob])
+      await crossing(network.adapter(peer)).made.dial(ann, 'memory', AbortSignal.timeout(1000))
     await nextTurn()
-    expect(accepted).toHaveBeenCalledTimes(sessionRate.capacity)
-    accepted.mockClear()
-    send(honest, [{ type: 'openTunnel', session: 2 }])
-    await eventually(() => accepted.mock.calls.length).toBe(1)
+    expect(target.arrivals.map(({ peer }) => peer)).toEqual([bob])
+  })
+  it('limits how fast it dials a peer, which could keep asking for it and then hang up', async () => {
+    vi.useFakeTimers({ toFake: ['performance'] })
+    const network = new InMemoryNetwork()
+    const { made } = crossing(network.adapter(ann))
+    network.adapter(eve).open({ receive() {}, peersChanged() {} })
+    const dial = async () => (await made.dial(eve, 'memory', new AbortController().signal)).close()
+    for (let count = 0; count < sessionRate.capacity; count++) await dial()
+    await expect(dial()).rejects.toThrow('too often')
   })
   it('limits how fast a peer begins sessions, each of which may need a peer connection of the browser', async () => {
     vi.useFakeTimers({ toFake: ['performance'] })
@@ -170,33 +162,6 @@ describe('the dialer', () => {
         stranger.send(ann, encodeWithSchema(signalingMessage, { type, session }))
     await nextTurn()
     expect(target.arrivals).toHaveLength(sessionRate.capacity)
-  })
-  it('creates a limited number of peer connections, however many ids send offers, and still accepts tunnels', async () => {
-    let created = 0
-    class CountedPeerConnection extends EventTarget {
-      constructor() {
-        super()
-        created++
-      }
-      createDataChannel = () => Object.assign(new EventTarget(), { close() {} })
-      close() {}
-    }
-    vi.stubGlobal('RTCPeerConnection', CountedPeerConnection)
-    vi.useFakeTimers({ toFake: ['performance'] })
-    let receive: (from: PeerId, bytes: Uint8Array) => void = () => {}
-    const target = crossing({
-      ...new InMemoryNetwork().adapter(ann),
-      open(listener) {
-        receive = (from, bytes) => listener.receive(from, bytes)
-        return () => {}
-      },
-    })
-    const bytes = encodeWithSchema(signalingMessage, offer)
-    for (let number = 0; number < 600; number++) receive(peerId(`eve ${number}`), bytes)
-    receive(bob, encodeWithSchema(signalingMessage, { type: 'openTunnel', session: 1 }))
-    expect(target.arrivals.map(({ peer }) => peer)).toEqual([bob])
-    expect(created).toBe(offerRate.capacity)
-    target.close()
   })
   it('declines offers, and still accepts tunnels, when the page has too many peer connections', async () => {
     vi.stubGlobal(

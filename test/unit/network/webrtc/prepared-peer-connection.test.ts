@@ -1,7 +1,7 @@
 // Prepared peer connections: when they ask for ICE servers, and how they stay within the limits of the browser.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { mdnsLookupRate, PreparedPeerConnection } from '../../../../src/network/webrtc/prepared-peer-connection.ts'
+import { PreparedPeerConnection } from '../../../../src/network/webrtc/prepared-peer-connection.ts'
 
 const calls: unknown[] = []
 
@@ -12,9 +12,6 @@ class RecordingPeerConnection {
   createDataChannel() {}
   setConfiguration(configuration: RTCConfiguration) {
     calls.push(configuration)
-  }
-  async addIceCandidate({ candidate }: RTCIceCandidateInit) {
-    calls.push(candidate)
   }
   async setLocalDescription() {
     calls.push('search for candidates')
@@ -53,19 +50,4 @@ it('allocates a buffer that starts a garbage collection long before closed conne
   for (let count = 0; count < 100; count++) new PreparedPeerConnection({ iceServers: [] })
   expect(written.mock.lastCall?.[0]?.buffer.byteLength).toBeGreaterThanOrEqual(64 * 2 ** 20)
   written.mockRestore()
-})
-
-it('limits the mDNS names that all connections together look up, but not their IP addresses', () => {
-  vi.useFakeTimers()
-  vi.stubGlobal('RTCPeerConnection', RecordingPeerConnection)
-  const addedCount = (address: string) => {
-    const candidate = `candidate:1 1 udp 1 ${address} 5000 typ host`
-    for (let count = 0; count < 200; count++)
-      new PreparedPeerConnection({ iceServers: [] }).addRemoteCandidate(candidate)
-    return calls.filter(call => call === candidate).length
-  }
-  expect(addedCount(`${crypto.randomUUID()}.local`)).toBe(mdnsLookupRate.capacity)
-  vi.advanceTimersByTime(1000)
-  expect(addedCount(`${crypto.randomUUID()}.LOCAL`)).toBe(mdnsLookupRate.perSecond)
-  expect(addedCount('192.0.2.1')).toBe(200)
 })

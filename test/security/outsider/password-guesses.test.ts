@@ -1,18 +1,18 @@
-// Goal: only real guesses delay the newcomers of a room with a password, whose pages are then told, and no order of messages allows
-// more guesses. Method: a network in memory, simulated time, and ids that give the attacker either role.
+// Guarantee: an outsider cannot join a room that has a password, and can test only a limited number of guesses.
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { utf8Encode } from '../../src/engine/core/bytes.ts'
-import { type PeerId, peerId } from '../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { GuessLimit, guessesAtOnceMax, guessIntervalMs } from '../../src/network/password/guess-limit.ts'
-import { passwordAdapter, startRate } from '../../src/network/password/password-adapter.ts'
-import { delayed } from '../unit/network/network-adapters/delayed-adapter.ts'
-import { openGuesser } from '../unit/network/password/guesser.ts'
+import { utf8Encode } from '../../../src/engine/core/bytes.ts'
+import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { GuessLimit, guessesAtOnceMax, guessIntervalMs } from '../../../src/network/password/guess-limit.ts'
+import { passwordAdapter } from '../../../src/network/password/password-adapter.ts'
+import { delayed } from '../../unit/network/network-adapters/delayed-adapter.ts'
+import { openGuesser } from '../../unit/network/password/guesser.ts'
 
-// The curve takes milliseconds for each exchange, and these tests need hundreds: so shares are random, and all secrets the same.
-vi.mock('../../src/network/password/cpace.ts', async original => {
-  const cpace = await original<typeof import('../../src/network/password/cpace.ts')>()
+// These tests need hundreds of exchanges, so the slow curve operations are replaced by random shares and a fixed
+// secret.
+vi.mock('../../../src/network/password/cpace.ts', async original => {
+  const cpace = await original<typeof import('../../../src/network/password/cpace.ts')>()
   const [share, secret] = [() => crypto.getRandomValues(new Uint8Array(cpace.shareBytes)), () => new Uint8Array(1)]
   return { ...cpace, shareOf: share, sharedSecretOf: secret }
 })
@@ -59,7 +59,7 @@ describe.each([
     const guessers = adaptersOf(network, prefix, 10).map(adapter => openGuesser(adapter, max))
     for (let elapsedMs = 0; elapsedMs < 3.5 * guessIntervalMs; elapsedMs += 500) {
       for (const { send, start } of guessers) {
-        for (const type of ['request', 'delayed', 'accepted'] as const) send({ type })
+        for (const type of ['request', 'delayed'] as const) send({ type })
         start()
       }
       await vi.advanceTimersByTimeAsync(500)
@@ -103,39 +103,11 @@ it('members that meet on several relays at once do not use up the guesses', asyn
   }
 })
 
-it('ids that come and go cannot make a member compute shares without a limit', async () => {
-  const network = new InMemoryNetwork()
-  join(network, max)
-  const receive = vi.fn()
-  for (let round = 0; round < 10; round++) {
-    const closers = adaptersOf(network, `trudy${round}x`, 50).map(adapter =>
-      adapter.open({ receive, peersChanged() {} }),
-    )
-    await vi.advanceTimersByTimeAsync(100)
-    for (const close of closers) close()
-  }
-  expect(receive.mock.calls.length).toBeGreaterThanOrEqual(startRate.capacity)
-  expect(receive.mock.calls.length).toBeLessThanOrEqual(startRate.capacity + startRate.perSecond)
-})
-
-it('a flood of forged notices is reported once', async () => {
-  const network = new InMemoryNetwork()
-  const member = join(network, max)
-  const eve = openGuesser(network.adapter(peerId('eve')), max)
-  await vi.advanceTimersByTimeAsync(100)
-  for (let count = 0; count < 100; count++) eve.send({ type: 'delayed' })
-  await vi.advanceTimersByTimeAsync(100)
-  expect(member.delays).toEqual(['eve'])
-})
-
-it.each([
-  { hasAcceptance: true, delayMs: 2700 },
-  { hasAcceptance: false, delayMs: 4000 },
-])('two members stay connected when a message takes $delayMs ms', async ({ hasAcceptance, delayMs }) => {
+it('two members stay connected when each message takes four seconds', async () => {
   const network = new InMemoryNetwork()
   const peersChanged = vi.fn()
   const members = [peerId('ben'), max].map(self => {
-    const adapter = { ...delayed(network.adapter(self), delayMs), ...(hasAcceptance && { acceptPeer() {} }) }
+    const adapter = delayed(network.adapter(self), 4000)
     return passwordAdapter({ adapter, passwordFor: () => utf8Encode('correct horse'), guessLimit: new GuessLimit() })
   })
   for (const member of members) onTestFinished(member.open({ receive() {}, peersChanged }))

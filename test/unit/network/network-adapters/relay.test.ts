@@ -1,22 +1,25 @@
-// Goal: a relay that fails again and again keeps no connections of a page open, and does not keep it from another URL of the same
-// relay. Method: connections in memory, in simulated time.
+// How the relay adapter reconnects, over in-memory connections and with fake timers.
 
 import type { Connection } from '@libp2p/interface'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { memberIds, peerId } from '../../src/engine/core/ids.ts'
-import type { Semaphore } from '../../src/network/async/semaphore.ts'
-import { sleep } from '../../src/network/async/sleep.ts'
-import { withLengthPrefix } from '../../src/network/encoding/length-prefix-framing.ts'
-import { encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
-import { adapterPeersMax } from '../../src/network/network-adapters/network-adapter.ts'
-import { relayAdapter } from '../../src/network/network-adapters/relay.ts'
-import { type RelayServerMessage, relayServerMessage } from '../../src/network/network-adapters/relay-protocol.ts'
-import { MemoryStream } from './memory-stream.ts'
+import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
+import type { Semaphore } from '../../../../src/network/async/semaphore.ts'
+import { sleep } from '../../../../src/network/async/sleep.ts'
+import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
+import { encodeWithSchema } from '../../../../src/network/encoding/schema-codec.ts'
+import { adapterPeersMax } from '../../../../src/network/network-adapters/network-adapter.ts'
+import {
+  keepAliveIntervalMs,
+  relayAdapter,
+  unansweredKeepAlivesMax,
+} from '../../../../src/network/network-adapters/relay.ts'
+import { type RelayServerMessage, relayServerMessage } from '../../../../src/network/network-adapters/relay-protocol.ts'
+import { MemoryStream } from '../../../security/memory-stream.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-/** All URLs lead to one relay, unless `relayId` is changed. */
+/** All URLs lead to the same relay. */
 function openUrl(dialMs: number, relayLocks = new Map<string, Semaphore>()) {
   const url = { relayId: 'relay', streams: [] as MemoryStream[], openConnections: new Set<object>() }
   const connect = async () => {
@@ -32,7 +35,7 @@ function openUrl(dialMs: number, relayLocks = new Map<string, Semaphore>()) {
     url.openConnections.add(connection)
     return connection as unknown as Connection
   }
-  const adapter = relayAdapter({ self: peerId('ann'), rendezvousId: '00'.repeat(32), connect, relayLocks })
+  const adapter = relayAdapter({ self: peerId('ann'), connect, relayLocks })
   onTestFinished(adapter.open({ receive() {}, peersChanged() {} }))
   return Object.assign(url, { adapter })
 }
@@ -56,26 +59,21 @@ it('a URL that has failed lets the other one go first, however slow that is', as
   expect([fast.streams.length, slow.streams.length]).toEqual([1, 1])
 })
 
-it('a URL that leads to another relay when its turn has come does not hold up the first', async () => {
-  const locks = new Map()
-  const [honest, hostile] = [openUrl(0, locks), openUrl(100, locks)]
-  await vi.advanceTimersByTimeAsync(1000)
-  hostile.relayId = 'another'
-  await endSession(honest)
-  expect(honest.streams).toHaveLength(2)
+it('gives up a relay that stays silent although it is pinged', async () => {
+  const { streams, openConnections } = openUrl(0)
+  await vi.advanceTimersByTimeAsync((unansweredKeepAlivesMax + 2) * keepAliveIntervalMs - 10)
+  expect([streams[0]!.remote.receivedBytes > 0, openConnections.size]).toEqual([true, 1])
+  await vi.advanceTimersByTimeAsync(20)
+  expect(openConnections.size).toBe(0)
 })
 
-it('a page that is refused again and again leaves the rates of its network to other rooms', async () => {
-  const { streams } = openUrl(0)
-  const refuseForAMinute = async () => {
-    for (let second = 0; second < 60; second++) {
-      await vi.advanceTimersByTimeAsync(1000)
-      streams.at(-1)?.abort()
-    }
-    return streams.splice(0).length
-  }
-  await refuseForAMinute()
-  expect(await refuseForAMinute()).toBeOneOf([1, 2])
+it('reports a stream that is reset as it opens, instead of waiting forever', async () => {
+  const stream = Object.assign(new MemoryStream(), { status: 'reset', writeStatus: 'closed' })
+  const connect = async () => ({ newStream: async () => stream, abort() {} }) as unknown as Connection
+  const onStatus = vi.fn()
+  onTestFinished(relayAdapter({ self: peerId('ann'), connect, onStatus }).open({ receive() {}, peersChanged() {} }))
+  await vi.advanceTimersByTimeAsync(0)
+  expect(onStatus).toHaveBeenCalledWith('the relay closed the connection')
 })
 
 it('a member whose arrival overtakes the departures from a full room is listed after them', async () => {

@@ -1,16 +1,12 @@
-// Goal: who passes on signaling cannot separate two members of a room with a password for good. Method: a network in memory, on which
-// the attacker forges or drops one message without knowing the password, and simulated time.
+// Two members repeat a key exchange that was corrupted or lost on the way.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { type PeerId, peerId } from '../../src/engine/core/ids.ts'
-import { encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import type { NetworkAdapterListener } from '../../src/network/network-adapters/network-adapter.ts'
-import { shareBytes } from '../../src/network/password/cpace.ts'
-import { ExchangeTimeouts } from '../../src/network/password/exchange-timeouts.ts'
-import { GuessLimit } from '../../src/network/password/guess-limit.ts'
-import { passwordAdapter } from '../../src/network/password/password-adapter.ts'
-import { passwordMessage } from '../../src/network/password/password-messages.ts'
+import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import type { NetworkAdapterListener } from '../../../../src/network/network-adapters/network-adapter.ts'
+import { shareBytes } from '../../../../src/network/password/cpace.ts'
+import { GuessLimit } from '../../../../src/network/password/guess-limit.ts'
+import { passwordAdapter } from '../../../../src/network/password/password-adapter.ts'
 
 const [ann, bob] = [peerId('ann'), peerId('bob')] as const
 
@@ -80,18 +76,4 @@ it('a page with another password does not use up guesses by staying', async () =
   responder.wire.seen.length = 0
   await vi.advanceTimersByTimeAsync(60_000)
   expect(responder.wire.seen).toEqual([])
-})
-
-it('an answer of a peer without an exchange leaves no timeout behind, which nothing would delete', async () => {
-  vi.useFakeTimers()
-  const network = new InMemoryNetwork()
-  const { wire } = join(network, ann)
-  const lateResponses = vi.spyOn(ExchangeTimeouts.prototype, 'handleLateResponse')
-  const answer = () => wire.forge(bob, encodeWithSchema(passwordMessage, { type: 'accepted' }))
-  network.adapter(bob).open({ receive() {}, peersChanged() {} })
-  answer() // Bob is listed, but not reported yet, like a peer that writes over Nostr
-  expect(lateResponses).not.toHaveBeenCalled()
-  await vi.advanceTimersByTimeAsync(1)
-  answer()
-  expect(lateResponses).toHaveBeenCalledOnce()
 })

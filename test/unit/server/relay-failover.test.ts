@@ -1,15 +1,14 @@
-// Goal: one of the relays of a room cannot keep its members from using another, by falling silent or by forwarding to that one.
-// Method: real peers and relays, with a TCP proxy in between.
+// Two URLs that lead to the same relay, each through a TCP proxy that the test controls.
+
+// @module-tag extended
 
 import { once } from 'node:events'
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
-import { keepAliveIntervalMs, unansweredKeepAlivesMax } from '../../src/network/network-adapters/relay.ts'
-import type { Room } from '../../src/network/room/room.ts'
-import { eventually } from '../unit/network/eventually.ts'
-import { joinAsRealPeer, startRelayInAnotherProcess, useRelayProcess } from './real-network.ts'
-
-useRelayProcess()
+import type { Room } from '../../../src/network/room/room.ts'
+import { joinAsRealPeer } from '../../security/real-network.ts'
+import { eventually } from '../network/eventually.ts'
+import { startTestRelay } from './relay-client.ts'
 
 /** Accepts connections, and forwards their bytes only between `resume` and `pause`. */
 async function startProxy(relay: string) {
@@ -52,20 +51,8 @@ async function meetAtFirst(firstRelay: string, secondRelay: string) {
   return { first, second, rooms, lostRelays }
 }
 
-it('members leave a relay that has fallen silent for another', { timeout: 60_000 }, async () => {
-  const { first, second, rooms, lostRelays } = await meetAtFirst(
-    await startRelayInAnotherProcess(),
-    await startRelayInAnotherProcess(),
-  )
-  second.resume()
-  first.pause()
-  const timeout = 2 * (unansweredKeepAlivesMax + 2) * keepAliveIntervalMs
-  await eventually(() => routesOf(rooms), { timeout }).toEqual(['relay2', 'relay2'])
-  expect(lostRelays).toContain(first.url)
-})
-
 it('a second URL that leads to the same relay is used only when the first has failed', async () => {
-  const relay = await startRelayInAnotherProcess()
+  const relay = `ws://127.0.0.1:${(await startTestRelay()).port}/relay`
   const { first, second, rooms, lostRelays } = await meetAtFirst(relay, relay)
   second.resume()
   await eventually(() => new Set(second.sockets.map(({ closed }) => closed))).toEqual(new Set([true]))

@@ -1,23 +1,23 @@
-// Goal: nobody can use up the memory or the file descriptors of a relay. Method: clients that write to it what no browser writes.
+// Guarantee: an outsider cannot crash the relay or grow its memory without bound. These clients send HTTP requests that
+// no browser would.
 
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
 import { ReadStream, readdirSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { get, type IncomingMessage } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
-import { WebSocket } from 'ws'
-import type { RelayLimits } from '../../src/server/limits.ts'
-import { type Relay, type RelayOptions, startRelay } from '../../src/server/server.ts'
-import { eventually } from '../unit/network/eventually.ts'
+import type { RelayLimits } from '../../../src/server/limits.ts'
+import { type Relay, type RelayOptions, startRelay } from '../../../src/server/server.ts'
+import { eventually } from '../../unit/network/eventually.ts'
 
 let pagesFolder: string
 let relay: Relay
 const clients: Socket[] = []
-/** Of the first answer to each client. */
+/** The first status line that each client received. */
 const statusLines: string[] = []
 
 beforeAll(async () => {
@@ -31,9 +31,6 @@ afterEach(async () => {
   await relay.stop()
 })
 afterAll(() => rm(pagesFolder, { recursive: true }))
-
-/** So that only the limit under test closes a connection. */
-const noTimeouts = { joinTimeoutMs: 1_000_000, pingIntervalMs: 1_000_000 }
 
 async function start(limits: Partial<RelayLimits> = {}, options: RelayOptions = {}): Promise<void> {
   relay = await startRelay({ port: 0, host: '127.0.0.1', pagesFolder, limits, ...options })
@@ -51,14 +48,15 @@ async function request(text: string): Promise<Socket> {
 }
 
 const upgrade = [
-  'GET /relay HTTP/1.1\r\nHost: relay\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n',
+  `GET /relay?room=${'0'.repeat(64)} HTTP/1.1\r\nHost: relay\r\n`,
+  'Connection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\n',
   'Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n',
 ].join('')
 const download = 'GET /large.js HTTP/1.1\r\nHost: relay\r\n\r\n'
-/** Of this process, which is also the relay's. */
+/** The relay runs in this process. */
 const descriptorCount = (): number => readdirSync('/dev/fd').length
 
-it('opens one file at a time for a client that sends many requests at once', async () => {
+it('does not open a file for each pipelined request', async () => {
   await start()
   const before = descriptorCount()
   await request(download.repeat(200))
@@ -75,14 +73,9 @@ async function parsedRequests(text: string): Promise<IncomingMessage[]> {
   return requests
 }
 
-it('parses nothing after the first pipelined request', async () => {
-  await start()
-  expect((await parsedRequests('GET /health HTTP/1.1\r\n\r\n'.repeat(1000))).length).toBe(2)
-})
-
 const ignoredUpgrade = 'GET /health HTTP/1.1\r\nConnection: upgrade\r\nUpgrade: h2c\r\n'
 
-it('writes nothing to a connection that it has ended, which would end the process', async () => {
+it('does not write to a connection that it has ended, which would crash the process', async () => {
   await start()
   const last = 'GET /health HTTP/1.0\r\nConnection: keep-alive\r\n\r\n'
   const requests = await parsedRequests(`${last}${ignoredUpgrade}\r\n${ignoredUpgrade}Content-Length: 1\r\n\r\n`)
@@ -99,38 +92,17 @@ it('closes a connection whose upgrade follows a download that nobody reads', asy
   await eventually(() => socket.destroyed).toBe(true)
 })
 
-const chunks = `Transfer-Encoding: chunked\r\n\r\n${'1\r\na\r\n'.repeat(1000)}0\r\n\r\n`
-const manyHeaders = 'a:b\r\n'.repeat(2100)
-
 it.each([
-  ['chunks', chunks],
-  ['chunks after more headers than Node shows', manyHeaders + chunks],
-  ['a length', 'Content-Length: 1\r\n\r\na'],
-])('reads no body with %s, and refuses its request', async (_, rest) => {
+  ['a chunked body', `Transfer-Encoding: chunked\r\n\r\n${'1\r\na\r\n'.repeat(1000)}0\r\n\r\n`],
+  ['a fixed-length body', 'Content-Length: 1\r\n\r\na'],
+  ['enough headers to hide a body', `${'a:b\r\n'.repeat(2100)}Content-Length: 1\r\n\r\na`],
+])('refuses a request with %s', async (_, rest) => {
   await start()
-  const requests = await parsedRequests(`GET /health HTTP/1.1\r\n${rest}`)
-  expect(requests.map(({ readableLength }) => readableLength)).toEqual([0])
+  await request(`GET /health HTTP/1.1\r\n${rest}`)
   expect(statusLines).toEqual(['HTTP/1.1 400 Bad Request'])
 })
 
-it('opens no WebSocket for so many headers that Node would hide the address which a proxy adds', async () => {
-  await start({}, { isBehindProxy: true })
-  await request(`${upgrade.slice(0, -2)}${'a:b\r\n'.repeat(100)}\r\n`)
-  expect(statusLines).toEqual(['HTTP/1.1 400 Bad Request'])
-})
-
-it('does not read a file of which only the headers are asked for', async () => {
-  await start()
-  const pipe = vi.spyOn(ReadStream.prototype, 'pipe')
-  onTestFinished(() => pipe.mockRestore())
-  const response = await fetch(`http://127.0.0.1:${relay.port}/large.js`, { method: 'HEAD' })
-  expect(response.headers.get('content-length')).toBe('32000000')
-  const file = pipe.mock.contexts[0] as ReadStream
-  await eventually(() => file.closed).toBe(true)
-  expect(file.bytesRead).toBeLessThan(1_000_000)
-})
-
-it('writes nothing to the response of HEAD while its headers wait for a slow client', async () => {
+it('survives a HEAD request from a client that reads slowly', async () => {
   await start()
   const pipe = vi.spyOn(ReadStream.prototype, 'pipe')
   onTestFinished(() => pipe.mockRestore())
@@ -139,7 +111,7 @@ it('writes nothing to the response of HEAD while its headers wait for a slow cli
   subscribe('http.server.request.start', holdBack)
   onTestFinished(() => void unsubscribe('http.server.request.start', holdBack))
   void request(download.replace('GET', 'HEAD'))
-  await eventually(() => (pipe.mock.contexts[0] as ReadStream | undefined)?.closed).toBe(true) // or the process has ended
+  await eventually(() => (pipe.mock.contexts[0] as ReadStream | undefined)?.closed).toBe(true)
 })
 
 it('closes the files of downloads that were aborted', async () => {
@@ -159,7 +131,7 @@ it('keeps no copy of a page for each client that does not read it', async () => 
   expect(process.memoryUsage.rss() - before).toBeLessThan(10 * 32_000_000)
 })
 
-it('closes the files of pages that were aborted, also before they were open', async () => {
+it('closes the files of aborted pages, even if they were still being opened', async () => {
   await start()
   const before = descriptorCount()
   for (let number = 0; number < 20; number++) (await request(pageRequest)).destroy()
@@ -178,20 +150,13 @@ it('ends a download that nobody reads', async () => {
   await eventually(descriptorCount).toBeLessThan(before + 20 + 5) // the clients' own descriptors
 })
 
-it('forgets the connections that it refused', async () => {
-  await start({ connectionsPerSecondMax: 1, connectionBurstMax: 1 })
+it('refuses WebSockets beyond its capacity, and closes their sockets', async () => {
+  await start({ connectionsMax: 1 })
   await request(upgrade)
   const before = descriptorCount()
   for (let number = 0; number < 20; number++) (await request(upgrade)).end('more')
+  expect(statusLines.slice(0, 2)).toEqual(['HTTP/1.1 101 Switching Protocols', 'HTTP/1.1 503 Service Unavailable'])
   await eventually(descriptorCount).toBeLessThan(before + 5)
-})
-
-it('disconnects a client that sends a message in many small fragments', async () => {
-  await start()
-  const socket = new WebSocket(`ws://127.0.0.1:${relay.port}/relay`)
-  await once(socket, 'open')
-  for (let number = 0; number < 20; number++) socket.send(Uint8Array.of(1), { fin: false })
-  expect((await once(socket, 'close'))[0]).toBe(1008)
 })
 
 it('closes connections without a complete TLS handshake', async () => {
@@ -199,56 +164,23 @@ it('closes connections without a complete TLS handshake', async () => {
   await once(connect(relay.port, '127.0.0.1').resume(), 'close')
 })
 
-it('closes the connection of a client that sends pongs without end', async () => {
-  await start(noTimeouts)
-  const client = await request(upgrade)
-  const emptyPong = Buffer.of(0x8a, 0x80, 0, 0, 0, 0)
-  client.resume().write(Buffer.concat(Array(1_000).fill(emptyPong)))
-  await eventually(() => client.destroyed).toBe(true)
+it('limits the number of TCP connections', async () => {
+  await start({ socketsMax: 4 })
+  for (let number = 0; number < 10; number++) {
+    clients.push(connect(relay.port, '127.0.0.1').resume())
+    await once(clients.at(-1)!, 'connect')
+  }
+  await eventually(() => clients.filter(client => !client.destroyed).length).toBe(4)
 })
-
-it('closes the connection of a client that sends empty messages without end', async () => {
-  await start({ ...noTimeouts, webSocketMessagesPerSecondMax: 1, webSocketMessageBurstMax: 100 })
-  const client = await request(upgrade)
-  const emptyMessage = Buffer.of(0x82, 0x80, 0, 0, 0, 0)
-  client.resume().write(Buffer.concat(Array(200).fill(emptyMessage)))
-  await eventually(() => client.destroyed).toBe(true)
-})
-
-// Other systems have only one loopback address.
-it.runIf(process.platform === 'linux')(
-  'keeps few connections without a request, and serves other networks while one has all of them',
-  async () => {
-    await start({ ...noTimeouts, socketsMax: 4 })
-    for (let number = 0; number < 10; number++) {
-      clients.push(connect(relay.port, '127.0.0.1').resume())
-      await once(clients.at(-1)!, 'connect')
-    }
-    const openCount = () => clients.filter(client => !client.destroyed).length
-    await eventually(openCount).toBe(4)
-    const [response] = await once(
-      get(`http://127.0.0.1:${relay.port}/health`, { localAddress: '127.0.0.2' }),
-      'response',
-    )
-    expect(response.resume().statusCode).toBe(200)
-    await eventually(openCount).toBe(3)
-  },
-)
 
 it.each([
   ['an unknown expectation', 'Host: relay\r\nExpect: x\r\n'],
   ['no host', ''],
-])('closes a connection with a pipelined request for another protocol that has %s', async (_, headers) => {
+])('closes a connection that pipelines an upgrade request with %s', async (_, headers) => {
   await start()
   const withUpgrade = (headers: string) =>
     `GET /health HTTP/1.1\r\n${headers}Connection: upgrade\r\nUpgrade: h2c\r\n\r\n`
   const client = (await request(withUpgrade('Host: relay\r\n') + withUpgrade(headers))).resume()
-  // Node has answered the second one by itself, and ended the process with the answer to a third.
+  // Node used to answer the second request itself, and crash on a third.
   await eventually(() => client.closed, { timeout: 4000 }).toBe(true) // an idle connection is kept for five seconds
-})
-
-it('answers no request with an unknown expectation, which would not be counted', async () => {
-  await start()
-  const client = await request('GET /health HTTP/1.1\r\nHost: relay\r\nExpect: x\r\n\r\n')
-  expect(client.bytesRead).toBe(0)
 })

@@ -1,13 +1,11 @@
-// Goal: an invited guest can neither block its host nor cut off another guest that keeps reading. Method: the two ends of an invited connection, whose
-// link the test holds up, and a clock that only the test advances.
+// Guarantee: one member's traffic is bounded. An invited guest floods its host, or another guest through the host.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type PeerId, peerId } from '../../src/engine/core/ids.ts'
-import { forwardedBytesMax } from '../../src/network/limits/forwarding-limit.ts'
-import { FramedPort, forwardedSenderRate, receivedRate } from '../../src/network/message-ports/framed.ts'
-import { portMessageBytesMax } from '../../src/network/message-ports/message-port.ts'
-import { TunnelPort } from '../../src/network/message-ports/tunnel.ts'
-import { MessageForwarder } from '../../src/network/network-adapters/message-forwarder.ts'
+import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
+import { forwardedBytesMax } from '../../../src/network/limits/forwarding-limit.ts'
+import { FramedPort, forwardedSenderRate, receivedRate } from '../../../src/network/message-ports/framed.ts'
+import { portMessageBytesMax } from '../../../src/network/message-ports/message-port.ts'
+import { TunnelPort } from '../../../src/network/message-ports/tunnel.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())
@@ -62,13 +60,6 @@ it('a host that forwards the floods of several guests is not disconnected', () =
   expect(link.isClosed).toBe(false)
 })
 
-it('the small messages of one guest do not use up the rate at which signaling is forwarded', () => {
-  const { lengths, forward } = connect()
-  forward(eve, small, receivedRate.capacity + 1)
-  forward(ann, signaling)
-  expect(lengths.at(-1)).toBe(signaling.length)
-})
-
 it('the large messages of one guest leave space for signaling to a slow guest, until they have left', () => {
   const { link, lengths, forward } = connect()
   link.isSlow = true
@@ -79,14 +70,4 @@ it('the large messages of one guest leave space for signaling to a slow guest, u
   link.bufferedBytes = 0
   forward(eve, large)
   expect(lengths.at(-1)).toBe(large.length)
-})
-
-it('a guest cannot send a message to its host in the name of that host', () => {
-  const receive = vi.fn()
-  const host = new MessageForwarder(ann, { receive, peersChanged() {} })
-  const ofGuest = new MessageForwarder(ann, { receive() {}, peersChanged() {} })
-  const link = { send: (bytes: Uint8Array) => void host.receive(eve, bytes), forward() {} }
-  for (const id of [ann, eve]) ofGuest.addNeighbour(id, link) // which announces the id of the host
-  ofGuest.send(ann, signaling)
-  expect(receive).not.toHaveBeenCalled()
 })

@@ -1,15 +1,14 @@
-// Goal: the members of a small room stay connected with each other, whatever ids do that not all of them discover. Method: a
-// connection manager whose dials succeed at once, in simulated time.
+// A small room stays a full mesh even when its members discover different sets of peers. Dials succeed instantly here.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { memberIds, peerId } from '../../src/engine/core/ids.ts'
+import { memberIds, peerId } from '../../../../src/engine/core/ids.ts'
 import {
   ConnectionManager,
   connectionLifetimeMsMin,
   maintenanceIntervalMs,
-} from '../../src/network/connections/connection-manager.ts'
+} from '../../../../src/network/connections/connection-manager.ts'
 
-vi.mock('../../src/network/connections/peer-connector.ts', () => ({
+vi.mock('../../../../src/network/connections/peer-connector.ts', () => ({
   peerStreamProtocol: '',
   PeerConnector: class {
     route: string | null = null

@@ -1,11 +1,12 @@
-// Goal: who drops the data of a tunnel for a moment does not separate its peers for good. Method: a simulated class, of which two
-// have no direct path.
+// A tunnel recovers after its carrier drops data. Two members of a simulated class have no direct path.
+
+// @module-tag extended
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { sleep } from '../../src/network/async/sleep.ts'
-import { tunnelSilenceMsMax } from '../../src/network/connections/peer-stream.ts'
-import { TunnelPort } from '../../src/network/message-ports/tunnel.ts'
-import { SimulatedClass } from '../unit/network/room/simulated-class.ts'
+import { sleep } from '../../../../src/network/async/sleep.ts'
+import { tunnelSilenceMsMax } from '../../../../src/network/connections/peer-stream.ts'
+import { TunnelPort } from '../../../../src/network/message-ports/tunnel.ts'
+import { SimulatedClass } from '../room/simulated-class.ts'
 
 it('a tunnel is replaced if it has lost a whole flow control window, but not if its members are only idle', async () => {
   const simulation = new SimulatedClass('nostr')

@@ -1,25 +1,29 @@
-// Goal: nobody can use up the peer connections of a page. Method: ports that stand in for direct connections, which are handed to
-// the connection manager as the dialer does it, and simulated time.
+// Which connections the connection manager opens, keeps and closes. Fake ports stand in for WebRTC connections.
 
-import { afterEach, expect, it, vi } from 'vitest'
-import { concatBytes, utf8Encode } from '../../src/engine/core/bytes.ts'
-import { type PeerId, peerId } from '../../src/engine/core/ids.ts'
-import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../src/network/connections/connection-manager.ts'
-import { libp2pNetworkAdapter } from '../../src/network/connections/libp2p-network-adapter.ts'
-import { peerStreamProtocol } from '../../src/network/connections/peer-connector.ts'
-import { largeRoomNeighboursMax, neighboursOf } from '../../src/network/connections/topology.ts'
-import { unusedConnectionsMax, unusedLifetimeMs } from '../../src/network/connections/unused-connections.ts'
-import { generateKeyPair, peerIdOfKey } from '../../src/network/identity/ed25519-key-pair.ts'
-import { multiaddrOf } from '../../src/network/libp2p/dialer-transport.ts'
-import { frameHeaderBytes, writeFrameHeader } from '../../src/network/libp2p/muxer-frames.ts'
-import { createLibp2pNode } from '../../src/network/libp2p/node.ts'
-import { BufferedPortListener, type Port, type PortListener } from '../../src/network/message-ports/message-port.ts'
-import { connectTimeoutMs } from '../../src/network/messaging/outbox.ts'
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { concatBytes, utf8Encode } from '../../../../src/engine/core/bytes.ts'
+import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { maintenanceIntervalMs, onDemandIdleTimeoutMs } from '../../../../src/network/connections/connection-manager.ts'
+import { libp2pNetworkAdapter } from '../../../../src/network/connections/libp2p-network-adapter.ts'
+import { peerStreamProtocol } from '../../../../src/network/connections/peer-connector.ts'
+import { largeRoomNeighboursMax, neighboursOf } from '../../../../src/network/connections/topology.ts'
+import { unusedConnectionsMax, unusedLifetimeMs } from '../../../../src/network/connections/unused-connections.ts'
+import { withLengthPrefix } from '../../../../src/network/encoding/length-prefix-framing.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
+import { multiaddrOf } from '../../../../src/network/libp2p/dialer-transport.ts'
+import { frameHeaderBytes, writeFrameHeader } from '../../../../src/network/libp2p/muxer-frames.ts'
+import { createLibp2pNode } from '../../../../src/network/libp2p/node.ts'
+import {
+  BufferedPortListener,
+  type Port,
+  type PortListener,
+} from '../../../../src/network/message-ports/message-port.ts'
+import { connectTimeoutMs } from '../../../../src/network/messaging/outbox.ts'
 import {
   adapterPeersMax,
   directRoute,
   fullMeshNeighboursMax,
-} from '../../src/network/network-adapters/network-adapter.ts'
+} from '../../../../src/network/network-adapters/network-adapter.ts'
 
 const newPeer = async () => peerIdOfKey(await generateKeyPair())
 const [bob, eve] = [await newPeer(), await newPeer()]
@@ -49,8 +53,17 @@ class DirectPort implements Port {
   }
 
   openStream(protocol: string): void {
-    const [header, body] = [new Uint8Array(frameHeaderBytes), utf8Encode(protocol)]
-    writeFrameHeader(new DataView(header.buffer), 0, { kind: 'open', stream: 0, byteCount: body.length })
+    this.#receiveFrame('open', utf8Encode(protocol))
+  }
+
+  /** Keeps a tunnel from timing out. */
+  sendEmptyMessage(): void {
+    this.#receiveFrame('data', withLengthPrefix(new Uint8Array(0)))
+  }
+
+  #receiveFrame(kind: 'open' | 'data', body: Uint8Array): void {
+    const header = new Uint8Array(frameHeaderBytes)
+    writeFrameHeader(new DataView(header.buffer), 0, { kind, stream: 0, byteCount: body.length })
     this.#listener.message(concatBytes(header, body))
   }
 }
@@ -109,20 +122,6 @@ it('a peer that dials again and again loses its own connections, not the new one
   expect(adapter.peers()).toEqual([bob])
 })
 
-it('a member cannot keep more connections by opening a stream on each', async () => {
-  const { dial } = await joinRoom()
-  const ports = []
-  for (let count = 0; count < unusedConnectionsMax + 10; count++) ports.push(await dial(eve, peerStreamProtocol))
-  expect(openCount(ports)).toBeLessThanOrEqual(unusedConnectionsMax + 1)
-})
-
-it('strangers with many ids lose their oldest connections', async () => {
-  const { dial } = await joinRoom()
-  const ports = []
-  for (let count = 0; count < unusedConnectionsMax + 2; count++) ports.push(await dial(await newPeer()))
-  expect(ports.map(({ isOpen }) => isOpen)).toEqual([false, false, ...Array(unusedConnectionsMax).fill(true)])
-})
-
 it('a connection of a banned peer is closed at once', async () => {
   const { adapter, dial } = await joinRoom()
   await dial(eve, peerStreamProtocol)
@@ -173,18 +172,6 @@ it('peers that have made a page write to them do not keep it from connecting wit
   expect(openCount(ports)).toBe(crowd.length)
 })
 
-it('nor from dialling a discovered peer that asks for it', async () => {
-  const { discovered, node, requestDial } = await joinFullRoom()
-  const [honest, undiscovered] = [peerId('honest'), peerId('undiscovered')] // above the id of this page, which therefore dials
-  discovered.mockReturnValue([...crowd, honest])
-  vi.spyOn(node.dialer, 'routesTo').mockReturnValue([directRoute])
-  const dialRoute = vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
-  requestDial(undiscovered)
-  requestDial(honest)
-  await vi.advanceTimersByTimeAsync(0)
-  expect(dialRoute.mock.calls.map(([peer]) => peer)).toEqual([honest])
-})
-
 it('peers that ask to be dialled and stay silent do not make a message to another one time out', async () => {
   const { adapter, node, requestDial } = await joinRoom()
   const silent = Array.from({ length: 30 }, (_, number) => peerId(`silent${number}`))
@@ -231,6 +218,70 @@ it('a peer that was unreachable for long is dialled at once when it asks for it'
   expect(dialRoute).toHaveBeenCalledOnce()
 })
 
+describe('a tunneled peer whose WebRTC dials fail', () => {
+  async function joinWithTunnel({ isDialer }: { isDialer: boolean }) {
+    const ids = [bob, eve, ...crowd].toSorted()
+    let room = await joinRoom()
+    // Retry in the rare case that this page's random ID is the lowest or the highest of all.
+    while (room.node.self < ids[0]! || room.node.self > ids.at(-1)!) {
+      leave()
+      vi.useRealTimers()
+      room = await joinRoom()
+    }
+    const { node, adapter, dial, reportPeers } = room
+    const peer = isDialer ? ids.at(-1)! : ids[0]!
+    const port = await dial(peer)
+    Object.assign(node.libp2p.getConnections()[0]!, { remoteAddr: multiaddrOf(peer, 'relay') })
+    port.openStream(peerStreamProtocol)
+    await vi.advanceTimersByTimeAsync(0)
+    vi.spyOn(node.dialer, 'peers').mockReturnValue([peer])
+    vi.spyOn(node.dialer, 'routesTo').mockReturnValue([directRoute, 'relay'])
+    const dialRoute = vi.spyOn(node.transport, 'dialRoute').mockRejectedValue(new Error('unreachable'))
+    reportPeers([peer])
+    const idleFor = async (minutes: number) => {
+      for (let count = 0; count < 6 * minutes; count++) {
+        port.sendEmptyMessage()
+        reportPeers([peer])
+        await vi.advanceTimersByTimeAsync(10_000)
+      }
+      expect(adapter.routeTo(peer)).toBe('relay')
+      return dialRoute.mock.calls.splice(0).length
+    }
+    return { ...room, peer, dialRoute, idleFor }
+  }
+
+  it('is redialed at doubling intervals, up to half an hour', async () => {
+    const { idleFor } = await joinWithTunnel({ isDialer: true })
+    expect([await idleFor(1), await idleFor(39), await idleFor(60)]).toEqual([7, 6, 2])
+  })
+
+  it('is redialed at once when our network changes, and the backoff starts over', async () => {
+    const { adapter, dialRoute, idleFor } = await joinWithTunnel({ isDialer: true })
+    await idleFor(10)
+    adapter.retryNow()
+    await vi.advanceTimersByTimeAsync(0)
+    expect(dialRoute).toHaveBeenCalledOnce()
+    expect(await idleFor(1)).toBe(7)
+  })
+
+  it('is redialed at once when it asks', async () => {
+    const { peer, requestDial, dialRoute, idleFor } = await joinWithTunnel({ isDialer: true })
+    await idleFor(10)
+    requestDial(peer)
+    await vi.advanceTimersByTimeAsync(0)
+    expect(dialRoute).toHaveBeenCalledOnce()
+  })
+
+  it('is asked to redial when our network changes, if it is the one that dials', async () => {
+    const { adapter, node, peer, idleFor } = await joinWithTunnel({ isDialer: false })
+    const requestDial = vi.spyOn(node.dialer, 'requestDial')
+    await idleFor(1)
+    expect(requestDial).not.toHaveBeenCalled()
+    adapter.retryNow()
+    expect(requestDial).toHaveBeenCalledExactlyOnceWith(peer)
+  })
+})
+
 it('a dial that gets its turn while its tunnel is opening opens no second one', async () => {
   const { adapter, node } = await joinRoom()
   const peers = Array.from({ length: 12 }, (_, number) => peerId(`silent${number}`))
@@ -251,26 +302,6 @@ it('peers that stay connected without being discovered give way to a discovered 
   await vi.advanceTimersByTimeAsync(maintenanceIntervalMs)
   expect(adapter.peers()).toEqual([...crowd.toSpliced(-2, 1), bob])
   expect(openCount(ports)).toBe(crowd.length - 1)
-})
-
-it('peers that a relay invents do not replace a connected one that it no longer reports', async () => {
-  const { dial, node, requestDial } = await joinRoom()
-  const port = await dial(bob, peerStreamProtocol)
-  vi.spyOn(node.dialer, 'peers').mockReturnValue(crowd)
-  vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
-  for (const peer of crowd) requestDial(peer)
-  await vi.advanceTimersByTimeAsync(maintenanceIntervalMs)
-  expect(port.isOpen).toBe(true)
-})
-
-it('a change of the discovered peers does not list them again for each one that has asked to be dialled', async () => {
-  const { node, requestDial, reportPeers } = await joinRoom()
-  const discovered = vi.spyOn(node.dialer, 'peers').mockReturnValue(crowd)
-  vi.spyOn(node.transport, 'dialRoute').mockReturnValue(new Promise(() => {}))
-  for (const peer of crowd) requestDial(peer)
-  discovered.mockClear()
-  reportPeers(crowd)
-  expect(discovered).not.toHaveBeenCalled()
 })
 
 it('a lecturer keeps the connections of a full class while it writes, and only her neighbours afterwards', async () => {

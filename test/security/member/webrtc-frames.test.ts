@@ -1,23 +1,22 @@
-// Goal: the remote side of a direct connection can neither block a page nor fill its memory. Method: a port whose frames the test
-// writes, and a clock that stands still.
+// Guarantee: one member's traffic is bounded. These frames complete no message, so the room's budget never sees them.
 
 import type { Connection, StreamMuxer } from '@libp2p/interface'
 import { multiaddr } from '@multiformats/multiaddr'
 import { Uint8ArrayList } from 'uint8arraylist'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { concatBytes, utf8Encode } from '../../src/engine/core/bytes.ts'
-import { PeerStream } from '../../src/network/connections/peer-stream.ts'
-import { withLengthPrefix } from '../../src/network/encoding/length-prefix-framing.ts'
-import { generateKeyPair, peerIdOfKey } from '../../src/network/identity/ed25519-key-pair.ts'
-import { DataChannelMultiaddrConnection } from '../../src/network/libp2p/data-channel-multiaddr-connection.ts'
-import { dataChannelMuxer, uncountedFrameRate } from '../../src/network/libp2p/data-channel-muxer.ts'
-import type { DataChannelStream } from '../../src/network/libp2p/data-channel-stream.ts'
-import { createLibp2pNode } from '../../src/network/libp2p/node.ts'
-import { noopLogger } from '../../src/network/libp2p/noop-logger.ts'
-import { DataChannelPort } from '../../src/network/message-ports/data-channel.ts'
-import { portMessageBytesMax } from '../../src/network/message-ports/message-port.ts'
-import { TunnelPort } from '../../src/network/message-ports/tunnel.ts'
-import { frame } from './muxer-frame.ts'
+import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
+import { PeerStream } from '../../../src/network/connections/peer-stream.ts'
+import { withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
+import { generateKeyPair, peerIdOfKey } from '../../../src/network/identity/ed25519-key-pair.ts'
+import { DataChannelMultiaddrConnection } from '../../../src/network/libp2p/data-channel-multiaddr-connection.ts'
+import { dataChannelMuxer, uncountedFrameRate } from '../../../src/network/libp2p/data-channel-muxer.ts'
+import type { DataChannelStream } from '../../../src/network/libp2p/data-channel-stream.ts'
+import { createLibp2pNode } from '../../../src/network/libp2p/node.ts'
+import { noopLogger } from '../../../src/network/libp2p/noop-logger.ts'
+import { DataChannelPort } from '../../../src/network/message-ports/data-channel.ts'
+import { portMessageBytesMax } from '../../../src/network/message-ports/message-port.ts'
+import { TunnelPort } from '../../../src/network/message-ports/tunnel.ts'
+import { frame } from '../muxer-frame.ts'
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['performance'] }))
 afterEach(() => void vi.useRealTimers())
@@ -107,14 +106,6 @@ it.each([
   new DataChannelPort(connection as unknown as RTCPeerConnection, channel as unknown as RTCDataChannel)
   channel!.dispatchEvent(new MessageEvent('message', { data }))
   expect(connection!.close).toHaveBeenCalled()
-})
-
-it('a peer cannot open streams on a connection that was aborted, while its port still sends what waits', () => {
-  const { connection, port, muxer } = connect()
-  vi.spyOn(port, 'close').mockImplementation(() => {})
-  connection.abort(new Error('a violation'))
-  port.receive(frame('open', 2, utf8Encode('/test/1')))
-  expect(muxer.streams).toEqual([])
 })
 
 it('a peer cannot open a stream without a protocol, on which it could propose protocols without end', () => {

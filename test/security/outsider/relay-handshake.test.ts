@@ -1,0 +1,116 @@
+// Guarantee: an outsider cannot crash the relay or grow its memory without bound. These clients open a WebSocket and then
+// misbehave before joining a room.
+
+import { once } from 'node:events'
+import { generateKeyPair, publicKeyToProtobuf } from '@libp2p/crypto/keys'
+import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
+import { type ClientOptions, WebSocket } from 'ws'
+import { concatBytes, utf8Encode } from '../../../src/engine/core/bytes.ts'
+import { handshakeBytesMax } from '../../../src/network/libp2p/port-multiaddr-connection.ts'
+import { isEd25519Payload } from '../../../src/server/ed25519-noise.ts'
+import { type RelayLimits, relayLimits } from '../../../src/server/limits.ts'
+import { eventually } from '../../unit/network/eventually.ts'
+import { dialRelay, joinRelay, roomUrl, startTestRelay } from '../../unit/server/relay-client.ts'
+
+afterEach(() => void vi.useRealTimers())
+
+/** Timeouts are disabled, so that only the defense under test can close a connection. */
+const start = (limits: Partial<RelayLimits> = {}) =>
+  startTestRelay({ limits: { joinTimeoutMs: 1_000_000, pingIntervalMs: 1_000_000, ...limits } })
+
+async function openSocket(url: string, options?: ClientOptions): Promise<WebSocket> {
+  const socket = new WebSocket(url, options).on('error', () => {})
+  onTestFinished(() => socket.terminate())
+  await once(socket, 'open')
+  return socket
+}
+
+const proposal = (name: string) => concatBytes(Uint8Array.of(name.length + 1), utf8Encode(`${name}\n`))
+
+// The real attack, a crafted RSA key, would exhaust the test's memory if it got through. Valid keys stand in for it.
+it.each(['Ed25519', 'RSA', 'secp256k1'] as const)('admits only Ed25519 keys: %s', async type => {
+  const joining = joinRelay(roomUrl(await start()), await generateKeyPair(type))
+  expect(await joining.then(Boolean, () => false)).toBe(type === 'Ed25519')
+})
+
+it('rejects a handshake that contains a second key at any position', async () => {
+  const key = [0x0a, 36, ...publicKeyToProtobuf((await generateKeyPair('Ed25519')).publicKey)]
+  const signature = [0x12, 64, ...Array(64).fill(7)]
+  const extensions = [0x22, 3, 0x12, 1, 0x61]
+  const rsaKey = [0x0a, 4, 0x08, 0, 0x12, 0]
+  const fields = [key, signature, extensions]
+  expect(isEd25519Payload(Uint8Array.from(fields.flat()))).toBe(true)
+  for (const index of [0, 1, 2, 3])
+    expect(isEd25519Payload(Uint8Array.from(fields.toSpliced(index, 0, rsaKey).flat()))).toBe(false)
+})
+
+it.each([
+  { kind: 'endless protocol proposals', bytes: concatBytes(...Array(10).fill(proposal('/a'))) },
+  { kind: 'an endless length prefix', bytes: new Uint8Array(1000).fill(0x80) },
+  {
+    kind: 'an oversized handshake',
+    bytes: concatBytes(proposal('/multistream/1.0.0'), proposal('/noise'), new Uint8Array(handshakeBytesMax).fill(255)),
+  },
+])('disconnects a client that sends $kind', async ({ bytes }) => {
+  const socket = await openSocket(roomUrl(await start()))
+  socket.send(bytes)
+  await eventually(() => socket.readyState, { timeout: 5000 }).toBe(WebSocket.CLOSED)
+})
+
+it('disconnects a client that splits a message into many fragments', async () => {
+  const socket = await openSocket(roomUrl(await start()))
+  for (let number = 0; number < 20; number++) socket.send(Uint8Array.of(1), { fin: false })
+  expect((await once(socket, 'close'))[0]).toBe(1008)
+})
+
+it('survives a client without a valid address', async () => {
+  const url = roomUrl(await startTestRelay({ isBehindProxy: true }))
+  await expect(openSocket(url, { headers: { 'x-forwarded-for': 'unknown' } })).rejects.toThrow()
+  await joinRelay(url)
+})
+
+it('does not queue a pong for each ping of a client that reads nothing', async () => {
+  const socket = await openSocket(roomUrl(await start()))
+  const pong = vi.spyOn(WebSocket.prototype, 'pong')
+  const bufferedAmount = vi.spyOn(WebSocket.prototype, 'bufferedAmount', 'get')
+  onTestFinished(() => void vi.restoreAllMocks())
+  socket.ping()
+  await once(socket, 'pong')
+  bufferedAmount.mockReturnValue(1)
+  for (let count = 0; count < 100; count++) socket.ping()
+  socket.close()
+  await once(socket, 'close')
+  expect(pong).toHaveBeenCalledOnce()
+})
+
+it('disconnects a client that sends pongs without reading the pings, but not one that answers them', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const { pingIntervalMs } = relayLimits
+  const url = roomUrl(await start({ pingIntervalMs }))
+  const [deaf, honest] = [await openSocket(url, { autoPong: false }), await openSocket(url, { autoPong: false })]
+  vi.advanceTimersByTime(pingIntervalMs)
+  const [payload] = await once(honest, 'ping')
+  // Answer from the event loop's timer phase, so that the pongs are still unread when the next round is due.
+  await new Promise(resolve => setTimeout(resolve))
+  deaf.pong()
+  honest.pong(payload)
+  vi.advanceTimersByTime(pingIntervalMs)
+  await Promise.all([once(honest, 'ping'), once(deaf, 'close')])
+  expect(honest.readyState).toBe(WebSocket.OPEN)
+})
+
+it('closes a WebSocket that never starts a handshake', async () => {
+  const socket = new WebSocket(roomUrl(await start({ joinTimeoutMs: 50 })))
+  // Without our timeout, libp2p would close it after ten seconds.
+  await eventually(() => socket.readyState, { timeout: 5000 }).toBe(WebSocket.CLOSED)
+})
+
+it('closes a connection that never opens a stream, and keeps that of a member', async () => {
+  const url = roomUrl(await start({ joinTimeoutMs: relayLimits.joinTimeoutMs }))
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const [idle, member] = [await dialRelay(url), await joinRelay(url)]
+  expect(idle.connection.status).toBe('open')
+  vi.advanceTimersByTime(relayLimits.joinTimeoutMs)
+  await eventually(() => idle.connection.status).not.toBe('open')
+  expect(member.stream.status).toBe('open')
+})

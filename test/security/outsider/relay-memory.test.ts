@@ -1,0 +1,91 @@
+// Guarantee: an outsider cannot crash the relay or grow its memory without bound. These clients join a room of their own
+// and then try to make the relay hold on to data.
+
+import { once } from 'node:events'
+import type { AddressInfo } from 'node:net'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { WebSocketServer } from 'ws'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
+import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
+import { relayMessageBytesMax, relayProtocol } from '../../../src/network/network-adapters/relay-protocol.ts'
+import { ClientSession, queuedSendersMax } from '../../../src/server/client-session.ts'
+import { relayLimits } from '../../../src/server/limits.ts'
+import { Metrics } from '../../../src/server/metrics.ts'
+import { createRelayNode } from '../../../src/server/relay-node.ts'
+import { RoomRegistry } from '../../../src/server/room-registry.ts'
+import { eventually } from '../../unit/network/eventually.ts'
+import { dialRelay, joinRelay, roomUrl, startTestRelay } from '../../unit/server/relay-client.ts'
+
+const limits = { bufferedBytesMax: 150_000, memoryCheckIntervalMs: 50, slowReaderTimeoutMs: 1_000_000 }
+
+it('disconnects a client whose unread messages fill the memory, and keeps the others', async () => {
+  const url = roomUrl(await startTestRelay({ limits }))
+  const [sender, deaf] = [await joinRelay(url), await joinRelay(url)]
+  deaf.stream.pause()
+  for (let count = 0; count < 20; count++) sender.send(deaf.id, 50_000)
+  await eventually(() => sender.received.at(-1)).toEqual({ type: 'left', peer: deaf.id })
+  expect(sender.stream.status).toBe('open')
+})
+
+it.each([
+  {
+    kind: 'an unfinished message that fills the memory',
+    bytes: withLengthPrefix(new Uint8Array(200_000)).subarray(0, -1),
+  },
+  { kind: 'an oversized length', bytes: withLengthPrefix(new Uint8Array(relayMessageBytesMax + 1)).subarray(0, 4) },
+  { kind: 'a malformed message', bytes: withLengthPrefix(Uint8Array.of(255)) },
+])('disconnects a client that sends $kind', async ({ bytes }) => {
+  const { stream, connection } = await joinRelay(roomUrl(await startTestRelay({ limits })))
+  stream.send(bytes)
+  await eventually(() => connection.status).not.toBe('open')
+})
+
+it('allows one stream per connection', async () => {
+  const relay = await startTestRelay()
+  const { connection } = await joinRelay(roomUrl(relay))
+  await expect(connection.newStream(relayProtocol)).rejects.toThrow()
+  expect(relay.metrics.get('joins_total')).toBe(1)
+})
+
+it('stores nothing about a peer that opens a stream, and neither does that peer', async () => {
+  const { libp2p, accept } = await createRelayNode(await generateKeyPair(), relayLimits)
+  const [accepted, stored] = [vi.fn(), vi.fn()]
+  await libp2p.handle(relayProtocol, accepted)
+  const server = new WebSocketServer({ port: 0, host: '127.0.0.1' })
+  server.on('connection', socket => accept(socket, { address: '127.0.0.1', roomId: '00' }))
+  onTestFinished(async () => {
+    await libp2p.stop()
+    server.close()
+  })
+  await once(server, 'listening')
+  libp2p.addEventListener('peer:update', stored)
+  const client = await dialRelay(roomUrl(server.address() as AddressInfo))
+  client.libp2p.addEventListener('peer:update', stored)
+  await client.connection.newStream(relayProtocol)
+  await eventually(() => accepted).toHaveBeenCalled()
+  expect(stored).not.toHaveBeenCalled()
+})
+
+function openSession(status: string) {
+  const stream = Object.assign(new EventTarget(), { status, writeStatus: 'writable' })
+  const abort = vi.fn(() => Object.assign(stream, { writeStatus: 'closed' }))
+  const connection = { status: 'open', remotePeer: 'eve', remoteAddr: '/ip4/192.0.2.1/tcp/1/ws/http-path/00', abort }
+  const rooms = new RoomRegistry(relayLimits)
+  const options = { stream, connection, rooms, limits: relayLimits, metrics: new Metrics() }
+  return { session: new ClientSession(options as never), rooms, abort }
+}
+
+it('keeps no member for a stream that closed before it was handed over', () => {
+  expect(openSession('reset').rooms.members).toEqual([])
+})
+
+it('disconnects a member that collects unread notices about ever more identities', () => {
+  const { session, abort } = openSession('open')
+  const announce = (name: string) =>
+    session.send({ type: 'joined', peer: peerId(name) }, { ...session, peer: peerId(name) })
+  for (let number = 1; number < queuedSendersMax; number++) announce(`eve ${number}`)
+  expect(abort).not.toHaveBeenCalled()
+  announce('one more')
+  expect(abort).toHaveBeenCalledOnce()
+})

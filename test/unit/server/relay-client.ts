@@ -1,0 +1,65 @@
+// A relay on the loopback interface, and bare clients that speak its protocol. All are stopped when the test ends.
+
+import { once } from 'node:events'
+import type { PrivateKey, StreamMessageEvent } from '@libp2p/interface'
+import { onTestFinished } from 'vitest'
+import { WebSocket } from 'ws'
+import type { PeerId } from '../../../src/engine/core/ids.ts'
+import { LengthPrefixDecoder, withLengthPrefix } from '../../../src/network/encoding/length-prefix-framing.ts'
+import { decodeOrNull, encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
+import { generateKeyPair } from '../../../src/network/identity/ed25519-key-pair.ts'
+import { createLibp2pNode } from '../../../src/network/libp2p/node.ts'
+import { multiaddrFromUrl, webSocketTransport } from '../../../src/network/libp2p/web-socket-transport.ts'
+import type { WebSocketLike } from '../../../src/network/message-ports/web-socket.ts'
+import {
+  type RelayServerMessage,
+  relayClientMessage,
+  relayMessageBytesMax,
+  relayProtocol,
+  relayServerMessage,
+  urlOfRoom,
+} from '../../../src/network/network-adapters/relay-protocol.ts'
+import { type Relay, type RelayOptions, startRelay } from '../../../src/server/server.ts'
+
+export async function startTestRelay(options: RelayOptions = {}): Promise<Relay> {
+  const relay = await startRelay({ port: 0, host: '127.0.0.1', ...options })
+  onTestFinished(() => relay.stop())
+  return relay
+}
+
+export const roomUrl = ({ port }: Pick<Relay, 'port'>, roomId = '0'.repeat(64)): string =>
+  urlOfRoom(`ws://127.0.0.1:${port}/relay`, roomId)
+
+export async function dialRelay(url: string, privateKey?: PrivateKey) {
+  const node = await createLibp2pNode({
+    privateKey: privateKey ?? (await generateKeyPair()),
+    signalingAdapters: () => [],
+    relayTransport: webSocketTransport(url => new WebSocket(url) as unknown as WebSocketLike),
+  })
+  onTestFinished(() => node.stop())
+  return { id: node.self, libp2p: node.libp2p, connection: await node.libp2p.dial(multiaddrFromUrl(url)) }
+}
+
+/** Resolves once the relay has confirmed the join, and rejects if it refuses. */
+export async function joinRelay(url: string, privateKey?: PrivateKey) {
+  const { id, connection } = await dialRelay(url, privateKey)
+  const stream = await connection.newStream(relayProtocol)
+  const received: RelayServerMessage[] = []
+  const decoder = new LengthPrefixDecoder(relayMessageBytesMax)
+  stream.addEventListener('message', ({ data }: StreamMessageEvent) => {
+    for (const bytes of decoder.push(data)) received.push(decodeOrNull(relayServerMessage, bytes, 'relay')!)
+  })
+  if (stream.status === 'open') await Promise.race([once(stream, 'message'), once(stream, 'close')])
+  if (received.length === 0) throw new Error('the relay refused the join')
+  return {
+    id,
+    connection,
+    stream,
+    received,
+    senders: () => received.flatMap(message => (message.type === 'message' ? [message.from] : [])),
+    send(to: PeerId, length: number): void {
+      const bytes = new Uint8Array(length)
+      stream.send(withLengthPrefix(encodeWithSchema(relayClientMessage, { type: 'message', to, bytes })))
+    },
+  }
+}
