@@ -1,4 +1,4 @@
-// Peers with the whole network stack, which meet at a relay in another process. Each has an address of its own.
+// Peers with the whole network stack, and a relay in another process for them to meet at.
 
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
@@ -12,9 +12,6 @@ import type { RelayLimits } from '../../src/server/limits.ts'
 import { muteBroadcastChannels } from '../unit/network/mute-broadcast-channel.ts'
 
 muteBroadcastChannels()
-
-export const honestNetwork = '192.0.2.1'
-export const securityTestNetwork = '198.51.100.1'
 
 const undo: (() => Promise<unknown>)[] = []
 afterEach(async () => {
@@ -39,28 +36,19 @@ export async function startRelayInAnotherProcess(limits: Partial<RelayLimits> = 
   return `ws://127.0.0.1:${port}/relay`
 }
 
-export const openSocket = (url: string, address: string): WebSocket =>
-  new WebSocket(url, { headers: { 'x-forwarded-for': address } })
-
 export interface RealPeerOptions extends CommonJoinOptions {
   readonly relay: string
   readonly room: string
-  readonly address?: string
   /** A peer that returns with the same seed is the same member. */
   readonly seed?: Uint8Array
 }
 
-export async function joinAsRealPeer({
-  relay,
-  address = honestNetwork,
-  seed = newSeed(),
-  ...options
-}: RealPeerOptions): Promise<Room> {
+export async function joinAsRealPeer({ relay, seed = newSeed(), ...options }: RealPeerOptions): Promise<Room> {
   const room = await joinRoom({
     ...options,
     relays: [relay, ...(options.relays ?? [])],
     storage: { load: async () => seed, save: async () => {} },
-    openWebSocket: url => openSocket(url, address) as unknown as WebSocketLike,
+    openWebSocket: url => new WebSocket(url) as unknown as WebSocketLike,
   })
   undo.push(() => room.leave())
   return room

@@ -1,11 +1,10 @@
-// Relays in a process of their own, which take the addresses of their clients from their requests. For the limits of each, the
-// process answers with its port.
+// A child process that starts a relay for each set of limits that it receives, and replies with the port.
 
 import type { RelayLimits } from '../../src/server/limits.ts'
 import { startRelay } from '../../src/server/server.ts'
 
 process.on('message', async (limits: Partial<RelayLimits>) => {
-  const { port } = await startRelay({ port: 0, host: '127.0.0.1', isBehindProxy: true, limits })
+  const { port } = await startRelay({ port: 0, host: '127.0.0.1', limits })
   process.send!(port)
 })
 process.send!('ready')

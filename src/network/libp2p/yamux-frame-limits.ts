@@ -22,12 +22,8 @@ const dataType = 0
 /** Set on a stream's first frame, and on pings, which our peers never send. */
 const synFlag = 1
 
-/** Applies limits that several connections share. Returns false if they are exceeded. */
-export type AdmitFrames = (frameCount: number, openedCount: number) => boolean
-
 export class YamuxFrameLimits {
   readonly #openedStreamsMax: number
-  readonly #admitFrames: AdmitFrames
   readonly #unread = new Uint8ArrayList()
   /** The rest of the current frame. */
   #missingBodyBytes = 0
@@ -36,16 +32,14 @@ export class YamuxFrameLimits {
   #openedCount = 0
   readonly #frameRate = new TokenBucket({ ...frameRate, nowMs: performance.now() })
 
-  constructor(openedStreamsMax: number, admitFrames: AdmitFrames) {
+  constructor(openedStreamsMax: number) {
     this.#openedStreamsMax = openedStreamsMax
-    this.#admitFrames = admitFrames
   }
 
   /** Call this with each decrypted message. Returns how many frames it counts as, or throws `MalformedError`. */
   check(bytes: Uint8Array | Uint8ArrayList): number {
     this.#unread.append(bytes)
     this.#skipBody()
-    const earlierOpenedCount = this.#openedCount
     let frameCount = 0
     while (this.#unread.byteLength >= frameHeaderBytes) {
       const type = this.#unread.getUint8(1)
@@ -66,8 +60,6 @@ export class YamuxFrameLimits {
     frameCount = Math.max(1, frameCount) // A fragment had to be decrypted too.
     if (!this.#frameRate.take(frameCount, performance.now()))
       throw new MalformedError(`frame: more than ${frameRate.perSecond} a second`)
-    if (!this.#admitFrames(frameCount, this.#openedCount - earlierOpenedCount))
-      throw new MalformedError('frame: too many on all connections together')
     return frameCount
   }
 

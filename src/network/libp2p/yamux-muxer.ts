@@ -10,7 +10,7 @@ import { compactBuffer } from './buffer-compaction.ts'
 import { acceptedStreamsMax } from './data-channel-muxer.ts'
 import { limitDecryption } from './noise-message-limits.ts'
 import { limitNegotiation } from './stream-negotiation.ts'
-import { type AdmitFrames, frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
+import { frameHeaderBytes, streamWindowBytes, YamuxFrameLimits } from './yamux-frame-limits.ts'
 import { WindowUpdateCombiner, windowUpdateBytesMin } from './yamux-window-updates.ts'
 
 /** A page opens one stream to a peer, and one per room to a relay. */
@@ -36,11 +36,8 @@ const createYamux = yamux({
   },
 })
 
-/** The defaults are the limits for a page. */
-export function yamuxMuxer(
-  openedStreamsMax = acceptedStreamsMax,
-  admitFrames: AdmitFrames = () => true,
-): StreamMuxerFactory {
+/** The default is the limit for a page. */
+export function yamuxMuxer(openedStreamsMax = acceptedStreamsMax): StreamMuxerFactory {
   const factory = createYamux()
   return {
     protocol: factory.protocol,
@@ -49,7 +46,7 @@ export function yamuxMuxer(
       assert(muxer instanceof AbstractStreamMuxer, 'yamux extends the muxer of libp2p')
       assert(connection instanceof AbstractMessageStream, 'noise extends the message stream of libp2p')
       limitDecryption(connection)
-      limitReceiving(muxer, new YamuxFrameLimits(openedStreamsMax, admitFrames))
+      limitReceiving(muxer, new YamuxFrameLimits(openedStreamsMax))
       limitSending(muxer, connection)
       limitNegotiations(muxer)
       return muxer

@@ -78,11 +78,6 @@ export class RateLimiter<Sender> {
     return this.#bucketOf(sender, nowMs).waitMsFor(amount, nowMs)
   }
 
-  /** Refills the sender's bucket. */
-  reset(sender: Sender): void {
-    this.#buckets.delete(sender)
-  }
-
   #bucketOf(sender: Sender, nowMs: number): TokenBucket {
     const bucket = this.#buckets.get(sender) ?? this.#createBucket(nowMs)
     setAsLatest(this.#buckets, sender, bucket, limitedSendersMax)

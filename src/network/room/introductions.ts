@@ -34,7 +34,7 @@ export const senderRate = { perSecond: 0.4 * linkRate.perSecond, capacity: 0.4 *
 /** Our own messages stay well below what a neighbor forwards, because one dropped message breaks a tunnel. */
 const ownRate = { perSecond: 0.9 * senderRate.perSecond, capacity: senderRate.capacity / 4 }
 /** Signaling ignores backpressure, so its debt has to be capped. */
-export const sendWaitMsMax = 4000
+const sendWaitMsMax = 4000
 /** A large message counts as several, so that these rates also limit bytes. */
 const bytesPerMessage = 16_384
 /** Tunnels batch small messages while they wait. At this cost, 12 senders together stay within one link's rate. */

@@ -43,14 +43,14 @@ async function flood({ attackerCount, messageCount }: { attackerCount: number; m
   return { ann, bob, carol }
 }
 
-it('a member forwards no more of the floods of several others than half of what it may send', async () => {
+it('a member spends at most half of its budget on forwarding floods', async () => {
   const { ann, bob } = await flood({ attackerCount: 6, messageCount: defaultLimits.messageBurstMax / 5 })
   await vi.advanceTimersByTimeAsync(0)
   expect(bob.senders).toHaveLength(defaultLimits.messageBurstMax / 2)
   expect(bob.room.peers.has(ann.room.self)).toBe(true)
 })
 
-it('the flood of one member does not keep the signaling of others from being forwarded', async () => {
+it("one member's flood does not crowd out other members' signaling", async () => {
   const { bob, carol } = await flood({ attackerCount: 1, messageCount: 0.6 * defaultLimits.messageBurstMax })
   await carol.adapter.send(bob.room.self, Uint8Array.of(0))
   await vi.advanceTimersByTimeAsync(0)

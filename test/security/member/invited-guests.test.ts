@@ -46,7 +46,7 @@ function connect() {
 it.each([
   { kind: 'many messages in one', bytes: new Uint8Array(portMessageBytesMax), count: 7 },
   { kind: 'parts that complete no message', bytes: new Uint8Array(0), count: receivedRate.capacity + 1 },
-])('a guest that sends $kind without end is disconnected', ({ bytes, count }) => {
+])('a guest that keeps sending $kind is disconnected', ({ bytes, count }) => {
   const { link, receiver } = connect()
   for (let number = 1; number < count; number++) receiver.receive(bytes)
   expect(link.isClosed).toBe(false)
@@ -60,7 +60,7 @@ it('a host that forwards the floods of several guests is not disconnected', () =
   expect(link.isClosed).toBe(false)
 })
 
-it('the large messages of one guest leave space for signaling to a slow guest, until they have left', () => {
+it("one guest's large messages leave room for signaling to a slow guest", () => {
   const { link, lengths, forward } = connect()
   link.isSlow = true
   forward(eve, large, 100)

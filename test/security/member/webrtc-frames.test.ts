@@ -45,7 +45,7 @@ function connectAsMember() {
   return connected
 }
 
-it('a stream of an invented protocol is reset, and libp2p does not store its name', async () => {
+it('a stream of an unknown protocol is reset, and libp2p does not store its name', async () => {
   const node = await createLibp2pNode({ privateKey: await generateKeyPair(), signalingAdapters: () => [] })
   onTestFinished(node.stop)
   const port = new TunnelPort({ send: () => undefined, closedLocally() {}, closedRemotely() {} })
@@ -83,7 +83,7 @@ it.each([
   { kind: 'single bytes of a long message', bytes: frame('data', 0, Uint8Array.of(1)) },
   { kind: 'single bytes for a stream that does not exist', bytes: frame('data', 2, Uint8Array.of(1)) },
   { kind: 'messages without a frame', bytes: new Uint8Array(0) },
-])('a peer that sends $kind without end is disconnected', ({ bytes }) => {
+])('a peer that keeps sending $kind is disconnected', ({ bytes }) => {
   const { connection, port, repeat } = connectAsMember()
   port.receive(frame('data', 0, withLengthPrefix(new Uint8Array(100_000)).subarray(0, 4)))
   repeat(bytes, uncountedFrameRate.capacity - 1)
@@ -108,7 +108,7 @@ it.each([
   expect(connection!.close).toHaveBeenCalled()
 })
 
-it('a peer cannot open a stream without a protocol, on which it could propose protocols without end', () => {
+it('a peer cannot open a stream without a protocol', () => {
   const { connection, port } = connect()
   port.receive(frame('open', 2))
   expect(connection.status).toBe('aborted')

@@ -5,7 +5,7 @@ import { utf8Encode } from '../../../src/engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
 import { GuessLimit, guessesAtOnceMax, guessIntervalMs } from '../../../src/network/password/guess-limit.ts'
-import { passwordAdapter } from '../../../src/network/password/password-adapter.ts'
+import { passwordAdapter, startRate } from '../../../src/network/password/password-adapter.ts'
 import { delayed } from '../../unit/network/network-adapters/delayed-adapter.ts'
 import { openGuesser } from '../../unit/network/password/guesser.ts'
 
@@ -101,6 +101,21 @@ it('members that meet on several relays at once do not use up the guesses', asyn
     expect(adapters.flatMap(({ peers }) => peers())).toEqual([newcomer, newcomer, newcomer])
     for (const close of closers) close()
   }
+})
+
+it('peers that come and go cannot make a member compute shares faster than its rate', async () => {
+  const network = new InMemoryNetwork()
+  join(network, max)
+  const receive = vi.fn()
+  for (let round = 0; round < 10; round++) {
+    const closers = adaptersOf(network, `trudy${round}x`, 50).map(adapter =>
+      adapter.open({ receive, peersChanged() {} }),
+    )
+    await vi.advanceTimersByTimeAsync(100)
+    for (const close of closers) close()
+  }
+  expect(receive.mock.calls.length).toBeGreaterThanOrEqual(startRate.capacity)
+  expect(receive.mock.calls.length).toBeLessThanOrEqual(startRate.capacity + startRate.perSecond)
 })
 
 it('two members stay connected when each message takes four seconds', async () => {

@@ -2,6 +2,7 @@
 // misbehave before joining a room.
 
 import { once } from 'node:events'
+import type { Socket } from 'node:net'
 import { generateKeyPair, publicKeyToProtobuf } from '@libp2p/crypto/keys'
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest'
 import { type ClientOptions, WebSocket } from 'ws'
@@ -97,6 +98,33 @@ it('disconnects a client that sends pongs without reading the pings, but not one
   vi.advanceTimersByTime(pingIntervalMs)
   await Promise.all([once(honest, 'ping'), once(deaf, 'close')])
   expect(honest.readyState).toBe(WebSocket.OPEN)
+})
+
+it.each([
+  { kind: 'undecryptable', bytes: Uint8Array.of(0, 20, ...new Uint8Array(20)) },
+  { kind: 'excess', bytes: new Uint8Array(handshakeBytesMax) },
+])('leaks no timer for a client whose handshake ends with $kind bytes', async ({ bytes }) => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
+  const url = roomUrl(await start())
+  let [sentCount, timerCount] = [0, 0]
+  let closed: Promise<unknown> | undefined
+  const openHostileSocket = () => {
+    const socket = new WebSocket(url)
+    const send = socket.send.bind(socket)
+    socket.send = (message: Uint8Array) => {
+      const { _socket: tcp } = socket as unknown as { _socket: Socket }
+      tcp.cork() // Make the relay read both messages in one turn.
+      send(message)
+      if (++sentCount === 3) send(bytes)
+      tcp.uncork()
+    }
+    timerCount = vi.getTimerCount()
+    closed = once(socket, 'close')
+    return socket
+  }
+  await Promise.allSettled([dialRelay(url, undefined, openHostileSocket)])
+  await closed
+  expect([sentCount, vi.getTimerCount()]).toEqual([3, timerCount])
 })
 
 it('closes a WebSocket that never starts a handshake', async () => {

@@ -38,7 +38,7 @@ async function join(privateKey: PrivateKey, signalingAdapters: readonly Signalin
   return { node, adapter, failed, routes }
 }
 
-it('the carrier of a tunnel cannot open it in the name of a member, with a key of its own', async () => {
+it("a relay cannot open a tunnel in a member's name with its own key", async () => {
   const [annKey, bobKey, eveKey] = await Promise.all([generateKeyPair(), generateKeyPair(), generateKeyPair()])
   const relay = new InMemoryNetwork()
   const victim = await join(bobKey, [{ name: 'relay', adapter: relay.adapter(peerIdOfKey(bobKey)) }])
@@ -61,7 +61,7 @@ describe('a non-canonical peer ID', () => {
   it.each([
     { kind: 'another spelling of an id', aliasOf: (peer: PeerId) => peerIdFromString(peer).toCID().toString() },
     { kind: 'the hash of a key', aliasOf: () => 'QmYyQSo1c1Ym7orWxLYvCrM2EmxFTANf8wXmmE7DWjhx5N' },
-  ])('cannot lead a second connection to a member, which would replace the first: $kind', async ({ aliasOf }) => {
+  ])("cannot be used to replace a member's connection: $kind", async ({ aliasOf }) => {
     const keys = [await generateKeyPair(), await generateKeyPair()]
     const [annKey, bobKey] = keys.sort((left, right) => (peerIdOfKey(left) < peerIdOfKey(right) ? -1 : 1))
     const [annId, bobId] = [peerIdOfKey(annKey!), peerIdOfKey(bobKey!)]
@@ -90,7 +90,7 @@ describe('a non-canonical peer ID', () => {
   })
 })
 
-it('a guest cannot send a message to its host in the name of that host', () => {
+it('a guest cannot impersonate its host to that host', () => {
   const receive = vi.fn()
   const host = new MessageForwarder(ann, { receive, peersChanged() {} })
   const ofGuest = new MessageForwarder(ann, { receive() {}, peersChanged() {} })

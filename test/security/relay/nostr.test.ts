@@ -86,7 +86,7 @@ async function joinOverRelay(clockOffsetMs: Promise<number> | number | null = -D
   }
 }
 
-it('a repeated announcement of a page that was closed does not divert the messages to its peer', async () => {
+it("replaying a closed page's announcement does not divert its peer's messages", async () => {
   const { adapter, addressedPages, codec, author, key, from, receive, announcement, announce, received, ownPage } =
     await joinOverRelay()
   announce()
@@ -104,7 +104,7 @@ it('a repeated announcement of a page that was closed does not divert the messag
   expect(addressedPages).toEqual([author.publicKey, reloaded.publicKey])
 })
 
-it('a relay cannot say in the name of another page that it leaves', async () => {
+it("a relay cannot forge another page's departure", async () => {
   const { adapter, codec, author, from, receive, announce } = await joinOverRelay()
   announce()
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
@@ -115,7 +115,7 @@ it('a relay cannot say in the name of another page that it leaves', async () => 
   expect(adapter.peers()).toEqual([from])
 })
 
-it('a relay that delivers changed copies of events first does not hide those that other relays deliver', async () => {
+it('a relay cannot suppress an event by delivering a modified copy first', async () => {
   const { adapter, codec, author, from, receive, announcement } = await joinOverRelay()
   receive({ ...announcement, content: '' })
   receive(announcement)
@@ -127,7 +127,7 @@ it('a relay that delivers changed copies of events first does not hide those tha
   await vi.waitFor(() => expect(adapter.peers()).toEqual([]))
 })
 
-it('a relay cannot claim the Nostr key of a page for an id of its own', async () => {
+it("a relay cannot claim a page's Nostr key for its own peer ID", async () => {
   const { adapter, codec, from, receive, announcement } = await joinOverRelay()
   const key = await generateKeyPair()
   const signature = await signPage({ rendezvousId, publicKey: announcement.pubkey }, key)
@@ -144,7 +144,7 @@ it('a relay cannot claim the Nostr key of a page for an id of its own', async ()
 it.each([
   ['a subscription', '["CLOSED","room",{"toString":0}]'],
   ['an event', '["OK","id",false,{"toString":0}]'],
-])('a relay that refuses %s for a reason that is no text causes no error', async (_, text) => {
+])('a relay that refuses %s with a non-string reason causes no error', async (_, text) => {
   const { receiveText } = await joinOverRelay()
   expect(() => receiveText(text)).not.toThrow()
 })
@@ -157,7 +157,7 @@ it('an event with tags that are nested deeper than the call stack causes no erro
   ).not.toThrow()
 })
 
-it('an event with a signature that is no text causes no error', async () => {
+it('an event with a non-string signature causes no error', async () => {
   const { receive, announcement } = await joinOverRelay()
   expect(() => receive({ ...announcement, sig: { toString: 0 } as never })).not.toThrow()
 })
@@ -169,7 +169,7 @@ it.each<[string, (event: NostrEvent) => NostrEvent[]]>([
     'after many other events',
     event => [...Array.from({ length: seenEventsMax }, (_, number) => ({ ...event, content: `${number}` })), event],
   ],
-])('a relay that repeats an announcement %s gets no answer, and does not bring its page back', async (_, replay) => {
+])('an announcement replayed %s is ignored', async (_, replay) => {
   const { adapter, published, from, receive, announcement } = await joinOverRelay()
   receive(announcement)
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
@@ -181,7 +181,7 @@ it.each<[string, (event: NostrEvent) => NostrEvent[]]>([
   expect(adapter.peers()).toEqual([])
 })
 
-it('a relay that repeats old announcements does not make a page try peers that have left long ago', async () => {
+it('announcements with stale or future timestamps are ignored', async () => {
   const { codec, author, receive, announcement } = await joinOverRelay()
   const isPageOf = vi.spyOn(pageSignature, 'isPageOf')
   const announceAt = (createdAtMs: number) =>
@@ -193,13 +193,13 @@ it('a relay that repeats old announcements does not make a page try peers that h
   expect(isPageOf).toHaveBeenCalledOnce()
 })
 
-it('a page that does not know the time hears one whose clock is far behind its own', async () => {
+it("a page without the server's time accepts any timestamp", async () => {
   const { adapter, from, receive, announcement } = await joinOverRelay(null)
   receive(announcement)
   await vi.waitFor(() => expect(adapter.peers()).toEqual([from]))
 })
 
-it('old announcements that arrive before the time of the server are forgotten with it', async () => {
+it("stale announcements are dropped once the server's time is known", async () => {
   let tellOffset = (_: number) => {}
   const { adapter, from, receive, announcement } = await joinOverRelay(new Promise(resolve => (tellOffset = resolve)))
   receive(announcement)

@@ -27,14 +27,14 @@ function flood(queue: FairQueue, from: Sender, size = 1000): number {
   return count
 }
 
-it('senders take turns, whoever came first, and the order of each is kept', () => {
+it("senders take turns, and each sender's messages stay in order", () => {
   const queue = new FairQueue(100_000)
   for (const id of [1, 2, 3]) queue.add(eve, message(id))
   for (const id of [11, 12]) queue.add(ann, message(id))
   expect(takeAll(queue)).toEqual([1, 11, 2, 12, 3])
 })
 
-it('a small message passes the large ones of others', () => {
+it("a small message overtakes other senders' large ones", () => {
   const queue = new FairQueue(1_000_000)
   for (const id of [1, 2, 3]) queue.add(eve, message(id, 50_000))
   queue.take()
@@ -42,7 +42,7 @@ it('a small message passes the large ones of others', () => {
   expect(takeAll(queue)).toEqual([11, 2, 3])
 })
 
-it('a notice passes the messages of all others, but not those that its member has sent before', () => {
+it('a notice overtakes everything except earlier messages from the member that it is about', () => {
   const queue = new FairQueue(100_000)
   queue.add(eve, message(1))
   queue.add(ann, message(11))
@@ -51,7 +51,7 @@ it('a notice passes the messages of all others, but not those that its member ha
   expect(takeAll(queue)).toEqual([21, 1, 11, 12])
 })
 
-it('senders that fill their places leave some for others', () => {
+it('senders that use up their shares leave room for others', () => {
   const queue = new FairQueue(1_000_000)
   const accepted = ['eve', 'mallory', 'trudy'].map(name => flood(queue, sender(name)))
   expect(Math.min(...accepted)).toBeGreaterThan(50)
@@ -78,7 +78,7 @@ it('ids that come back from another network still divide one share', () => {
   expect(takeAll(queue).indexOf(11)).toBe(ids.length)
 })
 
-it('few tiny messages pass a large one, since a member is sent only so many a second', () => {
+it('a flood of tiny messages does not starve a large one', () => {
   const queue = new FairQueue(10_000_000)
   for (let count = 0; count < 1000; count++) queue.add(eve, message(1, 10))
   queue.add(ann, message(11, 10_000))

@@ -30,11 +30,15 @@ export async function startTestRelay(options: RelayOptions = {}): Promise<Relay>
 export const roomUrl = ({ port }: Pick<Relay, 'port'>, roomId = '0'.repeat(64)): string =>
   urlOfRoom(`ws://127.0.0.1:${port}/relay`, roomId)
 
-export async function dialRelay(url: string, privateKey?: PrivateKey) {
+export async function dialRelay(
+  url: string,
+  privateKey?: PrivateKey,
+  openSocket = (url: string) => new WebSocket(url),
+) {
   const node = await createLibp2pNode({
     privateKey: privateKey ?? (await generateKeyPair()),
     signalingAdapters: () => [],
-    relayTransport: webSocketTransport(url => new WebSocket(url) as unknown as WebSocketLike),
+    relayTransport: webSocketTransport(url => openSocket(url) as unknown as WebSocketLike),
   })
   onTestFinished(() => node.stop())
   return { id: node.self, libp2p: node.libp2p, connection: await node.libp2p.dial(multiaddrFromUrl(url)) }

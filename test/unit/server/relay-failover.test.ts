@@ -52,7 +52,9 @@ async function meetAtFirst(firstRelay: string, secondRelay: string) {
 }
 
 it('a second URL that leads to the same relay is used only when the first has failed', async () => {
-  const relay = `ws://127.0.0.1:${(await startTestRelay()).port}/relay`
+  // The second URL's connections wait unused until the join timeout closes them.
+  const { port } = await startTestRelay({ limits: { joinTimeoutMs: 3000 } })
+  const relay = `ws://127.0.0.1:${port}/relay`
   const { first, second, rooms, lostRelays } = await meetAtFirst(relay, relay)
   second.resume()
   await eventually(() => new Set(second.sockets.map(({ closed }) => closed))).toEqual(new Set([true]))

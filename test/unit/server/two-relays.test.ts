@@ -46,7 +46,7 @@ async function join(room: string, relays: readonly Relay[]): Promise<Guest> {
 const waysOf = ({ room }: Guest) => [...room.peers.values()].map(({ route }) => route)
 
 describe('a room at two relays', () => {
-  it('hears everything once, though everybody is met twice', async () => {
+  it('delivers each message once, although peers meet twice', async () => {
     const relays = [await start(), await start()]
     const name = crypto.randomUUID()
     const all = [await join(name, relays), await join(name, relays), await join(name, relays)]
@@ -59,7 +59,7 @@ describe('a room at two relays', () => {
     await eventually(() => second.heard).toEqual(expected)
     await eventually(() => third.heard).toEqual(expected)
   })
-  it('goes on when one dies: those it carried are carried by the other, and newcomers come in', async () => {
+  it('fails over when one stops, and still admits newcomers', async () => {
     const relays = [await start(), await start()]
     const name = crypto.randomUUID()
     const [left, right] = [await join(name, relays), await join(name, relays)]
@@ -71,7 +71,7 @@ describe('a room at two relays', () => {
     const newcomer = await join(name, relays)
     await eventually(() => waysOf(newcomer)).toEqual(['relay2', 'relay2'])
   })
-  it('holds who knows both together with those who know only one of them', async () => {
+  it('connects a peer that uses both with peers that use only one', async () => {
     const relays = [await start(), await start()] as const
     const name = crypto.randomUUID()
     const [left, right] = [await join(name, [relays[0]]), await join(name, [relays[1]])]
@@ -87,7 +87,7 @@ describe('a room at two relays', () => {
   })
 })
 
-it('a relay delivers all that a member has sent before it leaves, also more than the flow control window', async () => {
+it('a relay delivers all that a member has sent before it leaves, even beyond the flow control window', async () => {
   const [relay, name] = [await start(), crypto.randomUUID()]
   const [first, second] = [await join(name, [relay]), await join(name, [relay])]
   await eventually(() => [first, second].map(waysOf)).toEqual([['relay'], ['relay']])

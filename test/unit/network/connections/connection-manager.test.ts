@@ -111,7 +111,7 @@ it('a tunnel whose stream never arrives is closed, or a few would keep its peer 
   expect(port.isOpen).toBe(false)
 })
 
-it('a peer that dials again and again loses its own connections, not the new one of another peer', async () => {
+it("a peer that keeps dialing loses its own connections, not another peer's", async () => {
   const { adapter, dial } = await joinRoom()
   const honest = await dial(bob)
   const hostile = []
@@ -131,7 +131,7 @@ it('a connection of a banned peer is closed at once', async () => {
   expect((await dial(eve)).isOpen).toBe(false)
 })
 
-it('a peer that was banned without a connection cannot open one, also after the page was restored from the cache', async () => {
+it('a peer that was banned without a connection cannot open one, even after the page was restored from the cache', async () => {
   const { adapter, dial } = await joinRoom()
   adapter.ban(eve)
   expect((await dial(eve)).isOpen).toBe(false)
@@ -164,7 +164,7 @@ async function joinFullRoom() {
   return { ...room, discovered, ports }
 }
 
-it('peers that have made a page write to them do not keep it from connecting with another one', async () => {
+it('a discovered peer can connect even when all slots are taken', async () => {
   const { adapter, dial, ports } = await joinFullRoom()
   expect(adapter.keepConnected(bob)).toBe(true)
   await dial(bob, peerStreamProtocol)
@@ -172,7 +172,7 @@ it('peers that have made a page write to them do not keep it from connecting wit
   expect(openCount(ports)).toBe(crowd.length)
 })
 
-it('peers that ask to be dialled and stay silent do not make a message to another one time out', async () => {
+it('unreachable peers in the dial queue do not make a message to another peer time out', async () => {
   const { adapter, node, requestDial } = await joinRoom()
   const silent = Array.from({ length: 30 }, (_, number) => peerId(`silent${number}`))
   const honest = peerId('honest') // above the id of this page, which therefore dials
@@ -304,7 +304,7 @@ it('peers that stay connected without being discovered give way to a discovered 
   expect(openCount(ports)).toBe(crowd.length - 1)
 })
 
-it('a lecturer keeps the connections of a full class while it writes, and only her neighbours afterwards', async () => {
+it('an instructor stays connected to a full class while sending, and only to neighbors afterward', async () => {
   const { adapter, discovered } = await joinFullRoom()
   discovered.mockReturnValue(crowd)
   await vi.advanceTimersByTimeAsync(onDemandIdleTimeoutMs / 2)

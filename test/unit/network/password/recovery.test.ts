@@ -52,7 +52,7 @@ async function expectToTalkSoon({ initiator, responder }: Awaited<ReturnType<typ
   expect([initiator.received, responder.received]).toEqual([[bob], [ann]])
 }
 
-it('two members talk again after an invalid share was sent in the name of one', async () => {
+it('two members recover from an invalid share', async () => {
   const members = await meet()
   const { wire } = members.responder
   const start = wire.seen[0]!
@@ -60,7 +60,7 @@ it('two members talk again after an invalid share was sent in the name of one', 
   await expectToTalkSoon(members)
 })
 
-it('two members talk again after an exchange was requested in the name of one, and dropped', async () => {
+it('two members recover from a duplicated request whose exchange is lost', async () => {
   const members = await meet()
   const { initiator, responder } = members
   const request = initiator.wire.seen[0]!
