@@ -105,7 +105,7 @@ export interface Lab<V extends ProtocolSchema = any, Node = any, Options = any, 
   readonly challenges?: readonly Challenge[]
   /** The worst random faults that the protocol tolerates. By default `defaultFaultSchedule`, without Byzantine nodes. */
   readonly faultSchedule?: FaultSchedule
-  /** For a protocol in which computers do real work, that simulations only model. */
+  /** How a live run differs from a simulation. */
   readonly onRealPeers?: RealPeersSettings<Options>
   /**
    * Scenarios to which tests add random faults, one for every seed: for variants that need other clients. By default only the
@@ -123,12 +123,19 @@ export interface Lab<V extends ProtocolSchema = any, Node = any, Options = any, 
 }
 
 interface RealPeersSettings<Options = any> {
-  /** They replace those of the scenario. */
-  readonly options: Partial<Options>
-  /** Each participant after the first one adds a node. */
-  readonly hasNodePerParticipant: boolean
-  /** With which the cluster of the first participant starts, if there is a node per participant; by default one. */
+  /** These replace the scenario's options, usually to allow for real delays. */
+  readonly options?: Partial<Options>
+  /** The protocol supports joining, so a latecomer becomes a new node instead of a client. */
+  readonly hasNodePerParticipant?: boolean
+  /** With `hasNodePerParticipant`, the fewest nodes that a run starts with. Defaults to one. */
   readonly initialNodes?: number
+  /** How many nodes must be reachable for the run to make progress. Defaults to a majority, or one with `hasNodePerParticipant`. */
+  quorum?(nodeCount: number): number
+  /**
+   * Timing assumptions that real peers may break, written as safety properties. Once one is broken, a later violation
+   * is attributed to it instead of to the protocol.
+   */
+  readonly assumptions?: readonly Property<any, any, Options>[]
   /** For mining and paying. */
   readonly wallet?: Wallet
 }

@@ -1,13 +1,14 @@
-// Live run: records a cluster of real peers and checks its properties as it runs. It cannot be paused, stepped or branched.
+// Live run: follows the recording of a cluster on real peers and checks its properties as it runs. It keeps a sliding
+// window of events, and cannot be paused, stepped or branched.
 
 import { estimatedBytes } from '../engine/core/estimated-bytes.ts'
 import type { PeerId } from '../engine/core/ids.ts'
-import type { Protocol, ProtocolSchema } from '../engine/core/protocol.ts'
+import type { Protocol, ProtocolSchema, Request } from '../engine/core/protocol.ts'
+import type { Outcome } from '../engine/core/request-outcome.ts'
 import { deepEqual } from '../engine/core/state-value.ts'
 import type { WireValue } from '../engine/core/wire-value.ts'
 import type { Fault } from '../engine/faults/fault.ts'
 import { healthyNetwork } from '../engine/faults/network-conditions.ts'
-import type { Cluster } from '../engine/trace/cluster-interface.ts'
 import type { TraceEvent } from '../engine/trace/event.ts'
 import type { ManualAction } from '../engine/trace/manual-actions.ts'
 import { type TraceHeader, traceFormatVersion } from '../engine/trace/trace.ts'
@@ -19,11 +20,22 @@ import { clusterViewAtEnd } from './recording/cluster-view.ts'
 import { RunHistory } from './recording/run-history.ts'
 import type { PerformedAction, RecordedFault, Run } from './run-interface.ts'
 
-/** A cluster of real peers with the events known so far. */
-interface LiveCluster<V extends ProtocolSchema, Node> extends Cluster<V, Node> {
+/** What a live run needs of a `RoomCluster`. */
+interface LiveCluster<V extends ProtocolSchema, Node> {
+  readonly protocol: Protocol<V, Node>
   readonly initialMembers: readonly PeerId[]
-  readonly events: readonly TraceEvent<V>[]
+  readonly nowMs: number
+  request(node: PeerId, request: Request<V>): Promise<Outcome>
+  injectFault(fault: Fault): void
   mayInject(fault: Fault): boolean
+}
+
+/** What a live run needs of a `Recording`. */
+interface LiveRecording<V extends ProtocolSchema> {
+  readonly events: readonly TraceEvent<V>[]
+  readonly firstGapIndex: number | null
+  watch(listener: (event: TraceEvent<V>) => void): () => void
+  on(name: 'slide', listener: () => void): () => void
 }
 
 /** Fixed when the cluster was created. */
@@ -35,14 +47,17 @@ export interface LiveRunParameters {
 
 export interface LiveRunOptions<V extends ProtocolSchema, Node> {
   readonly lab: Lab
-  readonly protocol: Protocol<V, Node>
   readonly parameters: LiveRunParameters
   readonly cluster: LiveCluster<V, Node>
-  /** May change during the run: laptops may join a tab. */
+  /** Must not have slid yet. */
+  readonly recording: LiveRecording<V>
+  /** Changes from `tabs` to `laptops` when another device joins. */
   readonly backend: () => 'tabs' | 'laptops'
-  /** A request of the reader has its outcome, which may come without an event. */
+  /** One of the user's requests has an outcome, which may come without an event. */
   readonly onRequestResult?: () => void
-  /** A property has thrown, perhaps at an event that a participant has invented, and is no longer checked. */
+  /** The window has slid: `history` is a new object, in which each position is lower by `count`. */
+  readonly onSlide?: (count: number) => void
+  /** A property has thrown, perhaps at an event that a participant invented, and is no longer checked. */
   readonly onPropertyError?: (error: Error) => void
 }
 
@@ -72,47 +87,52 @@ interface LiveTraceHeaderInput {
   readonly nowMs: number
 }
 
-/** Each node that moves to another device causes some of them. */
-const migrationFaults: ReadonlySet<Fault['type']> = new Set(['crash', 'restart', 'join', 'leave'])
-
-/** Participants choose how large their nodes are. The snapshots of a full log take 200 MB at most. */
+/** Participants choose how large their nodes are, so the memory for snapshots needs a bound. */
 const snapshotBytesPerEventMax = 2048
 
 export class LiveRun<V extends ProtocolSchema = any, Node = any> implements Run<V, Node> {
-  readonly history: RunHistory<V, Node>
+  history: RunHistory<V, Node>
+  actions: PerformedAction<V>[] = []
+  faultsOfOthers: RecordedFault[] = []
   readonly propertyVerdicts: LivePropertyVerdicts
-  readonly actions: PerformedAction<V>[] = []
   readonly overruledFaults = []
-  readonly faultsOfOthers: RecordedFault[] = []
   readonly endMs = null
   readonly #options: LiveRunOptions<V, Node>
-  readonly #stop: () => void
-  /** Injected by the reader, and not recorded yet. */
+  /** Copied, because the cluster moves on to its next run. */
+  readonly #initialMembers: readonly PeerId[]
+  readonly #stopFunctions: readonly (() => void)[]
+  /** Injected by the user, and not recorded yet. */
   readonly #ownFaults: Fault[] = []
   #endedMs: number | null = null
 
   constructor(options: LiveRunOptions<V, Node>) {
-    const { protocol, cluster, lab } = options
+    const { cluster, recording, lab } = options
     this.#options = options
-    this.history = new RunHistory({
-      protocol,
-      initialMembers: cluster.initialMembers,
+    this.#initialMembers = cluster.initialMembers
+    this.history = this.#emptyHistory()
+    this.propertyVerdicts = new LivePropertyVerdicts({
+      lab,
+      cluster: clusterViewAtEnd(this),
+      protocolOptions: protocolOptionsOf(lab, options.parameters),
+      isSimulated: false,
+      isOver: () => this.isEnded,
+      firstGapIndex: () => recording.firstGapIndex,
+      onPropertyError: options.onPropertyError,
+    })
+    for (const event of recording.events) this.#record(event)
+    this.#stopFunctions = [recording.watch(event => this.#record(event)), recording.on('slide', () => this.#slide())]
+  }
+
+  #emptyHistory(): RunHistory<V, Node> {
+    return new RunHistory({
+      protocol: this.#options.cluster.protocol,
+      initialMembers: this.#initialMembers,
       isSimulated: false,
       isDiskSlow: true,
       skipsSnapshot: ({ node, timers }, eventCount) =>
         estimatedBytes([node, timers]) > eventCount * snapshotBytesPerEventMax,
       initialConditions: healthyNetwork,
     })
-    this.propertyVerdicts = new LivePropertyVerdicts({
-      lab,
-      cluster: clusterViewAtEnd(this.history),
-      protocolOptions: protocolOptionsOf(lab, options.parameters),
-      isSimulated: false,
-      isOver: () => this.isEnded,
-      onPropertyError: options.onPropertyError,
-    })
-    for (const event of cluster.events) this.#record(event)
-    this.#stop = cluster.watch(event => this.#record(event))
   }
 
   #record(event: TraceEvent<V>): void {
@@ -121,8 +141,23 @@ export class LiveRun<V extends ProtocolSchema = any, Node = any> implements Run<
     const { fault } = event
     const own = this.#ownFaults.findIndex(injected => deepEqual(injected, fault))
     if (own >= 0) this.#ownFaults.splice(own, 1)
-    else if (!migrationFaults.has(fault.type)) this.faultsOfOthers.push({ fault, position: this.history.length })
+    else if (fault.type !== 'join') this.faultsOfOthers.push({ fault, position: this.history.length })
     if (this.faultsOfOthers.length > runMomentsMax) this.faultsOfOthers.shift()
+  }
+
+  /** Rebuilds the history from the new window. The property monitors have seen these events already, and carry on. */
+  #slide(): void {
+    const { events } = this.#options.recording
+    const count = this.history.length - events.length
+    this.history = this.#emptyHistory()
+    for (const event of events) this.history.append(event)
+    this.propertyVerdicts.slide(count)
+    // Updated in place, because a pending request still refers to its action.
+    const staysInWindow = (place: { position: number }) => (place.position -= count) >= 0
+    for (const { result } of this.actions) if (result !== undefined) staysInWindow(result)
+    this.actions = this.actions.filter(staysInWindow)
+    this.faultsOfOthers = this.faultsOfOthers.filter(staysInWindow)
+    this.#options.onSlide?.(count)
   }
 
   get lab(): Lab {
@@ -142,14 +177,19 @@ export class LiveRun<V extends ProtocolSchema = any, Node = any> implements Run<
   }
 
   get header(): TraceHeader {
-    return liveTraceHeader({ ...this.#options, backend: this.backend, nowMs: this.nowMs })
+    return liveTraceHeader({
+      ...this.#options,
+      cluster: { initialMembers: this.#initialMembers },
+      backend: this.backend,
+      nowMs: this.nowMs,
+    })
   }
 
-  /** Stops recording; the history stays. */
+  /** Stops following the recording, and keeps the history. The run ends with its last recorded event. */
   disconnect(): void {
     if (this.isEnded) return
-    this.#endedMs = this.nowMs
-    this.#stop()
+    this.#endedMs = this.history.timeAt(this.history.length)
+    for (const stop of this.#stopFunctions) stop()
   }
 
   advance(): boolean {
@@ -169,7 +209,7 @@ export class LiveRun<V extends ProtocolSchema = any, Node = any> implements Run<
       this.#ownFaults.push(action.fault)
       cluster.injectFault(action.fault)
     } else
-      cluster.request(action.node, action.request, outcome => {
+      void cluster.request(action.node, action.request).then(outcome => {
         Object.assign(performed, { result: { outcome, position: this.history.length } })
         this.#options.onRequestResult?.()
       })

@@ -61,7 +61,11 @@ export class PropertyVerdicts {
 
   /** The verdicts known at this position. */
   reportsAt(position: number): readonly PropertyReport[] {
-    const reports = this.isFinalAt(position) ? resultOf(this.checkAtEnd()) : this.#monitor.interimReports
+    return this.reportsBefore(position, this.isFinalAt(position))
+  }
+
+  protected reportsBefore(position: number, isFinal: boolean): readonly PropertyReport[] {
+    const reports = isFinal ? resultOf(this.checkAtEnd()) : this.#monitor.interimReports
     return reports.map((report, index) => {
       const at = decidingIndexOf(report.verdict)
       return at === null || at < position ? report : this.#initialReports[index]!

@@ -49,7 +49,7 @@ export class RecordedRun<V extends ProtocolSchema = any, Node = any> implements 
     })
     this.propertyVerdicts = new (isSimulated ? PropertyVerdicts : LivePropertyVerdicts)({
       lab,
-      cluster: clusterViewAtEnd(this.history),
+      cluster: clusterViewAtEnd(this),
       protocolOptions: protocolOptionsOf(lab, header),
       isSimulated,
       isOver: () => true,

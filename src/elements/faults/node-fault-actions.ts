@@ -35,7 +35,7 @@ const permitted = ({ run }: LabSession, actions: readonly NodeFaultAction[]): re
 
 function actionsOn(session: LabSession, node: PeerId, t: Translator): readonly NodeFaultAction[] {
   const { status, isHonest } = session.replayedNode(node)
-  if (status === 'down') return [common(t('Start it again'), { type: 'restart', node })]
+  if (status === 'down') return [common(t('Start it again'), { type: 'restart', node }), ...removalActions(session, node, t)]
   const silent: ByzantineAction = { type: 'silent', message: null, to: null }
   return [
     common(t('Crash it'), { type: 'crash', node, disk: 'synced' }),
@@ -57,10 +57,10 @@ function actionsOn(session: LabSession, node: PeerId, t: Translator): readonly N
 const common = (label: string, ...faults: readonly Fault[]): NodeFaultAction => ({ label, faults, isCommon: true })
 const rare = (label: string, ...faults: readonly Fault[]): NodeFaultAction => ({ label, faults })
 
-/** The node of a closed tab is paused, and stays a member: a protocol that needs all members waits until it is removed. */
+/** A closed or silent tab's node stays a member, so a protocol that needs all members waits until it is removed. */
 function removalActions(session: LabSession, node: PeerId, t: Translator): readonly NodeFaultAction[] {
   const belongsToParticipant = session.isLive && session.lab.onRealPeers?.hasNodePerParticipant === true
-  const isAway = belongsToParticipant && session.replayedNode(node).status === 'paused'
+  const isAway = belongsToParticipant && session.replayedNode(node).status !== 'up'
   return isAway ? [common(t('Go on without it'), { type: 'leave', node })] : []
 }
 

@@ -9,7 +9,7 @@ import { TimeSlicingController } from '../time-slicing-controller.ts'
 export class LinearizabilityCheckController implements ReactiveController {
   readonly #host: ReactiveControllerHost
   readonly #timeSlicing: TimeSlicingController
-  #run: LabSession['run'] | null = null
+  #history: LabSession['history'] | null = null
   #checkedEventCount = -1
   #check: LinearizabilityCheck | null = null
   #isStopped = false
@@ -21,7 +21,7 @@ export class LinearizabilityCheckController implements ReactiveController {
   }
 
   hostDisconnected(): void {
-    this.#run = null // so that the check starts again on reconnection
+    this.#history = null // so that the check starts again on reconnection
   }
 
   get isStopped(): boolean {
@@ -29,14 +29,13 @@ export class LinearizabilityCheckController implements ReactiveController {
   }
 
   /** Starts a new check if an operation was invoked or completed since the last one. */
-  checkAt({ run, position }: LabSession): LinearizabilityCheck {
-    const { history } = run
+  checkAt({ history, position }: LabSession): LinearizabilityCheck {
     const begun = countPrefixWhere(history.operations, one => one.invocation.index < position)
     const ended = history.operations
       .slice(0, begun)
       .filter(one => one.completion !== null && one.completion.index < position).length
-    if (this.#check !== null && run === this.#run && begun + ended === this.#checkedEventCount) return this.#check
-    this.#run = run
+    if (this.#check !== null && history === this.#history && begun + ended === this.#checkedEventCount) return this.#check
+    this.#history = history
     this.#checkedEventCount = begun + ended
     this.#check = new LinearizabilityCheck(history, position)
     this.#isStopped = false

@@ -29,16 +29,20 @@ export type LinearizabilityVerdict =
     }
   | { readonly type: 'unknown'; readonly reason: string }
 
+type CheckedHistory = Pick<RunHistory, 'operations' | 'events'> & { readonly hasCheckpoints?: boolean }
+
 export class LinearizabilityCheck {
   /** As of the position: operations completed later count as open. */
   readonly operations: readonly RecordedOperation[]
   /** The model that defines all operations of the clients; null if there is none. */
   readonly model: Model | null
+  readonly #lacksEarlierOperations: boolean
   #history: OperationHistory | null = null
   readonly #search: Sliced<Verdict<Counterexample>> | null = null
   #verdict: LinearizabilityVerdict | null = null
 
-  constructor({ operations, events }: Pick<RunHistory, 'operations' | 'events'>, position: number) {
+  constructor({ operations, events, hasCheckpoints }: CheckedHistory, position: number) {
+    this.#lacksEarlierOperations = hasCheckpoints === true
     this.operations = operations
       .filter(({ invocation }) => invocation.index < position)
       .map(one => operationAt(one, position))
@@ -71,6 +75,8 @@ export class LinearizabilityCheck {
 
   #toVerdict(verdict: Verdict<Counterexample>): LinearizabilityVerdict {
     if (verdict.type !== 'broken') return verdict
+    // A write from before the recording's window may explain the read.
+    if (this.#lacksEarlierOperations) return { type: 'unknown', reason: 'earlier operations are not in the recording' }
     const indexes = new Map(this.#history!.operations.map((operation, index) => [operation, index]))
     const { prefix, inexplicable } = verdict.evidence
     return {

@@ -149,6 +149,11 @@ export class LabSession {
     return index === position
   }
 
+  /** A live run's window has slid by `count` events. Stays at the same event, if the window still has it. */
+  slide(count: number): void {
+    this.goTo(this.#position - count)
+  }
+
   /** False if the moment does not happen in this run. */
   goToKeyMoment(name: string): boolean {
     const found = keyMomentsOf(this.run)

@@ -5,18 +5,19 @@ import { largestConnectedGroup } from '../../engine/faults/network-conditions.ts
 import type { ClusterView } from '../../engine/trace/cluster-interface.ts'
 import type { RunHistory } from './run-history.ts'
 
-export function clusterViewAtEnd(history: RunHistory): ClusterView<any> {
-  const nodeAtEnd = (peer: PeerId) => history.nodeAt(peer, history.length)
+/** Takes a run rather than its history, because a live run replaces its history whenever its window slides. */
+export function clusterViewAtEnd(run: { readonly history: RunHistory }): ClusterView<any> {
+  const nodeAtEnd = (peer: PeerId) => run.history.nodeAt(peer, run.history.length)
   return {
     get members() {
-      return history.membersAt(history.length)
+      return run.history.membersAt(run.history.length)
     },
     get livenessCore() {
       const running = this.members.filter(peer => nodeAtEnd(peer).node !== undefined && !nodeAtEnd(peer).isPaused)
-      return largestConnectedGroup(running, history.networkConditionsAt(history.length))
+      return largestConnectedGroup(running, run.history.networkConditionsAt(run.history.length))
     },
     get nowMs() {
-      return history.timeAt(history.length)
+      return run.history.timeAt(run.history.length)
     },
     node: peer => nodeAtEnd(peer).node,
     isHonest: peer => nodeAtEnd(peer).isHonest,

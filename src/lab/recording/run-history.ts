@@ -25,6 +25,8 @@ interface FaultStateSince {
 
 export class RunHistory<V extends ProtocolSchema = any, Node = any> {
   readonly protocol: ReplayOptions<V, Node>['protocol']
+  /** A node starts from a checkpoint, so its earlier steps are missing. Only live runs have checkpoints. */
+  hasCheckpoints = false
   readonly #options: RunHistoryOptions<V, Node>
   readonly #events: TraceEvent<V>[] = []
   readonly #simulatorEventCounts: number[] = []
@@ -48,6 +50,8 @@ export class RunHistory<V extends ProtocolSchema = any, Node = any> {
     this.#events.push(event)
     this.#simulatorEventCounts.push(eventCount)
     if (isKeyEvent(event)) this.#keyEventIndices.push(event.index)
+    if (event.type === 'step' && event.input.type === 'start' && event.input.state !== undefined)
+      this.hasCheckpoints = true
     this.#updateFaultState(event)
     this.#operations.observe(event)
     if (event.type === 'step') this.#messages.recordDelivered(event)

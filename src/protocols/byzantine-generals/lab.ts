@@ -3,7 +3,7 @@
 import { defineLab, type Mutant } from '../../protocol.ts'
 import type { GeneralDecisions } from './decision-functions.ts'
 import { diagram, names } from './diagram.ts'
-import { properties } from './properties.ts'
+import { properties, synchronousRounds } from './properties.ts'
 import { type ByzantineGeneralsOptions, byzantineGenerals, options } from './protocol.ts'
 import { oralByzantineActions, scenarios, signedByzantineActions } from './scenarios.ts'
 
@@ -69,6 +69,7 @@ export default defineLab({
     byzantineNodesMax: 1,
     byzantineActions: signedByzantineActions(options.defaultOptions.commander),
   },
+  onRealPeers: { options: { roundMs: 1_000 }, assumptions: [synchronousRounds] },
   variedOptions: { algorithm: ['oral', 'signed'], order: ['attack', 'retreat'] },
   explorationBounds: {
     ignoresInsertionOrder: true,

@@ -1,6 +1,6 @@
 // Properties for loyal generals, valid for at most m traitors and, with oral messages, n > 3m.
 
-import { type ClusterView, emitted, msg, type PeerId, propertiesFor } from '../../protocol.ts'
+import { type ClusterView, digest, emitted, msg, type PeerId, propertiesFor } from '../../protocol.ts'
 import { messagesMax } from './message-complexity.ts'
 import type { General } from './node-state.ts'
 import type { ByzantineGeneralsOptions } from './protocol.ts'
@@ -74,7 +74,9 @@ export const properties = [
       const { node, effects } = event
       const messages = (sent.get(node) ?? 0) + effects.filter(({ type }) => type === 'send').length
       sent.set(node, messages)
-      const most = messagesMax(cluster.node(node)!.role, cluster.members.length, options)
+      // A restarted general's state no longer says which role it had when it sent its messages.
+      const role = node === options.commander ? 'commander' : 'lieutenant'
+      const most = messagesMax(role, cluster.members.length, options)
       return (
         messages <= most ||
         msg('{node} sent {messages} messages, and the algorithm requires {most}', { node, messages, most })
@@ -89,6 +91,54 @@ export const properties = [
       cluster.members.some(peer => cluster.isHonest(peer) && receivedOrders(cluster.node(peer)).size > 1),
   }),
 ]
+
+/**
+ * Assumption A3: when a lieutenant ends a round, it has every message that loyal generals send in that round. Real peers
+ * break this in two ways: a message takes too long, or its sender's rounds lag behind.
+ */
+export const synchronousRounds = safety({
+  id: 'synchronous-rounds',
+  description: 'Every message of a loyal general arrives within its round.',
+  memory: options => ({
+    options,
+    /** The last round that each general has ended. Ending a round sends the messages of the next one. */
+    endedRounds: new Map<PeerId, number>(),
+    inFlight: new Map<string, Set<string>>(),
+  }),
+  check({ options: { commander, roundMs }, endedRounds, inFlight }, event, cluster) {
+    if (event.type !== 'step') return true
+    const { node, input, effects } = event
+    const inFlightOn = (from: PeerId, to: PeerId, round: number) => {
+      const key = `${from} ${to} ${round}`
+      return inFlight.get(key) ?? inFlight.set(key, new Set()).get(key)!
+    }
+    if (input.type === 'message') {
+      const { from, message } = input
+      const round = message.type === 'oral' ? message.path.length : message.signatures.length
+      inFlightOn(from, node, round).delete(digest(message))
+    }
+    if (input.type !== 'timer') return true
+    const round = input.timer.number
+    endedRounds.set(node, round)
+    for (const effect of effects)
+      if (effect.type === 'send') inFlightOn(node, effect.to, round + 1).add(digest(effect.message))
+    if (round === 0 || !cluster.isHonest(node)) return true
+    const senders = round === 1 ? [commander] : cluster.members.filter(peer => peer !== commander && peer !== node)
+    for (const sender of senders.filter(peer => cluster.isHonest(peer))) {
+      if ((endedRounds.get(sender) ?? -1) < round - 1)
+        return msg(
+          'The protocol assumes synchronous rounds of {roundMs} ms, but {sender} was more than a round behind {node}.',
+          { roundMs, sender, node },
+        )
+      if (inFlightOn(sender, node, round).size > 0)
+        return msg(
+          'The protocol assumes synchronous rounds of {roundMs} ms, but a message from {sender} was delayed beyond the end of the round at {node}.',
+          { roundMs, sender, node },
+        )
+    }
+    return true
+  },
+})
 
 function obeyedOrders(
   cluster: ClusterView<General>,

@@ -32,6 +32,7 @@ export default defineLab({
   requestForms,
   adversaries,
   alternatives: { protocols: ['pbft'], scenario: 'one-seat' },
+  onRealPeers: { quorum: nodeCount => Math.ceil((2 * nodeCount) / 3) },
   // Crashes are no Byzantine faults, because replicas save before they send. A quorum usually runs, and one replica lies.
   faultSchedule: {
     ...defaultFaultSchedule,

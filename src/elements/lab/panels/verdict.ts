@@ -4,7 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
-import { propertiesUndecidedAfterGap } from '../../../lab/live-property-verdicts.ts'
+import { propertiesUndecidedAfterGap, violationsOutsideFaultModel } from '../../../lab/live-property-verdicts.ts'
 import { momentsOf, violationsOf } from '../../../lab/player-moments.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
@@ -20,6 +20,8 @@ export function renderVerdict(
   if (broken === null) return nothing
   if (broken === 0 && propertiesFailingAtEnd(session.run, session.position).length > 0)
     return html`<button type="button" class="quiet-button verdict unknown" @click=${() => runCommand('toEnd')}>${t('Undecided: see the end')}</button>`
+  if (broken === 0 && violationsOutsideFaultModel(session.propertyReports).length > 0)
+    return html`<p class="verdict unknown">${t('The run broke an assumption of the protocol')}</p>`
   if (broken === 0 && propertiesUndecidedAfterGap(session.propertyReports).length > 0)
     return html`<p class="verdict unknown">${t('Undecided: the recording has a gap')}</p>`
   const isThere = violationsOf(session.run)[0]?.position === session.position
@@ -42,34 +44,31 @@ export function renderBrokenProperties(session: LabSession, labTexts: LabTexts):
   )}</ul>`
 }
 
-/** Why no property is broken, where the story or a recording with a gap has shown a failure. */
+/** Explains why a failure that the user can see is not reported as a violation. */
 export function renderUndecidedProperties(
   { run, position, brokenPropertyCount, propertyReports }: LabSession,
   labTexts: LabTexts,
   t: Translator,
 ): TemplateResult | typeof nothing {
-  const afterGap = propertiesUndecidedAfterGap(propertyReports)
-  if (afterGap.length > 0)
-    return renderPropertiesWithReason(
-      afterGap,
-      t(
-        'A device was away or was reloaded, so steps are missing or late. After a restart for everyone, this property is checked again.',
+  const undecided = [
+    ...violationsOutsideFaultModel(propertyReports).map(({ id, violation, brokenAssumption }) => ({
+      id,
+      reason: `${labTexts.t(brokenAssumption)} ${t('Outside its assumptions, it does not guarantee this property: {violation}.', { violation: translatedEvidence(labTexts, violation) })}`,
+    })),
+    ...propertiesUndecidedAfterGap(propertyReports).map(id => ({
+      id,
+      reason: t(
+        'This page joined late or a device was away, so earlier steps are missing from the recording. Restart the run to check this property again.',
       ),
-      labTexts,
-    )
-  const failingAtEnd = brokenPropertyCount === 0 ? propertiesFailingAtEnd(run, position) : []
-  return failingAtEnd.length > 0
-    ? renderPropertiesWithReason(
-        failingAtEnd,
-        t('This property sets no deadline, so it is violated only if the run ends like this.'),
-        labTexts,
-      )
-    : nothing
-}
-
-function renderPropertiesWithReason(properties: readonly string[], reason: string, labTexts: LabTexts): TemplateResult {
-  return html`<ul class="broken-properties">${properties.map(
-    property => html`<li class="verdict unknown"><div><p>${labTexts.properties[property]}</p>
+    })),
+    ...(brokenPropertyCount === 0 ? propertiesFailingAtEnd(run, position) : []).map(id => ({
+      id,
+      reason: t('This property sets no deadline, so it is violated only if the run ends like this.'),
+    })),
+  ]
+  if (undecided.length === 0) return nothing
+  return html`<ul class="broken-properties">${undecided.map(
+    ({ id, reason }) => html`<li class="verdict unknown"><div><p>${labTexts.properties[id]}</p>
       <small class="quiet">${reason}</small></div></li>`,
   )}</ul>`
 }
