@@ -2,6 +2,7 @@
 // in the simulator or on the devices of the class.
 
 import type { LitElement } from 'lit'
+import type { PeerId } from '../../engine/core/ids.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
 import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import { randomId } from '../../network/identity/random-id.ts'
@@ -93,22 +94,27 @@ export class LabSynchronizer {
     if (runIdOf(lesson.shown) !== runIdOf(this.#shown)) this.#following.abort()
     // The lecturer follows only once: the lesson of the page before this one.
     if (!isLecturer || this.#shown === null) void this.#follow(lab)
-    if (!isLecturer || this.#run === null) return
-    if (!this.#run.keepSides(lesson.sides)) this.#options.session.change({ sides: [] })
-    this.#run.assignTraitors(lesson.roles.flatMap(({ student, role }) => (role === 'traitor' ? [student] : [])))
+    if (isLecturer && this.#run?.applyLesson(lesson) === false) this.#options.session.change({ sides: [] })
   }
 
-  /** By the lecturer: runs what the lab shows on the devices of the class. */
-  async startRun(nodes: number | null): Promise<void> {
+  /** By the lecturer: runs what the lab shows on these students' devices. */
+  async startRun(students: readonly PeerId[], nodes: number | null): Promise<void> {
     const lab = this.#lab
     const header = lab?.session?.run.header
     if (lab == null || header === undefined) return
     const { protocol, mutant, options } = lab
     const attributes = { protocol, scenario: header.scenario, mutant, nodes: nodes?.toString() ?? null, options }
-    this.#options.session.change({ sides: [] })
-    const epoch = { generation: 0, startedMs: Date.now(), id: randomId() }
-    const { signal } = new AbortController()
-    await this.#attempt(() => this.#openRun(lab, { epoch, attributes, signal, isFounder: true }))
+    const shown = { type: 'live', runId: randomId(), attributes, atMs: null } as const
+    // Students get ready only once the lesson names the run, so it is announced before it is created.
+    const prepare = () => {
+      this.#published.clear()
+      this.#shown = shown
+      this.#options.session.change({ shown, sides: [] })
+      return this.#closeRun()
+    }
+    this.#following = new AbortController()
+    const { signal } = this.#following
+    await this.#attempt(() => this.#openRun(lab, { ...shown, signal, students, prepare }))
     lab.playback.play()
   }
 
@@ -152,7 +158,7 @@ export class LabSynchronizer {
     this.#shown = shown
     this.#published.receive('shown', shown)
     if (shown.type === 'live' || this.#run === null) return
-    this.#closeRun()
+    void this.#closeRun()
     this.#options.session.change({ sides: [] })
   }
 
@@ -178,28 +184,27 @@ export class LabSynchronizer {
 
   async #show(lab: SwarmLab, shown: ShownRun, signal: AbortSignal): Promise<void> {
     if (shown.type === 'simulated') {
-      this.#closeRun()
+      await this.#closeRun()
       return await followSimulatedRun(lab, shown, this.#options.session.isLecturer)
     }
-    if (this.#run?.epoch.id !== shown.epoch.id) await this.#openRun(lab, { ...shown, signal, isFounder: false })
+    if (this.#run?.runId !== shown.runId) await this.#openRun(lab, { ...shown, signal, prepare: () => this.#closeRun() })
     else if (lab.session !== this.#run.session) await showRun(lab, this.#run)
     followClassRun(lab, shown.atMs)
   }
 
   async #openRun(
     lab: SwarmLab,
-    about: Pick<ClassClusterOptions, 'epoch' | 'attributes' | 'isFounder' | 'signal'>,
+    about: Pick<ClassClusterOptions, 'runId' | 'attributes' | 'students' | 'prepare' | 'signal'>,
   ): Promise<void> {
     const { host, room, session } = this.#options
     const run = await ClassCluster.open({
       ...about,
       room,
       isLecturer: session.isLecturer,
-      error: why => this.#showRunProblem(why),
+      onError: why => this.#showRunProblem(why),
       lesson: () => session.lesson,
-      changed: () => host.requestUpdate(),
+      onChange: () => host.requestUpdate(),
     })
-    this.#closeRun()
     this.#run = run
     if (session.isLecturer) this.#previousRecording = this.#recording
     this.#recording = run.session
@@ -207,10 +212,11 @@ export class LabSynchronizer {
     await showRun(lab, run)
   }
 
-  /** The lesson does not wait for it: a student can take minutes to accept its nodes. */
-  #closeRun(): void {
-    void this.#run?.close()
+  /** All runs of a class share one cluster name, so a run must be closed before the next one opens. */
+  async #closeRun(): Promise<void> {
+    const run = this.#run
     this.#run = null
+    await run?.close()
   }
 
   async #attempt(work: () => Promise<void>): Promise<boolean> {
@@ -238,7 +244,7 @@ export class LabSynchronizer {
   }
 }
 
-const runIdOf = (shown: ShownRun | null): string | null => (shown?.type === 'live' ? shown.epoch.id : null)
+const runIdOf = (shown: ShownRun | null): string | null => (shown?.type === 'live' ? shown.runId : null)
 
 function showRun(lab: SwarmLab, { session, attributes: { protocol: _, ...attributes } }: ClassCluster): Promise<void> {
   lab.beside = null // only simulated runs can be compared

@@ -8,19 +8,18 @@ import { formatCode } from '../../network/roster/owner-key.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { isRecordingPaused } from '../../services/classroom/lesson.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
+import { automaticNodesMax } from '../live-cluster/cluster-config.ts'
+import { lostQuorumText } from '../live-cluster/node-labels.ts'
 import { renderAdmission } from './admission-view.ts'
 import type { Attendance } from './attendance.ts'
 import { rolesIn } from './available-roles.ts'
-import { renderSaving, saveRecording } from './export-view.ts'
+import { renderSaving } from './export-view.ts'
 import type { LabChoice } from './lab-choice.ts'
 import type { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLobby, renderRecoveryCode } from './lobby-view.ts'
 import { renderPredictions } from './prediction-poll-view.ts'
 import type { SeatMap } from './seat-map.ts'
 import { renderRunWallet } from './wallet-view.ts'
-
-/** One for each device, unless that is more than a run on real devices can bear. */
-const proposedNodesMax = 16
 
 export interface LecturerViewOptions {
   readonly classCode: string
@@ -75,7 +74,7 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
 }
 
 function renderControls(options: LecturerViewOptions): TemplateResult {
-  const { labSynchronizer, labChoice, t, language, error, lab, labElement, chooseLab, namedLab } = options
+  const { labChoice, t, language, error, lab, labElement, chooseLab, namedLab } = options
   return html`${namedLab === null ? nothing : html`<button type="button" class="primary" @click=${namedLab.open}>${t('Show “{labTitle}” to the class', { labTitle: namedLab.title })}</button>`}
     <div class="row">
       ${labChoice.render(labElement()?.protocol ?? '', language, t, chooseLab)}
@@ -83,31 +82,40 @@ function renderControls(options: LecturerViewOptions): TemplateResult {
     </div>
     ${error === null ? nothing : html`<p class="error" role="alert">${error}</p>`}
     ${lab === nothing ? nothing : html`<p class="quiet small" role="status">${statusOf(options)}</p>`}
-    ${labSynchronizer.run?.cluster.isLogFull === true ? renderFullRecording(options) : nothing}`
+    ${renderNextRunOffer(options)}`
 }
 
 const renderPermission = ({ session, t }: LecturerViewOptions): TemplateResult =>
   html`<label class="check"><input type="checkbox" .checked=${session.lesson.mayExplore}
     @change=${(event: Event) => session.change({ mayExplore: (event.target as HTMLInputElement).checked })} /> ${t('Students may use the lab themselves')}</label>`
 
-function renderFullRecording({ classCode, labSynchronizer, t }: LecturerViewOptions): TemplateResult {
-  return html`<div class="error row">
-    <p role="alert">${t('The recording is full: the screens show no further events. A restart begins a new recording, and discards this one.')}</p>
-    <button type="button" @click=${() => saveRecording({ classCode, t }, labSynchronizer.recording)}>${t('Save the recording')}</button>
-    <button class="primary" form="run" ?disabled=${labSynchronizer.isBusy}>${t('Restart the run')}</button>
-  </div>`
+/** Offers a restart when the run has lost its quorum, or when it would give a node to students who have none. */
+function renderNextRunOffer({ labSynchronizer, attendance, t }: LecturerViewOptions): TemplateResult | typeof nothing {
+  const { run, isBusy } = labSynchronizer
+  if (run === null) return nothing
+  const { cluster } = run
+  const students = attendance.present.map(seat => seat.student)
+  const clientCount = students.filter(student => run.nodesOf(student).length === 0).length
+  const offer = (style: string, text: string, label: string, nodes: number | null) =>
+    html`<div class="${style} row"><p role="status">${text}</p>
+      <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.startRun(students, nodes)}>${label}</button></div>`
+  const { acceptsJoins, initialCount, author } = cluster.manifest
+  if (!cluster.hasQuorum)
+    return offer('error', lostQuorumText(cluster, t), t('Restart with those who are here'), acceptsJoins ? null : initialCount)
+  const nodes = Math.max(initialCount, Math.min(students.length, automaticNodesMax))
+  // Where the protocol supports joining, the page that started the run gives latecomers a node.
+  const needsNextRun = acceptsJoins ? author !== cluster.self : nodes > students.length - clientCount
+  if (clientCount === 0 || !needsNextRun) return nothing
+  const text = t('{count, plural, one {1 student has no node in this run.} other {{count} students have no node in this run.}}', { count: clientCount })
+  return offer('next-run', text, t('Start the next run with everyone'), acceptsJoins ? null : nodes)
 }
 
-function statusOf({ labSynchronizer: { run, isBusy }, session, attendance, t }: LecturerViewOptions): string {
+function statusOf({ labSynchronizer: { run, isBusy }, session, t }: LecturerViewOptions): string {
   if (isBusy) return t('Starting…')
   if (run === null) return t('All students see what this lab shows. Choose a scenario, play, step or rewind.')
   if (isRecordingPaused(session.lesson))
     return t('All screens show the recording at this time, while the run goes on. Play returns to the present.')
-  const keepsOwnNode = run.session.lab.onRealPeers?.hasNodePerParticipant === true
-  const isMigrating = !keepsOwnNode && attendance.present.length > 0 && run.nodesOf(run.cluster.self).length > 0
-  return isMigrating
-    ? t('The nodes are moving to the devices of the class. Each move appears as a crash and a restart.')
-    : t('Runs on the devices of the class. Pause to rewind the recording on all screens; the run itself goes on.')
+  return t('Runs on the devices of the class. Pause to rewind the recording on all screens; the run itself goes on.')
 }
 
 function renderRunForm({ labSynchronizer, attendance, t, labElement }: LecturerViewOptions): TemplateResult {
@@ -121,10 +129,10 @@ function renderRunForm({ labSynchronizer, attendance, t, labElement }: LecturerV
     const nodes = Number(new FormData(form).get('nodes'))
     form.querySelector('details')?.removeAttribute('open')
     form.querySelector('summary')?.focus()
-    void labSynchronizer.startRun(nodes > 0 ? nodes : null)
+    void labSynchronizer.startRun(attendance.present.map(seat => seat.student), nodes > 0 ? nodes : null)
   }
   const shownNodes = shown?.members.length ?? 0
-  const nodes = isLive ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), proposedNodesMax)
+  const nodes = isLive ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), automaticNodesMax)
   // The attribute, not the property: a number that the lecturer has typed for this lab stays when students join.
   const input = keyed(
     labElement()?.protocol,

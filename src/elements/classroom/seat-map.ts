@@ -6,6 +6,7 @@ import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
 import type { Roster } from '../../network/roster/roster.ts'
 import { type Lesson, roleOf, type StudentRole, sideOf, studentRoles } from '../../services/classroom/lesson.ts'
+import { nodeLabel } from '../live-cluster/node-labels.ts'
 import { routeMessages, stepOfPeerConnection } from '../room/connectivity-steps.ts'
 import type { Seat } from './attendance.ts'
 import type { ClassCluster } from './class-cluster.ts'
@@ -54,7 +55,7 @@ export class SeatMap {
     const { student, name } = seat
     const side = sideOf(options.lesson, student)
     const { run, t } = options
-    const nodes = run?.nodesOf(student).map(node => (run.isLeader(node) ? t('{node} (leader)', { node }) : node)) ?? []
+    const nodes = run?.nodesOf(student).map(node => (run.isLeader(node.id) ? t('{node} (leader)', { node: nodeLabel(node, t) }) : nodeLabel(node, t))) ?? []
     const isSelected = student === this.#selected
     const state = seat.leftMs !== null ? 'left' : run?.isAsleep(student) === true ? 'asleep' : 'here'
     return html`<button type="button" class="seat ${state}" data-student=${student} data-side=${side ?? nothing} aria-pressed=${isSelected}
@@ -155,7 +156,7 @@ function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions)
   if (roster.removed.includes(student))
     return html`<div class="details" role="group" aria-label=${name}><strong>${name}</strong>
       <button type="button" @click=${() => roster.admit(student)}>${t('Admit again')}</button></div>`
-  const nodes = run?.nodesOf(student) ?? []
+  const nodes = run?.nodesOf(student).map(node => nodeLabel(node, t)) ?? []
   const isAsleep = run?.isAsleep(student) === true
   const current = roleOf(lesson, student)
   const choose = (event: Event) => roster.setRole(student, (event.target as HTMLSelectElement).value || null)

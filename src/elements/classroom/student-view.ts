@@ -10,6 +10,7 @@ import type { Standing } from '../../network/roster/member-list.ts'
 import { formatCode } from '../../network/roster/owner-key.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { isRecordingPaused, mayUseLab, roleOf, sideOf } from '../../services/classroom/lesson.ts'
+import { lostQuorumText, nodeLabel } from '../live-cluster/node-labels.ts'
 import { routeMessages, stepOfPeerConnection } from '../room/connectivity-steps.ts'
 import { rolesIn } from './available-roles.ts'
 import type { ClassCluster } from './class-cluster.ts'
@@ -62,7 +63,7 @@ export function renderStudentView(options: StudentViewOptions): TemplateResult {
   return html`${header}
     <p role="status">${connectionText(options)}</p>
     ${role === null || !rolesIn(shown).includes(role) ? nothing : html`<p class="news">${t(roleHintMessages[role])}</p>`}
-    ${nodes.length === 0 ? nothing : html`<p class="quiet">${t('This device runs {nodes}. Keep the page open.', { nodes: nodes.join(', ') })}</p>`}
+    ${run === null ? nothing : html`<p class="quiet">${nodes.length === 0 ? t('This device has no node in the current run.') : t('This device runs {nodes}. Keep the page open.', { nodes: nodes.map(node => nodeLabel(node, t)).join(', ') })}</p>`}
     <p class="news" role="status">${runStateText(options)}</p>
     ${error === null ? nothing : html`<p class="error" role="alert">${error}</p>`}
     ${run === null || shown === run.session ? nothing : html`<p class="news row">${t('This is a simulation of your own.')} <button type="button" @click=${returnToClass}>${t('Back to the run of the class')}</button></p>`}
@@ -78,7 +79,7 @@ export function renderStudentView(options: StudentViewOptions): TemplateResult {
 /** What the lecturer has done to the run on the devices, as far as it concerns this student. */
 function runStateText({ room, session: { lesson }, run, t }: StudentViewOptions): string | typeof nothing {
   if (run === null) return lesson.shown?.type === 'live' ? t('Joining the run of the class…') : nothing
-  if (run.cluster.isLogFull) return t('The recording is full. The lecturer can restart the run.')
+  if (!run.cluster.hasQuorum) return lostQuorumText(run.cluster, t)
   if (isRecordingPaused(lesson)) return t('The lecturer has paused the recording. The run goes on.')
   if (run.isAsleep(room.self)) return t('The nodes of this device sleep, as if its lid were closed.')
   const side = sideOf(lesson, room.self)

@@ -13,7 +13,7 @@ export const classroomStyles = css`
   .error { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-3); overflow-wrap: anywhere; }
   .news { border-inline-start: 4px solid var(--ink); padding-inline-start: var(--space-3); font-weight: 600; }
   .bar, .row { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); }
-  .bar, .error.row { align-items: center; }
+  .bar, .error.row, .next-run.row { align-items: center; }
   .bar label { flex: 1 1 9rem; max-inline-size: 16rem; }
   .leave { max-inline-size: 26rem; }
   .bar > :last-child { margin-inline-start: auto; }

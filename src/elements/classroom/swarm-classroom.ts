@@ -206,7 +206,7 @@ export class SwarmClassroom extends LitElement {
     this.joined = this.#firstLab = null
     if (joined === null) return
     joined.session.close()
-    await joined.lab.close() // leaves its nodes to the others
+    await joined.lab.close()
     await joined.room.leave()
   }
 

@@ -18,7 +18,7 @@ export function renderRunWallet(
   void loadElement('swarm-wallet')
   const { cluster } = run
   const names = new Map(
-    [...cluster.participantsByNode].map(([node, peer]) => [
+    cluster.nodes.filter(node => node.isReachable).map(({ id: node, peer }) => [
       node,
       lecturers.includes(peer) ? t('Lecturer') : (peer === room.self ? room : room.peers.get(peer))?.name || node,
     ]),

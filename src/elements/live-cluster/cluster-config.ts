@@ -1,5 +1,5 @@
-// Configuration of a live cluster as text: scenario, mutant, node count and options, chosen by the participant who
-// started it. Received from other peers, and therefore validated.
+// The setup of a live run as text: the scenario, mutant, node count and options that its creator chose. It arrives from
+// other peers, so every field is validated.
 
 import type { Protocol } from '../../engine/core/protocol.ts'
 import type { WireValue } from '../../engine/core/wire-value.ts'
@@ -11,17 +11,28 @@ import { experimentFromAttributes, type LabAttributes } from '../lab/session/exp
 import { InvalidAttributeError } from '../lab/session/invalid-attribute-error.ts'
 import { liveNodesMax, TooManyNodesError } from './too-many-nodes-error.ts'
 
+/** Every page replays every node, so larger clusters need an explicit node count. */
+export const automaticNodesMax = 16
+
 export interface LabClusterConfig {
   /** The configuration as it is sent to other peers. */
   readonly text: string
-  /** The same as attributes of a lab. */
+  /** The same configuration as lab attributes. */
   readonly attributes: LabAttributes
   readonly protocol: Protocol<any, any>
   readonly scenario: Scenario
   readonly mutant: string | null
   readonly options: Readonly<Record<string, WireValue>>
-  readonly nodes: number
+  /** Bots make up the difference if there are fewer participants. */
+  readonly nodesMin: number
+  /** Any further participants are clients. */
+  readonly nodesMax: number
+  /** The lab started this run by itself, to give a new tab a node. */
+  readonly isAutomatic: boolean
 }
+
+export const nodeCountFor = ({ nodesMin, nodesMax }: LabClusterConfig, participantCount: number): number =>
+  Math.max(nodesMin, Math.min(participantCount, nodesMax))
 
 /** Reads and writes the configurations of one lab. Preparing an experiment is expensive, so the last one is cached. */
 export class LabClusterConfigReader {
@@ -33,8 +44,8 @@ export class LabClusterConfigReader {
   }
 
   /** Throws `InvalidAttributeError`. */
-  write({ scenario, mutant, nodes, options }: LabAttributes): LabClusterConfig {
-    return this.read(JSON.stringify({ protocol: this.#lab.name, scenario, mutant, nodes, options }))
+  write({ scenario, mutant, nodes, options }: LabAttributes, isAutomatic = false): LabClusterConfig {
+    return this.read(JSON.stringify({ protocol: this.#lab.name, scenario, mutant, nodes, options, isAutomatic }))
   }
 
   /** Throws `InvalidAttributeError`, naming the field. */
@@ -66,6 +77,7 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
   const header = traceHeaderOf(experiment, prepared)
   const count = header.nodes.length
   if (count > liveNodesMax) throw new TooManyNodesError(count)
+  const grownCount = field('nodes') ? count : Math.max(count, automaticNodesMax)
   return {
     text,
     attributes: { scenario, mutant, nodes: field('nodes'), options },
@@ -73,7 +85,9 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
     scenario: prepared.scenario,
     mutant: header.mutant,
     options: header.options,
-    nodes: count,
+    nodesMin: count,
+    nodesMax: hasNodePerParticipant ? liveNodesMax : grownCount,
+    isAutomatic: record.isAutomatic === true,
   }
 }
 

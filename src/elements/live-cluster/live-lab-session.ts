@@ -1,4 +1,4 @@
-// Runs a lab on the peers of a room: joins their cluster, and offers its trace as a lab session.
+// Runs a lab on the peers of a room: opens their cluster, records its current run, and presents that as a lab session.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Lab } from '../../lab/define-lab.ts'
@@ -6,98 +6,82 @@ import { LabSession } from '../../lab/interactive/session.ts'
 import { LiveRun } from '../../lab/live-run.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { RoomCluster } from '../../services/cluster/cluster.ts'
-import { type ConfiguredClusterOptions, openCluster } from '../../services/cluster/open-cluster.ts'
+import { joinOrCreateCluster } from '../../services/cluster/open-cluster.ts'
+import type { ClusterOptions, RunSettings } from '../../services/cluster/options.ts'
+import type { Recording } from '../../services/cluster/recording/recording.ts'
 import type { LabAttributes } from '../lab/session/experiment-from-attributes.ts'
-import { InvalidAttributeError } from '../lab/session/invalid-attribute-error.ts'
 import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
-import { type LabClusterConfig, LabClusterConfigReader } from './cluster-config.ts'
+import { type LabClusterConfig, LabClusterConfigReader, nodeCountFor } from './cluster-config.ts'
 import { SameBrowserPeers } from './same-browser-peers.ts'
 
-/** Upper limit of redraws while playback does not follow the run. */
+/** Limits redraws while playback is not following the run. */
 const redrawIntervalMs = 250
+/** Tabs that join at the same moment may need more than one attempt, but they must not restart the run forever. */
+const automaticRunsMax = 3
 
-export interface LiveLabSessionListeners {
-  /** Another cluster was started; `opened` has its run and set-up. */
-  readonly clusterStarted: (opened: OpenedSession) => void
-  /** The participants changed, or the nodes that they host. */
-  readonly changed: () => void
-  /** `why` is for developers: it is in English, and may contain peer ids. */
-  readonly error: (why: string) => void
+export interface LiveLabSessionOptions {
+  readonly lab: Lab
+  readonly room: Room
+  /** The setup of the run, if this page ends up creating it. */
+  readonly attributes: LabAttributes
+  /** Set by a class, whose instructor starts every run. By default the lab joins the room's run, or creates one. */
+  readonly openCluster?: (options: ClusterOptions<any, any> & RunSettings) => Promise<RoomCluster>
+  /** Another run has replaced the current one. */
+  readonly onRun?: (opened: OpenedSession) => void
+  /** The participants, their nodes or the quorum changed. */
+  readonly onChange: () => void
+  /** `details` is for developers: it is in English, and may contain peer IDs. */
+  readonly onError: (details: string) => void
 }
 
-/** A run that somebody leads, such as a lecturer, with the same attributes on all pages. */
-export type LedRun = Required<
-  Pick<ConfiguredClusterOptions<any, any>, 'permissions' | 'isObserver' | 'discoveryMs' | 'signal'>
->
+interface RecordedSession extends OpenedSession {
+  readonly run: LiveRun
+  readonly recording: Recording<any, any>
+}
 
 export class LiveLabSession {
   readonly cluster: RoomCluster
   readonly room: Room
-  readonly #lab: Lab
+  readonly #options: LiveLabSessionOptions
   readonly #configReader: LabClusterConfigReader
-  readonly #events: LiveLabSessionListeners
   readonly #removeLeaveHandler: () => void
   readonly #sameBrowserPeers: SameBrowserPeers
-  #run: LiveRun
-  #session: LabSession
-  #attributes: LabAttributes
+  #current: RecordedSession
   #previous: OpenedSession | null = null
-  #stopWatching: () => void = () => {}
   #stopWorkload: (() => void) | null = null
-  #redrawTimer: ReturnType<typeof setTimeout> | null = null
+  #automaticRunCount = 0
+  #isRestarting = false
 
-  private constructor(
-    lab: Lab,
-    configReader: LabClusterConfigReader,
-    room: Room,
-    cluster: RoomCluster,
-    events: LiveLabSessionListeners,
-  ) {
-    this.#lab = lab
-    this.#configReader = configReader
-    this.room = room
+  private constructor(options: LiveLabSessionOptions, configReader: LabClusterConfigReader, cluster: RoomCluster) {
     this.cluster = cluster
-    this.#events = events
-    this.#sameBrowserPeers = new SameBrowserPeers(room.self, () => events.changed())
-    this.#run = this.#newRun()
-    this.#session = this.#newSession()
-    this.#attributes = this.#config.attributes
-    cluster.on('epoch', () => this.#switchCluster())
-    cluster.on('placement', () => {
-      this.#moveWorkload()
-      events.changed()
-    })
-    cluster.on('warning', ({ subject, reason }) => events.error(`${subject}: ${reason}`))
-    this.#removeLeaveHandler = room.onLeave(() => this.#close())
-    this.#moveWorkload()
+    this.room = options.room
+    this.#options = options
+    this.#configReader = configReader
+    this.#sameBrowserPeers = new SameBrowserPeers(cluster.self, () => this.#update())
+    this.#current = this.#record()
+    cluster.on('run', () => this.#switchRun())
+    cluster.on('change', () => this.#update())
+    cluster.on('warning', ({ subject, reason }) => options.onError(`${subject}: ${reason}`))
+    this.#removeLeaveHandler = options.room.onLeave(() => this.#close())
+    this.#placeWorkload()
   }
 
   /** Throws `InvalidAttributeError`. */
-  static async open(
-    lab: Lab,
-    room: Room,
-    attributes: LabAttributes,
-    events: LiveLabSessionListeners,
-    led: LedRun | null = null,
-  ): Promise<LiveLabSession> {
+  static async open(options: LiveLabSessionOptions): Promise<LiveLabSession> {
+    const { lab, room, attributes, openCluster = settings => joinOrCreateCluster(room, settings) } = options
+    const { hasNodePerParticipant = false, quorum = hasNodePerParticipant ? () => 1 : undefined } = lab.onRealPeers ?? {}
     const configReader = new LabClusterConfigReader(lab)
-    const { text, nodes } = configReader.write(attributes)
     const cluster = await openCluster({
-      room,
-      name: led === null ? `lab ${lab.name}` : `run ${led.permissions.epoch.id}`,
-      config: text,
-      nodes,
-      hasNodePerParticipant: lab.onRealPeers?.hasNodePerParticipant ?? false,
-      protocol: found => {
-        if (led !== null && found !== text) throw new InvalidAttributeError('cluster config', 'not that of the leader')
-        return configReader.read(found).protocol
-      },
-      ...led,
+      ...runSettingsOf(configReader.write(attributes)),
+      name: `lab ${lab.name}`,
+      protocol: config => configReader.read(config).protocol,
+      acceptsJoins: hasNodePerParticipant,
+      ...(quorum === undefined ? {} : { quorum }),
     })
     try {
-      return new LiveLabSession(lab, configReader, room, cluster, events)
+      return new LiveLabSession(options, configReader, cluster)
     } catch (error) {
-      void cluster.close() // or its nodes would run unseen
+      void cluster.close() // Otherwise its nodes would keep running unseen.
       throw error
     }
   }
@@ -108,12 +92,16 @@ export class LiveLabSession {
   }
 
   get session(): LabSession {
-    return this.#session
+    return this.#current.session
   }
 
-  /** The session with the set-up of the cluster, which another participant may have chosen. */
+  get recording(): Recording<any, any> {
+    return this.#current.recording
+  }
+
+  /** The current run and its setup, which another participant may have chosen. */
   get current(): OpenedSession {
-    return { session: this.#session, attributes: this.#attributes }
+    return this.#current
   }
 
   /** The recording of the run before the last restart. */
@@ -121,86 +109,130 @@ export class LiveLabSession {
     return this.#previous
   }
 
-  /** Restarts the cluster for all participants, with these attributes. */
-  async restartCluster(attributes: LabAttributes): Promise<void> {
-    const { text, nodes } = this.#configReader.write(attributes)
-    await this.cluster.startNewEpoch({ config: text, nodes })
+  /** The lab started the current run by itself, to give a new tab a node. */
+  get isAutomaticRun(): boolean {
+    return this.#config.isAutomatic
   }
 
-  #switchCluster(): void {
-    void this.#endRun()
-    this.#stopWatching()
-    this.#previous = this.current
-    this.#attributes = this.#config.attributes
-    this.#run = this.#newRun()
-    this.#session = this.#newSession()
-    this.#stopWorkload = null // it ended with the cluster before
-    this.#moveWorkload()
-    this.#events.clusterStarted(this.current)
+  /** This page has no node, and would get one in the next run. */
+  get needsNextRun(): boolean {
+    const { manifest, ownNode, otherParticipants } = this.cluster
+    if (ownNode !== null || (manifest.acceptsJoins && otherParticipants.includes(manifest.author))) return false
+    const hostCount = this.#hosts.length
+    return nodeCountFor(this.#config, hostCount + 1) > hostCount
   }
 
-  /** Leaves the cluster, and its nodes to the others. The recording stays. */
+  /** Starts the next run for everyone who is here now. Throws `InvalidAttributeError`. */
+  async restart(attributes = this.#current.attributes, isAutomatic = false): Promise<void> {
+    const { self, otherParticipants } = this.cluster
+    const settings = runSettingsOf(this.#configReader.write(attributes, isAutomatic))
+    // Current hosts go first, so that they keep their node names.
+    const participants = [...new Set([...this.#hosts, self, ...otherParticipants])]
+    this.#isRestarting = true
+    await this.cluster.restart({ ...settings, participants }).finally(() => (this.#isRestarting = false))
+    this.#update()
+  }
+
+  /** Leaves the cluster, which crashes this page's nodes. The recording stays. */
   async close(): Promise<void> {
     await this.cluster.close()
     this.#close()
-  }
-
-  #close(): void {
-    this.#removeLeaveHandler()
-    if (this.#run.isEnded) return
-    this.#stopWatching()
-    this.#sameBrowserPeers.close()
-    void this.#endRun()
-    this.#session.notifyListeners()
-    this.#events.changed()
-  }
-
-  /** Checks the properties in slices, as the history of a long run takes a second. */
-  async #endRun(): Promise<void> {
-    const session = this.#session
-    this.#run.disconnect()
-    for (const _ of this.#run.propertyVerdicts.checkAtEnd()) await new Promise(resolve => setTimeout(resolve))
-    session.notifyListeners()
-  }
-
-  /** The simulated clients run on the page that hosts the first node, so that the run goes on without the page that started it. */
-  #moveWorkload(): void {
-    const { workload } = this.#config.scenario
-    const [host] = this.cluster.participantsByNode.values()
-    const isHere = host === this.cluster.self
-    if (workload === undefined || isHere === (this.#stopWorkload !== null)) return
-    this.#stopWorkload?.()
-    this.#stopWorkload = isHere ? this.cluster.startLoad(workload) : null
   }
 
   get #config(): LabClusterConfig {
     return this.#configReader.read(this.cluster.config)
   }
 
-  #newRun(): LiveRun {
-    const { protocol, scenario, mutant, options } = this.#config
-    const parameters = { scenario: scenario.name, mutant, options }
-    return new LiveRun({
-      lab: this.#lab,
-      protocol,
-      parameters,
-      cluster: this.cluster,
-      backend: () => this.backend,
-      onRequestResult: () => this.#session.notifyListeners(),
-      onPropertyError: error => this.#events.error(error.message),
+  /** The participants who have a node and are present, in node order. */
+  get #hosts(): readonly PeerId[] {
+    return this.cluster.nodes.filter(node => node.isReachable && !node.isBot).map(node => node.peer)
+  }
+
+  #update(): void {
+    if (this.#current.run.isEnded) return
+    this.#placeWorkload()
+    this.#startRunForNewTab()
+    this.#options.onChange()
+  }
+
+  /** Only one person uses the tabs of a browser, so a restart cannot disturb anyone else. */
+  #startRunForNewTab(): void {
+    const { self, manifest, nodes, otherParticipants } = this.cluster
+    if (this.#options.openCluster !== undefined || manifest.acceptsJoins) return
+    if (this.#isRestarting || this.#automaticRunCount >= automaticRunsMax || !this.needsNextRun) return
+    const everyone = [...nodes.map(node => node.peer), ...otherParticipants]
+    if (!everyone.every(peer => peer === self || this.#sameBrowserPeers.has(peer))) return
+    if (!nodes.every(node => node.isReachable)) return // A closed tab is a crash to watch, not a reason to restart.
+    this.#automaticRunCount++
+    this.restart(this.#current.attributes, true).catch((error: Error) => {
+      if (!this.#current.run.isEnded) this.#options.onError(error.message)
     })
   }
 
-  #newSession(): LabSession {
+  /** The scenario's clients run on the page of the first reachable node, so they outlive the page that started the run. */
+  #placeWorkload(): void {
+    const { workload } = this.#config.scenario
+    const isHere = this.cluster.nodes.find(node => node.isReachable)?.peer === this.cluster.self
+    if (workload === undefined || isHere === (this.#stopWorkload !== null)) return
+    this.#stopWorkload?.()
+    this.#stopWorkload = isHere ? this.cluster.startLoad(workload) : null
+  }
+
+  #switchRun(): void {
+    void endRun(this.#current)
+    const { session, attributes } = this.#current
+    this.#previous = { session, attributes }
+    this.#current = this.#record()
+    this.#stopWorkload = null // The workload ended with its run.
+    this.#options.onRun?.(this.current)
+    this.#update()
+  }
+
+  #close(): void {
+    this.#removeLeaveHandler()
+    if (this.#current.run.isEnded) return
+    this.#sameBrowserPeers.close()
+    void endRun(this.#current)
+    this.session.notifyListeners()
+    this.#options.onChange()
+  }
+
+  #record(): RecordedSession {
     const { cluster } = this
-    const isOwn = ([, participant]: readonly [PeerId, PeerId]) => participant === cluster.self
-    const session = new LabSession(this.#run, () => [...cluster.participantsByNode].find(isOwn)?.[0] ?? null)
-    this.#stopWatching = this.cluster.watch(() => {
-      this.#redrawTimer ??= setTimeout(() => {
-        this.#redrawTimer = null
-        if (this.#session === session) session.notifyListeners()
+    const { scenario, mutant, options, attributes } = this.#config
+    const recording = cluster.record()
+    const run = new LiveRun({
+      lab: this.#options.lab,
+      parameters: { scenario: scenario.name, mutant, options },
+      cluster,
+      recording,
+      backend: () => this.backend,
+      onRequestResult: () => session.notifyListeners(),
+      onSlide: count => session.slide(count),
+      onPropertyError: error => this.#options.onError(error.message),
+    })
+    const session: LabSession = new LabSession(run, () => cluster.ownNode)
+    let isRedrawPending = false
+    recording.watch(() => {
+      if (isRedrawPending) return
+      isRedrawPending = true
+      setTimeout(() => {
+        isRedrawPending = false
+        session.notifyListeners()
       }, redrawIntervalMs)
     })
-    return session
+    return { session, attributes, run, recording }
   }
+}
+
+const runSettingsOf = (config: LabClusterConfig): RunSettings => ({
+  config: config.text,
+  nodes: participantCount => nodeCountFor(config, participantCount),
+})
+
+/** Runs the final property checks in slices, because they can take a second after a long run. */
+async function endRun({ run, session }: RecordedSession): Promise<void> {
+  run.disconnect()
+  for (const _ of run.propertyVerdicts.checkAtEnd()) await new Promise(resolve => setTimeout(resolve))
+  session.notifyListeners()
 }

@@ -13,6 +13,7 @@ export const backendStyles = css`
   .who { font-weight: 600; overflow-wrap: anywhere; }
   .node { padding: 0 var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-round); background: var(--ground); font-family: var(--mono); font-size: 0.85em; }
   .row { display: flex; flex-wrap: wrap; align-items: center; gap: var(--space-1) var(--space-3); }
+  .notice { padding-inline-start: var(--space-3); border-inline-start: 4px solid var(--ink); }
   .confirmation { padding: var(--space-3); row-gap: var(--space-2); border-radius: var(--radius-cell); background: var(--ground); }
   .confirmation span { flex-basis: 100%; }
   .error { padding: var(--space-2) var(--space-3); border-inline-start: 4px solid var(--vermillion); background: var(--ground); overflow-wrap: anywhere; }

@@ -14,6 +14,7 @@ import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
 import type { LiveLabSession } from './live-lab-session.ts'
+import { lostQuorumText, nodeLabel } from './node-labels.ts'
 import { backendStyles } from './styles.ts'
 import { liveNodesMax, TooManyNodesError } from './too-many-nodes-error.ts'
 
@@ -75,7 +76,7 @@ export class SwarmLiveCluster extends LitElement {
   declare relays: string
   /** Set to `anywhere` to find peers on other networks through public third-party servers. */
   declare meet: string
-  /** Configuration of the cluster, if this participant is the first. */
+  /** The setup of the runs that this page starts. */
   declare labAttributes: LabAttributes
   declare private sessionState: LiveSessionState
   declare private error: ((t: Translator) => string) | null
@@ -96,7 +97,7 @@ export class SwarmLiveCluster extends LitElement {
     this.isConfirmingRestart = false
     this.addEventListener('swarm-joined', event => void this.#open(event.detail.room))
     this.addEventListener('swarm-leaving', ({ detail }) => {
-      if (this.#liveSession !== null) detail.waitUntil(this.#liveSession.close()) // moves its nodes to others
+      if (this.#liveSession !== null) detail.waitUntil(this.#liveSession.close()) // so that the others see a crash
     })
     this.addEventListener('swarm-left', () => this.#leave())
   }
@@ -129,7 +130,7 @@ export class SwarmLiveCluster extends LitElement {
     this.isConfirmingRestart = false
     const hasRestarted = await this.#attempt(
       'restart',
-      async () => await this.#liveSession?.restartCluster(this.labAttributes),
+      async () => await this.#liveSession?.restart(this.labAttributes),
     )
     if (!hasRestarted) onCancelled?.()
   }
@@ -158,13 +159,16 @@ export class SwarmLiveCluster extends LitElement {
       const [lab, { LiveLabSession }] = await Promise.all([loadLab(this.protocol), import('./live-lab-session.ts')])
       if (this.#joinedRoom !== room) return
       if (lab === null) throw new Error(`protocol: no lab is called ${this.protocol.slice(0, 40)}`)
-      const session = await LiveLabSession.open(lab, room, this.labAttributes, {
-        clusterStarted: opened => {
+      const session = await LiveLabSession.open({
+        lab,
+        room,
+        attributes: this.labAttributes,
+        onRun: opened => {
           this.error = null
           this.#show(opened)
         },
-        changed: () => this.requestUpdate(),
-        error: why =>
+        onChange: () => this.requestUpdate(),
+        onError: why =>
           this.#showError(
             t =>
               t(
@@ -225,7 +229,7 @@ export class SwarmLiveCluster extends LitElement {
     const live = this.#liveSession
     return html`<section class="live-cluster" part="live-cluster" aria-label=${t('Run on real peers')}>
       <h3>${t('Run on real peers')}</h3>
-      ${live === null ? html`<p class="quiet">${sessionState === 'over' ? t('You have left the cluster. Its recording stays here, and can be run again in the simulator under “Share”.') : t('Join this room to run the protocol in several browsers. Its nodes are distributed among the participants, and every page shows the whole cluster. Participants can see each other’s network address.')}</p>` : this.#renderLive(live, t)}
+      ${live === null ? html`<p class="quiet">${sessionState === 'over' ? t('You have left the cluster. Its recording stays here, and can be run again in the simulator under “Share”.') : t('Join this room to run the protocol in several browsers. Each participant runs one node, and every page shows the whole cluster. Participants can see each other’s network address.')}</p>` : this.#renderLive(live, t)}
       ${sessionState === 'opening' ? html`<p role="status">${t('Joining the cluster…')}</p>` : nothing}
       ${error === null ? nothing : html`<p class="error" role="alert">${t('An error occurred')}. ${error(t)}</p>`}
       <details class=${sessionState === 'outside' || sessionState === 'over' ? 'door' : ''} open>
@@ -239,9 +243,10 @@ export class SwarmLiveCluster extends LitElement {
   #renderLive(live: LiveLabSession, t: Translator): TemplateResult {
     const { cluster, current, previous } = live
     const everyone = [cluster.self, ...cluster.otherParticipants]
-    return html`<p role="status">${t('{participants, plural, one {You are the only participant and host all nodes} other {{participants} participants}}', { participants: everyone.length })}</p>
+    return html`<p role="status">${t('{participants, plural, one {You are the only participant} other {{participants} participants}}', { participants: everyone.length })}</p>
       ${this.#renderWallet(live, t) ?? this.#renderHosts(live, t)}
-      <p class="quiet">${cluster.isLogFull ? t('The recording is full, so new events are not shown. Restart to continue.') : t('Press play to follow the live run. You can look at earlier events while it continues.')}</p>
+      <div role="status">${this.#renderNotice(live, t)}</div>
+      <p class="quiet">${t('Press play to follow the live run. You can look at earlier events while it continues.')}</p>
       <p class="row">
         ${this.#renderShow(current, t('Show the live run'))}
         ${previous === null ? nothing : this.#renderShow(previous, t('Show the previous run'))}
@@ -256,12 +261,30 @@ export class SwarmLiveCluster extends LitElement {
       }`
   }
 
+  /** Says why the run cannot continue, why this page has no node, or why the run was replaced. */
+  #renderNotice(live: LiveLabSession, t: Translator): TemplateResult | typeof nothing {
+    const { cluster, room } = live
+    const startNextRun = () => void this.#attempt('restart', () => live.restart())
+    const notice = (text: string, action?: string) =>
+      html`<p class="row notice">${text}
+        ${action === undefined ? nothing : html`<button type="button" class="primary" @click=${startNextRun}>${action}</button>`}</p>`
+    if (!cluster.hasQuorum) return notice(lostQuorumText(cluster, t), t('Restart with those who are here'))
+    if (live.needsNextRun)
+      return notice(t('This run started without you, so you are a client.'), t('Start the next run with everyone'))
+    if (live.isAutomaticRun) return notice(t('Another tab joined, so the lab started a new run that includes it.'))
+    const { author } = cluster.manifest
+    return live.previous === null || author === cluster.self
+      ? nothing
+      : notice(t('The lab switched to a run that {name} started.', { name: participantNameOf(author, room, t) }))
+  }
+
   #renderHosts({ cluster, room }: LiveLabSession, t: Translator): TemplateResult {
-    const nodesOf = nodesByHost(cluster.participantsByNode)
-    const away = cluster.members.filter(node => !cluster.participantsByNode.has(node))
+    const labelsOf = (nodes: typeof cluster.nodes) => nodes.map(node => nodeLabel(node, t))
+    const nodesOf = (peer: PeerId) => labelsOf(cluster.nodes.filter(node => node.peer === peer && node.isReachable))
+    const away = labelsOf(cluster.nodes.filter(node => !node.isReachable))
     return html`<ul class="hosts" aria-label=${t('Nodes by participant')}>
-      ${[cluster.self, ...cluster.otherParticipants].map(peer => this.#renderHost(participantNameOf(peer, room, t), nodesOf.get(peer) ?? [], t))}
-      ${away.length === 0 ? nothing : this.#renderHost(t('Not hosted'), away, t)}
+      ${[cluster.self, ...cluster.otherParticipants].map(peer => this.#renderHost(participantNameOf(peer, room, t), nodesOf(peer), t))}
+      ${away.length === 0 ? nothing : this.#renderHost(t('Unreachable'), away, t)}
     </ul>`
   }
 
@@ -271,7 +294,7 @@ export class SwarmLiveCluster extends LitElement {
     if (wallet === undefined) return null
     void loadElement('swarm-wallet')
     const names = new Map(
-      [...cluster.participantsByNode].map(([node, peer]) => [node, participantNameOf(peer, room, t)]),
+      cluster.nodes.filter(node => node.isReachable).map(({ id, peer }) => [id, participantNameOf(peer, room, t)]),
     )
     return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names}></swarm-wallet>`
   }
@@ -280,22 +303,15 @@ export class SwarmLiveCluster extends LitElement {
     return html`<button type="button" @click=${() => this.#show(opened)}>${label}</button>`
   }
 
-  #renderHost(name: string, nodes: readonly PeerId[], t: Translator): TemplateResult {
+  #renderHost(name: string, nodes: readonly string[], t: Translator): TemplateResult {
     return html`<li><span class="who">${name}</span>
-      ${nodes.length === 0 ? html`<span class="quiet">${t('hosts no nodes')}</span>` : nodes.map(node => html`<span class="node">${node}</span>`)}
+      ${nodes.length === 0 ? html`<span class="quiet">${t('client')}</span>` : nodes.map(node => html`<span class="node">${node}</span>`)}
     </li>`
   }
 }
 
 /** Limits the error texts of other peers. */
 const errorLengthMax = 300
-
-function nodesByHost(participantsByNode: ReadonlyMap<PeerId, PeerId>): ReadonlyMap<PeerId, readonly PeerId[]> {
-  const nodes = new Map<PeerId, PeerId[]>()
-  for (const [node, participant] of participantsByNode)
-    nodes.set(participant, [...(nodes.get(participant) ?? []), node])
-  return nodes
-}
 
 function participantNameOf(peer: PeerId, room: Room, t: Translator): string {
   if (peer === room.self) return room.name === '' ? t('you') : `${room.name} (${t('you')})`

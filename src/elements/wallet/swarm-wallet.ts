@@ -5,7 +5,6 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
 import type { Account, Wallet } from '../../algorithms/blockchain/wallet.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Outcome } from '../../engine/core/request-outcome.ts'
 import type { RoomCluster } from '../../services/cluster/cluster.ts'
 import { pageMiner } from '../../services/mining/page-miner.ts'
 import { baseStyles } from '../base-styles.ts'
@@ -101,12 +100,10 @@ export class SwarmWallet extends LitElement {
     const { t } = this.#language
     const { cluster, wallet } = this
     if (cluster === null || wallet === null) return nothing
-    const self = [...cluster.participantsByNode].find(
-      ([node, host]) => host === cluster.self && cluster.node(node),
-    )?.[0]
+    const self = cluster.ownNode
     const node = self && cluster.node(self)
     // Whatever others make of the run, the user sees a miner that runs, and can stop it.
-    const showsMiner = this.mayMine && (self !== undefined || pageMiner.hasSearches)
+    const showsMiner = this.mayMine && (self !== null || pageMiner.hasSearches)
     return html`<section part="wallet" aria-labelledby="title">
       <h4 id="title">${t('Your miner and your coins')}</h4>
       ${showsMiner ? this.#renderMiner() : nothing}
@@ -192,7 +189,7 @@ export class SwarmWallet extends LitElement {
     const fields = new FormData(event.target as HTMLFormElement)
     const [payee, amount] = [fields.get('payee') as PeerId, Number(fields.get('amount'))]
     const request = wallet.requestFor({ payer: self, payee, amount, fee: 0 })
-    cluster.request(self, request, (outcome: Outcome) => {
+    void cluster.request(self, request).then(outcome => {
       if (cluster !== this.cluster || outcome.type === 'unknown') return
       const id = outcome.type === 'answered' ? (outcome.response as BlockHash) : null
       this.payments = [{ payee, amount, id }, ...this.payments].slice(0, paymentsShownMax)

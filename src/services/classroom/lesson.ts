@@ -16,7 +16,6 @@ import {
 } from '../../engine/core/schema.ts'
 import type { Room } from '../../network/room/room.ts'
 import { listedMax } from '../../network/roster/member-list.ts'
-import { clusterEpoch } from '../cluster/messages.ts'
 
 /** A share link includes the instructor's manual actions, so it can be long. */
 export const linkBytesMax = 100_000
@@ -42,7 +41,7 @@ const shownRun = variantOf({
   /** A share link, from which each page simulates the same run, and the lab's attribute that names runs to compare it with. */
   simulated: { link: textOf(linkBytesMax), beside: nullable(textOf(besideBytesMax)), isPlaying: bool, isAtEnd: bool },
   /** A cluster on the devices of the class, at a time of its recording, or now. */
-  live: { epoch: clusterEpoch, attributes: runAttributes, atMs: nullable(uint) },
+  live: { runId: textOf(32), attributes: runAttributes, atMs: nullable(uint) },
 })
 export type ShownRun = Infer<typeof shownRun>
 

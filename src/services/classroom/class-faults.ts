@@ -1,0 +1,71 @@
+// Turns the instructor's choices in the lesson into faults of the class's run: a partition between two sides of the
+// room, and Byzantine nodes for the students who play traitors.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Fault } from '../../engine/faults/fault.ts'
+import type { TraceEvent } from '../../engine/trace/event.ts'
+import type { RoomCluster } from '../cluster/cluster.ts'
+import type { Recording } from '../cluster/recording/recording.ts'
+
+interface Partition {
+  readonly key: string
+  readonly injectedAtMs: number
+  /** Until the partition is recorded, a recorded `heal` belongs to an earlier one. */
+  state: 'injected' | 'recorded' | 'healed'
+}
+
+/** Both methods are idempotent, so the instructor's page calls them after every update. */
+export class ClassFaults {
+  readonly #cluster: RoomCluster
+  #partition: Partition | null = null
+  /** A traitor's node that was unreachable still lies when it returns, unless its page was reloaded. */
+  readonly #traitors = new Map<PeerId, 'lying' | 'unknown'>()
+
+  constructor(cluster: RoomCluster, recording: Pick<Recording<any, any>, 'watch'>) {
+    this.#cluster = cluster
+    recording.watch(event => this.#observe(event))
+  }
+
+  /**
+   * Partitions the network between these groups of students, or heals it if there are none. Nodes of anyone else stay
+   * with the first group. Returns false if someone has healed the partition from the lab.
+   */
+  keepSides(sides: readonly (readonly PeerId[])[]): boolean {
+    const previous = this.#partition
+    if (sides.length === 0 || previous?.state === 'healed') {
+      this.#partition = null
+      if (previous?.state === 'healed') return false
+      if (previous !== null) this.#cluster.injectFault({ type: 'heal' })
+      return true
+    }
+    const sideOf = (peer: PeerId) => Math.max(0, sides.findIndex(students => students.includes(peer)))
+    const groups = sides.map((_, side) => this.#cluster.nodes.filter(node => sideOf(node.peer) === side).map(node => node.id))
+    const key = JSON.stringify(groups)
+    if (key === previous?.key) return true
+    this.#partition = { key, injectedAtMs: Math.floor(this.#cluster.nowMs), state: 'injected' }
+    this.#cluster.injectFault({ type: 'partition', groups })
+    return true
+  }
+
+  /** Makes the nodes of these students lie, and those of everyone else honest. Bots stay honest. */
+  assignTraitors(students: readonly PeerId[], faultsOfTraitor: (node: PeerId) => readonly Fault[]): void {
+    for (const { id, peer, isBot, isReachable } of this.#cluster.nodes) {
+      if (!isReachable) {
+        if (this.#traitors.has(id)) this.#traitors.set(id, 'unknown')
+      } else if (isBot || !students.includes(peer)) {
+        if (this.#traitors.delete(id)) this.#cluster.injectFault({ type: 'byzantine', node: id, actions: [] })
+      } else if (this.#traitors.get(id) !== 'lying') {
+        this.#traitors.set(id, 'lying')
+        for (const fault of faultsOfTraitor(id)) this.#cluster.injectFault(fault)
+      }
+    }
+  }
+
+  #observe(event: TraceEvent): void {
+    const partition = this.#partition
+    if (partition === null || event.type !== 'fault' || event.atMs < partition.injectedAtMs) return
+    const { fault } = event
+    if (fault.type === 'partition' && JSON.stringify(fault.groups) === partition.key) partition.state = 'recorded'
+    if (fault.type === 'heal' && partition.state === 'recorded') partition.state = 'healed'
+  }
+}

@@ -1,0 +1,15 @@
+// Who may do what in a class's run. Everything follows from the signed lesson, so a student cannot grant anything.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { ClusterPermissions } from '../cluster/options.ts'
+import { type Lesson, mayUseLab, roleOf } from './signed-lesson.ts'
+
+export function classPermissions(lesson: () => Lesson): ClusterPermissions {
+  const isLecturer = (peer: PeerId) => lesson().lecturers.includes(peer)
+  return {
+    mayStart: isLecturer,
+    // A network adversary may disturb links, but not nodes.
+    mayInject: (peer, fault) => isLecturer(peer) || (!('node' in fault) && roleOf(lesson(), peer) === 'adversary'),
+    mayRequest: peer => isLecturer(peer) || mayUseLab(lesson(), peer),
+  }
+}
