@@ -19,7 +19,8 @@ const faultKinds: readonly FaultKind[] = [
   },
   {
     types: ['pause', 'slow'],
-    explain: node => msg('The protocol assumes that nodes never stall, but {node} was paused or slowed down.', { node }),
+    explain: node =>
+      msg('The protocol assumes that nodes never stall, but {node} was paused or slowed down.', { node }),
   },
   {
     types: ['skew', 'drift'],
@@ -49,7 +50,9 @@ export function assumptionsOf(lab: Lab): readonly Property[] {
       if (event.type !== 'fault') return true
       const { fault } = event
       if (fault.type === 'byzantine' && fault.actions.length === 0) return true // This makes a node honest again.
-      return excluded.find(({ types }) => types.includes(fault.type))?.explain('node' in fault ? fault.node : '') ?? true
+      return (
+        excluded.find(({ types }) => types.includes(fault.type))?.explain('node' in fault ? fault.node : '') ?? true
+      )
     },
   })
   return [faultModel, ...(lab.onRealPeers?.assumptions ?? [])]

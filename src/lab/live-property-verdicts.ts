@@ -82,7 +82,9 @@ export class LivePropertyVerdicts extends PropertyVerdicts {
       const excuse = verdict.type === 'broken' && this.#excuseFor(id, verdict.explanation, verdict.at ?? stablePosition)
       if (excuse) return { ...report, verdict: excuse }
       // A verdict that was decided before the window points at the window's first event.
-      return verdict.at == null ? report : { ...report, verdict: { ...verdict, at: Math.max(0, verdict.at - this.#offset) } }
+      return verdict.at == null
+        ? report
+        : { ...report, verdict: { ...verdict, at: Math.max(0, verdict.at - this.#offset) } }
     })
   }
 
@@ -107,7 +109,9 @@ export const propertiesUndecidedAfterGap = (reports: readonly PropertyReport[]):
 export const violationsOutsideFaultModel = (
   reports: readonly PropertyReport[],
 ): (OutsideFaultModel & { readonly id: string })[] =>
-  reports.flatMap(({ id, verdict }) => ('brokenAssumption' in verdict ? [{ ...(verdict as OutsideFaultModel), id }] : []))
+  reports.flatMap(({ id, verdict }) =>
+    'brokenAssumption' in verdict ? [{ ...(verdict as OutsideFaultModel), id }] : [],
+  )
 
 /** Finds the first step that is late, or that depends on something the recording lacks. */
 class GapDetector {

@@ -11,8 +11,9 @@ import type { WebSocketLike } from '../../src/network/message-ports/web-socket.t
 import ping from '../../src/protocols/ping/lab.ts'
 import { ClassSession, classRoomName } from '../../src/services/classroom/class-session.ts'
 import { currentQuestionOf, type Question } from '../../src/services/classroom/lesson.ts'
-import type { RoomCluster } from '../../src/services/cluster/cluster.ts'
-import { openCluster } from '../../src/services/cluster/open-cluster.ts'
+import { classPermissions } from '../../src/services/classroom/class-permissions.ts'
+import { joinCluster } from '../../src/services/cluster/open-cluster.ts'
+import type { Recording } from '../../src/services/cluster/recording/recording.ts'
 
 export const timeoutMs = 60_000
 const pollMs = 10
@@ -25,7 +26,7 @@ export interface ClassMember {
   /** Resolves once it has the question in this phase, with the time by the clock of the computer. */
   see(phase: Question['phase']): Promise<number>
   predict(): Promise<void>
-  /** How many steps it has recorded that nodes took before that time. Waits for a later event, so a full recording fails. */
+  /** How many steps it has recorded that nodes took before that time. Waits for a later event first. */
   countStepsBefore(atMs: number): Promise<number>
 }
 
@@ -115,29 +116,18 @@ export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): P
   })
   const session = new ClassSession({ room, changed: () => {} })
   await until(() => session.lesson.shown !== null)
-  let cluster: RoomCluster
+  let recording: Recording<any, any>
   return {
     async joinRun() {
       await until(() => session.lesson.shown?.type === 'live')
       const { shown } = session.lesson
       if (shown?.type !== 'live') throw new Error('the run has ended')
-      const { text, nodes, protocol } = new LabClusterConfigReader(ping).write(shown.attributes)
-      const open = () =>
-        openCluster({
-          room,
-          nodes,
-          name: `run ${shown.epoch.id}`,
-          config: text,
-          discoveryMs: timeoutMs,
-          protocol: () => protocol,
-          permissions: {
-            epoch: shown.epoch,
-            isFounder: false,
-            trustedParticipant: () => session.lecturer,
-            injectorsOf: () => session.lesson.lecturers,
-          },
-        })
-      cluster = await open().catch(open).catch(open) // as the page does, when the lecturer answers too late
+      const { protocol } = new LabClusterConfigReader(ping).write(shown.attributes)
+      const permissions = classPermissions(() => session.lesson)
+      const signal = AbortSignal.timeout(timeoutMs)
+      recording = (
+        await joinCluster(room, { name: 'class', runId: shown.runId, protocol, permissions, signal })
+      ).record()
     },
     async see(phase) {
       await until(() => (currentQuestionOf(session.lesson)?.phase ?? 'closed') === phase)
@@ -145,8 +135,8 @@ export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): P
     },
     predict: async () => session.predict(0),
     async countStepsBefore(untilMs) {
-      await until(() => (cluster.events.at(-1)?.atMs ?? 0) > untilMs + lateMsMax)
-      return countSteps(cluster.events, untilMs)
+      await until(() => (recording.events.at(-1)?.atMs ?? 0) > untilMs + lateMsMax)
+      return countSteps(recording.events, untilMs)
     },
   }
 }

@@ -1,7 +1,9 @@
 // Raft, PBFT and HotStuff among four real tabs, over the same links: how many round trips it takes to commit a command. The links
 // are slowed to those between two cities, as messages between tabs of one computer take no longer than saving and computing.
 
+import { setTimeout as delay } from 'node:timers/promises'
 import { type BrowserContext, chromium, type Page } from 'playwright'
+import type { PeerId } from '../../src/engine/core/ids.ts'
 import { loopbackLaunch, loopbackPermissions } from '../e2e/network/test-page-server.ts'
 import { atMost } from './at-most.ts'
 import { serveBenchPage } from './bench-page-server.ts'
@@ -20,12 +22,13 @@ export async function consensusBench(): Promise<boolean> {
   try {
     const context = await browser.newContext({ permissions: [...loopbackPermissions] })
     const tabs = await openTabs(context, `${pages.origin}/consensus.html`)
-    const roundTripMs = await measureMs(tabs, 'round trip')
+    const ids = await Promise.all(tabs.map(tab => tab.evaluate(() => window.consensusBench.join('consensus'))))
+    const roundTripMs = await measureMs(tabs, ids, 'round trip')
     console.log(`round trip: ${roundTripMs.toFixed(1)} ms`)
     const areMet: boolean[] = []
     for (const protocol of ['Raft', 'PBFT', 'HotStuff'] as const)
       areMet.push(
-        atMost(`${protocol}, round trips`, (await measureMs(tabs, protocol)) / roundTripMs, tripsMax[protocol]),
+        atMost(`${protocol}, round trips`, (await measureMs(tabs, ids, protocol)) / roundTripMs, tripsMax[protocol]),
       )
     return areMet.every(Boolean)
   } finally {
@@ -40,21 +43,25 @@ async function openTabs(context: BrowserContext, url: string): Promise<readonly 
     await tab.goto(url)
     await tab.waitForFunction(() => 'consensusBench' in window)
   }
-  await Promise.all(tabs.map(tab => tab.evaluate(() => window.consensusBench.join('consensus'))))
   return tabs
 }
 
 /** The median. */
-async function measureMs(tabs: readonly Page[], name: MeasuredProtocol): Promise<number> {
+async function measureMs(tabs: readonly Page[], ids: readonly PeerId[], name: MeasuredProtocol): Promise<number> {
   progress(`measuring ${name}`)
-  const areLeaders = await Promise.all(
-    tabs.map(tab =>
-      tab.evaluate(([name, count]) => window.consensusBench.open(name, count), [name, tabCount] as const),
-    ),
+  await Promise.all(
+    tabs.map(tab => tab.evaluate(([name, ids]) => window.consensusBench.open(name, ids), [name, ids] as const)),
   )
-  const leader = tabs[areLeaders.indexOf(true)]!
+  const leader = await leaderAmong(tabs)
   await leader.evaluate(ms => window.consensusBench.delay(ms), linkDelayMs)
   const durationsMs = await leader.evaluate(count => window.consensusBench.commit(count), commandCount)
   await Promise.all(tabs.map(tab => tab.evaluate(() => window.consensusBench.close())))
   return durationsMs.toSorted((left, right) => left - right)[durationsMs.length >> 1]!
+}
+
+async function leaderAmong(tabs: readonly Page[]): Promise<Page> {
+  for (;;) {
+    for (const tab of tabs) if (await tab.evaluate(() => window.consensusBench.isLeader())) return tab
+    await delay(50)
+  }
 }

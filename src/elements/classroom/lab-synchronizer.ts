@@ -187,7 +187,8 @@ export class LabSynchronizer {
       await this.#closeRun()
       return await followSimulatedRun(lab, shown, this.#options.session.isLecturer)
     }
-    if (this.#run?.runId !== shown.runId) await this.#openRun(lab, { ...shown, signal, prepare: () => this.#closeRun() })
+    if (this.#run?.runId !== shown.runId)
+      await this.#openRun(lab, { ...shown, signal, prepare: () => this.#closeRun() })
     else if (lab.session !== this.#run.session) await showRun(lab, this.#run)
     followClassRun(lab, shown.atMs)
   }

@@ -101,12 +101,20 @@ function renderNextRunOffer({ labSynchronizer, attendance, t }: LecturerViewOpti
       <button type="button" ?disabled=${isBusy} @click=${() => labSynchronizer.startRun(students, nodes)}>${label}</button></div>`
   const { acceptsJoins, initialCount, author } = cluster.manifest
   if (!cluster.hasQuorum)
-    return offer('error', lostQuorumText(cluster, t), t('Restart with those who are here'), acceptsJoins ? null : initialCount)
+    return offer(
+      'error',
+      lostQuorumText(cluster, t),
+      t('Restart with those who are here'),
+      acceptsJoins ? null : initialCount,
+    )
   const nodes = Math.max(initialCount, Math.min(students.length, automaticNodesMax))
   // Where the protocol supports joining, the page that started the run gives latecomers a node.
   const needsNextRun = acceptsJoins ? author !== cluster.self : nodes > students.length - clientCount
   if (clientCount === 0 || !needsNextRun) return nothing
-  const text = t('{count, plural, one {1 student has no node in this run.} other {{count} students have no node in this run.}}', { count: clientCount })
+  const text = t(
+    '{count, plural, one {1 student has no node in this run.} other {{count} students have no node in this run.}}',
+    { count: clientCount },
+  )
   return offer('next-run', text, t('Start the next run with everyone'), acceptsJoins ? null : nodes)
 }
 
@@ -129,7 +137,10 @@ function renderRunForm({ labSynchronizer, attendance, t, labElement }: LecturerV
     const nodes = Number(new FormData(form).get('nodes'))
     form.querySelector('details')?.removeAttribute('open')
     form.querySelector('summary')?.focus()
-    void labSynchronizer.startRun(attendance.present.map(seat => seat.student), nodes > 0 ? nodes : null)
+    void labSynchronizer.startRun(
+      attendance.present.map(seat => seat.student),
+      nodes > 0 ? nodes : null,
+    )
   }
   const shownNodes = shown?.members.length ?? 0
   const nodes = isLive ? shownNodes : Math.min(Math.max(attendance.present.length, shownNodes), automaticNodesMax)

@@ -55,7 +55,12 @@ export class SeatMap {
     const { student, name } = seat
     const side = sideOf(options.lesson, student)
     const { run, t } = options
-    const nodes = run?.nodesOf(student).map(node => (run.isLeader(node.id) ? t('{node} (leader)', { node: nodeLabel(node, t) }) : nodeLabel(node, t))) ?? []
+    const nodes =
+      run
+        ?.nodesOf(student)
+        .map(node =>
+          run.isLeader(node.id) ? t('{node} (leader)', { node: nodeLabel(node, t) }) : nodeLabel(node, t),
+        ) ?? []
     const isSelected = student === this.#selected
     const state = seat.leftMs !== null ? 'left' : run?.isAsleep(student) === true ? 'asleep' : 'here'
     return html`<button type="button" class="seat ${state}" data-student=${student} data-side=${side ?? nothing} aria-pressed=${isSelected}

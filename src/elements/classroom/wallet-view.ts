@@ -18,10 +18,12 @@ export function renderRunWallet(
   void loadElement('swarm-wallet')
   const { cluster } = run
   const names = new Map(
-    cluster.nodes.filter(node => node.isReachable).map(({ id: node, peer }) => [
-      node,
-      lecturers.includes(peer) ? t('Lecturer') : (peer === room.self ? room : room.peers.get(peer))?.name || node,
-    ]),
+    cluster.nodes
+      .filter(node => node.isReachable)
+      .map(({ id: node, peer }) => [
+        node,
+        lecturers.includes(peer) ? t('Lecturer') : (peer === room.self ? room : room.peers.get(peer))?.name || node,
+      ]),
   )
   return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names} .mayMine=${run.mayMine}></swarm-wallet>`
 }

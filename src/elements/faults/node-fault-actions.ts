@@ -35,7 +35,8 @@ const permitted = ({ run }: LabSession, actions: readonly NodeFaultAction[]): re
 
 function actionsOn(session: LabSession, node: PeerId, t: Translator): readonly NodeFaultAction[] {
   const { status, isHonest } = session.replayedNode(node)
-  if (status === 'down') return [common(t('Start it again'), { type: 'restart', node }), ...removalActions(session, node, t)]
+  if (status === 'down')
+    return [common(t('Start it again'), { type: 'restart', node }), ...removalActions(session, node, t)]
   const silent: ByzantineAction = { type: 'silent', message: null, to: null }
   return [
     common(t('Crash it'), { type: 'crash', node, disk: 'synced' }),

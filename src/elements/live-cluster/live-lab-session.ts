@@ -69,7 +69,8 @@ export class LiveLabSession {
   /** Throws `InvalidAttributeError`. */
   static async open(options: LiveLabSessionOptions): Promise<LiveLabSession> {
     const { lab, room, attributes, openCluster = settings => joinOrCreateCluster(room, settings) } = options
-    const { hasNodePerParticipant = false, quorum = hasNodePerParticipant ? () => 1 : undefined } = lab.onRealPeers ?? {}
+    const { hasNodePerParticipant = false, quorum = hasNodePerParticipant ? () => 1 : undefined } =
+      lab.onRealPeers ?? {}
     const configReader = new LabClusterConfigReader(lab)
     const cluster = await openCluster({
       ...runSettingsOf(configReader.write(attributes)),

@@ -8,5 +8,8 @@ export const nodeLabel = ({ id, isBot }: RoomCluster['nodes'][number], t: Transl
 
 export function lostQuorumText({ nodes }: RoomCluster, t: Translator): string {
   const reachable = nodes.filter(node => node.isReachable).length
-  return t('The run has lost its quorum: {reachable} of {total} nodes are reachable.', { reachable, total: nodes.length })
+  return t('The run has lost its quorum: {reachable} of {total} nodes are reachable.', {
+    reachable,
+    total: nodes.length,
+  })
 }

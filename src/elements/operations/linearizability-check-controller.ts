@@ -34,7 +34,8 @@ export class LinearizabilityCheckController implements ReactiveController {
     const ended = history.operations
       .slice(0, begun)
       .filter(one => one.completion !== null && one.completion.index < position).length
-    if (this.#check !== null && history === this.#history && begun + ended === this.#checkedEventCount) return this.#check
+    if (this.#check !== null && history === this.#history && begun + ended === this.#checkedEventCount)
+      return this.#check
     this.#history = history
     this.#checkedEventCount = begun + ended
     this.#check = new LinearizabilityCheck(history, position)

@@ -38,8 +38,14 @@ export class ClassFaults {
       if (previous !== null) this.#cluster.injectFault({ type: 'heal' })
       return true
     }
-    const sideOf = (peer: PeerId) => Math.max(0, sides.findIndex(students => students.includes(peer)))
-    const groups = sides.map((_, side) => this.#cluster.nodes.filter(node => sideOf(node.peer) === side).map(node => node.id))
+    const sideOf = (peer: PeerId) =>
+      Math.max(
+        0,
+        sides.findIndex(students => students.includes(peer)),
+      )
+    const groups = sides.map((_, side) =>
+      this.#cluster.nodes.filter(node => sideOf(node.peer) === side).map(node => node.id),
+    )
     const key = JSON.stringify(groups)
     if (key === previous?.key) return true
     this.#partition = { key, injectedAtMs: Math.floor(this.#cluster.nowMs), state: 'injected' }

@@ -80,9 +80,10 @@ export type MeasuredProtocol = keyof typeof measured
 declare global {
   interface Window {
     consensusBench: {
-      join(room: string): Promise<void>
-      /** Resolves when each of so many tabs runs a node, and one leads. Whether that is on this page. */
-      open(name: MeasuredProtocol, tabCount: number): Promise<boolean>
+      join(room: string): Promise<PeerId>
+      /** The first participant creates the cluster, and the others join it. */
+      open(name: MeasuredProtocol, participants: readonly PeerId[]): Promise<void>
+      isLeader(): boolean
       /** Messages take so long on all links. */
       delay(ms: number): void
       /** On the page of the leader: how long each command takes, one after the other. */
@@ -96,33 +97,34 @@ let room: RoomWithServices
 let cluster: RoomCluster
 let current: Measured
 
-const leader = (): PeerId | undefined =>
-  cluster.members.find(member => {
-    const node = cluster.node(member)
-    return node !== undefined && current.isLeader(node, member)
-  })
+const isLeader = (): boolean => {
+  const node = cluster.node(cluster.ownNode!)
+  return node !== undefined && current.isLeader(node, cluster.ownNode!)
+}
 
-const request = (node: PeerId, request: Request<any>): Promise<unknown> =>
-  new Promise((resolve, reject) => {
-    cluster.request(node, request, outcome =>
-      outcome.type === 'answered' ? resolve(outcome.response) : reject(new Error(`${outcome.type}: ${outcome.reason}`)),
-    )
-  })
+async function request(node: PeerId, request: Request<any>): Promise<unknown> {
+  const outcome = await cluster.request(node, request)
+  if (outcome.type !== 'answered') throw new Error(`${outcome.type}: ${outcome.reason}`)
+  return outcome.response
+}
 
 window.consensusBench = {
   async join(name) {
     room = await joinRoom({ room: name })
+    return room.self
   },
-  async open(name, tabCount) {
+  async open(name, participants) {
     current = measured[name]
-    cluster = await room.cluster(current.protocol, { nodes: tabCount })
-    while (new Set(cluster.participantsByNode.values()).size < tabCount || leader() === undefined)
-      await new Promise(resolve => setTimeout(resolve, 50))
-    return cluster.participantsByNode.get(leader()!) === room.self
+    cluster =
+      room.self === participants[0]
+        ? await room.createCluster(current.protocol, { participants, nodes: participants.length })
+        : await room.joinCluster(current.protocol)
+    if (cluster.nodes.some(node => node.isBot)) throw new Error('a tab was not ready in time')
   },
+  isLeader,
   delay: ms => cluster.injectFault({ type: 'delay', lowMs: ms, highMs: ms, from: null, to: null }),
   async commit(count) {
-    const node = leader()!
+    const node = cluster.ownNode!
     const others = cluster.members.filter(member => member !== node)
     const first = current.firstRequest && (await request(node, current.firstRequest))
     const durationsMs: number[] = []

@@ -51,7 +51,7 @@ interface MinerOfPage {
 const minerOf = (page: Page): Promise<MinerOfPage> =>
   page.locator('swarm-wallet').evaluate(element => {
     const cluster = (element as SwarmWallet).cluster!
-    const node = cluster.members.find(member => cluster.participantsByNode.get(member) === cluster.self)!
+    const node = cluster.ownNode!
     const { blocks, tip } = cluster.node(node).blockchain
     const chain: string[] = []
     for (let hash = tip; blocks.has(hash); hash = blocks.get(hash).block.header.previousHash) chain.push(hash)
@@ -128,18 +128,18 @@ test('three miners agree, write two histories while they are partitioned, and ag
 test('the payee stays selected while other nodes come and go, and nobody takes the place of one who leaves', async ({
   context,
 }) => {
-  const page = await joinAs('Ann', context)
-  await clickAll([page], 'Stop mining')
+  const page = (await joinAll(context))[0]!
   const payee = page.locator('swarm-wallet').getByLabel('Pay to')
   const change = async (type: 'join' | 'leave', node: string) => {
     await injectFault(page, { type, node })
     await expect(payee.locator(`[value=${node}]`)).toHaveCount(type === 'join' ? 1 : 0)
   }
-  for (const node of ['n7', 'n8', 'n9']) await change('join', node)
-  await payee.selectOption('n8')
-  await change('leave', 'n7')
-  await expect(payee).toHaveValue('n8')
-  await change('leave', 'n8')
+  await payee.selectOption('n3')
+  await change('leave', 'n2')
+  await expect(payee).toHaveValue('n3')
+  await change('join', 'n2')
+  await expect(payee).toHaveValue('n3')
+  await change('leave', 'n3')
   await expect(payee.and(page.locator(':invalid'))).toHaveValue('')
 })
 

@@ -97,7 +97,7 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   await expect(lecturer.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
   await expect(lecturer.locator('.seat', { hasText: 'side B' })).toHaveCount(1)
   await expect(ann.getByText('You are on side')).toBeVisible()
-  await expect(ann.locator('.player li.fault').last()).toContainText('partitioned') // again whenever a node changes sides
+  await expect(ann.locator('.player li.fault').last()).toContainText('partitioned')
   await lecturer.getByLabel('Students may use the lab themselves').check()
   await ann.getByRole('button', { name: 'Break something' }).press('Enter')
   await expect(ann.locator('form.request')).toBeVisible()
@@ -246,6 +246,25 @@ test('a restart needs a confirmation, and the recording before it can still be s
     const trace = await readFile(await (await download).path(), 'utf8')
     expect(parseTraceHeader(trace).nodes).toHaveLength(count)
   }
+})
+
+test('a latecomer gets a node in the next run, and a run without a quorum offers a restart', async ({ context }) => {
+  const { lecturer, student } = await startClass(context, '?protocol=raft&nodes=3')
+  const nodesOf = (page: Page) => page.getByText(/^This device (runs|has no node)/)
+  await expect(lecturer.locator('.seat.here')).toHaveCount(1)
+  await lecturer.getByRole('button', { name: 'Run on the devices of the class' }).press('Enter')
+  await expect(nodesOf(student)).toContainText('n1, n2 (bot), n3 (bot)')
+
+  const latecomer = await open(context, new URL(student.url()).search)
+  await expect(nodesOf(latecomer)).toHaveText('This device has no node in the current run.')
+  await expect(lecturer.getByText('1 student has no node in this run.')).toBeVisible()
+  await lecturer.getByRole('button', { name: 'Start the next run with everyone' }).press('Enter')
+  await expect(nodesOf(latecomer)).toContainText('This device runs n2.')
+
+  await student.close({ runBeforeUnload: true })
+  for (const page of [lecturer, latecomer]) await expect(page.getByText('The run has lost its quorum')).toBeVisible()
+  await lecturer.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
+  await expect(nodesOf(latecomer)).toContainText('n1, n2 (bot), n3 (bot)')
 })
 
 test('a link in the URL changes the lesson only after a click of the lecturer', async ({ context }) => {

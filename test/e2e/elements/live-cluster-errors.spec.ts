@@ -107,7 +107,7 @@ test('leaving a room while its cluster is opening is no error, and the next atte
   await expect(
     cluster.getByText(
       spanish(
-        'Join this room to run the protocol in several browsers. Its nodes are distributed among the participants, and every page shows the whole cluster. Participants can see each other’s network address.',
+        'Join this room to run the protocol in several browsers. Each participant runs one node, and every page shows the whole cluster. Participants can see each other’s network address.',
       ),
     ),
   ).toBeVisible()

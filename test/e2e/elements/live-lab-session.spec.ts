@@ -1,8 +1,9 @@
-// One lab on real peers: tabs of one browser become its nodes, everyone sees all of it, what one does strikes
-// everywhere, and what was recorded goes on in the simulator.
+// A lab on real peers: each tab is a node, every page sees the whole run and its faults, and the recording can be run
+// again in the simulator.
 
 import { type Browser, type BrowserContext, chromium, expect, type Page, test } from '@playwright/test'
 import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
+import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
@@ -29,12 +30,24 @@ async function join(page: Page, name: string, wait?: { readonly timeout: number 
   await expect(page.locator('swarm-live-cluster .hosts')).toBeVisible(wait)
 }
 
-/** Each host and its nodes, as the lab shows them: `Ann (you): n1 n2`. */
+/** Each participant and its nodes, with bots abbreviated: `Ann (you) n1 n3*`. */
 const hostsOf = (page: Page): Promise<string[]> =>
   page
     .locator('swarm-live-cluster .hosts li')
     .evaluateAll(hosts =>
-      hosts.map(host => [...host.querySelectorAll('span')].map(part => part.textContent?.trim()).join(' ')),
+      hosts.map(host =>
+        [...host.querySelectorAll('span')].map(part => part.textContent?.trim().replace(' (bot)', '*')).join(' '),
+      ),
+    )
+
+const noticeOf = (page: Page) => page.locator('swarm-live-cluster .notice')
+
+const statusOf = (page: Page, node: string) =>
+  page
+    .locator('swarm-lab')
+    .evaluate(
+      ({ session }: SwarmLab, node) => session!.history.nodeAt(node as PeerId, session!.history.length).status,
+      node,
     )
 
 test('tabs become the nodes; a fault of one strikes on all; what was recorded goes on in the simulator', async ({
@@ -48,11 +61,14 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
   }
   await expect(ann.locator('.badge[part=backend]')).toHaveCount(0)
   await join(ann, 'Ann')
-  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2 n3 n4 n5'])
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2* n3* n4* n5*'])
   await join(bob, 'Bob')
-  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2 n3', 'Bob n4 n5'])
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
-  for (const page of [ann, bob]) await expect(page.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
+  for (const page of [ann, bob]) {
+    await expect(page.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
+    await expect(noticeOf(page)).toHaveText('Another tab joined, so the lab started a new run that includes it.')
+  }
 
   // Messages of real peers cannot be delivered manually.
   await openSection(ann, 'Every message')
@@ -71,14 +87,7 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
   })
   for (const page of [bob, ann]) {
     await page.bringToFront()
-    await expect
-      .poll(() =>
-        page.evaluate(() => {
-          const lab = document.querySelector('swarm-lab') as unknown as { session: any }
-          return lab.session.history.nodeAt('n1', lab.session.history.length).status
-        }),
-      )
-      .toBe('down')
+    await expect.poll(() => statusOf(page, 'n1')).toBe('down')
   }
 
   await openSection(ann, 'Share')
@@ -90,8 +99,62 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
   await ann.locator('swarm-live-cluster summary').click()
   await ann.locator('swarm-room button', { hasText: 'Leave' }).click()
   await expect(ann.locator('.badge[part=backend]')).toHaveText('recording')
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n1 n2 n3 n4 n5'])
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Unreachable n1 n3* n5*'])
+  await expect(noticeOf(bob)).toContainText('The run has lost its quorum: 2 of 5 nodes are reachable.')
+  await bob.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n1 n2* n3* n4* n5*'])
+  await expect(noticeOf(bob)).toHaveCount(0)
   expect(errors).toEqual([])
+})
+
+test('a closed tab is a crash, and a tab beyond the chosen number of nodes is a client', async ({ context }) => {
+  const tabs: Page[] = []
+  for (const name of ['Ann', 'Bob', 'Cleo', 'Dan']) {
+    const page = await openLab(context, 'crash', '&nodes=3')
+    await join(page, name)
+    tabs.push(page)
+    const expected = name === 'Dan' ? 'Dan (you) client' : `${name} (you) n${tabs.length}`
+    await expect.poll(async () => (await hostsOf(page))[0]).toContain(expected)
+  }
+  const [ann, bob, , dan] = tabs as [Page, Page, Page, Page]
+  await bob.close({ runBeforeUnload: true })
+  for (const page of [ann, dan]) {
+    await expect.poll(() => statusOf(page, 'n2')).toBe('down')
+    await expect.poll(() => hostsOf(page)).toContain('Unreachable n2')
+  }
+  await expect(noticeOf(dan)).toContainText('This run started without you, so you are a client.')
+})
+
+test('loyal Byzantine generals in two tabs are not reported as broken, even if messages miss their round', async ({
+  context,
+}) => {
+  const open = async (name: string) => {
+    const page = await openWindow(context)
+    await page.goto(`${pages.origin}demo/lab.html?protocol=byzantine-generals&scenario=loyal&room=generals`)
+    await join(page, name)
+    return page
+  }
+  const decidedCountOf = (page: Page) =>
+    page.locator('swarm-lab').evaluate(({ session }: SwarmLab) => {
+      const { history, members } = session!
+      return members.filter(node => history.nodeAt(node, history.length).node?.obeyed != null).length
+    })
+  const [ann, bob] = [await open('Ann'), await open('Bob')]
+  await expect(noticeOf(ann)).toContainText('Another tab joined')
+  for (const page of [ann, bob]) {
+    await expect.poll(() => decidedCountOf(page), { timeout: 15_000 }).toBe(4)
+    await expect(page.locator('.verdict.broken')).toHaveCount(0)
+  }
+
+  // Delays every message of the next run from its first moment.
+  await ann.locator('swarm-lab').evaluate((lab: SwarmLab) => {
+    const fault = { type: 'delay', lowMs: 2_500, highMs: 2_500, from: null, to: null } as const
+    lab.addEventListener('swarm-run', ({ detail }) => detail.session.perform({ type: 'fault', fault }), { once: true })
+  })
+  await ann.getByRole('button', { name: 'Restart for everyone…' }).press('Enter')
+  await ann.getByRole('button', { name: 'Restart for all 2 participants' }).press('Enter')
+  await expect(ann.locator('p.verdict')).toHaveText('The run broke an assumption of the protocol', { timeout: 15_000 })
+  await expect(ann.locator('.broken-properties')).toContainText('The protocol assumes synchronous rounds of 1,000 ms')
 })
 
 test('a restart is for everyone, with another set-up, and each page keeps the recording of the previous run', async ({
@@ -100,7 +163,7 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   const [ann, bob] = [await openLab(context, 'anew'), await openLab(context, 'anew')]
   await join(ann, 'Ann')
   await join(bob, 'Bob')
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
   await openSection(bob, 'Break something')
   const nodes = bob.locator('.setup label', { hasText: 'Nodes' }).locator('input')
   const scenario = bob.locator('select.scenario')
@@ -117,7 +180,7 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
   await nodes.fill('3')
   await nodes.dispatchEvent('change')
   await expect(bob.locator('swarm-live-cluster .confirmation')).toBeFocused()
-  expect(await hostsOf(bob)).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
+  expect(await hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
   await bob.getByRole('button', { name: 'Restart for all 2 participants' }).click()
   await expect.poll(async () => (await hostsOf(ann)).join(' ').match(/n\d/g)?.sort()).toEqual(['n1', 'n2', 'n3'])
   await expect.poll(async () => (await hostsOf(bob)).join(' ').match(/n\d/g)?.sort()).toEqual(['n1', 'n2', 'n3'])
@@ -240,7 +303,7 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
   for (const _ of blocksMs) tabs.push(await openLab(context, 'overloaded', '&scenario=handover')) // it has clients
   const stopFunctions: (() => Promise<void>)[] = []
   for (const [index, tab] of tabs.entries()) {
-    await join(tab, `Tab ${index}`, patiently) // takes the log and nodes from tabs that are overloaded already
+    await join(tab, `Tab ${index}`, patiently) // restarts the run with tabs that are already overloaded
     stopFunctions.push(await overload(tab, blocksMs[index]!))
   }
   await tabs[0]!.waitForTimeout(loadMs)
@@ -276,20 +339,24 @@ test.describe('on laptops', () => {
     await relay.stop()
   })
 
-  test('two browsers that met at the relay run one cluster, say so, and a reload finds its nodes again', async () => {
+  test('a latecomer on another device is a client until the next run, and a reload restarts its nodes', async () => {
     const origin = `http://127.0.0.1:${relay.port}/`
     const open = async (browser: Browser) => await openLab(await browser.newContext(), 'class', '', origin)
     const [ann, bob] = [await open(browsers[0]!), await open(browsers[1]!)]
     await join(ann, 'Ann')
     await join(bob, 'Bob')
-    await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2 n3', 'Bob n4 n5'])
-    await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
+    await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2* n3* n4* n5*', 'Bob client'])
+    await bob.getByRole('button', { name: 'Start the next run with everyone' }).press('Enter')
+    await expect(noticeOf(ann)).toHaveText('The lab switched to a run that Bob started.')
+    await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
+    await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
     for (const page of [ann, bob]) await expect(page.locator('.badge[part=backend]')).toHaveText('several devices')
     await bob.reload()
     await expect(bob.locator('swarm-room button.join')).toBeVisible()
     await join(bob, 'Bob')
-    await expect.poll(() => hostsOf(bob), { timeout: 15_000 }).toEqual(['Bob (you) n4 n5', 'Ann n1 n2 n3'])
-    await expect.poll(() => hostsOf(ann), { timeout: 15_000 }).toEqual(['Ann (you) n1 n2 n3', 'Bob n4 n5'])
+    await expect.poll(() => hostsOf(bob), { timeout: 15_000 }).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
+    await expect.poll(() => hostsOf(ann), { timeout: 15_000 }).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
+    await expect.poll(() => statusOf(ann, 'n2')).toBe('up')
   })
 })
 

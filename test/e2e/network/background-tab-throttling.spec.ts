@@ -48,7 +48,7 @@ test('a hidden tab keeps its connections while its timers are throttled', async 
 test('a failure detector trusts a hidden tab, and suspects one that sleeps', async () => {
   const tabs = [await openTab('detectors'), await openTab('detectors')] as const
   const [back, front] = tabs
-  for (const tab of tabs) await tab.evaluate('window.detectFailures()')
+  for (const tab of tabs) await tab.evaluate(`window.detectFailures(${tab === back})`)
   await expect.poll(() => front.evaluate('window.detectorPages()')).toBe(2)
   const verdicts = () => front.evaluate('window.told.filter(line => /suspected|trusted/.test(line)).at(-1) ?? "none"')
   await expect.poll(verdicts).not.toMatch('suspected') // a page that just loads may be silent for a moment

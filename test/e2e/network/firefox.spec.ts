@@ -1,6 +1,7 @@
 // Rooms in Firefox: between its own tabs, and with Chromium through a relay. Skipped where Firefox is not installed, or too old.
 
 import { type Browser, type BrowserContext, chromium, expect, test } from '@playwright/test'
+import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { findFirefox, launchFirefox } from '../../support/find-firefox.ts'
 import { builtTestPagesFolder } from '../build-pages.ts'
@@ -83,11 +84,13 @@ test('Firefox and Chromium connect directly through a relay, and run one Raft cl
   await expectTalk(inChrome, inFox)
 
   const pages = await Promise.all(contexts.map(context => context.newPage()))
+  const ids: PeerId[] = []
   for (const page of pages) {
     await page.goto(url('cluster'))
     await page.waitForFunction(() => window.take !== undefined)
-    await page.evaluate(relays => window.take({ room: 'raft', relays }), relays)
+    ids.push(await page.evaluate(relays => window.take({ room: 'raft', relays }), relays))
   }
+  await Promise.all(pages.map(page => page.evaluate(ids => window.openCluster(ids), ids)))
   for (const page of pages) {
     await expect.poll(() => page.evaluate(() => new Set(Object.values(window.homes())).size)).toBe(2)
     await page.evaluate(() => window.startClients(2))

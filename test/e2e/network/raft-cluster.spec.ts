@@ -44,6 +44,8 @@ const sharesIn = (participants: Record<string, PeerId>): number[] => {
 
 async function openThree(context: BrowserContext, room: string): Promise<[Tab, Tab, Tab]> {
   const tabs: [Tab, Tab, Tab] = [await take(context, room), await take(context, room), await take(context, room)]
+  const ids = tabs.map(tab => tab.id)
+  await Promise.all(tabs.map(({ page }) => page.evaluate(ids => window.openCluster(ids), ids)))
   for (const tab of tabs) {
     await expect.poll(async () => sharesIn(await homesOf(tab))).toEqual([1, 2, 2])
     await expect.poll(() => leaderOf(tab)).not.toBe(null)
@@ -94,6 +96,7 @@ test('a reloaded tab hosts its nodes again, with the content of their disks', as
   const participants = await homesOf(first)
   const again = await takeIn(second.page, 'reload')
   expect(again.id).toBe(second.id)
+  await again.page.evaluate(() => window.openCluster([]))
   await expect.poll(() => homesOf(again)).toEqual(participants)
   await expect.poll(() => homesOf(third)).toEqual(participants)
   const answered = await answeredIn(third)

@@ -37,12 +37,12 @@ export class InventedRun {
     }
     this.#random = random
     this.#fuzzer = new EventFuzzer(protocol, simulated, random)
-    this.#cluster = { initialMembers, events: [], nowMs: 0, mayInject: () => true, watch }
+    this.#cluster = { protocol, initialMembers, nowMs: 0, mayInject: () => true }
     this.run = new LiveRun({
       lab,
-      protocol,
       parameters: { scenario, mutant: null, options: {}, ...mutant },
       cluster: this.#cluster as never,
+      recording: { events: [], firstGapIndex: null, watch, on: () => () => {} },
       backend: () => 'laptops',
       onPropertyError: () => {},
     })

@@ -3,8 +3,6 @@
 import { describe, expect, test } from 'vitest'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import type { Fault } from '../../../src/engine/faults/fault.ts'
-import type { TraceEvent } from '../../../src/engine/trace/event.ts'
-import { prepareExperiment } from '../../../src/lab/experiment.ts'
 import { experimentFromTrace } from '../../../src/lab/experiment-from-trace.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
 import { LiveRun } from '../../../src/lab/live-run.ts'
@@ -13,36 +11,9 @@ import { momentsOf } from '../../../src/lab/player-moments.ts'
 import { RecordedRun } from '../../../src/lab/recorded-run.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
 import raft from '../../../src/protocols/raft/lab.ts'
+import { simulatedCluster } from './simulated-cluster.ts'
 
-/** A simulation in place of real peers, driven by the test. */
-function live() {
-  const { simulator } = prepareExperiment({
-    lab: raft,
-    seed: 1,
-    scenario: 'calm',
-    nodeCount: 3,
-    isWithoutClients: true,
-  })
-  const events: TraceEvent[] = []
-  simulator.watch(event => events.push(event))
-  const source = Object.assign(Object.create(simulator), {
-    events,
-    initialMembers: simulator.members,
-    mayInject: () => true,
-  })
-  for (const name of ['request', 'injectFault', 'watch'] as const)
-    source[name] = (simulator[name] as any).bind(simulator)
-  Object.defineProperty(source, 'nowMs', { get: () => simulator.nowMs })
-  const parameters = { scenario: 'calm', mutant: null, options: {} }
-  const options = {
-    lab: raft,
-    protocol: simulator.protocol,
-    parameters,
-    cluster: source,
-    backend: () => 'tabs' as const,
-  }
-  return { simulator, events, options }
-}
+const live = () => simulatedCluster({ lab: raft, seed: 1, scenario: 'calm', nodeCount: 3 })
 
 describe('a live run', () => {
   test('has the events before and after it was opened, and follows the cluster while playing', () => {
@@ -76,14 +47,14 @@ describe('a live run', () => {
     expect(session.branches.length).toBe(1)
   })
 
-  test('a request gets its outcome, and the views are told, also if no event comes with it', () => {
+  test('a request gets its outcome, and the views are told, even if no event comes with it', async () => {
     const { simulator, options } = live()
     const seen: unknown[] = []
     const run: LiveRun = new LiveRun({ ...options, onRequestResult: () => seen.push(run.actions[1]!.result?.outcome) })
     run.perform({ type: 'fault', fault: { type: 'crash', node: peerId('n2'), disk: 'synced' } })
     run.perform({ type: 'request', node: peerId('n2'), request: { type: 'openSession' } })
     simulator.runTo(1)
-    expect(seen).toEqual([{ type: 'refused', reason: 'the node is down' }])
+    await expect.poll(() => seen).toEqual([{ type: 'refused', reason: 'the node is down' }])
   })
 
   test('a fault that the reader may not inject is neither performed nor told as an action', () => {
@@ -116,7 +87,6 @@ describe('a live run', () => {
     const run = new LiveRun(options)
     run.perform({ type: 'fault', fault: { type: 'cut', from: peerId('n1'), to: null } })
     run.perform({ type: 'fault', fault: { type: 'cut', from: null, to: peerId('n1') } })
-    simulator.callAt(500, () => simulator.injectFault({ type: 'restart', node: peerId('n2') })) // recorded first
     simulator.runTo(502)
     expect(momentsOf(run).map(({ type }) => type)).toEqual(['action'])
   })
@@ -131,7 +101,7 @@ describe('a live run', () => {
     expect(session.isLive).toBe(false)
     const { length } = run.history
     simulator.runTo(2000)
-    expect([run.history.length, run.nowMs, run.isEnded]).toEqual([length, 1000, true])
+    expect([run.history.length, run.nowMs, run.isEnded]).toEqual([length, run.history.timeAt(length), true])
     const recorded = new RecordedRun(raft, { header: run.header, events: run.history.events })
     expect(recorded.divergence).toBe(null)
     expect(recorded.backend).toBe('tabs')

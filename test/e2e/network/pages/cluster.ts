@@ -5,7 +5,8 @@ import type { JoinOptions } from '../../../../src/network/join-room.ts'
 import raftLab from '../../../../src/protocols/raft/lab.ts'
 import { keyValueWorkload } from '../../../../src/protocols/raft/workload.ts'
 import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
-import { joinRoom } from '../../../../src/services/join-room.ts'
+import type { Recording } from '../../../../src/services/cluster/recording/recording.ts'
+import { joinRoom, type RoomWithServices } from '../../../../src/services/join-room.ts'
 import { brokenPropertiesOf, recordedRunOf } from '../../../unit/services/cluster/recorded-run.ts'
 
 export interface ClusterVerdict {
@@ -18,8 +19,10 @@ export interface ClusterVerdict {
 declare global {
   interface Window {
     cluster: RoomCluster
-    /** Returns the id of this page. */
+    /** Joins the room, and returns this page's ID. */
     take(options: JoinOptions): Promise<PeerId>
+    /** The first participant creates a cluster of five nodes, and the others join it. Without participants, it joins. */
+    openCluster(participants: readonly PeerId[]): Promise<void>
     homes(): Record<string, PeerId>
     leader(): { node: PeerId; home: PeerId | undefined; term: number } | null
     startClients(count: number): void
@@ -33,21 +36,32 @@ declare global {
 
 window.clusterWarnings = []
 
+let room: RoomWithServices
+let recording: Recording<any, any>
+
 window.take = async options => {
-  const room = await joinRoom(options)
-  window.cluster = await room.cluster(raftLab.protocol({}), { nodes: 5 })
-  window.cluster.on('warning', ({ subject, reason }) => window.clusterWarnings.push(`${subject}: ${reason}`))
+  room = await joinRoom(options)
   return room.self
 }
 
-window.homes = () => Object.fromEntries(window.cluster.participantsByNode)
+window.openCluster = async participants => {
+  const protocol = raftLab.protocol({})
+  window.cluster =
+    room.self === participants[0]
+      ? await room.createCluster(protocol, { nodes: 5, participants, readyTimeoutMs: 30_000 })
+      : await room.joinCluster(protocol)
+  window.cluster.on('warning', ({ subject, reason }) => window.clusterWarnings.push(`${subject}: ${reason}`))
+  recording = window.cluster.record()
+}
+
+window.homes = () =>
+  Object.fromEntries(window.cluster.nodes.filter(node => node.isReachable).map(({ id, peer }) => [id, peer]))
 
 /** Of the latest term that this page knows. */
 window.leader = () => {
-  const { cluster } = window
-  const leaders = cluster.livenessCore.flatMap(node => {
-    const state = cluster.node(node) as { term: number; role: { type: string } } | undefined
-    return state?.role.type === 'leader' ? [{ node, home: cluster.participantsByNode.get(node), term: state.term }] : []
+  const leaders = recording.livenessCore.flatMap(node => {
+    const state = recording.node(node) as { term: number; role: { type: string } } | undefined
+    return state?.role.type === 'leader' ? [{ node, home: window.homes()[node], term: state.term }] : []
   })
   return leaders.sort((left, right) => right.term - left.term)[0] ?? null
 }
@@ -55,10 +69,10 @@ window.leader = () => {
 window.startClients = count => window.cluster.startLoad(keyValueWorkload(count))
 
 window.answered = () =>
-  window.cluster.events.filter(one => one.type === 'completed' && one.outcome.type === 'answered').length
+  recording.events.filter(one => one.type === 'completed' && one.outcome.type === 'answered').length
 
 window.judge = () => {
-  const run = recordedRunOf(window.cluster, raftLab)
+  const run = recordedRunOf(recording, raftLab)
   const { history, divergence } = run
   const { operations } = history
   return {

@@ -20,7 +20,7 @@ declare global {
     /** Counts how often a timer of the page and one of the room fire in that time. */
     beatsIn(ms: number): Promise<{ page: number; room: number }>
     /** Runs a failure detector with heartbeats on each page that calls this, and logs what they say of each other. */
-    detectFailures(): Promise<void>
+    detectFailures(isCreator: boolean): Promise<void>
     /** On how many pages they run. */
     detectorPages(): number
     /** A file of that size with a known pattern. */
@@ -70,13 +70,13 @@ window.beatsIn = async ms => {
   return beats
 }
 
-window.detectFailures = async () => {
-  const cluster = await window.room.cluster(failureDetector({ detector: 'timeout' }), {
-    nodes: 1,
-    hasNodePerParticipant: true,
-  })
-  window.detectorPages = () => new Set(cluster.participantsByNode.values()).size
-  cluster.watch(event => {
+window.detectFailures = async isCreator => {
+  const protocol = failureDetector({ detector: 'timeout' })
+  const cluster = isCreator
+    ? await window.room.createCluster(protocol, { nodes: 1, acceptsJoins: true })
+    : await window.room.joinCluster(protocol)
+  window.detectorPages = () => cluster.nodes.filter(node => node.isReachable).length
+  cluster.record().watch(event => {
     if (event.type !== 'step') return
     for (const effect of event.effects)
       if (effect.type === 'emit') window.told.push(`${event.node} ${effect.event.type}`)

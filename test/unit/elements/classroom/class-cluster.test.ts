@@ -1,98 +1,78 @@
-// Goal: the run of a class follows the lesson, also when devices are away or slow. Method: pages in memory, in simulated time.
+// A class's run follows the lesson, even when devices are away or late.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
-import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { emptyLesson } from '../../../../src/services/classroom/lesson.ts'
-import { clusterMessage, newWriter } from '../../../../src/services/cluster/messages.ts'
+import type { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
+import type { Lesson } from '../../../../src/elements/classroom/signed-lesson.ts'
 import { pageMiner } from '../../../../src/services/mining/page-miner.ts'
-import { epoch, lecturer } from '../../../security/class-pages.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
-import { InMemoryPages } from '../../services/cluster/in-memory-pages.ts'
+import { ann, bob, InMemoryClass } from './in-memory-class.ts'
 
-const pages = new InMemoryPages()
+let theClass: InMemoryClass
 afterEach(async () => {
-  await pages.close()
-  vi.useRealTimers()
+  await theClass.close()
   pageMiner.resume('user')
 })
 
-const [ann, bob] = [peerId('ann'), peerId('bob')]
-
-async function openClass(protocol: string) {
-  await requireLab(protocol)
-  vi.useFakeTimers()
-  const errors: string[] = []
-  const open = (name: string) =>
-    advanceTimeUntilSettled(
-      ClassCluster.open({
-        room: pages.join(name),
-        epoch,
-        attributes: { protocol, scenario: null, mutant: null, nodes: '4', options: null },
-        isLecturer: name === lecturer,
-        isFounder: name === lecturer,
-        lesson: () => ({ ...emptyLesson, lecturers: [lecturer] }),
-        changed: () => {},
-        error: why => void errors.push(why),
-        signal: new AbortController().signal,
-      }),
-    )
-  const [ofLecturer, ofAnn] = [await open(lecturer), await open(ann), await open(bob)]
-  await vi.advanceTimersByTimeAsync(2000)
-  return { ofLecturer, ofAnn, errors }
+function startClass(protocol: string) {
+  theClass = new InMemoryClass(protocol)
+  return theClass.start()
 }
 
-/** As the lecturer's page does after each update. */
-async function repeatFor(durationMs: number, update: () => void): Promise<void> {
+/** Applies the lesson repeatedly, as the instructor's page does after each update. */
+async function applyFor(durationMs: number, run: ClassCluster, change: Partial<Lesson>): Promise<void> {
   for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += 100) {
-    update()
+    expect(run.applyLesson({ ...theClass.lesson, ...change })).toBe(true)
     await vi.advanceTimersByTimeAsync(100)
   }
 }
 
-it('the nodes of a traitor who loses the role while away are honest when she returns', async () => {
-  const { ofLecturer, ofAnn, errors } = await openClass('pbft')
-  const honesty = () => ofAnn.nodesOf(ann).map(node => ofAnn.cluster.isHonest(node))
-  await repeatFor(500, () => ofLecturer.assignTraitors([ann]))
-  expect(honesty()).toEqual([false, false])
-  pages.cut(ann)
-  await repeatFor(500, () => ofLecturer.assignTraitors([ann]))
-  await repeatFor(500, () => ofLecturer.assignTraitors([]))
-  pages.cut()
-  await repeatFor(2000, () => ofLecturer.assignTraitors([]))
-  expect(honesty()).toEqual([true, true])
-  expect(errors).toEqual([])
-})
+const groupsIn = ({ session: { history } }: ClassCluster) =>
+  history.activeFaultsAt(history.length).flatMap(({ fault }) => (fault.type === 'partition' ? fault.groups : []))
 
-it('a cut that is made before the end of the previous one is recorded lasts until somebody heals it', async () => {
-  const { ofLecturer } = await openClass('ping')
-  const slow = pages.join('slow')
-  const channel = slow.channel(`cluster run ${epoch.id}`, { message: clusterMessage })
-  const log = { epoch, writer: newWriter(slow.self) }
-  const keep = (sides: Parameters<ClassCluster['keepSides']>[0]) => () => {
-    const watermarkUs = Math.round(1000 * (ofLecturer.cluster.nowMs - 2000))
-    void channel.broadcast({
-      type: 'status',
-      ...log,
-      entryCount: 0,
-      hostedNodes: [],
-      isObserver: true,
-      expectsReply: false,
-    })
-    void channel.broadcast({ type: 'logEntries', ...log, first: 0, entries: [], watermarkUs })
-    expect(ofLecturer.keepSides(sides)).toBe(true)
+it('gives each student a node and the instructor none, and makes a latecomer a client', async () => {
+  const { ofLecturer } = await startClass('ping')
+  const latecomer = await advanceTimeUntilSettled(theClass.open(theClass.pages.join('cleo')))
+  await vi.advanceTimersByTimeAsync(2000)
+  for (const { cluster } of [ofLecturer, latecomer]) {
+    const placement = cluster.nodes.map(({ id, peer, isBot }) => `${id} ${peer}${isBot ? ' bot' : ''}`)
+    expect(placement).toEqual(['n1 ann', 'n2 bob', 'n3 ann bot', 'n4 bob bot'])
   }
-  await repeatFor(3000, keep([[ann], [bob]]))
-  await repeatFor(1000, keep([]))
-  await repeatFor(3000, keep([[bob], [ann]]))
-  ofLecturer.cluster.injectFault({ type: 'heal' })
-  await vi.advanceTimersByTimeAsync(4000)
-  expect(ofLecturer.keepSides([[bob], [ann]])).toBe(false)
+  expect(latecomer.session.history.length).toBeGreaterThan(4)
+  expect(theClass.errors).toEqual([])
 })
 
-it('neither a change of roles nor the end of a run starts a miner that its user has stopped', async () => {
-  const { ofAnn } = await openClass('ping')
+it('makes the node of a traitor honest again if she loses the role while she is away', async () => {
+  const { ofLecturer, ofAnn } = await startClass('pbft')
+  const { history } = ofAnn.session
+  const honesty = () => ofAnn.nodesOf(ann).map(({ id }) => history.nodeAt(id, history.length).isHonest)
+  const roles = [{ student: ann, role: 'traitor' }] as const
+  await applyFor(1000, ofLecturer, { roles })
+  expect(honesty()).toEqual([false, true]) // Her second node is a bot.
+  theClass.pages.cut(ann)
+  await applyFor(500, ofLecturer, { roles })
+  await applyFor(500, ofLecturer, { roles: [] })
+  theClass.pages.cut()
+  await applyFor(3000, ofLecturer, { roles: [] })
+  expect(honesty()).toEqual([true, true])
+  expect(theClass.errors).toEqual([])
+})
+
+it('keeps a partition that is made before the previous heal is recorded, until someone heals it in the lab', async () => {
+  const { ofLecturer, ofBob } = await startClass('ping')
+  await applyFor(1000, ofLecturer, { sides: [[ann], [bob]] })
+  ofLecturer.applyLesson(theClass.lesson)
+  await applyFor(1000, ofLecturer, { sides: [[bob], [ann]] })
+  expect(groupsIn(ofBob)).toEqual([
+    ['n2', 'n4'],
+    ['n1', 'n3'],
+  ])
+  ofLecturer.cluster.injectFault({ type: 'heal' })
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(ofLecturer.applyLesson({ ...theClass.lesson, sides: [[bob], [ann]] })).toBe(false)
+})
+
+it('does not restart a miner that its user has stopped when roles change or the run ends', async () => {
+  const { ofAnn } = await startClass('ping')
   pageMiner.stop('user')
   for (const mayMine of [false, true, false]) ofAnn.allowMining(mayMine)
   await advanceTimeUntilSettled(ofAnn.close())

@@ -1,7 +1,7 @@
 // Configuration of a live cluster: it comes from other peers, so every field is validated.
 
 import { describe, expect, test } from 'vitest'
-import { LabClusterConfigReader } from '../../../../src/elements/live-cluster/cluster-config.ts'
+import { LabClusterConfigReader, nodeCountFor } from '../../../../src/elements/live-cluster/cluster-config.ts'
 import { openingScenarioOf } from '../../../../src/lab/define-lab.ts'
 import mapReduce from '../../../../src/protocols/map-reduce/lab.ts'
 import ping from '../../../../src/protocols/ping/lab.ts'
@@ -15,18 +15,26 @@ describe('the configuration of a live cluster', () => {
       mutant: raft.mutants[0]!.name,
     })
     const read = new LabClusterConfigReader(raft).read(written.text)
-    expect([read.scenario.name, read.nodes, read.mutant]).toEqual(['calm', 7, raft.mutants[0]!.name])
-    expect(new LabClusterConfigReader(raft).write({}).nodes).toBe(openingScenarioOf(raft).nodeCount)
+    expect([read.scenario.name, read.nodesMin, read.mutant]).toEqual(['calm', 7, raft.mutants[0]!.name])
+    expect(new LabClusterConfigReader(raft).write({}).nodesMin).toBe(openingScenarioOf(raft).nodeCount)
   })
   test('begins with a coordinator and a worker, where each further participant adds a worker', () => {
-    expect(new LabClusterConfigReader(mapReduce).write({})).toMatchObject({ nodes: 2, options: { slowFactor: 1 } })
+    expect(new LabClusterConfigReader(mapReduce).write({})).toMatchObject({ nodesMin: 2, options: { slowFactor: 1 } })
+  })
+  test.each([
+    ['grows with the participants, up to a limit', raft, {}, [5, 5, 7, 16]],
+    ['keeps a size that was chosen', raft, { nodes: '3' }, [3, 3, 3, 3]],
+    ['has a node for everyone if the protocol supports joining', mapReduce, {}, [2, 5, 7, 30]],
+  ])('%s', (_, lab, attributes, expected) => {
+    const config = new LabClusterConfigReader(lab).write(attributes)
+    expect([1, 5, 7, 30].map(participants => nodeCountFor(config, participants))).toEqual(expected)
   })
   test('is parsed once while it does not change', () => {
     const configReader = new LabClusterConfigReader(raft)
     const calm = configReader.write({ scenario: 'calm' })
     expect(configReader.read(calm.text)).toBe(calm)
     expect(configReader.write({ scenario: 'busy' }).scenario.name).toBe('busy')
-    expect(configReader.read(calm.text)).toMatchObject({ text: calm.text, nodes: calm.nodes })
+    expect(configReader.read(calm.text)).toMatchObject({ text: calm.text, nodesMin: calm.nodesMin })
   })
   test.each([
     ['not an object', '[1]', 'cluster config: expected a record in JSON'],

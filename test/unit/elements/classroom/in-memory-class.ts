@@ -1,0 +1,58 @@
+// A class whose pages run in one process under fake timers: the instructor starts a run, and students join it.
+
+import { vi } from 'vitest'
+import { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
+import { emptyLesson, type Lesson } from '../../../../src/elements/classroom/signed-lesson.ts'
+import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import type { Room } from '../../../../src/network/room/room.ts'
+import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+import { InMemoryPages } from '../../services/cluster/in-memory-pages.ts'
+
+export const [lecturer, ann, bob] = [peerId('lecturer'), peerId('ann'), peerId('bob')]
+export const runId = 'run'
+
+export class InMemoryClass {
+  readonly pages = new InMemoryPages()
+  readonly errors: string[] = []
+  lesson: Lesson = { ...emptyLesson, lecturers: [lecturer] }
+  readonly #protocol: string
+
+  constructor(protocol: string) {
+    this.#protocol = protocol
+  }
+
+  /** Starts a run of four nodes with Ann, Bob and these further students, whose pages the test opens itself. */
+  async start(others: readonly string[] = []) {
+    await requireLab(this.#protocol)
+    vi.useFakeTimers()
+    const opening = Promise.all([
+      this.open(this.pages.join(lecturer), [ann, bob, ...others]),
+      this.open(this.pages.join(ann)),
+      this.open(this.pages.join(bob)),
+    ])
+    const [ofLecturer, ofAnn, ofBob] = await advanceTimeUntilSettled(opening)
+    await vi.advanceTimersByTimeAsync(2000)
+    return { ofLecturer, ofAnn, ofBob }
+  }
+
+  open(room: Room, students?: readonly string[]): Promise<ClassCluster> {
+    return ClassCluster.open({
+      room,
+      runId,
+      attributes: { protocol: this.#protocol, scenario: null, mutant: null, nodes: '4', options: null },
+      isLecturer: room.self === lecturer,
+      ...(students === undefined ? {} : { students: students.map(peerId) }),
+      prepare: async () => {},
+      lesson: () => this.lesson,
+      onChange: () => {},
+      onError: details => void this.errors.push(details),
+      signal: new AbortController().signal,
+    })
+  }
+
+  async close(): Promise<void> {
+    await advanceTimeUntilSettled(this.pages.close())
+    vi.useRealTimers()
+  }
+}
