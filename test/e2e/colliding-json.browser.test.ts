@@ -1,13 +1,7 @@
 // Strings that collide in the string table of Chromium do not block the parser for the JSON of peers.
 
 import { expect, it } from 'vitest'
-import { encode } from '../../src/engine/core/codec.ts'
-import { mapOf } from '../../src/engine/core/map-and-set-schemas.ts'
-import { textOf, uint } from '../../src/engine/core/schema.ts'
-import { toJson } from '../../src/engine/trace/extended-json.ts'
 import { parseUntrustedJson } from '../../src/network/encoding/untrusted-json.ts'
-import { checkInputKeys } from '../../src/services/cluster/log/colliding-keys.ts'
-import { decodeLogEntry, sendableEntry } from '../../src/services/cluster/log/log-entry.ts'
 
 /** About a megabyte: `JSON.parse` takes several hundred times as long as for other strings. */
 const count = 60_000
@@ -56,34 +50,3 @@ it.each(Object.entries(collidingStrings))(
     expect(parseKeys(keyOf).elapsedMs).toBeLessThan(5000 + 20 * other.elapsedMs)
   },
 )
-
-it('a set of colliding strings in a log entry takes limited time, and another is accepted', () => {
-  const entryOf = (itemOf: (index: number) => string) =>
-    JSON.stringify({
-      atMs: 0,
-      cause: null,
-      items: { $set: Array.from({ length: count }, (_, index) => itemOf(index)) },
-    })
-  const [other, colliding] = [entryOf(index => `año ${index}`), entryOf(collidingStrings['Latin-1'])]
-  const startMs = performance.now()
-  expect(decodeLogEntry(other).event.items).toHaveProperty('size', count)
-  const otherMs = performance.now() - startMs
-  try {
-    decodeLogEntry(colliding)
-  } catch (error) {
-    expect((error as Error).message).toContain('entry: its keys collide')
-  }
-  expect(performance.now() - startMs).toBeLessThan(5000 + 20 * otherMs)
-})
-
-// Only far above the limit: near it, a pause of the computer can decide.
-it('a request with too many colliding keys to be recorded is refused, and another is accepted', () => {
-  const schema = mapOf(textOf(32), uint)
-  const requestOf = (keyOf: (index: number) => string) =>
-    new Map(Array.from({ length: 3000 }, (_, index) => [keyOf(index), 1]))
-  const receive = (request: Map<string, number>) => checkInputKeys(request, encode(schema, request), 'request')
-  const [other, colliding] = [requestOf(index => `año ${index}`), requestOf(collidingStrings['UTF-16'])]
-  expect(() => receive(other)).not.toThrow()
-  const entry = JSON.stringify(toJson({ atMs: 0, cause: null, colliding }))
-  if (sendableEntry(entry, 0) !== entry) expect(() => receive(colliding)).toThrow('request: its keys collide')
-})

@@ -6,26 +6,20 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { peerId } from '../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
 import { browserClusterStore, storedClustersMax } from '../../src/services/cluster/hosting/durable-store.ts'
-import { openCluster } from '../../src/services/cluster/open-cluster.ts'
+import { createCluster } from '../../src/services/cluster/open-cluster.ts'
+import { effectsProtocol } from '../unit/engine/host/effects-on-request-protocol.ts'
 import { join, leaveRooms } from '../unit/network/room/in-memory-rooms.ts'
-import { clusterOptionsOf, epoch, lecturer } from './class-pages.ts'
 
 const [node, disk] = [peerId('n1'), Uint8Array.of(7)]
-const stored = { epoch, config: '', members: [node], disks: new Map([[node, disk]]) }
+const stored = { id: 'run', createdMs: 5, disks: new Map([[node, disk]]) }
 
 beforeEach(() => void vi.stubGlobal('indexedDB', new IDBFactory()))
 afterEach(leaveRooms)
 
 async function startRuns(count: number): Promise<void> {
-  const room = join(new InMemoryNetwork(), lecturer, { id: crypto.randomUUID() })
+  const room = join(new InMemoryNetwork(), 'lecturer', { id: crypto.randomUUID() })
   for (let run = 0; run < count; run++) {
-    const cluster = await openCluster({
-      ...clusterOptionsOf(lecturer),
-      room,
-      name: `run ${run}`,
-      config: '',
-      discoveryMs: 0,
-    })
+    const cluster = await createCluster(room, { protocol: effectsProtocol, name: `class ${run}`, runId: 'run' })
     await cluster.close()
   }
 }
@@ -42,8 +36,8 @@ it('runs of a class evict those of other classes, but no vote and no other clust
 
 it('a disk that is saved after the eviction of its cluster is deleted when the next one starts', async () => {
   const store = browserClusterStore('ann')
-  await store.saveDisk('evicted', epoch.id, node, disk)
+  await store.saveDisk('evicted', stored.id, node, disk)
   await store.reset('next', stored)
-  const database = await openDB('tabswarm clusters')
-  expect(await database.getAllKeys('disks')).toEqual([['ann', 'next', epoch.id, node]])
+  const database = await openDB('tabswarm disks')
+  expect(await database.getAllKeys('disks')).toEqual([['ann', 'next', stored.id, node]])
 })

@@ -21,8 +21,7 @@ afterEach(async () => {
 })
 
 async function open(lab: Lab): Promise<LiveLabSession> {
-  const listeners = { clusterStarted: () => {}, changed: () => {}, error: () => {} }
-  const opening = LiveLabSession.open(lab, pages.join('ann'), {}, listeners)
+  const opening = LiveLabSession.open({ lab, room: pages.join('ann'), attributes: {}, onChange() {}, onError() {} })
   await vi.advanceTimersByTimeAsync(1100)
   return await opening
 }
@@ -36,7 +35,7 @@ function diagramAtEnd(session: LabSession): unknown {
 
 it('a command that the diagram of a lab does not expect leaves a diagram of the network', async () => {
   const { cluster, session } = await open(pbft)
-  cluster.request(cluster.members[0]!, { type: 'execute', command: 3 })
+  void cluster.request(cluster.members[0]!, { type: 'execute', command: 3 })
   await vi.advanceTimersByTimeAsync(500)
   expect(diagramAtEnd(session)).toMatchObject({ type: 'network', nodes: cluster.members.map(id => ({ id })) })
 })
@@ -52,6 +51,7 @@ it('so does an event that the diagram cannot remember', async () => {
 it('the page of a class offers its roles while the first node is down', async () => {
   const { cluster, session } = await open(kademlia)
   cluster.injectFault({ type: 'crash', node: cluster.members[0]!, disk: 'synced' })
+  await vi.advanceTimersByTimeAsync(500)
   session.goTo(session.history.length)
   expect(session.replayedNode(cluster.members[0]!).status).toBe('down')
   expect(rolesIn(session)).toContain('traitor')

@@ -10,14 +10,15 @@ import type { Recording } from '../cluster/recording/recording.ts'
 interface Partition {
   readonly key: string
   readonly injectedAtMs: number
-  /** Until the partition is recorded, a recorded `heal` belongs to an earlier one. */
-  state: 'injected' | 'recorded' | 'healed'
+  isHealed: boolean
 }
 
 /** Both methods are idempotent, so the instructor's page calls them after every update. */
 export class ClassFaults {
   readonly #cluster: RoomCluster
   #partition: Partition | null = null
+  /** The key of the partition at the end of the recording, which lags behind what this page has injected. */
+  #recordedKey: string | null = null
   /** A traitor's node that was unreachable still lies when it returns, unless its page was reloaded. */
   readonly #traitors = new Map<PeerId, 'lying' | 'unknown'>()
 
@@ -32,9 +33,9 @@ export class ClassFaults {
    */
   keepSides(sides: readonly (readonly PeerId[])[]): boolean {
     const previous = this.#partition
-    if (sides.length === 0 || previous?.state === 'healed') {
+    if (sides.length === 0 || previous?.isHealed) {
       this.#partition = null
-      if (previous?.state === 'healed') return false
+      if (previous?.isHealed) return false
       if (previous !== null) this.#cluster.injectFault({ type: 'heal' })
       return true
     }
@@ -48,7 +49,7 @@ export class ClassFaults {
     )
     const key = JSON.stringify(groups)
     if (key === previous?.key) return true
-    this.#partition = { key, injectedAtMs: Math.floor(this.#cluster.nowMs), state: 'injected' }
+    this.#partition = { key, injectedAtMs: this.#cluster.nowMs, isHealed: false }
     this.#cluster.injectFault({ type: 'partition', groups })
     return true
   }
@@ -68,10 +69,11 @@ export class ClassFaults {
   }
 
   #observe(event: TraceEvent): void {
+    if (event.type !== 'fault') return
+    if (event.fault.type === 'partition') this.#recordedKey = JSON.stringify(event.fault.groups)
+    if (event.fault.type !== 'heal') return
     const partition = this.#partition
-    if (partition === null || event.type !== 'fault' || event.atMs < partition.injectedAtMs) return
-    const { fault } = event
-    if (fault.type === 'partition' && JSON.stringify(fault.groups) === partition.key) partition.state = 'recorded'
-    if (fault.type === 'heal' && partition.state === 'recorded') partition.state = 'healed'
+    if (partition?.key === this.#recordedKey && event.atMs > partition.injectedAtMs) partition.isHealed = true
+    this.#recordedKey = null
   }
 }

@@ -2,7 +2,7 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { ClusterPermissions } from '../cluster/options.ts'
-import { type Lesson, mayUseLab, roleOf } from './signed-lesson.ts'
+import { type Lesson, mayUseLab, roleOf } from './lesson.ts'
 
 export function classPermissions(lesson: () => Lesson): ClusterPermissions {
   const isLecturer = (peer: PeerId) => lesson().lecturers.includes(peer)

@@ -1,19 +1,25 @@
-// Goal: a violation is shown unless the recording has a gap before it, which its property does not tolerate. Method: a property that is
-// broken by a request of 99, and simulated time.
+// A live run reports a violation unless its recording has a gap that the property does not tolerate, and its monitors
+// survive the sliding of the window. The tests use real clusters in memory, under fake timers.
 
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../../../src/engine/core/ids.ts'
-import { type Lab, protocolOf } from '../../../../src/lab/define-lab.ts'
-import { findMutant, protocolOptionsOf } from '../../../../src/lab/experiment.ts'
-import { LiveRun, type LiveRunOptions } from '../../../../src/lab/live-run.ts'
-import ping from '../../../../src/protocols/ping/lab.ts'
-import raft from '../../../../src/protocols/raft/lab.ts'
-import { memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
-import { effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
-import { advanceTimeUntilSettled as settled } from '../../network/simulated-time.ts'
-import { type ClusterPage, InMemoryPages, lateLog, slowClusterStore } from './in-memory-pages.ts'
-
-type Page = ClusterPage<any, any>
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import type { TraceEvent } from '../../../src/engine/trace/event.ts'
+import { type Lab, protocolOf } from '../../../src/lab/define-lab.ts'
+import { findMutant, protocolOptionsOf } from '../../../src/lab/experiment.ts'
+import { LinearizabilityCheck } from '../../../src/lab/interactive/linearizability-check.ts'
+import { LabSession } from '../../../src/lab/interactive/session.ts'
+import { LiveRun, type LiveRunOptions } from '../../../src/lab/live-run.ts'
+import { RecordedRun } from '../../../src/lab/recorded-run.ts'
+import ping from '../../../src/protocols/ping/lab.ts'
+import raft from '../../../src/protocols/raft/lab.ts'
+import { keyValueWorkload } from '../../../src/protocols/raft/workload.ts'
+import type { RoomCluster } from '../../../src/services/cluster/cluster.ts'
+import { memoryClusterStore } from '../../../src/services/cluster/hosting/durable-store.ts'
+import { createCluster, joinCluster } from '../../../src/services/cluster/open-cluster.ts'
+import type { ClusterOptions, RunSettings } from '../../../src/services/cluster/options.ts'
+import { effectsProtocol } from '../engine/host/effects-on-request-protocol.ts'
+import { advanceTimeUntilSettled as settled } from '../network/simulated-time.ts'
+import { InMemoryPages, slowClusterStore } from '../services/cluster/in-memory-pages.ts'
 
 let pages: InMemoryPages
 beforeEach(() => {
@@ -26,129 +32,203 @@ afterEach(async () => {
 })
 
 const [n1, n2] = [peerId('n1'), peerId('n2')]
-const check = (_memory: unknown, event: any) => event.input?.request?.amount !== 99 || 'it is broken'
-const lab: Lab = { ...ping, properties: [{ id: 'first', description: '', type: 'safety', memory: () => ({}), check }] }
+const labWith = (check: (memory: any, event: any) => true | string): Lab => ({
+  ...ping,
+  properties: [{ id: 'first', description: '', type: 'safety', memory: () => ({ total: 0 }), check }],
+})
+/** Violated once the amounts of all requests add up to 99, which a monitor can only know if it has seen them all. */
+const lab = labWith((memory, event) => (memory.total += event.input?.request?.amount ?? 0) < 99 || 'it is violated')
 
-async function open(name: string, store = memoryClusterStore(), lateMs = 0): Promise<Page> {
-  const page = await settled(pages.open(name, { nodes: 2, protocol: () => effectsProtocol, store }, lateLog(lateMs)))
-  await vi.advanceTimersByTimeAsync(1000)
-  return page
+type Options = Partial<ClusterOptions> & RunSettings
+
+/** Ann creates the cluster, or resumes it from her store. Everyone else joins it. */
+async function open(name: string, options: Options = {}) {
+  const room = pages.join(name)
+  const all = { protocol: effectsProtocol, nodes: 2, store: memoryClusterStore(), ...options } as ClusterOptions
+  return { room, store: all.store!, cluster: await (name === 'ann' ? createCluster : joinCluster)(room, all) }
 }
 
-async function keep({ cluster }: Page, node = n1, amount = 1, waitMs = 500): Promise<void> {
-  cluster.request(node, { type: 'keep', amount })
+const openBoth = (ofBob: Options = {}) =>
+  settled(Promise.all([open('ann', { participants: ['ann', 'bob'].map(peerId) }), open('bob', ofBob)]))
+
+async function keep(cluster: RoomCluster, node = n1, amount = 1, waitMs = 1000): Promise<void> {
+  void cluster.request(node, { type: 'keep', amount })
   await vi.advanceTimersByTimeAsync(waitMs)
 }
 
-function verdictOf({ cluster }: Page, options: Partial<LiveRunOptions<any, any>> = {}): string {
+function follow(cluster: RoomCluster, options: Partial<LiveRunOptions<any, any>> = {}): LiveRun {
   const parameters = { scenario: ping.scenarios[0]!.name, mutant: null, options: {} }
-  const run = new LiveRun({ lab, protocol: effectsProtocol, parameters, cluster, backend: () => 'tabs', ...options })
-  return run.propertyVerdicts.reportsAt(run.history.length)[0]!.verdict.type
+  const { recording = cluster.record() } = options
+  return new LiveRun({ lab, parameters, cluster, backend: () => 'tabs', ...options, recording })
 }
 
-it('a violation is shown after migrations, reloads and faults of clocks and disks', async () => {
-  const first = await open('ann')
-  await keep(first, n2)
-  await keep(first, n1)
-  await open('bob')
-  await settled(first.room.leave())
-  const ann = await open('ann', first.store)
-  ann.cluster.injectFault({ type: 'skew', node: n1, byMs: -60_000 })
-  ann.cluster.injectFault({ type: 'crash', node: n1, disk: 'lost' })
-  ann.cluster.injectFault({ type: 'restart', node: n1 })
-  await keep(ann, n1, 99)
-  expect(verdictOf(ann)).toBe('broken')
+const reportsOf = ({ propertyVerdicts, history }: LiveRun | RecordedRun) => propertyVerdicts.reportsAt(history.length)
+const verdictOf = (run: LiveRun): string => reportsOf(run)[0]!.verdict.type
+
+describe('a violation is reported', () => {
+  it('after another page reloads, and after faults of clocks and disks', async () => {
+    const [{ cluster }, bob] = await openBoth()
+    const run = follow(cluster)
+    await keep(cluster, n2)
+    await settled(bob.room.leave())
+    await settled(open('bob', { store: bob.store }))
+    await vi.advanceTimersByTimeAsync(1000)
+    cluster.injectFault({ type: 'skew', node: n1, byMs: -60_000 })
+    cluster.injectFault({ type: 'crash', node: n1, disk: 'lost' })
+    cluster.injectFault({ type: 'restart', node: n1 })
+    await keep(cluster, n1, 99)
+    expect(verdictOf(run)).toBe('broken')
+  })
+
+  it('after a crash has prevented a save', async () => {
+    const { cluster } = await settled(open('ann', { store: slowClusterStore(50) }))
+    const run = follow(cluster)
+    await keep(cluster)
+    await keep(cluster, n1, 2, 10)
+    cluster.injectFault({ type: 'crash', node: n1, disk: 'synced' })
+    cluster.injectFault({ type: 'restart', node: n1 })
+    await vi.advanceTimersByTimeAsync(500)
+    expect(cluster.node(n1).total).toBe(1)
+    await keep(cluster, n1, 99)
+    expect(verdictOf(run)).toBe('broken')
+  })
+
+  it('on a node whose clock has drifted behind', async () => {
+    const { cluster } = await settled(open('ann'))
+    const run = follow(cluster)
+    cluster.injectFault({ type: 'drift', node: n1, perMillion: -500_000 })
+    await vi.advanceTimersByTimeAsync(5000)
+    await keep(cluster, n1, 99)
+    expect(verdictOf(run)).toBe('broken')
+  })
 })
 
-it('a violation is shown after a crash that has prevented a save', async () => {
-  const ann = await open('ann', slowClusterStore(50))
-  await keep(ann)
-  await keep(ann, n1, 2, 10)
-  ann.cluster.injectFault({ type: 'crash', node: n1, disk: 'synced' })
-  ann.cluster.injectFault({ type: 'restart', node: n1 })
-  await vi.advanceTimersByTimeAsync(500)
-  expect(ann.cluster.node(n1).total).toBe(1)
-  await keep(ann, n1, 99)
-  expect(verdictOf(ann)).toBe('broken')
-})
-
-it('a violation is shown on a node whose clock has fallen behind by drift', async () => {
-  const ann = await open('ann')
-  ann.cluster.injectFault({ type: 'drift', node: n1, perMillion: -500_000 })
-  await vi.advanceTimersByTimeAsync(5000)
-  await keep(ann, n1, 99)
-  expect(verdictOf(ann)).toBe('broken')
-})
-
-it('the error of a property is reported if the recording has no gap', async () => {
-  const ann = await open('ann')
+it('reports an error in a property if the recording has no gap', async () => {
+  const { cluster } = await settled(open('ann'))
+  const errors: string[] = []
   const fail = () => {
     throw new Error('a mistake in the property')
   }
-  const properties: Lab['properties'] = [
-    { id: 'first', description: '', type: 'safety', memory: () => ({}), check: fail },
-  ]
-  const errors: string[] = []
-  verdictOf(ann, { lab: { ...lab, properties }, onPropertyError: error => errors.push(error.message) })
+  follow(cluster, { lab: labWith(fail), onPropertyError: error => errors.push(error.message) })
+  await vi.advanceTimersByTimeAsync(1000)
   expect(errors).toEqual([expect.stringContaining('a mistake in the property')])
 })
 
-it('a property is undecided after a message whose sender is missing from the recording', async () => {
-  const [ann, bob] = [await open('ann'), await open('bob', memoryClusterStore(), 100)]
-  await keep(bob, n2, 1, 10)
-  pages.cut('bob')
-  await keep(ann, n1, 99)
-  expect(verdictOf(ann)).toBe('unknown')
+describe('a violation is unknown', () => {
+  it('after a message whose sending step never reached the recording', async () => {
+    const [{ cluster }, bob] = await openBoth()
+    const run = follow(cluster)
+    await vi.advanceTimersByTimeAsync(2000)
+    await keep(bob.cluster, n2, 1, 5)
+    expect(cluster.node(n1).heard).toHaveLength(1)
+    pages.cut('bob')
+    await keep(cluster, n1, 99, 10_000)
+    expect(verdictOf(run)).toBe('unknown')
+  })
+
+  it('after a message whose sender has not finished its save in the recording', async () => {
+    const [{ cluster }] = await openBoth({ store: slowClusterStore(50) })
+    const recording = cluster.record()
+    await keep(cluster, n2)
+    await keep(cluster, n1, 99)
+    const verdictWith = (events: readonly TraceEvent[]) =>
+      verdictOf(
+        follow(cluster, { recording: { events, firstGapIndex: null, watch: () => () => {}, on: () => () => {} } }),
+      )
+    expect(verdictWith(recording.events)).toBe('broken')
+    const heal = { type: 'fault', fault: { type: 'heal' } } as const
+    const withoutSyncs = recording.events.map(event => (event.type === 'synced' ? { ...event, ...heal } : event))
+    expect(verdictWith(withoutSyncs)).toBe('unknown')
+  })
+
+  it.each([
+    ['before', 'broken'],
+    ['after', 'unknown'],
+  ])('only after steps are merged late: %s them it is %s', async (when, verdict) => {
+    const [{ cluster }, bob] = await openBoth()
+    const run = follow(cluster)
+    await vi.advanceTimersByTimeAsync(1000)
+    pages.cut('bob')
+    await keep(bob.cluster, n2, 1, 2000)
+    await keep(cluster, n1, when === 'before' ? 99 : 1, 8000)
+    pages.cut()
+    await keep(cluster, n1, 1, 3000)
+    await keep(cluster, n1, 99)
+    expect(verdictOf(run)).toBe(verdict)
+  })
+
+  it('on a page that has resumed alone, with disks but without the log', async () => {
+    const first = await settled(open('ann'))
+    await keep(first.cluster)
+    await settled(first.room.leave())
+    const { cluster } = await settled(open('ann', { store: first.store }))
+    const run = follow(cluster)
+    await keep(cluster, n1, 99)
+    expect(verdictOf(run)).toBe('unknown')
+  })
 })
 
-it('a property is undecided after a message whose sender has not finished its save in the recording', async () => {
-  const [ann, bob] = [await open('ann'), await open('bob', slowClusterStore(50))]
-  await keep(bob, n2)
-  await keep(ann, n1, 99)
-  expect(verdictOf(ann)).toBe('broken')
-  const withoutSyncs = ann.cluster.events.map(event =>
-    event.type === 'synced' ? ({ ...event, type: 'fault', fault: { type: 'heal' } } as const) : event,
-  )
-  vi.spyOn(ann.cluster, 'events', 'get').mockReturnValue(withoutSyncs)
-  expect(verdictOf(ann)).toBe('unknown')
-})
-
-it.each([
-  ['before', 'broken'],
-  ['after', 'unknown'],
-])('a property that is violated %s steps are merged late is %s', async (when, verdict) => {
-  const [ann, bob] = [await open('ann'), await open('bob')]
-  pages.cut('bob')
-  await keep(bob, n2, 1, 2000)
-  await keep(ann, n1, when === 'before' ? 99 : 1)
-  pages.cut()
-  await keep(ann)
-  await keep(ann, n1, 99)
-  expect(verdictOf(ann)).toBe(verdict)
-})
-
-it('a property is undecided on a page that has resumed alone, with disks but without the log', async () => {
-  const first = await open('ann')
-  await keep(first)
-  await settled(first.room.leave())
-  const ann = await open('ann', first.store)
-  await keep(ann, n1, 99)
-  expect(verdictOf(ann)).toBe('unknown')
-})
-
-it('a mutant of Raft that elects a leader without a majority is caught after its page has resumed alone', async () => {
+it('catches a Raft mutant after a gap, because Election Safety tolerates gaps', async () => {
   const parameters = { scenario: raft.baseScenario, mutant: 'acceptsHalfAsMajority', options: {} }
   const protocol = protocolOf(raft, protocolOptionsOf(raft, parameters), findMutant(raft, parameters.mutant))
-  const options = { nodes: 3, protocol: () => protocol, store: memoryClusterStore() }
-  const first = await settled(pages.open('ann', options))
+  const options = { nodes: 3, protocol, store: memoryClusterStore() }
+  const first = await settled(open('ann', options))
   await vi.advanceTimersByTimeAsync(1000)
   await settled(first.room.leave())
-  const ann = await settled(pages.open('ann', options))
-  await vi.advanceTimersByTimeAsync(1000)
-  const withoutTolerance: Lab = {
-    ...raft,
-    properties: raft.properties.map(property => ({ ...property, toleratesGaps: false })),
-  }
-  expect(verdictOf(ann, { lab: raft, protocol, parameters })).toBe('broken')
-  expect(verdictOf(ann, { lab: withoutTolerance, protocol, parameters })).toBe('unknown')
+  const { cluster } = await settled(open('ann', options))
+  const intolerant: Lab = { ...raft, properties: raft.properties.map(one => ({ ...one, toleratesGaps: false })) }
+  const runs = [raft, intolerant].map(lab => follow(cluster, { lab, parameters }))
+  await vi.advanceTimersByTimeAsync(2000)
+  expect(runs.map(verdictOf)).toEqual(['broken', 'unknown'])
+})
+
+describe('when the window slides', () => {
+  it('monitors keep what they have seen, and a session stays at its event', async () => {
+    const { cluster } = await settled(open('ann'))
+    let slideCount = 0
+    const onSlide = (count: number) => {
+      const shown = before.events[session.position - 1]
+      session.slide(count)
+      expect(session.currentEvent?.atMs).toBe(shown?.atMs)
+      slideCount++
+    }
+    const run = follow(cluster, { recording: cluster.record({ windowEvents: 40 }), onSlide })
+    const session = new LabSession(run)
+    let before = run.history
+    const keepAndFollow = async () => {
+      await keep(cluster, n1, 1, 300)
+      before = run.history
+      session.goTo(before.length)
+    }
+    for (let count = 0; count < 98; count++) await keepAndFollow()
+    expect([slideCount > 3, verdictOf(run)]).toEqual([true, 'holds'])
+    await keepAndFollow()
+    const { verdict } = reportsOf(run)[0]!
+    expect(verdict.type === 'broken' && run.history.events[verdict.at!]).toMatchObject({ input: { type: 'request' } })
+    expect(session.replayedNode(n1).node.total).toBe(99)
+    for (let count = 0; count < 30; count++) await keepAndFollow()
+    expect(reportsOf(run)[0]!.verdict).toMatchObject({ type: 'broken', at: 0 })
+    expect(run.history.length).toBeLessThanOrEqual(40)
+  })
+
+  it('correct Raft is not reported as violated: live, in the exported window, or by the linearizability check', async () => {
+    const parameters = { scenario: 'calm', mutant: null, options: {} }
+    const { cluster } = await settled(
+      open('ann', { nodes: 3, protocol: protocolOf(raft, protocolOptionsOf(raft, parameters)) }),
+    )
+    const recording = cluster.record({ windowEvents: 600 })
+    const run = follow(cluster, { lab: raft, parameters, recording })
+    cluster.startLoad(keyValueWorkload(2))
+    while (recording.offset < 1500) await vi.advanceTimersByTimeAsync(100)
+    run.disconnect()
+    const safetyVerdicts = reportsOf(run).flatMap(({ type, verdict }) => (type === 'safety' ? [verdict.type] : []))
+    expect(new Set(safetyVerdicts)).toEqual(new Set(['holds']))
+
+    const exported = new RecordedRun(raft, { header: run.header, events: run.history.events })
+    expect(exported.divergence).toBe(null)
+    expect(reportsOf(exported).filter(({ verdict }) => verdict.type === 'broken')).toEqual([])
+    const check = new LinearizabilityCheck(run.history, run.history.length)
+    while (check.advance());
+    expect(check.verdict?.type).toMatch(/holds|unknown/)
+  })
 })

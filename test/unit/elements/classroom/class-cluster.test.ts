@@ -2,7 +2,7 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import type { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
-import type { Lesson } from '../../../../src/elements/classroom/signed-lesson.ts'
+import type { Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { pageMiner } from '../../../../src/services/mining/page-miner.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 import { ann, bob, InMemoryClass } from './in-memory-class.ts'

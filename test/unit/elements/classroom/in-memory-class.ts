@@ -2,9 +2,9 @@
 
 import { vi } from 'vitest'
 import { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
-import { emptyLesson, type Lesson } from '../../../../src/elements/classroom/signed-lesson.ts'
+import { emptyLesson, type Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
-import { peerId } from '../../../../src/engine/core/ids.ts'
+import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 import { InMemoryPages } from '../../services/cluster/in-memory-pages.ts'
@@ -22,12 +22,12 @@ export class InMemoryClass {
     this.#protocol = protocol
   }
 
-  /** Starts a run of four nodes with Ann, Bob and these further students, whose pages the test opens itself. */
-  async start(others: readonly string[] = []) {
+  /** Starts a run of four nodes on the pages of Ann and Bob. */
+  async start() {
     await requireLab(this.#protocol)
     vi.useFakeTimers()
     const opening = Promise.all([
-      this.open(this.pages.join(lecturer), [ann, bob, ...others]),
+      this.open(this.pages.join(lecturer), [ann, bob]),
       this.open(this.pages.join(ann)),
       this.open(this.pages.join(bob)),
     ])
@@ -36,13 +36,13 @@ export class InMemoryClass {
     return { ofLecturer, ofAnn, ofBob }
   }
 
-  open(room: Room, students?: readonly string[]): Promise<ClassCluster> {
+  open(room: Room, students?: readonly PeerId[]): Promise<ClassCluster> {
     return ClassCluster.open({
       room,
       runId,
       attributes: { protocol: this.#protocol, scenario: null, mutant: null, nodes: '4', options: null },
       isLecturer: room.self === lecturer,
-      ...(students === undefined ? {} : { students: students.map(peerId) }),
+      ...(students === undefined ? {} : { students }),
       prepare: async () => {},
       lesson: () => this.lesson,
       onChange: () => {},
