@@ -40,9 +40,15 @@ export type { Admission, RosterMember, Standing } from './network/roster/member-
 export { type OwnerKey, ownerKey } from './network/roster/owner-key.ts'
 export { NotOwnerError, type OwnerRecord } from './network/roster/owner-record.ts'
 export type { Roster } from './network/roster/roster.ts'
-export type { RoomCluster, RoomClusterEvents } from './services/cluster/cluster.ts'
-export type { OpenClusterOptions } from './services/cluster/open-cluster.ts'
-export { ClusterError } from './services/cluster/options.ts'
+export type { ClusterNode, RoomCluster, RoomClusterEvents } from './services/cluster/cluster.ts'
+export type { RunManifest } from './services/cluster/manifest.ts'
+export {
+  ClusterError,
+  type ClusterOptions,
+  type ClusterPermissions,
+  type RunSettings,
+} from './services/cluster/options.ts'
+export type { Recording, RecordingOptions } from './services/cluster/recording/recording.ts'
 export type { DistributedHashTable } from './services/dht/distributed-hash-table.ts'
 export { DhtError } from './services/dht/distributed-hash-table.ts'
 export { type OpenDocumentOptions, openDocument } from './services/documents/open-document.ts'

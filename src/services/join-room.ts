@@ -5,7 +5,7 @@ import type { Protocol, ProtocolSchema } from '../engine/core/protocol.ts'
 import { type JoinOptions, joinRoom as joinCoreRoom } from '../network/join-room.ts'
 import type { Room } from '../network/room/room.ts'
 import type { RoomCluster } from './cluster/cluster.ts'
-import type { OpenClusterOptions } from './cluster/open-cluster.ts'
+import type { ClusterOptions, RunSettings } from './cluster/options.ts'
 import { DistributedHashTable } from './dht/distributed-hash-table.ts'
 import { type OpenFileStore, RoomFiles } from './files/room-files.ts'
 import { RoomMedia } from './media/room-media.ts'
@@ -17,10 +17,15 @@ export interface RoomWithServices<Presence = unknown> extends Room<Presence> {
   readonly dht: DistributedHashTable
   /** Cameras, microphones and screens that the members share. */
   readonly media: RoomMedia
-  /** Runs a protocol on the members' pages. */
-  cluster<V extends ProtocolSchema, Node>(
+  /** Starts the protocol on the peers that are waiting in `joinCluster`, or resumes it after a reload. Call it on one peer only. */
+  createCluster<V extends ProtocolSchema, Node>(
     protocol: Protocol<V, Node>,
-    options?: OpenClusterOptions,
+    options?: Omit<ClusterOptions, 'protocol'> & RunSettings,
+  ): Promise<RoomCluster<V, Node>>
+  /** Waits for another peer's cluster and joins it. It never starts one, however long the room seems empty. */
+  joinCluster<V extends ProtocolSchema, Node>(
+    protocol: Protocol<V, Node>,
+    options?: Omit<ClusterOptions, 'protocol'>,
   ): Promise<RoomCluster<V, Node>>
 }
 
@@ -41,14 +46,16 @@ export function withServices<Presence>(
   room: Room<Presence>,
   { openFileStore }: ServiceOptions = {},
 ): RoomWithServices<Presence> {
-  const cluster: RoomWithServices['cluster'] = async (protocol, options) => {
-    const { openProtocolCluster } = await import('./cluster/open-cluster.ts')
-    return await openProtocolCluster(room, protocol, options)
-  }
+  const loadClusters = () => import('./cluster/open-cluster.ts')
+  const createCluster: RoomWithServices['createCluster'] = async (protocol, options) =>
+    await (await loadClusters()).createCluster(room, { ...options, protocol })
+  const joinCluster: RoomWithServices['joinCluster'] = async (protocol, options) =>
+    await (await loadClusters()).joinCluster(room, { ...options, protocol })
   return Object.assign(room, {
     files: new RoomFiles(room, openFileStore ?? null),
     dht: new DistributedHashTable(room),
     media: new RoomMedia(room),
-    cluster,
+    createCluster,
+    joinCluster,
   })
 }

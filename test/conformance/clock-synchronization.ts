@@ -1,7 +1,7 @@
 // Cristian's algorithm, by which a page that joins a run sets its clock, against worked examples.
 
 import { clocksDecisions } from '../../src/protocols/clocks/node-state.ts'
-import { synchronizeClock } from '../../src/services/cluster/epochs/synchronized-clock.ts'
+import { synchronizeClock } from '../../src/services/cluster/clock.ts'
 import { type Format, listOf, matching, number, objectOf, parseJson } from './format.ts'
 import { type CaseResult, compareValues, defineTopic } from './topic.ts'
 import { VirtualTime } from './virtual-time.ts'

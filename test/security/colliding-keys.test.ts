@@ -5,20 +5,16 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { decode, encode } from '../../src/engine/core/codec.ts'
 import { textOf } from '../../src/engine/core/schema.ts'
 import { wireValue } from '../../src/engine/core/wire-value.ts'
-import { toJson } from '../../src/engine/trace/extended-json.ts'
 import { CollisionError, CollisionGuard } from '../../src/network/encoding/collision-guard.ts'
 import { decodeOrNull } from '../../src/network/encoding/schema-codec.ts'
 import { nativeStringsMax } from '../../src/network/encoding/untrusted-json.ts'
 import { json } from '../../src/network/encoding/value-schemas.ts'
 import { openJsonRpc } from '../../src/network/messaging/json-rpc-endpoint.ts'
-import { decodeLogEntry, sendableEntry } from '../../src/services/cluster/log/log-entry.ts'
 import { checkResultFile } from '../../src/services/voting/vote-result.ts'
-import { slowDownKeys } from '../unit/network/encoding/slow-keys.ts'
 import { joinPair, leaveRooms } from '../unit/network/room/in-memory-rooms.ts'
-import { entryOf } from './class-pages.ts'
 import { attackStoredDocument, bytesOf } from './malicious-document-peer.ts'
 
-const text = entryOf({ type: 'oversized', word: 'flood', others: Array(nativeStringsMax).fill('') })
+const text = JSON.stringify({ word: 'flood', others: Array(nativeStringsMax).fill('') })
 
 async function sendPresence(): Promise<void> {
   onTestFinished(() => void vi.useRealTimers())
@@ -39,7 +35,6 @@ async function sendJsonRpc(type: 'request' | 'response'): Promise<void> {
 }
 
 it.each([
-  ['a log entry', () => decodeLogEntry(text)],
   ['a value without a schema', () => decodeOrNull(json, bytesOf(text), 'value')],
   ['a JSON-RPC request', () => sendJsonRpc('request')],
   ['a JSON-RPC response', () => sendJsonRpc('response')],
@@ -51,25 +46,6 @@ it.each([
   await receive()
   const parsed = parse.mock.calls.map(([source]) => source).filter(source => source.includes('flood'))
   expect(parsed).toEqual([`"${' '.repeat(11)}flood"`])
-})
-
-it.each([
-  ['$set', (key: number) => key],
-  ['$set', (key: number) => `key ${key}`],
-  ['$map', (key: number) => [`key ${key}`, null]],
-  ['$record', (key: number) => [`key ${key}`, null]],
-])('the keys of each %s in a log entry count towards one time limit', (tag, itemOf) => {
-  const part = { [tag]: Array.from({ length: 20 }, (_, key) => itemOf(key)) }
-  const entry = entryOf({ parts: Array(10).fill(part), padding: ' '.repeat(5000) })
-  expect(decodeLogEntry(entry).event.parts).toHaveLength(10)
-  slowDownKeys()
-  expect(() => decodeLogEntry(entry)).toThrow('entry: its keys collide')
-})
-
-it('a log entry whose fields are slow is refused for that, and not as invalid JSON', () => {
-  const manyFields = Object.fromEntries(Array.from({ length: 200 }, (_, key) => [`key ${key}`, 0]))
-  slowDownKeys()
-  expect(() => decodeLogEntry(entryOf(manyFields))).toThrow('entry: its keys collide')
 })
 
 it('presence with slow keys is dropped without a ban, as another member may have made them slow', async () => {
@@ -86,24 +62,6 @@ it('presence with slow keys is dropped without a ban, as another member may have
   await post({ type: 'awareness', bytes: bytesOf(1, 7, 2, text) })
   await vi.advanceTimersByTimeAsync(1000)
   expect(member.document.awareness.getStates().has(7)).toBe(true)
-})
-
-it('a page that is handed a disk with colliding keys writes a placeholder, for which nobody rejects its log', () => {
-  const start = entryOf({ durable: toJson(new Set(Array(2000).keys())) })
-  expect(sendableEntry(start, 0)).toBe(start)
-  slowDownKeys()
-  expect(decodeLogEntry(sendableEntry(start, 0)).event).toEqual({ type: 'oversized' })
-})
-
-it.each([
-  ['set', (keys: string[]) => ({ $set: keys })],
-  ['object', (keys: string[]) => Object.fromEntries(keys.map(key => [key, 0]))],
-])('long keys of each %s count by their length, for the page that writes them as for others', (_, collectionOf) => {
-  const entry = entryOf({
-    padding: collectionOf(Array.from({ length: 200 }, (_, key) => `${key}`.padStart(4000, 'ñ'))),
-  })
-  expect(() => decodeLogEntry(entry)).toThrow('entry: ')
-  expect(decodeLogEntry(sendableEntry(entry, 0)).event).toEqual({ type: 'oversized' })
 })
 
 it('plain data has no fields with names outside of ASCII, in any form of a message', () => {

@@ -26,9 +26,9 @@ async function saveTwoVotes() {
   }
   page.session.close()
   const reloadWithDamaged = async (content: 'replica' | 'accepted') => {
-    const { epoch, disks } = (await store.load(name))!
+    const { id, disks } = (await store.load(name))!
     const disk = [...disks.keys()].find(key => `${content} ${page.session.vote!.id}`.startsWith(key))!
-    await store.saveDisk(name, epoch.id, disk, Uint8Array.of(255))
+    await store.saveDisk(name, id, disk, Uint8Array.of(255))
     const { session } = openPage(new InMemoryNetwork(), 'ann', store)
     await vi.advanceTimersByTimeAsync(1000)
     return session

@@ -10,3 +10,7 @@ const sampleLabs = ['byzantine-generals', 'crdt', 'kademlia', 'lease-lock', 'pro
 
 /** Slow tests of the shared lab framework use a sample of the labs. An endurance run uses all of them. */
 export const isInSample = (lab: string): boolean => isEndurance || sampleLabs.includes(lab)
+
+/** The seeds 1 to `count`. Set `TABSWARM_SEEDS` to run a different number. */
+export const historySeeds = (count: number): readonly number[] =>
+  Array.from({ length: Number(process.env.TABSWARM_SEEDS ?? count) }, (_, index) => index + 1)

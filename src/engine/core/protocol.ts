@@ -66,6 +66,8 @@ export type Input<V extends ProtocolSchema> =
       readonly random: RandomState
       /** Only in a live cluster, whose pages learn of joins and leaves at different moments. */
       readonly peers?: readonly PeerId[]
+      /** Only in a recording that begins mid-run: a checkpoint. The node continues from this state instead of starting. */
+      readonly state?: unknown
     }
   | { readonly type: 'message'; readonly from: PeerId; readonly message: Message<V> }
   | { readonly type: 'timer'; readonly timer: Timer<V> }

@@ -18,6 +18,7 @@ import type {
   Timer,
 } from './protocol.ts'
 import { SeededRandom } from './seeded-random.ts'
+import { deepClone } from './state-value.ts'
 
 /** The context of one node: what its handlers may read, and the effects of its latest step. */
 export class StepContext<V extends ProtocolSchema> implements Context<V> {
@@ -96,7 +97,7 @@ export const step: StepFunction = (protocol, node, input, context) => {
   if (input.type === 'start') {
     context.random.state = input.random
     if (input.peers !== undefined) context.peers = input.peers
-    return protocol.start(context, input.durable)
+    return input.state === undefined ? protocol.start(context, input.durable) : (deepClone(input.state) as never)
   }
   if (node === undefined)
     throw new AssertionError(`${protocol.name}: a node must start before it receives a ${input.type}`)

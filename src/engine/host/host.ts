@@ -8,7 +8,7 @@ import { FifoQueue } from '../core/fifo-queue.ts'
 import type { PeerId, RequestId } from '../core/ids.ts'
 import type { Durable, Effect, Input, Job, JobName, JobResult, Message, ProtocolSchema } from '../core/protocol.ts'
 import { type Outcome, unknownOutcome } from '../core/request-outcome.ts'
-import { deriveSeed, type Random, SeededRandom } from '../core/seeded-random.ts'
+import { deriveSeed, type Random, type RandomState, SeededRandom } from '../core/seeded-random.ts'
 import { StepContext } from '../core/step.ts'
 import type { ByzantineAction } from '../faults/byzantine-action.ts'
 import { type ByzantineTransform, byzantineTransform, signatureOf } from '../faults/byzantine-node.ts'
@@ -93,6 +93,11 @@ export class Host<V extends ProtocolSchema, Node, Alarm> {
   /** How many inputs wait. An environment that receives from untrusted peers must limit this. */
   get inboxLength(): number {
     return this.#inbox.length
+  }
+
+  /** What a checkpoint needs besides the node's state. */
+  get contextState(): { readonly random: RandomState; readonly peers: Peers } {
+    return { random: this.#context.random.state, peers: this.#context.peers }
   }
 
   start(cause: number | null): void {

@@ -34,7 +34,12 @@ export function traceEventValidator<V extends ProtocolSchema>(schema: V): (value
   const requestTypes = new Map<number, string>()
 
   const peers = distinctNodes(list(peer, nodesMax))
-  const start = { durable: optionalField(schemas.durable), random: randomState, peers: optionalField(peers) }
+  const start = {
+    durable: optionalField(schemas.durable),
+    random: randomState,
+    peers: optionalField(peers),
+    state: optionalField(anyValue),
+  }
   const messageValidator = (from: unknown): Validator =>
     byzantineNodes.has(from as string) ? anyRecord : schemas.message
   const input = discriminatedUnion<Input<any>>({

@@ -1,217 +1,190 @@
-// Live cluster: runs the nodes of a protocol on the pages of a room's members, and replicates the event log so that
-// every page sees the whole run.
+// A live cluster: the nodes of a protocol, running on the peers of a room.
 
-import type { PeerId, RequestId } from '../../engine/core/ids.ts'
-import type { ProtocolSchema, Request } from '../../engine/core/protocol.ts'
-import { type Outcome, unknownOutcome } from '../../engine/core/request-outcome.ts'
-import type { Fault } from '../../engine/faults/fault.ts'
-import { largestConnectedGroup } from '../../engine/faults/network-conditions.ts'
-import { startLoad } from '../../engine/host/load-generator.ts'
-import type { Cluster } from '../../engine/trace/cluster-interface.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Protocol, ProtocolSchema, Request } from '../../engine/core/protocol.ts'
+import type { Outcome } from '../../engine/core/request-outcome.ts'
+import { bool, nullable, record } from '../../engine/core/schema.ts'
+import { type Fault, fault as faultSchema } from '../../engine/faults/fault.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
 import { TraceEventListeners } from '../../engine/trace/event-listeners.ts'
 import type { Workload } from '../../engine/trace/workload.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
-import { startInterval, startTimeout } from '../../network/async/unthrottled-timers.ts'
-import { randomId } from '../../network/identity/random-id.ts'
+import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { reasonBytesMax, truncateText } from '../../network/messaging/messages.ts'
-import { viaOtherPeers } from '../../network/network-adapters/network-adapter.ts'
-import { ClusterBootstrap } from './epochs/bootstrap.ts'
-import type { LocalReplica } from './local-replica.ts'
+import { RequestError } from '../../network/messaging/request-response.ts'
+import type { RequestContext } from '../../network/messaging/typed-channel.ts'
+import { isShared } from './conditions.ts'
+import { hostOf, isRestartOf, type ManifestNode, nodesOn, type RunManifest, runIdSchema } from './manifest.ts'
 import {
-  type ClusterEpoch,
-  type ClusterMessage,
+  type ClusterChannel,
   type ClusterRequest,
   type ClusterResponse,
   clusterMessage,
   clusterRequest,
   clusterResponse,
 } from './messages.ts'
-import type { RoomClusterOptions } from './options.ts'
-import { type ClusterPermissions, mayInject, maySend } from './permissions.ts'
-import { MessageRouter } from './routing/message-routing.ts'
-import { StatusReceiver } from './routing/status-receiver.ts'
-import { statusIntervalMs } from './routing/status-sender.ts'
+import { ClusterError, type ClusterWarning, type RunSettings } from './options.ts'
+import { Recording, type RecordingOptions } from './recording/recording.ts'
+import { answerRequest, requestOutcome, startClients } from './requests.ts'
+import type { Run } from './run.ts'
+import { RunFollower, type RunFollowerOptions } from './run-follower.ts'
 
-/** Interval at which new log entries are sent to the other participants. */
-const logIntervalMs = 40
+/** Permissions can change without notice, and a latecomer's request for a node can fail. */
+const refreshIntervalMs = 1000
+/** Early in a run, a peer's status may still name the previous one. */
+const statusGraceMs = 3000
 
-export interface RoomClusterEvents {
-  /** A cluster was started or joined, or replaced by another: the event log starts again. */
-  epoch: ClusterEpoch
-  /** Nodes moved to other pages, or participants joined or left. */
-  placement: undefined
-  /** The reason is truncated, and can quote what another participant has sent. */
-  warning: { readonly subject: string; readonly reason: string }
+/** The run that a peer follows, or null once it has closed the cluster. */
+export const statusRecord = record({ runId: nullable(runIdSchema), wantsNode: bool })
+
+export interface ClusterNode extends ManifestNode {
+  /** Its peer is in the room and follows this run. */
+  readonly isReachable: boolean
 }
 
-export class RoomCluster<V extends ProtocolSchema = any, Node = any> implements Cluster<V, Node> {
-  readonly self: PeerId
-  readonly #permissions: ClusterPermissions | undefined
-  readonly #emitter = new EventEmitter<RoomClusterEvents>()
-  readonly #listeners = new TraceEventListeners<V>(error => this.#reportProblem('listener', error.message))
-  readonly #statuses = new StatusReceiver((from, status) => this.#router.handleMessage(from, status))
-  readonly #router: MessageRouter<V, Node>
-  readonly #bootstrap: ClusterBootstrap<V, Node>
-  readonly #stopFunctions: (() => void)[]
-  #replica: LocalReplica<V, Node> | null = null
-  #closed: Promise<void> | null = null
+export interface RoomClusterEvents {
+  /** Another run has replaced the current one. */
+  run: RunManifest
+  /** The nodes, their reachability or the participants have changed. */
+  change: undefined
+  /** Somebody started an unrelated run under the same name. Both continue, each with its own data. */
+  conflict: RunManifest
+  warning: ClusterWarning
+}
 
+export type RoomClusterOptions<V extends ProtocolSchema, Node> = RunSettings &
+  Omit<RunFollowerOptions<V, Node>, 'channel' | 'isInRoom' | 'onEvent' | 'warn' | 'changed' | 'failed'>
+
+export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
+  readonly self: PeerId
+  /** Resolves once this peer is in a run. @internal */
+  readonly opened: Promise<void>
+  readonly #options: RoomClusterOptions<V, Node>
+  readonly #channel: ClusterChannel
+  readonly #follower: RunFollower<V, Node>
+  readonly #statuses
+  readonly #roomPeers: Set<PeerId>
+  readonly #emitter = new EventEmitter<RoomClusterEvents>()
+  readonly #listeners = new TraceEventListeners<V>(error => this.#warn('listener', error.message))
+  readonly #reportedConflicts = new Set<string>()
+  readonly #cleanups: (() => void)[]
+  #opening: { resolve(): void; reject(error: Error): void } | null = null
+  #reported: { readonly runId: string; readonly state: string } | null = null
+
+  /** @internal */
   constructor(options: RoomClusterOptions<V, Node>) {
     const { room, name } = options
-    const channel = room.channel<ClusterRequest, ClusterResponse, ClusterMessage>(`cluster ${name}`, {
+    this.self = room.self
+    this.#options = options
+    this.#roomPeers = new Set(room.peers.keys())
+    this.#statuses = room.records(`run status ${name}`, statusRecord)
+    this.#channel = room.channel(`cluster ${name}`, {
       request: clusterRequest,
       response: clusterResponse,
       message: clusterMessage,
     })
-    this.self = room.self
-    this.#permissions = options.permissions
-    this.#router = new MessageRouter<V, Node>({
-      self: room.self,
-      channel,
-      isObserver: options.isObserver ?? false,
-      hasNodePerParticipant: options.hasNodePerParticipant ?? false,
-      replica: () => this.#replica,
-      store: options.store,
-      name,
-      roomPeers: () => [...room.peers.keys()],
-      isConnected: peer => room.peers.get(peer)?.route !== viaOtherPeers,
-      placementChanged: () => void this.#emitter.emit('placement', undefined),
-      reportProblem: (subject, reason) => this.#reportProblem(subject, reason),
-      statusReceived: (from, status) => this.#bootstrap.handleStatus(from, status),
+    // First, because it throws if this peer has already opened the cluster.
+    const stopAnswering = this.#channel.onRequest((request, context) => this.#answer(request, context))
+    this.opened = new Promise((resolve, reject) => (this.#opening = { resolve, reject }))
+    this.opened.catch(() => {})
+    this.#follower = new RunFollower({
+      ...options,
+      channel: this.#channel,
+      isInRoom: peer => this.#roomPeers.has(peer),
+      onEvent: event => this.#listeners.report(event),
+      warn: (subject, reason) => this.#warn(subject, reason),
+      changed: () => this.#reportChanges(),
+      failed: error => (options.isThrowaway ? null : this.#opening)?.reject(error) ?? this.#warn('run', error.message),
     })
-    this.#bootstrap = new ClusterBootstrap<V, Node>({
-      clusterOptions: options,
-      channel,
-      replica: () => this.#replica,
-      router: this.#router,
-      replicaChanged: replica => this.#replicaChanged(replica),
-      eventMerged: event => this.#listeners.report(event),
-      reportProblem: (subject, reason) => this.#reportProblem(subject, reason),
-    })
-    this.#stopFunctions = [
-      channel.onMessage((from, message) => {
-        if (message.type === 'closed') return this.#removeParticipant(from, { hasClosed: true })
-        if (message.type === 'status') return this.#statuses.receive(from, message)
-        if (maySend(options.permissions, from, message)) this.#router.handleMessage(from, message)
+    const peersChanged = (change: 'add' | 'delete', peer: PeerId) => {
+      this.#roomPeers[change](peer)
+      this.#reportChanges()
+    }
+    const closeWithPage = (event: PageTransitionEvent) => void (event.persisted || this.close())
+    // In the capture phase, so that the end of the log is sent before the room closes its connections.
+    globalThis.addEventListener?.('pagehide', closeWithPage, true)
+    this.#cleanups = [
+      stopAnswering,
+      this.#channel.onMessage((from, message) => {
+        if (message.type === 'nodeMessage') return this.#follower.receive(from, message)
+        const { run } = this.#follower
+        if (message.type !== 'fault' || message.runId !== run?.manifest.id || isShared(message.fault)) return
+        if (options.permissions?.mayInject?.(from, message.fault) ?? true) run.injectFault(message.fault)
       }),
-      channel.onRequest((request, { from }) => this.#router.handleRequest(from, request)),
-      room.on('peer-join', ({ id }) => this.#router.status.send(id, true)),
-      () => this.#statuses.stop(),
-      () => this.#router.stop(),
-      () => this.#bootstrap.stop(),
-      room.on('peer-leave', ({ id }) => this.#removeParticipant(id, { hasClosed: false })),
-      startInterval(logIntervalMs, () => this.#router.tick()),
-      startInterval(statusIntervalMs, () => this.#router.status.repeat()),
+      this.#statuses.subscribe(() => this.#reportChanges()),
+      room.on('peer-join', ({ id }) => peersChanged('add', id)),
+      room.on('peer-leave', ({ id }) => peersChanged('delete', id)),
       room.onLeave(() => this.#stop()),
+      startInterval(refreshIntervalMs, () => void this.#follower.refresh().then(() => this.#askForOwnNode())),
+      () => globalThis.removeEventListener?.('pagehide', closeWithPage, true),
     ]
+    void this.#follower.refresh()
   }
 
-  /** Resolves when this page participates; rejects if the room is left before. */
-  open(): Promise<void> {
-    return this.#bootstrap.open()
+  get manifest(): RunManifest {
+    return this.#run.manifest
   }
 
-  get epoch(): ClusterEpoch {
-    return this.#openReplica.options.epoch
-  }
-
-  /** The configuration text of the page that started the cluster. */
   get config(): string {
-    return this.#openReplica.options.config
+    return this.manifest.config
   }
 
-  /** Members at the start; later changes are in the event log. */
+  get protocol(): Protocol<V, Node> {
+    return this.#run.options.protocol
+  }
+
   get initialMembers(): readonly PeerId[] {
-    return this.#openReplica.options.members.all
+    return this.#run.initialMembers
   }
 
   get members(): readonly PeerId[] {
-    return this.#openReplica.members.all
+    return this.#run.members.all
   }
 
-  get livenessCore(): readonly PeerId[] {
-    const running = this.members.filter(peer => this.#openReplica.isRunning(peer))
-    return largestConnectedGroup(running, this.#openReplica.environment.network.conditions)
-  }
-
+  /** Time since the run started. */
   get nowMs(): number {
-    return this.#openReplica.options.clock.nowUs / 1000
+    return this.#run.nowMs
   }
 
-  /** All events so far, as far as they are known here. */
-  get events(): readonly TraceEvent<V>[] {
-    return this.#openReplica.mergedLog.events
+  /** The members, with the peer that runs each. */
+  get nodes(): readonly ClusterNode[] {
+    const { manifest, members } = this.#run
+    return manifest.nodes
+      .filter(({ id }) => members.indexOf(id) >= 0)
+      .map(node => ({ ...node, isReachable: this.#isReachable(node.peer) }))
   }
 
-  /** The log has reached its size limit: later events are not recorded. */
-  get isLogFull(): boolean {
-    return this.#openReplica.mergedLog.isFull
+  /** The node that stands for this peer, or null if it is a client. */
+  get ownNode(): PeerId | null {
+    return this.nodes.find(({ peer, isBot }) => peer === this.self && !isBot)?.id ?? null
   }
 
-  /** The page that hosts each node; a node whose page is gone is missing. */
-  get participantsByNode(): ReadonlyMap<PeerId, PeerId> {
-    return this.#router.participantsByNode()
-  }
-
-  /** Other participants than this page. */
+  /** The other peers in this run that are present, including clients. */
   get otherParticipants(): readonly PeerId[] {
-    return this.#router.otherParticipants
+    const { id } = this.manifest
+    return [...this.#roomPeers].filter(peer => this.#statuses.get(peer)?.runId === id)
   }
 
-  node(peer: PeerId): Node | undefined {
-    return this.#openReplica.node(peer)
-  }
-
-  isHonest(peer: PeerId): boolean {
-    return this.#openReplica.isHonest(peer)
-  }
-
-  /** Sends a request to a node, wherever it is hosted. */
-  request(node: PeerId, request: Request<V>, settled: (outcome: Outcome) => void = () => {}): RequestId {
-    return this.#router.request(this.#openReplica, node, request, settled)
-  }
-
-  /** Stops waiting for the request: its outcome is unknown. The node may still process it. */
-  timeOut(requestId: RequestId): void {
-    this.#openReplica.environment.requestIds.timeOut(requestId)
-  }
-
-  /** Injects the fault, wherever its node is hosted, if this participant may. */
-  injectFault(fault: Fault): void {
-    if (!this.mayInject(fault)) return this.#reportProblem('fault', 'this participant may not inject it')
-    this.#router.injectFault(this.#openReplica, fault)
-  }
-
-  mayInject(fault: Fault): boolean {
-    return mayInject(this.#permissions, this.self, fault)
-  }
-
-  /** Runs clients on this page until the returned function is called, it is closed, or another cluster replaces this one. */
-  startLoad(workload: Workload<V>): () => void {
-    const replica = this.#openReplica
-    let isStopped = false
-    const isOver = () => isStopped || this.#replica !== replica || this.#stopFunctions.length === 0
-    startLoad(
-      toleratingMalformedResponses(workload),
-      {
-        seed: replica.environment.seed,
-        get members() {
-          return replica.members.all
-        },
-        get nowMs() {
-          return replica.options.clock.nowUs / 1000
-        },
-        request: (node, request, settled, cause) => this.#router.request(replica, node, request, settled, cause),
-        timeOut: requestId => replica.environment.requestIds.timeOut(requestId),
-        callAt: (atMs, call) => void startTimeout(Math.max(0, atMs - this.nowMs), () => isOver() || call()),
-        recordTraceEvent: event => replica.environment.recordTraceEvent(event),
-      },
-      `${randomId().slice(-4)}-`, // a later load of this page has other clients
+  /** The clients that would get a node in the next run, which may include this peer. */
+  get waitingPeers(): readonly PeerId[] {
+    return [this.self, ...this.otherParticipants].filter(
+      peer => this.#statuses.get(peer)?.wantsNode && nodesOn(this.manifest, peer).length === 0,
     )
-    return () => void (isStopped = true)
   }
 
+  /** Whether enough nodes are reachable. Injected faults do not count, since they can be undone without a restart. */
+  get hasQuorum(): boolean {
+    const { nodes } = this
+    const needed = this.#options.quorum?.(nodes.length) ?? Math.floor(nodes.length / 2) + 1
+    return nodes.filter(({ isReachable }) => isReachable).length >= needed
+  }
+
+  /** The state of a node that this peer runs, unless it is down. Use `record()` to see the others. */
+  node(id: PeerId): Node | undefined {
+    return this.#run.environment.hosts.get(id)?.node
+  }
+
+  /** Reports the events on this peer, until the returned function is called. Use `record()` to see the whole run. */
   watch(listener: (event: TraceEvent<V>) => void): () => void {
     return this.#listeners.add(listener)
   }
@@ -220,57 +193,158 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> implements 
     return this.#emitter.on(name, listener)
   }
 
-  /** Restarts the cluster on all pages with empty disks, and with another configuration if given. */
-  startNewEpoch(
-    about: { readonly config?: string; readonly nodes?: RoomClusterOptions<V, Node>['nodes'] } = {},
-  ): Promise<void> {
-    return this.#bootstrap.startNewEpoch(about)
+  /** Sends a request to any node. Never rejects: after 30 s, or when the signal aborts, the outcome is unknown. */
+  request(node: PeerId, request: Request<V>, options: { readonly signal?: AbortSignal } = {}): Promise<Outcome> {
+    return requestOutcome(this.#run, node, request, options.signal)
   }
 
-  /** Migrates the nodes to other participants, if any, and leaves the cluster. Nodes that are down or paused restart there. */
-  close(): Promise<void> {
-    this.#closed ??= this.#router.close().then(() => this.#stop())
-    return this.#closed
+  /** Runs simulated clients on this peer, until the run ends or the returned function is called. */
+  startLoad(workload: Workload<V>): () => void {
+    return startClients(this.#run, workload)
   }
 
-  get #openReplica(): LocalReplica<V, Node> {
-    if (this.#replica === null) throw new Error('cluster: it is not open yet')
-    return this.#replica
+  /** Adding a node changes the manifest, so it needs the run's author to be present. */
+  mayInject(fault: Fault): boolean {
+    const { manifest } = this
+    const isKnown = !('node' in fault) || hostOf(manifest, fault.node) !== undefined
+    const isPossible = isKnown || (fault.type === 'join' && this.#isReachable(manifest.author))
+    return isPossible && (this.#options.permissions?.mayInject?.(this.self, fault) ?? true)
   }
 
-  #replicaChanged(replica: LocalReplica<V, Node>): void {
-    this.#replica?.close()
-    this.#replica = replica
-    this.#emitter.emit('epoch', replica.options.epoch)
+  /** Injects a fault into the network or any node. Emits a warning if that is not possible. */
+  injectFault(fault: Fault): void {
+    const run = this.#run
+    try {
+      faultSchema.check(fault, 'fault')
+      if (run.isClosed || !this.mayInject(fault)) throw new ClusterError('this peer may not inject it')
+      if (fault.type === 'join' && hostOf(run.manifest, fault.node) === undefined) return this.#askForNode(fault.node)
+      if (!('node' in fault) || isShared(fault)) return this.#follower.injectSharedFault(run, fault)
+      const peer = hostOf(run.manifest, fault.node)!
+      if (peer === this.self) return run.injectFault(fault)
+      if (!this.#isReachable(peer)) throw new ClusterError(`${fault.node} is unreachable`)
+      this.#channel
+        .send(peer, { type: 'fault', runId: run.manifest.id, fault })
+        .catch(error => this.#warn('fault', error.message))
+    } catch (error) {
+      this.#warn('fault', (error as Error).message)
+    }
   }
 
-  #removeParticipant(peer: PeerId, how: { readonly hasClosed: boolean }): void {
-    this.#statuses.forget(peer)
-    this.#bootstrap.removeParticipant(peer, how)
-    this.#router.removeParticipant(peer)
+  /** Subscribes to the logs of all nodes and merges them into one trace. The recording stops when this run ends. */
+  record(options: RecordingOptions = {}): Recording<V, Node> {
+    return new Recording(this.#run, peer => this.#isReachable(peer), options)
   }
 
-  #reportProblem(subject: string, reason: string): void {
+  /** Replaces the run on every peer with a new one, which has empty disks and is sized to the peers that are present. */
+  async restart(settings: RunSettings = {}): Promise<void> {
+    if (this.#options.runId !== undefined)
+      throw new ClusterError('A cluster with a runId cannot restart. Close it, and create one with a new runId.')
+    const { config, acceptsJoins } = this.manifest
+    await this.#startRun({ ...this.#options, config, acceptsJoins, ...settings }, this.manifest)
+  }
+
+  /** Starts the first run, unless this peer finds one before it is ready to. @internal */
+  async createRun(): Promise<void> {
+    await this.#follower.refresh()
+    if (this.#follower.run === null) await this.#startRun(this.#options, null)
+  }
+
+  /** Stops this peer's nodes, which the other peers see as a crash. Joining again restarts them from their disks. */
+  async close(): Promise<void> {
+    if (this.#cleanups.length > 0 && this.#reported !== null) this.#statuses.publish({ runId: null, wantsNode: false })
+    this.#stop()
+  }
+
+  get #run(): Run<V, Node> {
+    return this.#follower.run!
+  }
+
+  async #startRun(settings: RunSettings, previous: RunManifest | null): Promise<void> {
+    const { directory } = this.#follower
+    const manifest = await directory.propose(settings, previous)
+    await this.#follower.refresh()
+    if (this.#cleanups.length === 0) throw new ClusterError('The cluster is closed.')
+    // Another peer was faster.
+    if (this.#follower.run?.manifest.id !== previous?.id) return
+    directory.records.publish(manifest)
+    await this.#follower.refresh()
+  }
+
+  async #answer(request: ClusterRequest, { from, signal }: RequestContext): Promise<ClusterResponse> {
+    const { directory, run } = this.#follower
+    if (request.type === 'time') return { type: 'time', nowUs: directory.clock.nowUs }
+    if (request.type === 'prepare') {
+      await directory.prepare(from, request)
+      return { type: 'prepared', wantsNode: !this.#options.isClient }
+    }
+    if (request.type === 'nodeMessage') {
+      this.#follower.receive(from, request)
+      return { type: 'ok' }
+    }
+    if (request.runId !== run?.manifest.id) throw new RequestError('refused', 'this peer is not in that run')
+    if (request.type === 'readLog') return { type: 'logBatch', ...run.log.readFor(from, request.cursor) }
+    if (request.type === 'join') {
+      await this.#follower.admit(from, request.bot)
+      return { type: 'ok' }
+    }
+    if (nodesOn(run.manifest, from).length === 0 && this.#options.permissions?.mayRequest?.(from) === false)
+      throw new RequestError('refused', 'this peer may not send requests')
+    return await answerRequest(run, request.node, request.bytes, signal)
+  }
+
+  #askForOwnNode(): void {
+    const { run } = this.#follower
+    if (run === null || run.isClosed || this.#options.isClient) return
+    if (run.manifest.acceptsJoins && nodesOn(run.manifest, this.self).length === 0) this.#askForNode(null)
+  }
+
+  #askForNode(bot: PeerId | null): void {
+    const { id, author } = this.manifest
+    if (author === this.self) void this.#follower.admit(author, bot)
+    else this.#channel.request(author, { type: 'join', runId: id, bot }).catch(() => {})
+  }
+
+  #isReachable(peer: PeerId): boolean {
+    if (peer === this.self) return true
+    const { id } = this.manifest
+    const { runId = id } = this.#statuses.get(peer) ?? {}
+    return this.#roomPeers.has(peer) && (runId === id || (runId !== null && this.nowMs < statusGraceMs))
+  }
+
+  #reportChanges(): void {
+    if (this.#follower.run?.isClosed !== false) return
+    const { manifest } = this
+    const previous = this.#reported
+    const state = JSON.stringify([this.nodes, this.otherParticipants, this.waitingPeers])
+    this.#reported = { runId: manifest.id, state }
+    if (previous?.runId !== manifest.id) {
+      this.#statuses.publish({ runId: manifest.id, wantsNode: !this.#options.isClient })
+      this.#askForOwnNode()
+      this.#emitter.emit('run', manifest)
+      this.#opening?.resolve()
+      this.#opening = null
+    }
+    if (previous?.state !== state) this.#emitter.emit('change', undefined)
+    if (!this.#options.isThrowaway) this.#reportConflicts(manifest)
+  }
+
+  #reportConflicts(current: RunManifest): void {
+    for (const other of this.#follower.directory.manifests) {
+      const isRelated = other.id === current.id || isRestartOf(current, other) || isRestartOf(other, current)
+      if (!isRelated && !this.#reportedConflicts.has(other.id) && this.#emitter.emit('conflict', other))
+        this.#reportedConflicts.add(other.id)
+    }
+  }
+
+  #warn(subject: string, reason: string): void {
     this.#emitter.emit('warning', { subject, reason: truncateText(reason, reasonBytesMax) })
   }
 
   #stop(): void {
-    for (const stop of this.#stopFunctions.splice(0)) stop()
-    this.#replica?.close()
+    for (const cleanup of this.#cleanups.splice(0)) cleanup()
+    this.#follower.close()
+    this.#opening?.reject(new ClusterError('The cluster was closed before this peer had joined a run.'))
     this.#emitter.clear()
     this.#listeners.clear()
   }
 }
-
-/** Plain data can have any form, and the host of a node can answer what it likes. */
-const toleratingMalformedResponses = <V extends ProtocolSchema>(workload: Workload<V>): Workload<V> => ({
-  ...workload,
-  completeOrRetry(memory, operation, outcome) {
-    try {
-      return workload.completeOrRetry?.(memory, operation, outcome) ?? outcome
-    } catch (error) {
-      if (outcome.type !== 'answered') throw error
-      return unknownOutcome('the answer has an unexpected form')
-    }
-  },
-})

@@ -1,61 +1,74 @@
-// Opens the cluster of a protocol among the members of a room.
+// Creating and joining a cluster are separate operations, because silence never proves that no cluster exists: a peer
+// with a slow connection sees an empty room at first.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
+import { utf8Length } from '../../engine/core/bytes.ts'
+import type { ProtocolSchema } from '../../engine/core/protocol.ts'
 import { raceWithSignal } from '../../network/async/deadline.ts'
+import { waitAtMost } from '../../network/async/sleep.ts'
 import { RoomCluster } from './cluster.ts'
 import { browserClusterStore, memoryClusterStore } from './hosting/durable-store.ts'
-import { ClusterError, type ClusterRoom, type RoomClusterOptions } from './options.ts'
+import { ClusterError, type ClusterOptions, type ClusterRoom, type RunSettings } from './options.ts'
 
-/** Options that a page can set. */
-export interface OpenClusterOptions {
-  /** Pages that use the same name join the same cluster. Default: the protocol's name. */
-  readonly name?: string
-  /** Number of nodes, named `n1` and so on, or their names. Default: five. */
-  readonly nodes?: number | readonly PeerId[]
-  /** Each page keeps a node of its own. By default the nodes are distributed, and move when pages come and go. */
-  readonly hasNodePerParticipant?: boolean
-  /** An observer hosts no nodes. */
-  readonly isObserver?: boolean
-}
+/** Leaves room for the prefixes of the cluster's channel and record topics. */
+const nameBytesMax = 48
 
-/** A room with an id, under which persistent data is stored. */
-export interface IdentifiedRoom extends ClusterRoom {
-  readonly id: string
-}
-
-/** Runs the same protocol on every page. */
-export function openProtocolCluster<V extends ProtocolSchema, Node>(
-  room: IdentifiedRoom,
-  protocol: Protocol<V, Node>,
-  { name = protocol.name, nodes = 5, ...others }: OpenClusterOptions = {},
+/** Starts a new run, or resumes the run that this peer was in before a reload. Exactly one peer should call this. */
+export function createCluster<V extends ProtocolSchema, Node>(
+  room: ClusterRoom,
+  options: ClusterOptions<V, Node> & RunSettings,
 ): Promise<RoomCluster<V, Node>> {
-  const protocolOf = (config: string) => {
-    if (config !== protocol.name) throw new ClusterError(`cluster ${name}: it runs ${config}, not ${protocol.name}`)
-    return protocol
-  }
-  return openCluster({ room, name, protocol: protocolOf, config: protocol.name, nodes, ...others })
-}
-
-export interface ConfiguredClusterOptions<V extends ProtocolSchema, Node>
-  extends Omit<RoomClusterOptions<V, Node>, 'store'> {
-  readonly room: IdentifiedRoom
-  /** Cancels the opening. */
-  readonly signal?: AbortSignal
-}
-
-/** Runs the protocol that the configuration text of the starting page selects, if `protocol` supports it. */
-export async function openCluster<V extends ProtocolSchema, Node>({
-  signal = new AbortController().signal,
-  ...options
-}: ConfiguredClusterOptions<V, Node>): Promise<RoomCluster<V, Node>> {
-  const { id, self } = options.room
-  const kind = options.permissions === undefined ? 'cluster' : 'class'
-  const store = id === '' ? memoryClusterStore() : browserClusterStore(`${id} ${self}`, kind)
-  const cluster = new RoomCluster<V, Node>({ ...options, store })
-  await raceWithSignal(signal, cluster.open()).catch(async error => {
-    await cluster.close() // frees its channel for another attempt
-    throw error
+  return open(room, options, false, async cluster => {
+    await cluster.createRun()
+    await cluster.opened
+    const { author, generation } = cluster.manifest
+    // After a restart, the author is whichever peer restarted the run.
+    if (author !== room.self && generation === 0 && options.runId === undefined)
+      throw new ClusterError('This cluster already exists. Join it instead, or use a different name.')
   })
-  return cluster
+}
+
+/** Waits until the cluster is found or the signal aborts. It never starts a run. */
+export function joinCluster<V extends ProtocolSchema, Node>(
+  room: ClusterRoom,
+  options: ClusterOptions<V, Node>,
+): Promise<RoomCluster<V, Node>> {
+  return open(room, options, false, async () => {})
+}
+
+/**
+ * For throwaway demos only. Starts a run if none is found within `discoveryMs`, and abandons it, with all its data, if an
+ * older one turns up.
+ */
+export function joinOrCreateCluster<V extends ProtocolSchema, Node>(
+  room: ClusterRoom,
+  { discoveryMs = 500, ...options }: ClusterOptions<V, Node> & RunSettings & { readonly discoveryMs?: number },
+): Promise<RoomCluster<V, Node>> {
+  return open(room, options, true, async cluster => {
+    await waitAtMost(discoveryMs, cluster.opened)
+    await cluster.createRun()
+  })
+}
+
+async function open<V extends ProtocolSchema, Node>(
+  room: ClusterRoom,
+  options: ClusterOptions<V, Node> & RunSettings,
+  isThrowaway: boolean,
+  start: (cluster: RoomCluster<V, Node>) => Promise<void>,
+): Promise<RoomCluster<V, Node>> {
+  const { protocol, runId, signal = new AbortController().signal } = options
+  const { name = typeof protocol === 'function' ? '' : protocol.name } = options
+  if (name === '' || utf8Length(name) > nameBytesMax)
+    throw new ClusterError(`A cluster needs a name of 1 to ${nameBytesMax} bytes.`)
+  signal.throwIfAborted()
+  const kind = isThrowaway ? 'lab' : runId === undefined ? 'cluster' : 'class'
+  const store =
+    options.store ?? (room.id === '' ? memoryClusterStore() : browserClusterStore(`${room.id} ${room.self}`, kind))
+  const cluster = new RoomCluster({ ...options, room, name, store, isThrowaway })
+  try {
+    await raceWithSignal(signal, Promise.all([start(cluster), cluster.opened]))
+    return cluster
+  } catch (error) {
+    await cluster.close()
+    throw error
+  }
 }

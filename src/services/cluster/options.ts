@@ -1,45 +1,65 @@
-// Options of a live cluster, and the part of a room that it needs.
+// Options for creating and joining a live cluster.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
-import type { RoomPeer } from '../../network/messaging/room-peer.ts'
-import type { Channel, ChannelOptions } from '../../network/messaging/typed-channel.ts'
+import type { Fault } from '../../engine/faults/fault.ts'
+import type { Room } from '../../network/room/room.ts'
 import type { ClusterStore } from './hosting/durable-store.ts'
-import type { ClusterPermissions } from './permissions.ts'
 
-export interface ClusterRoom {
-  readonly self: PeerId
-  readonly peers: ReadonlyMap<PeerId, RoomPeer>
-  on(name: 'peer-join' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
-  channel<A, B, N>(name: string, options: ChannelOptions<A, B, N>): Channel<A, B, N>
-  onLeave(leaveHandler: () => Promise<void> | void): () => void
-}
+export type ClusterRoom = Pick<Room, 'id' | 'self' | 'peers' | 'on' | 'channel' | 'records' | 'onLeave'>
 
-export interface RoomClusterOptions<V extends ProtocolSchema, Node> {
-  readonly room: ClusterRoom
-  /** Pages that use the same name join the same cluster. */
-  readonly name: string
-  /**
-   * Creates the protocol from the configuration text of the page that started the cluster. Throws where the text is not
-   * supported.
-   */
-  readonly protocol: (config: string) => Protocol<V, Node>
-  readonly config: string
-  /** Number of nodes, named `n1` and so on, or their names. */
-  readonly nodes: number | readonly PeerId[]
-  /**
-   * Each participant who hosts no node adds one, which belongs to it: it is away while its participant is, and the cluster
-   * resumes without it. By default the nodes are distributed, and all of them resume together.
-   */
-  readonly hasNodePerParticipant?: boolean
-  readonly store: ClusterStore
-  /** An observer hosts no nodes. */
-  readonly isObserver?: boolean
-  /** How long to look for an existing cluster before starting one. */
-  readonly discoveryMs?: number
-  /** By default the participants are equal: each may start the cluster anew, and inject faults. */
+export interface ClusterOptions<V extends ProtocolSchema = any, Node = any> {
+  /** The protocol, or a function that builds it from a run's configuration and throws if that is not supported. */
+  readonly protocol: Protocol<V, Node> | ((config: string, nodeCount: number) => Protocol<V, Node>)
+  /** Distinguishes the clusters of one room. At most 48 bytes. Default: the protocol's name. */
+  readonly name?: string
+  /** Creates or joins only the run with this ID, and ignores all others. */
+  readonly runId?: string
+  /** A client sends requests and can record the run, but does not get a node. */
+  readonly isClient?: boolean
+  /** How many nodes must be reachable for `hasQuorum`. Default: a majority. */
+  readonly quorum?: (memberCount: number) => number
   readonly permissions?: ClusterPermissions
+  /** Where nodes keep their disks. Default: IndexedDB. */
+  readonly store?: ClusterStore
+  /** Cancels creating or joining. It has no effect once the cluster is open. */
+  readonly signal?: AbortSignal
 }
+
+/** What the peer that starts a run decides. */
+export interface RunSettings {
+  /** Passed to `protocol` on every peer. At most 16 kB. */
+  readonly config?: string
+  /**
+   * The number of nodes, or their names. Nodes left over become bots, and participants left over become clients.
+   * Default: one node per participant, but at least three.
+   */
+  readonly nodes?: number | readonly PeerId[] | ((participantCount: number) => number)
+  /** The peers to wait for, in node order. Default: every peer that has opened the cluster or is waiting to join it. */
+  readonly participants?: readonly PeerId[]
+  /** Participants that are not ready within this time are left out. Default: 5 s. */
+  readonly readyTimeoutMs?: number
+  /** Gives each latecomer a new node. Set this only if the protocol supports joining. */
+  readonly acceptsJoins?: boolean
+}
+
+/** Each check defaults to true. Every peer enforces its own permissions, so they should all use the same ones. */
+export interface ClusterPermissions {
+  mayStart?(peer: PeerId): boolean
+  /** Whether a latecomer may get a node. */
+  mayJoin?(peer: PeerId): boolean
+  mayInject?(peer: PeerId, fault: Fault): boolean
+  /** Peers that run a node may always send requests. */
+  mayRequest?(peer: PeerId): boolean
+}
+
+export interface ClusterWarning {
+  readonly subject: string
+  /** For developers. It can quote what another peer sent. */
+  readonly reason: string
+}
+
+export type Warn = (subject: string, reason: string) => void
 
 export class ClusterError extends Error {
   override readonly name = 'ClusterError'

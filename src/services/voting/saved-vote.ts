@@ -5,7 +5,6 @@ import { encode } from '../../engine/core/codec.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import type { Durable } from '../../engine/core/protocol.ts'
 import { type Infer, nullable, record } from '../../engine/core/schema.ts'
-import { fromBase64Url, toBase64Url } from '../../network/encoding/base64url.ts'
 import { decodeOrNull } from '../../network/encoding/schema-codec.ts'
 import { type Pbft, schema } from '../../protocols/pbft/schemas.ts'
 import type { ClusterStore, StoredCluster } from '../cluster/hosting/durable-store.ts'
@@ -16,6 +15,7 @@ import { type AcceptedState, acceptedState } from './result-certificate.ts'
 const lifetimeMs = 12 * 3_600_000
 /** The same for all votes: each has disks of its own, which a late save of another one cannot change. */
 const epochId = 'votes'
+const partsDisk = peerId('votes')
 
 const votePart = record({ signed: signedElection, own: nullable(ownVoter) })
 const voteParts = record({ current: nullable(votePart), previous: nullable(votePart) })
@@ -49,16 +49,11 @@ export class SavedVote {
       current: current && { signed: current.signed, own: current.own },
       previous: previous && { signed: previous.signed, own: null },
     }
-    const disks = new Map<PeerId, Uint8Array>()
+    const disks = new Map([[partsDisk, encode(voteParts, parts)]])
     for (const vote of [current, previous])
       if (vote?.accepted) disks.set(diskOf(vote.signed, 'accepted'), encode(acceptedState, vote.accepted))
     if (this.#queued === null) this.#latestWrite = this.#writeQueuedAfter(this.#latestWrite)
-    this.#queued = {
-      epoch: { generation: 0, startedMs: Date.now(), id: epochId },
-      config: toBase64Url(encode(voteParts, parts)),
-      members: [],
-      disks,
-    }
+    this.#queued = { id: epochId, createdMs: Date.now(), disks }
     await this.#latestWrite
   }
 
@@ -75,8 +70,8 @@ export class SavedVote {
 
   async load(): Promise<{ readonly current: LoadedVote | null; readonly previous: LoadedVote | null } | null> {
     const stored = await this.#store.load(this.#name)
-    if (stored?.epoch.id !== epochId || Date.now() - stored.epoch.startedMs > lifetimeMs) return null
-    const parts = decodeOrNull(voteParts, fromBase64Url(stored.config), 'votes')
+    if (stored?.id !== epochId || Date.now() - stored.createdMs > lifetimeMs) return null
+    const parts = decodeOrNull(voteParts, stored.disks.get(partsDisk) ?? new Uint8Array(), 'votes')
     const loadVote = (vote: StoredVote | null) => vote && withDisks(vote, stored)
     return parts && { current: loadVote(parts.current), previous: loadVote(parts.previous) }
   }

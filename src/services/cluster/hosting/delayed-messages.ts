@@ -1,4 +1,4 @@
-// The messages that a page holds back for the delay of their link, with a limit of their memory.
+// Holds back messages to simulate a delay, within a memory limit.
 
 import { estimatedBytes } from '../../../engine/core/estimated-bytes.ts'
 import { FifoQueue } from '../../../engine/core/fifo-queue.ts'
@@ -6,14 +6,14 @@ import type { TimeoutGroup } from '../../../network/async/timeout-group.ts'
 
 /** Estimated. A fault can delay all messages by a day. */
 export const delayedBytesMax = 67_108_864
-/** Messages with a shorter delay are not counted: every message of a healthy network would have to be measured. */
+/** Shorter delays are not counted, so that a healthy network does not pay for measuring every message. */
 const countedDelayUsMin = 1_000_000
 const timerBytes = 512
 
 export interface DelayedMessage {
   readonly message: unknown
   readonly delayUs: number
-  /** Null unless the link keeps the order. */
+  /** Null unless the link is FIFO. */
   readonly orderedLink: string | null
   readonly deliver: () => void
 }
@@ -27,7 +27,7 @@ export class DelayedMessages {
     this.#timeouts = timeouts
   }
 
-  /** False if the message has to be dropped. */
+  /** Returns false if the message must be dropped. */
   add({ message, delayUs, orderedLink, deliver }: DelayedMessage): boolean {
     const bytes = delayUs < countedDelayUsMin ? 0 : timerBytes + estimatedBytes(message)
     if (this.#bytes + bytes > delayedBytesMax) return false
@@ -45,7 +45,7 @@ export class DelayedMessages {
     this.#queuesByLink.clear()
   }
 
-  /** The timers of a page are inexact, and a later one may fire first: each delivers the message of its link that has waited longest. */
+  /** Browser timers can fire out of order, so each one delivers the oldest message on its link. */
   #enqueue(link: string, deliver: () => void): () => void {
     const queue = this.#queuesByLink.get(link) ?? new FifoQueue()
     this.#queuesByLink.set(link, queue)

@@ -1,5 +1,5 @@
-// Host environment of the nodes on one page: clock, timers, storage and network. It does not know where other nodes are
-// hosted; messages to them are passed on.
+// The clock, timers, storage and network of the nodes on one real peer. Messages to nodes elsewhere go to its owner,
+// which may be a cluster, a vote or the DHT.
 
 import type { MemberList } from '../../../engine/core/cluster-members.ts'
 import { encodedLength, schemasOf } from '../../../engine/core/codec.ts'
@@ -15,7 +15,7 @@ import type {
 } from '../../../engine/core/protocol.ts'
 import type { Outcome } from '../../../engine/core/request-outcome.ts'
 import { deriveSeed, SeededRandom } from '../../../engine/core/seeded-random.ts'
-import { type StepFunction, step } from '../../../engine/core/step.ts'
+import { step } from '../../../engine/core/step.ts'
 import type { Fault } from '../../../engine/faults/fault.ts'
 import { FaultyNetwork } from '../../../engine/faults/faulty-network.ts'
 import { linkKey, type NetworkConditions } from '../../../engine/faults/network-conditions.ts'
@@ -28,7 +28,6 @@ import type { ActiveTimer } from '../../../engine/host/timers.ts'
 import type { MessageLostTraceEvent, TraceEvent, UntimedTraceEvent } from '../../../engine/trace/event.ts'
 import { TimeoutGroup } from '../../../network/async/timeout-group.ts'
 import { startTimeout } from '../../../network/async/unthrottled-timers.ts'
-import { NodeMemory } from '../node-memory.ts'
 import { DelayedMessages } from './delayed-messages.ts'
 import { InboxLimit } from './inbox-limit.ts'
 import { abandonJobs, runInWorkers } from './job-workers.ts'
@@ -36,28 +35,26 @@ import { abandonJobs, runInWorkers } from './job-workers.ts'
 export type CancelTimeout = () => void
 export type LiveHost<V extends ProtocolSchema, Node> = Host<V, Node, CancelTimeout>
 
-/** `gone` if no page is known to host the receiver, `loss` at a limit of the link to that page. */
+/** `gone` if the receiver's peer is absent, and `loss` if the link to it is congested. */
 export type ForwardingResult = 'sent' | 'gone' | 'loss'
 
-/** What the environment needs of its page. */
 export interface LiveHostEnvironmentOptions<V extends ProtocolSchema> {
   readonly nowUs: () => number
   /** Different on every page load, or a node would repeat its earlier random draws. */
   readonly seed: number
-  /** Request ID ranges of different pages do not overlap. */
+  /** Peers whose logs are merged must use ranges of request IDs and log indexes that do not overlap. */
   readonly firstRequestId: number
+  readonly firstLogIndex?: number
   readonly members: () => MemberList
-  /** While the states of all nodes take more memory, a node crashes at its next step. */
-  readonly hostedBytesMax?: number
   appendToLog(event: TraceEvent<V>): void
-  /** Other messages are dropped without a record. */
+  /** A message that fails this check is dropped without a trace event. */
   isSendable?(from: PeerId, message: Message<V>): boolean
-  /** Sends a message to the page that hosts the node. */
+  /** Sends a message to the peer that runs the node. */
   forwardMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult
   /** Returns null when the disk is saved synchronously. */
   saveDisk(node: PeerId, durable: Durable<V> | undefined): Promise<void> | null
   failed(node: PeerId, error: Error): void
-  /** The callback of a request threw. */
+  /** A request's callback threw. */
   callbackFailed(error: Error): void
 }
 
@@ -68,13 +65,13 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
   readonly hosts = new Map<PeerId, LiveHost<V, Node>>()
   readonly requestIds: PendingRequests
   readonly network: FaultyNetwork<V>
-  readonly nodeMemory = new NodeMemory()
+  readonly step = step
   readonly #options: LiveHostEnvironmentOptions<V>
   readonly #faultInjector = new FaultInjector()
   readonly #inboxLimits = new WeakMap<LiveHost<V, Node>, InboxLimit>()
   readonly #timeouts = new TimeoutGroup()
   readonly #delayedMessages = new DelayedMessages(this.#timeouts)
-  #nextLogIndex = 0
+  #nextLogIndex: number
 
   constructor(
     protocol: Protocol<V, Node>,
@@ -85,6 +82,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     this.seed = options.seed
     this.requestIds = new PendingRequests(options.callbackFailed, options.firstRequestId)
     this.#options = options
+    this.#nextLogIndex = options.firstLogIndex ?? 0
     this.network = new FaultyNetwork(protocol.schema, initialConditions)
   }
 
@@ -96,15 +94,6 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     return this.#nextLogIndex - 1
   }
 
-  readonly step: StepFunction = (protocol, node, input, context) => {
-    const state = step(protocol, node, input, context)
-    const { hostedBytesMax } = this.#options
-    if (hostedBytesMax === undefined) return state
-    this.nodeMemory.update(context.self, state, input)
-    if (this.nodeMemory.bytes <= hostedBytesMax) return state
-    throw new RangeError(`the nodes on this page take more than ${hostedBytesMax / 2 ** 20} MB`)
-  }
-
   /** Returns the log index of the event. */
   recordTraceEvent(event: UntimedTraceEvent<TraceEvent<V>>, atUs = this.nowUs): number {
     const index = this.#nextLogIndex++
@@ -113,7 +102,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     return index
   }
 
-  /** A node learns its peers at its start, and other pages need them to replay it. */
+  /** Replaying a node on another peer requires the peers that it saw when it started. */
   #withPeers(event: UntimedTraceEvent<TraceEvent<V>>): UntimedTraceEvent<TraceEvent<V>> {
     if (event.type !== 'step' || event.input.type !== 'start') return event
     return { ...event, input: { ...event.input, peers: [...this.members.peersOf(event.node)] } }
@@ -123,7 +112,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     return this.#options.members()
   }
 
-  /** Starts hosting a node, at once. */
+  /** Starts the node synchronously. */
   startNode(node: PeerId, durable: Durable<V> | undefined, cause: number | null): void {
     const networkRandom = new SeededRandom(deriveSeed(this.seed, 'network', node))
     const host: LiveHost<V, Node> = new Host({ peer: node, networkRandom, durable }, this)
@@ -137,7 +126,6 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     const host = this.hosts.get(node)
     if (host === undefined) return
     this.hosts.delete(node) // first, because a client that learns its outcome may let the node join again
-    this.nodeMemory.delete(node)
     host.crash('synced')
     abandonJobs(host)
   }
@@ -148,7 +136,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     this.#timeouts.cancelAll()
   }
 
-  /** Records a fault, and applies it before those that listeners inject meanwhile. */
+  /** Records a fault, and applies it before any that listeners inject in response. */
   injectFault(fault: Fault, apply: (index: number) => void): void {
     this.#faultInjector.inject(() => this.recordTraceEvent({ type: 'fault', fault, cause: null }), apply)
   }
@@ -156,7 +144,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
   /** Applies the local effects of a fault; `cause` is its log index. */
   applyFault(fault: Fault, cause: number): void {
     if (fault.type === 'heal') {
-      // Otherwise a delay of days would return with the next fault that keeps the order, or limits the bandwidth.
+      // Otherwise a long delay would come back with the next fault that enforces order or limits bandwidth.
       this.network.clearLinkQueues()
       this.#delayedMessages.clearLinkQueues()
     }
@@ -207,7 +195,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
       result => this.#crashNodeOnError(host, () => finish(result)),
       error => this.#options.failed(host.peer, error),
     )
-    return () => {} // the next search of this node ends this one
+    return () => {} // The node's next search cancels this one.
   }
 
   send(from: LiveHost<V, Node>, to: PeerId, message: Message<V>, cause: number): void {
@@ -224,7 +212,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
       else if (!this.#delayedMessages.add({ message, delayUs, orderedLink, deliver })) recordLoss('loss')
   }
 
-  /** Delivers a message from any page to a node hosted here. */
+  /** Delivers a message to a node on this peer. */
   deliverMessage(from: PeerId, to: PeerId, message: Message<V>, cause: number): void {
     const host = this.hosts.get(to)
     const reason =
@@ -234,7 +222,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
   }
 
   #hasRoomFor(host: LiveHost<V, Node>, kind: 'message' | 'request', input: Message<V> | Request<V>): boolean {
-    if (host.inboxLength === 0) return true // as for most inputs, which then need not be measured
+    if (host.inboxLength === 0) return true // the common case, which needs no measuring
     const bytes = encodedLength<unknown>(schemasOf(this.protocol.schema)[kind], input)
     return this.#inboxLimits.get(host)!.take(input, bytes, host.inboxLength)
   }
@@ -277,7 +265,7 @@ export class LiveHostEnvironment<V extends ProtocolSchema, Node> implements Host
     this.recordTraceEvent({ type: 'lost', ...lost })
   }
 
-  /** A handler that violates its contract crashes its node, and nothing else. */
+  /** A handler that violates its contract crashes only its own node. */
   #crashNodeOnError(host: LiveHost<V, Node>, call: () => void): void {
     try {
       call()

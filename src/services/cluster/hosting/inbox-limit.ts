@@ -1,20 +1,20 @@
-// Limit of the messages and requests that wait for a node while it is paused, or saves its state.
+// Bounds the messages and requests that pile up for a node while it is paused, slow or saving.
 
 import { estimatedBytes } from '../../../engine/core/estimated-bytes.ts'
 
 const inboxLengthMax = 1000
 /** Encoded. */
 export const inboxBytesMax = 2_097_152
-/** A decoded message can take a hundred times the memory of its bytes. Above this factor, it counts as a larger one. */
+/** A decoded message can take a hundred times the memory of its bytes. Beyond this factor, memory counts instead. */
 const expansionMax = 8
-/** These are limited only by their number, so that large ones do not crowd out votes and heartbeats. */
+/** Small messages are limited only by count, so that large ones cannot crowd out votes and heartbeats. */
 const smallMessageBytesMax = 1024
 
 export class InboxLimit {
-  /** Of the latest messages, among which are all that still wait behind another one. */
+  /** The sizes of the latest messages, which include all those still waiting. */
   readonly #sizes: number[] = []
 
-  /** Counts a message for an inbox of this length; false if it has to be dropped. */
+  /** Returns false if the message must be dropped. */
   take(message: unknown, encodedBytes: number, inboxLength: number): boolean {
     if (inboxLength >= inboxLengthMax) return false
     const bytes = Math.max(encodedBytes, estimatedBytes(message) / expansionMax)

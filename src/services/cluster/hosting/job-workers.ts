@@ -1,4 +1,4 @@
-// Jobs that workers do, so that the page of a node stays responsive: the search for nonces. The page does all others itself.
+// Runs nonce searches in workers to keep the page responsive. All other jobs run on the main thread.
 
 import type { BlockHeader } from '../../../algorithms/blockchain/block-header.ts'
 import type { JobDefinition } from '../../../engine/core/protocol.ts'
@@ -7,7 +7,7 @@ import { loadOnce } from '../../../network/async/load-once.ts'
 const loadMiner = loadOnce(async () => (await import('../../mining/page-miner.ts')).pageMiner)
 const miningNodes = new Set<object>()
 
-/** Null if the page has to do it. Another search of the same node ends this one, which then has no result. */
+/** Returns null if the job must run on the main thread. A node's next search cancels this one, which then never resolves. */
 export function runInWorkers(
   node: object,
   job: object,
@@ -19,7 +19,7 @@ export function runInWorkers(
   return loadMiner().then(miner => miner.findNonce(node, header))
 }
 
-/** The node has crashed, or left the page. */
+/** Call this when the node crashes or is removed. */
 export function abandonJobs(node: object): void {
   if (miningNodes.delete(node)) void loadMiner().then(miner => miner.abandon(node))
 }

@@ -7,8 +7,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
 import { openDocument } from '../../../../src/services/documents/open-document.ts'
 import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
-import { isEndurance } from '../../../support/endurance.ts'
-import { historySeeds } from '../../services/cluster/random-history.ts'
+import { historySeeds, isEndurance } from '../../../support/endurance.ts'
 import { type MeetingPoint, SimulatedClass, type SimulatedPage } from './simulated-class.ts'
 
 // At its real cost, stretching the password for each join takes half of the time.

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { failureModels, methods, sourcesMax } from '../../../../src/protocols/failure-models/protocol.ts'
-import { clusterNodesMax } from '../../../../src/services/cluster/messages.ts'
+import { clusterNodesMax } from '../../../../src/services/cluster/manifest.ts'
 import { SingleNode } from '../single-node.ts'
 
 const eve = peerId('eve')

@@ -1,33 +1,68 @@
-// Acceptance suite of hosts for the live host environment, with all nodes on one page.
+// Runs the hosts' acceptance suite against the live host environment, with all nodes on one page.
 
-import { afterEach, describe, it, vi } from 'vitest'
-import { memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
-import { effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
-import { type HostFixture, hostAcceptance } from '../../engine/host/host.acceptance.ts'
-import { InMemoryPages, slowClusterStore } from './in-memory-pages.ts'
-
-const pages = new InMemoryPages()
-afterEach(() => pages.close())
+import { describe, it, onTestFinished, vi } from 'vitest'
+import { MemberList } from '../../../../src/engine/core/cluster-members.ts'
+import type { PeerId } from '../../../../src/engine/core/ids.ts'
+import type { Fault } from '../../../../src/engine/faults/fault.ts'
+import type { Cluster } from '../../../../src/engine/trace/cluster-interface.ts'
+import { TraceEventListeners } from '../../../../src/engine/trace/event-listeners.ts'
+import { liveNetwork } from '../../../../src/services/cluster/conditions.ts'
+import { LiveHostEnvironment } from '../../../../src/services/cluster/hosting/host-environment.ts'
+import { type EffectsNode, type EffectsSchema, effectsProtocol } from '../../engine/host/effects-on-request-protocol.ts'
+import { hostAcceptance } from '../../engine/host/host.acceptance.ts'
 
 describe('a live host', () => {
-  for (const { claim, run } of hostAcceptance) it(claim, () => run(live()))
+  for (const { claim, run } of hostAcceptance)
+    it(claim, async () => {
+      vi.useFakeTimers()
+      onTestFinished(() => void vi.useRealTimers())
+      const errors: string[] = []
+      await run({
+        open: async (nodes, saveMs) => openEnvironment(nodes, saveMs, error => errors.push(error.message)),
+        after: async ms => void (await vi.advanceTimersByTimeAsync(ms)),
+        reportedError: () => vi.waitUntil(() => errors[0]),
+      })
+    })
 })
 
-function live(): HostFixture {
-  const reportedErrors: string[] = []
+function openEnvironment(
+  nodes: readonly PeerId[],
+  saveMs: number,
+  report: (error: Error) => void,
+): Cluster<EffectsSchema, EffectsNode> {
+  let members = new MemberList(nodes)
+  const listeners = new TraceEventListeners<EffectsSchema>(report)
+  const environment = new LiveHostEnvironment(effectsProtocol, liveNetwork, {
+    nowUs: () => Math.round(1000 * performance.now()),
+    seed: 1,
+    firstRequestId: 1,
+    members: () => members,
+    appendToLog: event => listeners.report(event),
+    forwardMessage: () => 'gone',
+    saveDisk: () => (saveMs === 0 ? null : new Promise(resolve => setTimeout(resolve, saveMs))),
+    failed: (_, error) => report(error),
+    callbackFailed: report,
+  })
+  const apply = (fault: Fault, index: number) => {
+    if (fault.type !== 'join' && fault.type !== 'leave') return environment.applyFault(fault, index)
+    members = fault.type === 'join' ? members.with(fault.node) : members.without(fault.node)
+    if (fault.type === 'leave') environment.removeNode(fault.node)
+    environment.sendPeersToNodes(index)
+    if (fault.type === 'join') environment.startNode(fault.node, undefined, index)
+  }
+  for (const node of nodes) environment.startNode(node, undefined, null)
   return {
-    async open(members, saveMs) {
-      const store = saveMs === 0 ? memoryClusterStore() : slowClusterStore(saveMs)
-      const { cluster } = await pages.open('ann', {
-        nodes: members,
-        protocol: () => effectsProtocol,
-        store,
-        discoveryMs: 1,
-      })
-      cluster.on('warning', ({ reason }) => reportedErrors.push(reason))
-      return cluster
+    get members() {
+      return members.all
     },
-    after: ms => new Promise(resolve => setTimeout(resolve, ms)),
-    reportedError: () => vi.waitUntil(() => reportedErrors[0]),
+    livenessCore: nodes,
+    get nowMs() {
+      return environment.nowUs / 1000
+    },
+    node: node => environment.hosts.get(node)?.node,
+    isHonest: node => environment.hosts.get(node)!.isHonest,
+    request: (node, request, settled = () => {}) => environment.request(node, request, settled, null),
+    injectFault: fault => environment.injectFault(fault, index => apply(fault, index)),
+    watch: listener => listeners.add(listener),
   }
 }

@@ -1,21 +1,19 @@
-// Pages of one process that take part in a cluster, each with a room over in-memory adapters and a store of its own.
+// Pages in one process that take part in a cluster, each with its own store and a room on the in-memory network.
 
-import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { afterEach, beforeEach, vi } from 'vitest'
+import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { ProtocolSchema } from '../../../../src/engine/core/protocol.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { Room } from '../../../../src/network/room/room.ts'
-import { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
+import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
 import { type ClusterStore, memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
-import type { ClusterMessage } from '../../../../src/services/cluster/messages.ts'
-import type { ClusterRoom, RoomClusterOptions } from '../../../../src/services/cluster/options.ts'
+import { createCluster, joinCluster } from '../../../../src/services/cluster/open-cluster.ts'
+import type { ClusterOptions, RunSettings } from '../../../../src/services/cluster/options.ts'
+import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 
-type ClusterPageOptions<V extends ProtocolSchema, Node> = Pick<RoomClusterOptions<V, Node>, 'nodes' | 'protocol'> &
-  Partial<RoomClusterOptions<V, Node>>
+type PageOptions<V extends ProtocolSchema, Node> = ClusterOptions<V, Node> & RunSettings
 
-/** Overrides members of a room, to simulate faults. */
-export type RoomOverrides = (room: Room) => Partial<ClusterRoom>
-
-export interface ClusterPage<V extends ProtocolSchema, Node> {
+export interface ClusterPage<V extends ProtocolSchema = any, Node = any> {
   readonly room: Room
   readonly store: ClusterStore
   readonly cluster: RoomCluster<V, Node>
@@ -23,85 +21,74 @@ export interface ClusterPage<V extends ProtocolSchema, Node> {
 }
 
 export class InMemoryPages {
-  readonly #hub = new InMemoryNetwork()
+  readonly #network = new InMemoryNetwork()
   readonly #rooms: Room[] = []
 
-  /** Opens a page and resolves when it participates. */
+  /** The first page creates a cluster, and the others join it as its initial participants. */
+  start<V extends ProtocolSchema, Node>(
+    names: readonly string[],
+    options: PageOptions<V, Node>,
+  ): Promise<ClusterPage<V, Node>[]> {
+    const participants = names.map(peerId)
+    return Promise.all(
+      names.map((name, index) =>
+        this.open(name, { participants, ...options }, index === 0 ? createCluster : joinCluster),
+      ),
+    )
+  }
+
+  /** Opens a page, and resolves once it is in a run. */
   async open<V extends ProtocolSchema, Node>(
     name: string,
-    options: ClusterPageOptions<V, Node>,
-    overrides: RoomOverrides = () => ({}),
+    options: PageOptions<V, Node>,
+    openCluster: typeof createCluster = joinCluster,
   ): Promise<ClusterPage<V, Node>> {
     const room = this.join(name)
-    const store = options.store ?? memoryClusterStore()
-    const clusterOptions = {
-      room: Object.assign(facesOf(room), overrides(room)),
-      name: 'test',
-      config: '',
-      discoveryMs: 60,
-      ...options,
-      store,
-    }
-    const cluster = new RoomCluster<V, Node>(clusterOptions)
+    const { store = memoryClusterStore(), protocol } = options
+    const defaults = typeof protocol === 'function' ? { name: 'test' } : {}
+    const cluster = await openCluster(room, { ...defaults, ...options, store })
     const warnings: string[] = []
     cluster.on('warning', ({ subject, reason }) => warnings.push(`${subject}: ${reason}`))
-    await cluster.open()
     return { room, store, cluster, warnings }
   }
 
   /** Separates these pages from all others, until the next call. */
   cut(...names: readonly string[]): void {
-    this.#hub.partition(names.map(peerId))
+    this.#network.partition(names.map(peerId))
   }
 
-  /** Joins the room without taking part in the cluster. */
+  /** Joins the room without opening a cluster. */
   join(name: string): Room {
-    const room = new Room({ adapter: this.#hub.adapter(peerId(name)), name })
+    const room = new Room({ adapter: this.#network.adapter(peerId(name)), name })
     this.#rooms.push(room)
     return room
   }
 
   async close(): Promise<void> {
     await Promise.all(this.#rooms.splice(0).map(room => room.leave()))
+    this.cut()
   }
 }
 
-const facesOf = (room: Room): ClusterRoom => ({
-  self: room.self,
-  get peers() {
-    return room.peers
-  },
-  on: (...about) => room.on(...about),
-  channel: (...about) => room.channel(...about),
-  onLeave: handler => room.onLeave(handler),
-})
-
-/** Sends log entries this much later than they are written. */
-export const lateLog =
-  (lateMs: number): RoomOverrides =>
-  room => ({
-    channel: (name, schemas) => {
-      const channel = room.channel(name, schemas)
-      const { send } = channel
-      channel.send = async (to, message) => {
-        if ((message as ClusterMessage).type === 'logEntries') await new Promise(resolve => setTimeout(resolve, lateMs))
-        return send.call(channel, to, message)
-      }
-      return channel
-    },
+/** Runs every test in the file with fake timers, and closes its pages afterward. */
+export function pagesWithFakeTimers(): InMemoryPages {
+  const pages = new InMemoryPages()
+  beforeEach(() => void vi.useFakeTimers())
+  afterEach(async () => {
+    await advanceTimeUntilSettled(pages.close())
+    vi.useRealTimers()
   })
+  return pages
+}
 
-/** Store that takes this long for each save. */
-export function slowClusterStore(saveMs: number): ClusterStore {
-  const memory = memoryClusterStore()
+/** As in IndexedDB, a save takes effect in order and is confirmed later. */
+export function slowClusterStore(saveMs: number, memory = memoryClusterStore()): ClusterStore {
   return {
     ...memory,
-    async saveDisk(...disk) {
-      await new Promise(resolve => setTimeout(resolve, saveMs))
-      await memory.saveDisk(...disk)
-    },
+    saveDisk: (...disk) => memory.saveDisk(...disk) ?? new Promise(resolve => setTimeout(resolve, saveMs)),
   }
 }
 
-export const nodePlacementOf = ({ cluster }: ClusterPage<any, any>): string =>
-  [...cluster.participantsByNode].map(([node, participant]: [PeerId, PeerId]) => `${node}@${participant}`).join(' ')
+/** For example `n1@ann n2@bob n3@ann(bot)`. */
+export const nodePlacementOf = ({ cluster }: ClusterPage): string =>
+  cluster.nodes.map(({ id, peer, isBot }) => `${id}@${peer}${isBot ? '(bot)' : ''}`).join(' ')

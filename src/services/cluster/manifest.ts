@@ -1,0 +1,71 @@
+// A run's manifest: its identity, its configuration, and the peer that runs each node. Nothing else decides who runs a node.
+
+import { memberIds, type PeerId } from '../../engine/core/ids.ts'
+import { bool, type Infer, intBetween, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
+import { deepEqual } from '../../engine/core/state-value.ts'
+
+export const clusterNodesMax = 128
+export const runIdSchema = textOf(32)
+export const configSchema = textOf(16_384)
+/** Until the year 2200, so that a time in microseconds is a safe integer. */
+export const wallTimeMsMax = 7_258_118_400_000
+
+const manifestNode = record({ id: peer, peer, isBot: bool })
+export type ManifestNode = Infer<typeof manifestNode>
+
+export const runManifest = record({
+  id: runIdSchema,
+  /** The ID of the first run in a series of restarts. */
+  firstRunId: runIdSchema,
+  /** How many restarts came before this run. */
+  generation: uint,
+  /** The peer that started the run. It also admits latecomers. */
+  author: peer,
+  /** When all initial nodes start, by the run's clock. */
+  startMs: intBetween(0, wallTimeMsMax),
+  protocol: textOf(128),
+  config: configSchema,
+  acceptsJoins: bool,
+  /** The nodes after these were added later. */
+  initialCount: intBetween(1, clusterNodesMax),
+  nodes: list(manifestNode, clusterNodesMax),
+})
+export type RunManifest = Infer<typeof runManifest>
+
+export const isConsistent = ({ nodes, initialCount }: RunManifest): boolean =>
+  initialCount <= nodes.length && new Set(nodes.map(({ id }) => id)).size === nodes.length
+
+export const hostOf = ({ nodes }: RunManifest, node: PeerId): PeerId | undefined =>
+  nodes.find(({ id }) => id === node)?.peer
+
+export const nodesOn = ({ nodes }: RunManifest, host: PeerId): PeerId[] =>
+  nodes.filter(({ peer }) => peer === host).map(({ id }) => id)
+
+/** Gives each participant one node, in order, and deals out the remaining nodes as bots. */
+export function assignNodes(ids: readonly PeerId[], participants: readonly PeerId[], fallback: PeerId): ManifestNode[] {
+  return ids.map((id, index) => ({
+    id,
+    peer: participants[index % participants.length] ?? fallback,
+    isBot: index >= participants.length,
+  }))
+}
+
+/** Adds a latecomer's own node, or a bot with the given name. */
+export function withNode(manifest: RunManifest, peer: PeerId, bot: PeerId | null): RunManifest {
+  const id = bot ?? memberIds(clusterNodesMax).find(id => hostOf(manifest, id) === undefined)!
+  return { ...manifest, nodes: [...manifest.nodes, { id, peer, isBot: bot !== null }] }
+}
+
+/** The only way a manifest can change is by gaining nodes at its end. */
+export const isExtensionOf = (next: RunManifest, current: RunManifest): boolean =>
+  next.nodes.length > current.nodes.length &&
+  deepEqual({ ...next, nodes: next.nodes.slice(0, current.nodes.length) }, current)
+
+/** Negative if `left` takes precedence: the run that was restarted more often, or else the older one. */
+export const compareRuns = (left: RunManifest, right: RunManifest): number =>
+  right.generation - left.generation ||
+  left.startMs - right.startMs ||
+  (left.id === right.id ? right.nodes.length - left.nodes.length : left.id < right.id ? -1 : 1)
+
+export const isRestartOf = (next: RunManifest, current: RunManifest): boolean =>
+  next.firstRunId === current.firstRunId && next.generation > current.generation

@@ -1,0 +1,183 @@
+// Finds the runs of one cluster name among the room's records, decides which to follow, and starts new ones.
+
+import { memberIds, type PeerId } from '../../engine/core/ids.ts'
+import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
+import { sleep, waitAtMost } from '../../network/async/sleep.ts'
+import { randomId } from '../../network/identity/random-id.ts'
+import { RequestError } from '../../network/messaging/request-response.ts'
+import { SynchronizedClock, synchronizeClock } from './clock.ts'
+import {
+  assignNodes,
+  clusterNodesMax,
+  compareRuns,
+  isConsistent,
+  isExtensionOf,
+  isRestartOf,
+  nodesOn,
+  type RunManifest,
+  runManifest,
+} from './manifest.ts'
+import type { ClusterChannel, ClusterRequest } from './messages.ts'
+import { ClusterError, type ClusterOptions, type ClusterRoom, type RunSettings } from './options.ts'
+
+/** Time for a manifest to reach every peer and its disk, so that all nodes can start at the same instant. */
+export const startDelayMs = 300
+const prepareRetryMs = 200
+const clockTimeoutMs = 3000
+
+type PrepareRequest = Extract<ClusterRequest, { type: 'prepare' }>
+
+export interface RunDirectoryOptions<V extends ProtocolSchema, Node> extends ClusterOptions<V, Node> {
+  readonly room: ClusterRoom
+  readonly name: string
+  readonly channel: ClusterChannel
+  /** A throwaway run gives way to an unrelated run that takes precedence, and loses its data. */
+  readonly isThrowaway: boolean
+}
+
+export class RunDirectory<V extends ProtocolSchema, Node> {
+  /** The clock of the run that this peer follows. A run that it starts uses the same clock. */
+  clock = new SynchronizedClock()
+  readonly records
+  readonly #options: RunDirectoryOptions<V, Node>
+  /** Runs whose protocol or configuration this peer does not support. */
+  readonly #unsupported = new Set<string>()
+  #prepared: { readonly runId: string; readonly clock: SynchronizedClock } | null = null
+
+  constructor(options: RunDirectoryOptions<V, Node>) {
+    this.#options = options
+    this.records = options.room.records(`run ${options.name}`, runManifest)
+  }
+
+  /** The published manifests that this peer could follow, in order of precedence. */
+  get manifests(): RunManifest[] {
+    return [...this.records.all]
+      .filter(([publisher, manifest]) => this.mayStart(publisher) && this.isEligible(manifest))
+      .map(([, manifest]) => manifest)
+      .sort(compareRuns)
+  }
+
+  mayStart(peer: PeerId): boolean {
+    return this.#options.permissions?.mayStart?.(peer) ?? true
+  }
+
+  isEligible(manifest: RunManifest): boolean {
+    const { runId = manifest.id } = this.#options
+    return manifest.id === runId && isConsistent(manifest) && !this.#unsupported.has(manifest.id)
+  }
+
+  /** The manifest to follow instead of `current`, if any. Unless it is throwaway, only a restart ends a run. */
+  successorOf(current: RunManifest | null): RunManifest | undefined {
+    const { manifests } = this
+    const { room, isThrowaway } = this.#options
+    if (current === null)
+      return (isThrowaway ? undefined : manifests.find(run => nodesOn(run, room.self).length > 0)) ?? manifests[0]
+    return manifests.find(next => {
+      if (next.id === current.id) return isExtensionOf(next, current)
+      return isThrowaway ? compareRuns(next, current) < 0 : isRestartOf(next, current)
+    })
+  }
+
+  /** Records live in memory, so after every tab has been closed, the first to return publishes its saved manifest. */
+  keepPublished(current: RunManifest): void {
+    const isPublished = this.manifests.some(
+      ({ id, nodes }) => id === current.id && nodes.length >= current.nodes.length,
+    )
+    if (!isPublished && this.mayStart(this.#options.room.self)) this.records.publish(current)
+  }
+
+  /** Throws if the run is not supported, and ignores it from then on. */
+  protocolOf({ id, protocol, config, initialCount }: RunManifest): Protocol<V, Node> {
+    try {
+      return this.#buildProtocol(config, initialCount, protocol)
+    } catch (error) {
+      this.#unsupported.add(id)
+      throw error
+    }
+  }
+
+  /** Synchronizes with a peer that knows the run's time. If none answers, the wall clock has to do. */
+  async clockOf({ id, author, nodes, startMs }: RunManifest): Promise<SynchronizedClock> {
+    if (this.#prepared?.runId === id) return this.#prepared.clock
+    const { peers } = this.#options.room
+    const sources = [...new Set([author, ...nodes.map(({ peer }) => peer)])].filter(peer => peers.has(peer))
+    const clock = Promise.any(sources.slice(0, 3).map(peer => this.#synchronizeWith(peer)))
+    return await clock.catch(() => new SynchronizedClock(Math.max(Date.now(), startMs)))
+  }
+
+  /** Gets ready for a run that another peer is about to start. Throws if this peer cannot take part. */
+  async prepare(from: PeerId, { runId, config, nodeCount, protocol }: PrepareRequest): Promise<void> {
+    if (!this.mayStart(from) || runId !== (this.#options.runId ?? runId))
+      throw new RequestError('refused', 'this peer does not follow that run')
+    this.#buildProtocol(config, nodeCount, protocol)
+    this.#prepared = { runId, clock: await this.#synchronizeWith(from) }
+  }
+
+  /** Gets the participants ready, and returns an unpublished manifest for those that were ready in time. */
+  async propose(settings: RunSettings, previous: RunManifest | null): Promise<RunManifest> {
+    const { room, runId = randomId(), isClient } = this.#options
+    const { config = '', acceptsJoins = false, participants = [room.self, ...room.peers.keys()] } = settings
+    if (!this.mayStart(room.self)) throw new ClusterError('This peer does not have permission to start a run.')
+    const { clock } = this
+    const nodeCount = nodeIdsFor(settings, participants.length).length
+    const protocol = this.#buildProtocol(config, nodeCount).name
+    const ready = await this.#gather(participants, { type: 'prepare', runId, config, nodeCount, protocol }, settings)
+    const hosts = [...new Set(participants)].filter(peer => (peer === room.self ? !isClient : ready.has(peer)))
+    const nodes = assignNodes(nodeIdsFor(settings, hosts.length), hosts, room.self)
+    this.#buildProtocol(config, nodes.length)
+    this.#prepared = { runId, clock }
+    return {
+      id: runId,
+      firstRunId: previous?.firstRunId ?? runId,
+      generation: previous === null ? 0 : previous.generation + 1,
+      author: room.self,
+      startMs: Math.floor(clock.nowUs / 1000) + (ready.size === 0 ? 0 : startDelayMs),
+      protocol,
+      config,
+      acceptsJoins,
+      initialCount: nodes.length,
+      nodes,
+    }
+  }
+
+  /** Returns the peers that are ready and want a node. Named participants are retried: they may still be loading. */
+  async #gather(peers: readonly PeerId[], request: PrepareRequest, settings: RunSettings): Promise<Set<PeerId>> {
+    const { room, channel } = this.#options
+    const { readyTimeoutMs: timeoutMs = 5000, participants } = settings
+    const ready = new Set<PeerId>()
+    let isOver = false
+    const ask = async (peer: PeerId) => {
+      while (!isOver) {
+        const response = await channel.request(peer, request, { timeoutMs }).catch(() => null)
+        if (response?.type === 'prepared' && response.wantsNode) ready.add(peer)
+        if (response !== null || participants === undefined) return
+        await sleep(prepareRetryMs)
+      }
+    }
+    await waitAtMost(timeoutMs, Promise.all(peers.filter(peer => peer !== room.self).map(ask)))
+    isOver = true
+    return ready
+  }
+
+  #buildProtocol(config: string, nodeCount: number, expectedName?: string): Protocol<V, Node> {
+    const { protocol: source, name } = this.#options
+    const protocol = typeof source === 'function' ? source(config, nodeCount) : source
+    if (expectedName === undefined || expectedName === protocol.name) return protocol
+    throw new ClusterError(`The cluster "${name}" runs ${expectedName}, not ${protocol.name}. Use a different name.`)
+  }
+
+  #synchronizeWith(peer: PeerId): Promise<SynchronizedClock> {
+    return synchronizeClock(async () => {
+      const response = await this.#options.channel.request(peer, { type: 'time' }, { timeoutMs: clockTimeoutMs })
+      if (response.type !== 'time') throw new RequestError('unknown', `${peer} did not answer with its time`)
+      return response.nowUs
+    })
+  }
+}
+
+function nodeIdsFor({ nodes }: RunSettings, participantCount: number): readonly PeerId[] {
+  const capped = Math.min(participantCount, clusterNodesMax)
+  const ids = memberIds(typeof nodes === 'function' ? nodes(capped) : (nodes ?? Math.max(3, capped)))
+  if (ids.length >= 1 && ids.length <= clusterNodesMax && new Set(ids).size === ids.length) return ids
+  throw new ClusterError(`A cluster needs 1 to ${clusterNodesMax} nodes with distinct names.`)
+}

@@ -1,0 +1,175 @@
+// Keeps this peer in the right run: resumes the saved one, follows manifests and shared faults, and admits latecomers.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { ProtocolSchema } from '../../engine/core/protocol.ts'
+import { record } from '../../engine/core/schema.ts'
+import type { Fault } from '../../engine/faults/fault.ts'
+import { sleep } from '../../network/async/sleep.ts'
+import { SynchronizedClock } from './clock.ts'
+import { compareVersions, faultsBetween, runConditions, withFault } from './conditions.ts'
+import type { ClusterStore } from './hosting/durable-store.ts'
+import { clusterNodesMax, hostOf, nodesOn, type RunManifest, runIdSchema, withNode } from './manifest.ts'
+import type { NodeMessage } from './messages.ts'
+import { Run, type RunOptions } from './run.ts'
+import { RunDirectory, type RunDirectoryOptions, startDelayMs } from './run-directory.ts'
+import { RunStore, type SavedRun } from './saved-run.ts'
+
+/** A message can overtake the manifest that introduces its run or its sender. It is held this long. */
+const earlyMessageMs = 5000
+const earlyMessagesMax = 1000
+const earlyBytesMax = 4 * 2 ** 20
+
+export const conditionsRecord = record({ runId: runIdSchema, conditions: runConditions })
+
+export interface RunFollowerOptions<V extends ProtocolSchema, Node>
+  extends RunDirectoryOptions<V, Node>,
+    Pick<RunOptions<V, Node>, 'isInRoom' | 'onEvent' | 'warn'> {
+  readonly store: ClusterStore
+  /** Called after this peer has switched to another run, and whenever its run may have changed. */
+  readonly changed: () => void
+  /** A run could not be followed, because it is not supported or the store failed. */
+  readonly failed: (error: Error) => void
+}
+
+export class RunFollower<V extends ProtocolSchema, Node> {
+  readonly directory: RunDirectory<V, Node>
+  run: Run<V, Node> | null = null
+  readonly #options: RunFollowerOptions<V, Node>
+  readonly #store: RunStore
+  readonly #conditions
+  readonly #unsubscribe: (() => void)[]
+  #earlyMessages: { readonly peer: PeerId; readonly message: NodeMessage; readonly untilMs: number }[] = []
+  /** Changes of the run involve the disk, so they take turns. */
+  #queue = Promise.resolve()
+  #isClosed = false
+
+  constructor(options: RunFollowerOptions<V, Node>) {
+    this.#options = options
+    this.#store = new RunStore(options.store, options.name)
+    this.directory = new RunDirectory(options)
+    this.#conditions = options.room.records(`faults ${options.name}`, conditionsRecord)
+    this.#unsubscribe = [
+      this.directory.records.subscribe(() => void this.refresh()),
+      this.#conditions.subscribe(() => void this.refresh()),
+    ]
+    void this.#enqueue(() => this.#resume())
+  }
+
+  /** Catches up with the room's records. */
+  refresh(): Promise<void> {
+    return this.#enqueue(async () => {
+      const next = () => this.directory.successorOf(this.run?.manifest ?? null)
+      for (let manifest = next(); manifest !== undefined && !this.#isClosed; manifest = next())
+        await (manifest.id === this.run?.manifest.id ? this.#extend(this.run, manifest) : this.#switchTo(manifest))
+      if (this.run === null || this.#isClosed) return
+      this.directory.keepPublished(this.run.manifest)
+      this.#update(this.run, this.run.manifest)
+    })
+  }
+
+  /** Adds a node on the peer, if this peer is the run's author and the rules allow it. */
+  admit(peer: PeerId, bot: PeerId | null): Promise<void> {
+    return this.#enqueue(async () => {
+      const { room, permissions } = this.#options
+      if (this.run?.manifest.author !== room.self) return
+      const { manifest } = this.run
+      const isAllowed =
+        bot === null
+          ? manifest.acceptsJoins && nodesOn(manifest, peer).length === 0 && permissions?.mayJoin?.(peer) !== false
+          : hostOf(manifest, bot) === undefined && permissions?.mayInject?.(peer, { type: 'join', node: bot }) !== false
+      if (!isAllowed || manifest.nodes.length >= clusterNodesMax) return
+      // Saved before it is published, so that the author cannot give the same node to somebody else after a reload.
+      await this.#extend(this.run, withNode(manifest, peer, bot))
+      void this.refresh()
+    })
+  }
+
+  /** Throws if the conditions would become too large. */
+  injectSharedFault(run: Run<V, Node>, fault: Fault): void {
+    const conditions = runConditions.check(withFault(run.conditions, fault, this.#options.room.self), 'faults')
+    this.#conditions.publish({ runId: run.manifest.id, conditions })
+    this.#update(run, run.manifest)
+  }
+
+  receive(peer: PeerId, message: NodeMessage): void {
+    if (this.run?.receive(peer, message) || this.#earlyMessages.length >= earlyMessagesMax) return
+    const bytes = this.#earlyMessages.reduce((sum, { message }) => sum + message.bytes.length, message.bytes.length)
+    if (bytes <= earlyBytesMax) this.#earlyMessages.push({ peer, message, untilMs: performance.now() + earlyMessageMs })
+  }
+
+  close(): void {
+    this.#isClosed = true
+    for (const unsubscribe of this.#unsubscribe) unsubscribe()
+    this.run?.close()
+  }
+
+  #enqueue(task: () => Promise<void>): Promise<void> {
+    this.#queue = this.#queue.then(() => (this.#isClosed ? undefined : task())).catch(this.#options.failed)
+    return this.#queue
+  }
+
+  async #resume(): Promise<void> {
+    const saved = await this.#store.load()
+    if (saved === null || !this.directory.isEligible(saved.manifest)) return
+    const successor = this.directory.successorOf(saved.manifest)
+    if (successor !== undefined && successor.id !== saved.manifest.id) return await this.#switchTo(successor)
+    try {
+      this.directory.protocolOf(saved.manifest)
+    } catch (error) {
+      return this.#options.warn('saved run', (error as Error).message)
+    }
+    this.#start(saved.manifest, new SynchronizedClock(Date.now() + saved.clockOffsetMs), saved.disks)
+  }
+
+  async #switchTo(manifest: RunManifest): Promise<void> {
+    this.directory.protocolOf(manifest)
+    const clock = await this.directory.clockOf(manifest)
+    if (this.#isClosed) return
+    this.run?.close() // before its disks are deleted
+    await this.#store.begin({ manifest, clockOffsetMs: clock.offsetMs })
+    const waitMs = manifest.startMs - clock.nowUs / 1000
+    if (waitMs > 0) await sleep(Math.min(waitMs, startDelayMs))
+    this.#start(manifest, clock)
+  }
+
+  #start(manifest: RunManifest, clock: SynchronizedClock, disks?: SavedRun['disks']): void {
+    if (this.#isClosed) return
+    const { room, channel, isInRoom, onEvent, warn } = this.#options
+    const protocol = this.directory.protocolOf(manifest)
+    const store = this.#store
+    this.directory.clock = clock
+    this.run = new Run({ self: room.self, manifest, protocol, clock, channel, store, isInRoom, onEvent, warn })
+    this.#update(this.run, manifest, disks)
+  }
+
+  async #extend(run: Run<V, Node>, manifest: RunManifest): Promise<void> {
+    await this.#store.update({ manifest, clockOffsetMs: run.options.clock.offsetMs })
+    this.#update(run, manifest)
+  }
+
+  #update(run: Run<V, Node>, manifest: RunManifest, disks?: SavedRun['disks']): void {
+    if (run.isClosed) return
+    const conditions = this.#latestConditions(run)
+    if (manifest !== run.manifest || conditions !== run.conditions || !run.hasStarted)
+      run.update(manifest, conditions, disks)
+    this.#earlyMessages = this.#earlyMessages.filter(
+      ({ peer, message, untilMs }) => performance.now() < untilMs && !run.receive(peer, message),
+    )
+    this.#options.changed()
+  }
+
+  /** Each version includes the faults of its predecessors, so its author needs permission only for what it changes. */
+  #latestConditions({ manifest, conditions }: Run<V, Node>) {
+    const { permissions } = this.#options
+    return [...this.#conditions.all]
+      .filter(([author, record]) => record.runId === manifest.id && record.conditions.author === author)
+      .map(([, record]) => record.conditions)
+      .sort(compareVersions)
+      .reduce((current, next) => {
+        const isAllowed = (fault: Fault) => permissions?.mayInject?.(next.author, fault) ?? true
+        if (compareVersions(next, current) <= 0) return current
+        const faults = faultsBetween(current, next)
+        return (faults.length === 0 ? isAllowed({ type: 'heal' }) : faults.every(isAllowed)) ? next : current
+      }, conditions)
+  }
+}

@@ -1,0 +1,201 @@
+// One run on one peer: hosts the nodes that the manifest gives this peer, and exchanges their messages with the others.
+
+import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
+import { MemberList } from '../../engine/core/cluster-members.ts'
+import {
+  decodeMessage,
+  decodeOwnDisk,
+  encode,
+  encodedLength,
+  messageBytesMaxOf,
+  schemasOf,
+  validationError,
+} from '../../engine/core/codec.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Durable, Message, Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
+import type { Fault } from '../../engine/faults/fault.ts'
+import type { TraceEvent } from '../../engine/trace/event.ts'
+import { randomInteger } from '../../network/identity/random-id.ts'
+import type { SynchronizedClock } from './clock.ts'
+import { faultsBetween, initialConditions, liveNetwork, type RunConditions } from './conditions.ts'
+import { type ForwardingResult, LiveHostEnvironment } from './hosting/host-environment.ts'
+import { hostOf, nodesOn, type RunManifest } from './manifest.ts'
+import type { ClusterChannel, NodeMessage } from './messages.ts'
+import type { Warn } from './options.ts'
+import { Outbox } from './outbox.ts'
+import { EventLog } from './recording/event-log.ts'
+import { checkpointOf, encodeConditions, encodeEvent } from './recording/log-entry.ts'
+import type { RunStore } from './saved-run.ts'
+
+export interface RunOptions<V extends ProtocolSchema, Node> {
+  readonly self: PeerId
+  readonly manifest: RunManifest
+  readonly protocol: Protocol<V, Node>
+  readonly clock: SynchronizedClock
+  readonly channel: ClusterChannel
+  readonly store: RunStore
+  readonly isInRoom: (peer: PeerId) => boolean
+  readonly onEvent: (event: TraceEvent<V>) => void
+  readonly warn: Warn
+}
+
+export class Run<V extends ProtocolSchema = any, Node = any> {
+  readonly options: RunOptions<V, Node>
+  readonly initialMembers: readonly PeerId[]
+  readonly environment: LiveHostEnvironment<V, Node>
+  readonly log: EventLog
+  manifest: RunManifest
+  conditions = initialConditions
+  members: MemberList
+  hasStarted = false
+  isClosed = false
+  readonly #outboxes = new Map<PeerId, Outbox>()
+
+  constructor(options: RunOptions<V, Node>) {
+    const { manifest, protocol, clock, warn } = options
+    this.options = options
+    this.manifest = manifest
+    this.initialMembers = manifest.nodes.slice(0, manifest.initialCount).map(({ id }) => id)
+    this.members = new MemberList(this.initialMembers)
+    // Event IDs count up from a random point, which makes them unique across peers and reloads.
+    const firstId = randomInteger(20) * 2 ** 32 + randomInteger(32) + 1
+    this.log = new EventLog({ id: firstId, nowMs: () => this.nowMs, checkpoint: () => this.#checkpoint() })
+    this.environment = new LiveHostEnvironment(protocol, liveNetwork, {
+      nowUs: () => Math.max(0, clock.nowUs - manifest.startMs * 1000),
+      seed: randomInteger(32),
+      firstRequestId: firstId,
+      firstLogIndex: firstId,
+      members: () => this.members,
+      appendToLog: event => {
+        this.log.append(encodeEvent(event))
+        options.onEvent(event)
+      },
+      isSendable: (from, message) => this.#isSendable(from, message),
+      forwardMessage: (from, to, message, cause) => this.#forward(from, to, message, cause),
+      saveDisk: (node, durable) => this.#saveDisk(node, durable),
+      failed: (node, error) => warn(node, error.message),
+      callbackFailed: error => warn('client', error.message),
+    })
+  }
+
+  get nowMs(): number {
+    return this.environment.nowUs / 1000
+  }
+
+  /**
+   * Brings the hosted nodes and the network in line with the manifest and the conditions. `disks` holds what the nodes
+   * saved before a reload.
+   */
+  update(manifest: RunManifest, conditions: RunConditions, disks?: ReadonlyMap<PeerId, Uint8Array | null>): void {
+    const { environment, options } = this
+    const faults = faultsBetween(this.conditions, conditions)
+    const formerMembers = this.members.all
+    const members = manifest.nodes.map(({ id }) => id).filter(node => !conditions.removed.includes(node))
+    this.manifest = manifest
+    this.conditions = conditions
+    this.hasStarted = true
+    this.members = new MemberList(members, this.initialMembers)
+    if (faults.length > 0) this.log.append(this.#conditionsEntry())
+    for (const fault of faults) if (!('node' in fault)) environment.applyFault(fault, environment.latestLogIndex)
+    const ownNodes = nodesOn(manifest, options.self)
+    for (const node of ownNodes.filter(node => !members.includes(node) && formerMembers.includes(node))) {
+      environment.removeNode(node)
+      this.#saveDisk(node, undefined)?.catch(error => options.warn(node, error.message))
+    }
+    if (members.join() !== formerMembers.join()) environment.sendPeersToNodes(null)
+    for (const node of ownNodes)
+      if (this.members.indexOf(node) >= 0 && !environment.hosts.has(node))
+        this.#startNode(node, disks?.get(node) ?? null)
+  }
+
+  /** Injects a fault into a node that this peer runs. */
+  injectFault(fault: Fault): void {
+    if (!('node' in fault) || !this.environment.hosts.has(fault.node)) return
+    this.environment.injectFault(fault, index => this.environment.applyFault(fault, index))
+  }
+
+  /** Returns false unless the manifest says that `peer` runs the sending node. */
+  receive(peer: PeerId, { runId, from, to, bytes, cause }: NodeMessage): boolean {
+    if (runId !== this.manifest.id || hostOf(this.manifest, from) !== peer) return false
+    if (!this.environment.hosts.has(to)) return true
+    try {
+      this.environment.deliverMessage(from, to, decodeMessage(this.options.protocol.schema, bytes), cause)
+    } catch (error) {
+      if (!(error instanceof MalformedError)) throw error
+      this.options.warn(from, error.message)
+    }
+    return true
+  }
+
+  /** Crashes the nodes, and sends the end of the log to the peers that are recording it. */
+  close(): void {
+    if (this.isClosed) return
+    this.isClosed = true
+    const { environment, options, manifest } = this
+    for (const [node, { isUp }] of environment.hosts)
+      if (isUp)
+        environment.recordTraceEvent({ type: 'fault', fault: { type: 'crash', node, disk: 'synced' }, cause: null })
+    environment.close()
+    for (const [reader, batch] of this.log.close())
+      options.channel.send(reader, { type: 'lastEntries', runId: manifest.id, ...batch }).catch(() => {})
+  }
+
+  #startNode(node: PeerId, disk: Uint8Array | null): void {
+    const { protocol, warn } = this.options
+    try {
+      const durable = disk === null ? undefined : decodeOwnDisk(schemasOf(protocol.schema).durable, disk, 'disk')
+      this.environment.startNode(node, durable, null)
+    } catch (error) {
+      if (!(error instanceof MalformedError)) throw error
+      // Starting with an empty disk would break the promises that the node has made.
+      warn(node, `its disk is unreadable, so it stays down: ${error.message}`)
+    }
+  }
+
+  #saveDisk(node: PeerId, durable: Durable<V> | undefined): Promise<void> | null {
+    const { store, protocol } = this.options
+    const disk = durable === undefined ? null : encode(schemasOf(protocol.schema).durable, durable)
+    return store.saveDisk(this.manifest.id, node, disk)
+  }
+
+  #isSendable(from: PeerId, message: Message<V>): boolean {
+    const { protocol, warn } = this.options
+    const schema = schemasOf(protocol.schema).message
+    const problem = validationError(() => {
+      const bytesMax = messageBytesMaxOf(protocol.schema, schema.check(message, 'message').type)
+      if (encodedLength(schema, message) > bytesMax)
+        throw new MalformedError(`message: expected at most ${bytesMax} bytes`)
+    })
+    if (problem !== null) warn(from, problem)
+    return problem === null
+  }
+
+  #forward(from: PeerId, to: PeerId, message: Message<V>, cause: number): ForwardingResult {
+    const { channel, protocol, isInRoom } = this.options
+    const peer = hostOf(this.manifest, to)
+    if (peer === undefined || this.members.indexOf(to) < 0 || !isInRoom(peer)) return 'gone'
+    const outbox = this.#outboxes.get(peer) ?? new Outbox(channel, peer)
+    this.#outboxes.set(peer, outbox)
+    const bytes = encode(schemasOf(protocol.schema).message, message)
+    return outbox.send({ runId: this.manifest.id, from, to, bytes, cause }) ? 'sent' : 'loss'
+  }
+
+  #conditionsEntry(): string {
+    return encodeConditions(this.conditions, this.environment.latestLogIndex, this.nowMs)
+  }
+
+  #checkpoint(): string[] {
+    const { hosts } = this.environment
+    const events = [...hosts.values()].flatMap(host =>
+      checkpointOf<V>(host.peer, {
+        state: host.node,
+        durable: host.disk.durable,
+        ...host.contextState,
+        isPaused: host.isPaused,
+        byzantineActions: host.byzantineActions,
+      }),
+    )
+    const atMs = this.nowMs
+    return [this.#conditionsEntry(), ...events.map(event => encodeEvent({ ...event, index: 0, atMs } as TraceEvent))]
+  }
+}
