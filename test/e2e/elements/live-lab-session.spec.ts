@@ -154,7 +154,7 @@ test('loyal Byzantine generals in two tabs are not reported as broken, even if m
   await ann.getByRole('button', { name: 'Restart for everyone…' }).press('Enter')
   await ann.getByRole('button', { name: 'Restart for all 2 participants' }).press('Enter')
   await expect(ann.locator('p.verdict')).toHaveText('The run broke an assumption of the protocol', { timeout: 15_000 })
-  await expect(ann.locator('.broken-properties')).toContainText('The protocol assumes synchronous rounds of 1,000 ms')
+  await expect(ann.locator('.broken-properties')).toContainText('synchronous rounds of 1000 ms, but a message from n1')
 })
 
 test('a restart is for everyone, with another set-up, and each page keeps the recording of the previous run', async ({

@@ -70,6 +70,8 @@ describe('a violation is reported', () => {
     const [{ cluster }, bob] = await openBoth()
     const run = follow(cluster)
     await keep(cluster, n2)
+    await settled(bob.cluster.close()) // As a page does when it is unloaded.
+    await vi.advanceTimersByTimeAsync(10)
     await settled(bob.room.leave())
     await settled(open('bob', { store: bob.store }))
     await vi.advanceTimersByTimeAsync(1000)
