@@ -167,9 +167,9 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
 
   /** The clients that would get a node in the next run, which may include this peer. */
   get waitingPeers(): readonly PeerId[] {
-    return [this.self, ...this.otherParticipants].filter(
-      peer => this.#statuses.get(peer)?.wantsNode && nodesOn(this.manifest, peer).length === 0,
-    )
+    const others = this.otherParticipants.filter(peer => this.#statuses.get(peer)!.wantsNode)
+    const candidates = this.#options.isClient ? others : [this.self, ...others]
+    return candidates.filter(peer => nodesOn(this.manifest, peer).length === 0)
   }
 
   /** Whether enough nodes are reachable. Injected faults do not count, since they can be undone without a restart. */
@@ -268,6 +268,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     if (this.#follower.run?.manifest.id !== previous?.id) return
     directory.records.publish(manifest)
     await this.#follower.refresh()
+    if (this.#follower.run?.isClosed !== false) throw new ClusterError('The run could not be saved or was closed.')
   }
 
   async #answer(request: ClusterRequest, { from, signal }: RequestContext): Promise<ClusterResponse> {

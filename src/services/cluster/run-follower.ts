@@ -132,14 +132,14 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#start(manifest, clock)
   }
 
-  #start(manifest: RunManifest, clock: SynchronizedClock, disks?: SavedRun['disks']): void {
+  #start(manifest: RunManifest, clock: SynchronizedClock, disks: SavedRun['disks'] = new Map()): void {
     if (this.#isClosed) return
     const { room, channel, isInRoom, onEvent, warn } = this.#options
     const protocol = this.directory.protocolOf(manifest)
     const store = this.#store
     this.directory.clock = clock
-    this.run = new Run({ self: room.self, manifest, protocol, clock, channel, store, isInRoom, onEvent, warn })
-    this.#update(this.run, manifest, disks)
+    this.run = new Run({ self: room.self, manifest, protocol, clock, channel, store, isInRoom, onEvent, warn }, disks)
+    this.#update(this.run, manifest)
   }
 
   async #extend(run: Run<V, Node>, manifest: RunManifest): Promise<void> {
@@ -147,11 +147,10 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#update(run, manifest)
   }
 
-  #update(run: Run<V, Node>, manifest: RunManifest, disks?: SavedRun['disks']): void {
+  #update(run: Run<V, Node>, manifest: RunManifest): void {
     if (run.isClosed) return
     const conditions = this.#latestConditions(run)
-    if (manifest !== run.manifest || conditions !== run.conditions || !run.hasStarted)
-      run.update(manifest, conditions, disks)
+    if (manifest !== run.manifest || conditions !== run.conditions || !run.hasStarted) run.update(manifest, conditions)
     this.#earlyMessages = this.#earlyMessages.filter(
       ({ peer, message, untilMs }) => performance.now() < untilMs && !run.receive(peer, message),
     )

@@ -25,7 +25,7 @@ import type { Warn } from './options.ts'
 import { Outbox } from './outbox.ts'
 import { EventLog } from './recording/event-log.ts'
 import { checkpointOf, encodeConditions, encodeEvent } from './recording/log-entry.ts'
-import type { RunStore } from './saved-run.ts'
+import type { RunStore, SavedRun } from './saved-run.ts'
 
 export interface RunOptions<V extends ProtocolSchema, Node> {
   readonly self: PeerId
@@ -50,8 +50,11 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   hasStarted = false
   isClosed = false
   readonly #outboxes = new Map<PeerId, Outbox>()
+  /** What the nodes saved before a reload, until they have started from it. */
+  readonly #unreadDisks: Map<PeerId, Uint8Array | null>
 
-  constructor(options: RunOptions<V, Node>) {
+  constructor(options: RunOptions<V, Node>, disks: SavedRun['disks']) {
+    this.#unreadDisks = new Map(disks)
     const { manifest, protocol, clock, warn } = options
     this.options = options
     this.manifest = manifest
@@ -82,14 +85,11 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     return this.environment.nowUs / 1000
   }
 
-  /**
-   * Brings the hosted nodes and the network in line with the manifest and the conditions. `disks` holds what the nodes
-   * saved before a reload.
-   */
-  update(manifest: RunManifest, conditions: RunConditions, disks?: ReadonlyMap<PeerId, Uint8Array | null>): void {
+  /** Brings the hosted nodes and the network in line with the manifest and the conditions. */
+  update(manifest: RunManifest, conditions: RunConditions): void {
     const { environment, options } = this
     const faults = faultsBetween(this.conditions, conditions)
-    const formerMembers = this.members.all
+    const [formerMembers, formerlyRemoved] = [this.members.all, this.conditions.removed]
     const members = manifest.nodes.map(({ id }) => id).filter(node => !conditions.removed.includes(node))
     this.manifest = manifest
     this.conditions = conditions
@@ -98,14 +98,15 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     if (faults.length > 0) this.log.append(this.#conditionsEntry())
     for (const fault of faults) if (!('node' in fault)) environment.applyFault(fault, environment.latestLogIndex)
     const ownNodes = nodesOn(manifest, options.self)
-    for (const node of ownNodes.filter(node => !members.includes(node) && formerMembers.includes(node))) {
-      environment.removeNode(node)
-      this.#saveDisk(node, undefined)?.catch(error => options.warn(node, error.message))
-    }
+    for (const node of ownNodes) if (!members.includes(node)) environment.removeNode(node)
     if (members.join() !== formerMembers.join()) environment.sendPeersToNodes(null)
-    for (const node of ownNodes)
-      if (this.members.indexOf(node) >= 0 && !environment.hosts.has(node))
-        this.#startNode(node, disks?.get(node) ?? null)
+    for (const node of ownNodes) {
+      if (this.members.indexOf(node) < 0 || environment.hosts.has(node)) continue
+      // As in the simulator, a node that left comes back as a new machine.
+      if (formerlyRemoved.includes(node))
+        this.#saveDisk(node, undefined)?.catch(error => options.warn(node, error.message))
+      this.#startNode(node)
+    }
   }
 
   /** Injects a fault into a node that this peer runs. */
@@ -140,10 +141,12 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
       options.channel.send(reader, { type: 'lastEntries', runId: manifest.id, ...batch }).catch(() => {})
   }
 
-  #startNode(node: PeerId, disk: Uint8Array | null): void {
+  #startNode(node: PeerId): void {
     const { protocol, warn } = this.options
+    const disk = this.#unreadDisks.get(node) ?? null
     try {
       const durable = disk === null ? undefined : decodeOwnDisk(schemasOf(protocol.schema).durable, disk, 'disk')
+      this.#unreadDisks.delete(node)
       this.environment.startNode(node, durable, null)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
@@ -154,6 +157,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
 
   #saveDisk(node: PeerId, durable: Durable<V> | undefined): Promise<void> | null {
     const { store, protocol } = this.options
+    this.#unreadDisks.delete(node)
     const disk = durable === undefined ? null : encode(schemasOf(protocol.schema).durable, durable)
     return store.saveDisk(this.manifest.id, node, disk)
   }

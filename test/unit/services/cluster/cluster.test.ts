@@ -126,7 +126,7 @@ describe('runs that were created separately', () => {
   it('both keep their data, and report the conflict', async () => {
     const { zed, events } = await meet(createCluster)
     expect(events).toEqual(['conflict by ann', 'conflict by zed'])
-    expect(zed.cluster.node(n1).total).toBe(5)
+    expect(zed.cluster.node(n1)!.total).toBe(5)
   })
 
   it('give way to the older one if they are throwaway', async () => {
@@ -243,6 +243,7 @@ describe('a peer that leaves', () => {
     await settle(ann.room.leave())
     await ann.store.saveDisk(effectsProtocol.name, ann.cluster.manifest.id, peerId('node n1'), Uint8Array.of(255))
     const { cluster } = await settle(pages.open('ann', { ...options, store: ann.store }))
+    cluster.injectFault({ type: 'cut', from: n2, to: n3 })
     expect([cluster.node(n1), cluster.node(n2)?.total]).toEqual([undefined, 0])
   })
 

@@ -1,11 +1,12 @@
 // Recording a live cluster: merging the peers' logs, and sliding the windows over them.
 
 import { describe, expect, it, vi } from 'vitest'
-import { memberIds, type PeerId } from '../../../../src/engine/core/ids.ts'
+import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import type { AnyProtocol } from '../../../../src/engine/core/protocol.ts'
 import type { Fault } from '../../../../src/engine/faults/fault.ts'
 import { ClusterReplayer } from '../../../../src/engine/trace/cluster-replayer.ts'
 import { traceEventValidator } from '../../../../src/engine/trace/event-validator.ts'
+import { createCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import { segmentEntriesMax } from '../../../../src/services/cluster/recording/event-log.ts'
 import type { Recording } from '../../../../src/services/cluster/recording/recording.ts'
 import { countingProtocol } from '../../engine/core/counting-protocol.ts'
@@ -42,12 +43,13 @@ function expectSelfContained(recording: Recording, protocol: AnyProtocol): void 
 }
 
 it('puts faults between the steps that they separate, and messages after the saves that they wait for', async () => {
-  const opening = ['bob', 'cyd'].map(name =>
-    pages.open(name, { protocol: countingProtocol, store: slowClusterStore(2) }),
+  const options = { protocol: countingProtocol, participants: ['ann', 'bob', 'cyd'].map(peerId) }
+  const all = await settle(
+    Promise.all([
+      pages.open('ann', options, createCluster),
+      ...['bob', 'cyd'].map(name => pages.open(name, { ...options, store: slowClusterStore(2) })),
+    ]),
   )
-  const participants = ['ann', 'bob', 'cyd']
-  const all = [...(await settle(pages.start(['ann'], { protocol: countingProtocol, participants } as never)))]
-  all.push(...(await settle(Promise.all(opening))))
   const recordings = all.map(({ cluster }) => cluster.record())
   const faults: Fault[] = [
     silence,

@@ -1,0 +1,306 @@
+// A seeded history of joins, slow joins, reloads, closed tabs, sleep, partitions and removals, for peers that run Raft
+// and edit a document in a room with an owner. It uses the real code on the in-memory network, with fake timers.
+
+import { vi } from 'vitest'
+import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { uint } from '../../../../src/engine/core/schema.ts'
+import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
+import type { LiveRun } from '../../../../src/lab/live-run.ts'
+import type {
+  NetworkAdapter,
+  NetworkAdapterListener,
+} from '../../../../src/network/network-adapters/network-adapter.ts'
+import type { Room } from '../../../../src/network/room/room.ts'
+import type { RoomCluster } from '../../../../src/services/cluster/cluster.ts'
+import { createCluster, type joinCluster } from '../../../../src/services/cluster/open-cluster.ts'
+import { openDocument } from '../../../../src/services/documents/open-document.ts'
+import type { SharedDocument } from '../../../../src/services/documents/public-types.ts'
+import { MemoryDatabase } from '../../../../src/services/documents/storage/in-memory-store.ts'
+import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
+import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
+import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+import { slowClusterStore } from './in-memory-pages.ts'
+import { get, liveRaft, put, violatedSafetyOf } from './live-raft.ts'
+
+const actions = [
+  'join',
+  'slow join',
+  'reload',
+  'reload',
+  'close',
+  'reopen',
+  'sleep',
+  'partition',
+  'heal',
+  'remove',
+] as const
+const stepCount = 10
+const quietMs = 7000
+const peersMax = 6
+const raft = liveRaft(400)
+const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms)
+
+/** What survives a reload. */
+interface Peer {
+  readonly id: PeerId
+  readonly store: ReturnType<typeof slowClusterStore>
+  readonly database: MemoryDatabase
+  tab: Tab | null
+  isRemoved: boolean
+}
+
+interface Tab {
+  readonly link: Link
+  readonly room: Room
+  readonly document: SharedDocument
+  /** The value of the record that the tab published last. */
+  counter: number
+  cluster: RoomCluster | null
+  isAsleep: boolean
+}
+
+/** Returns what went wrong, and the history. `join` is how all peers but the first open the cluster. */
+export async function runChurn(seed: number, join: typeof joinCluster) {
+  vi.useFakeTimers({ now: 1_800_000_000_000 })
+  const bytes = new SeededRandom(-seed >>> 0)
+  const randomValues = vi.spyOn(crypto, 'getRandomValues').mockImplementation(array => {
+    const view = new Uint8Array(array!.buffer, array!.byteOffset, array!.byteLength)
+    view.set(view.map(() => bytes.between(0, 255)))
+    return array
+  })
+  const churn = new Churn(new SeededRandom(seed), join)
+  try {
+    await churn.run()
+    const problems = await churn.judge()
+    return { problems, story: churn.story.join(', ') }
+  } finally {
+    await churn.closeAll()
+    vi.clearAllTimers()
+    await leaveRooms()
+    randomValues.mockRestore()
+  }
+}
+
+class Churn {
+  readonly story: string[] = []
+  /** The keys of acknowledged Raft writes. */
+  readonly writes: string[] = []
+  readonly #savedEdits: { readonly key: string; readonly peer: Peer }[] = []
+  readonly #problems = new Set<string>()
+  readonly #peers: Peer[] = []
+  readonly #checkedRuns: LiveRun[] = []
+  readonly #tabsByNode = new Map<string, Tab>()
+  readonly #room = new OwnedRoom()
+  readonly #random: SeededRandom
+  readonly #join: typeof joinCluster
+  #counter = 0
+
+  constructor(random: SeededRandom, join: typeof joinCluster) {
+    this.#random = random
+    this.#join = join
+  }
+
+  async run(): Promise<void> {
+    for (let count = this.#random.between(1, 4); count > 0; count--) await this.#open(this.#newPeer(), 0)
+    for (let step = 0; step < stepCount; step++) {
+      await this.#work(this.#random.pick([0, 1, 3, 6]))
+      await this.#perform(this.#random.pick(actions))
+    }
+    await this.#work(6)
+  }
+
+  /** Heals the network, reopens the closed tabs, and lets everything settle first. */
+  async judge(): Promise<string[]> {
+    this.#room.network.heal()
+    for (const peer of this.#peers) if (peer.tab === null) await this.#open(peer, 0)
+    for (const { tab } of this.#peers) this.#setAsleep(tab!, false)
+    await wait(quietMs)
+    this.#admitWaiting()
+    await wait(quietMs)
+    const members = this.#peers.filter(({ isRemoved }) => !isRemoved)
+    const check = (isTrue: boolean, problem: string) => isTrue || this.#problems.add(problem)
+    const cluster = members[0]!.tab!.cluster!
+    const values = await advanceTimeUntilSettled(Promise.all(this.writes.map(key => get(cluster, key))))
+    for (const [index, key] of this.writes.entries()) check(values[index] === 'written', `lost write ${key}`)
+    check(await advanceTimeUntilSettled(put(cluster, 'last', 'written')), 'Raft makes no progress')
+    for (const { id, tab } of members) {
+      check(tab!.cluster?.manifest.id === cluster.manifest.id && tab!.cluster.hasQuorum, `${id} is not in the run`)
+      for (const { key, peer } of this.#savedEdits)
+        check(peer.isRemoved || tab!.document.doc.getMap().has(key), `${id} lacks edit ${key}`)
+      for (const other of members)
+        check(countersOf(tab!).get(other.id) === other.tab!.counter, `${id} has a stale record of ${other.id}`)
+      for (const other of this.#peers)
+        check(other.id === id || tab!.room.peers.has(other.id) !== other.isRemoved, `${id} is wrong about ${other.id}`)
+    }
+    for (const id of this.#checkedRuns.flatMap(violatedSafetyOf)) this.#problems.add(`violated ${id}`)
+    return [...this.#problems]
+  }
+
+  async closeAll(): Promise<void> {
+    for (const peer of this.#peers) await this.#close(peer)
+  }
+
+  async #perform(action: (typeof actions)[number]): Promise<void> {
+    const random = this.#random
+    const peer = random.pick(this.#peers)
+    const isJoin = action === 'join' || action === 'slow join'
+    this.story.push(`${performance.now()} ms: ${action} ${isJoin || action === 'heal' ? '' : peer.id}`)
+    if (isJoin && this.#peers.length < peersMax)
+      await this.#open(this.#newPeer(), action === 'join' ? 0 : random.pick([1500, 6000]))
+    if (action === 'close' || action === 'reload') await this.#close(peer)
+    if ((action === 'reopen' || action === 'reload') && peer.tab === null)
+      await this.#open(peer, random.pick([0, 1500]))
+    if (action === 'sleep' && peer.tab !== null) {
+      const { tab } = peer
+      this.#setAsleep(tab, true)
+      setTimeout(() => peer.tab === tab && this.#setAsleep(tab, false), random.pick([1000, 5000]))
+    }
+    if (action === 'partition')
+      this.#room.network.partition(
+        this.#peers.filter(other => other === peer || random.chance(0.3)).map(({ id }) => id),
+      )
+    if (action === 'heal') this.#room.network.heal()
+    if (action === 'remove') this.#remove(peer)
+  }
+
+  /** Spares peers that run a node, so that Raft has a quorum when it is judged. */
+  #remove(peer: Peer): void {
+    const owner = this.#peers[0]!.tab
+    if (!owner?.cluster || owner.cluster.nodes.some(node => node.peer === peer.id)) return
+    owner.room.roster!.remove(peer.id)
+    peer.isRemoved = true
+  }
+
+  #admitWaiting(): void {
+    const roster = this.#peers[0]!.tab?.room.roster
+    for (const { id } of roster?.waiting ?? [])
+      if (!this.#peers.find(peer => peer.id === id)!.isRemoved) roster!.admit(id)
+  }
+
+  /** In each round, every tab that is awake writes to Raft, edits the document and updates its record. */
+  async #work(rounds: number): Promise<void> {
+    for (let round = 0; round < rounds; round++) {
+      this.#admitWaiting()
+      for (const peer of this.#peers) {
+        const { tab } = peer
+        if (tab === null || tab.isAsleep) continue
+        const key = `${peer.id}-${this.#publishCounter(tab)}`
+        if (tab.cluster !== null) void put(tab.cluster, key, 'written').then(isOk => isOk && this.writes.push(key))
+        tab.document.doc.getMap().set(key, true)
+        void tab.document.flush().then(isSaved => isSaved && this.#savedEdits.push({ key, peer }))
+      }
+      await wait(this.#random.pick([7, 600, 1200]))
+    }
+  }
+
+  #publishCounter(tab: Tab): number {
+    tab.counter = ++this.#counter
+    countersOf(tab).publish(tab.counter)
+    return tab.counter
+  }
+
+  #newPeer(): Peer {
+    const id = peerId(`p${this.#peers.length + 1}`)
+    const store = slowClusterStore(this.#random.pick([1, 20]))
+    this.#peers.push({ id, store, database: new MemoryDatabase(), tab: null, isRemoved: false })
+    return this.#peers.at(-1)!
+  }
+
+  async #open(peer: Peer, connectMs: number): Promise<void> {
+    const isFirst = peer === this.#peers[0]
+    const link = new Link(this.#room.network.adapter(peer.id), this.#random.pick([0, 5, 40]))
+    const room = await this.#room.join(peer.id, isFirst ? key : key.id, { adapter: link })
+    const document = openDocument(room, 'notes', { storage: async () => peer.database.open() })
+    const tab: Tab = { link, room, document, counter: 0, cluster: null, isAsleep: false }
+    peer.tab = tab
+    this.#publishCounter(tab)
+    setTimeout(() => link.setConnected(peer.tab === tab && !tab.isAsleep), connectMs)
+    const isRecording = this.#random.chance(0.4)
+    const options = { protocol: raft.protocol, store: peer.store }
+    // The founder gives the others a moment to arrive, so that most runs span several peers.
+    const opening = isFirst
+      ? new Promise(resolve => setTimeout(resolve, 400)).then(() => createCluster(room, options))
+      : this.#join(room, options)
+    opening.then(
+      cluster => (peer.tab === tab ? this.#observe(peer, tab, cluster, isRecording) : cluster.close()),
+      error => peer.tab === tab && this.#problems.add(`${peer.id} cannot open the cluster: ${error}`),
+    )
+  }
+
+  #observe(peer: Peer, tab: Tab, cluster: RoomCluster, isRecording: boolean): void {
+    tab.cluster = cluster
+    if (isRecording) this.#checkedRuns.push(raft.check(cluster, cluster.record()))
+    cluster.on('warning', ({ subject, reason }) => this.#problems.add(`${peer.id} warns of ${subject}: ${reason}`))
+    cluster.watch(event => {
+      if (event.type !== 'step') return
+      const node = `${event.node} of run ${cluster.manifest.id}`
+      const earlier = this.#tabsByNode.get(node) ?? tab
+      if (earlier.room.self !== peer.id || peer.tab !== tab) this.#problems.add(`${node} runs twice`)
+      this.#tabsByNode.set(node, tab)
+    })
+  }
+
+  async #close(peer: Peer): Promise<void> {
+    const { tab } = peer
+    if (tab === null) return
+    // Half of the tabs die without a word.
+    if (this.#random.chance(0.5)) tab.link.setConnected(false)
+    peer.tab = null
+    await advanceTimeUntilSettled(Promise.all([tab.cluster?.close(), tab.document.close()]))
+    await advanceTimeUntilSettled(tab.room.leave())
+  }
+
+  /** A sleeping laptop has no network, and its nodes take no steps. */
+  #setAsleep(tab: Tab, isAsleep: boolean): void {
+    tab.isAsleep = isAsleep
+    tab.link.setConnected(!isAsleep)
+    for (const { id, peer } of tab.cluster?.nodes ?? [])
+      if (peer === tab.room.self) tab.cluster!.injectFault({ type: isAsleep ? 'pause' : 'resume', node: id })
+  }
+}
+
+const countersOf = ({ room }: Tab) => room.records('counters', uint)
+
+/** An adapter with latency, which starts out disconnected. */
+class Link implements NetworkAdapter {
+  readonly self: PeerId
+  readonly messageBytesMax: number
+  readonly #inner: NetworkAdapter
+  readonly #latencyMs: number
+  #listener: NetworkAdapterListener | null = null
+  #disconnect: (() => void) | null = null
+
+  constructor(inner: NetworkAdapter, latencyMs: number) {
+    this.self = inner.self
+    this.messageBytesMax = inner.messageBytesMax
+    this.#inner = inner
+    this.#latencyMs = latencyMs
+  }
+
+  peers(): readonly PeerId[] {
+    return this.#disconnect === null ? [] : this.#inner.peers()
+  }
+
+  send(to: PeerId, bytes: Uint8Array): undefined {
+    const [connection, copy] = [this.#disconnect, bytes.slice()]
+    const deliver = () => connection !== null && connection === this.#disconnect && this.#inner.send(to, copy)
+    if (this.#latencyMs === 0) deliver()
+    else setTimeout(deliver, this.#latencyMs)
+  }
+
+  open(listener: NetworkAdapterListener): () => void {
+    this.#listener = listener
+    return () => {
+      this.#listener = null
+      this.setConnected(false)
+    }
+  }
+
+  setConnected(isConnected: boolean): void {
+    if (isConnected && this.#listener !== null) this.#disconnect ??= this.#inner.open(this.#listener)
+    if (isConnected || this.#disconnect === null) return
+    this.#disconnect()
+    this.#disconnect = null
+    this.#listener?.peersChanged([])
+  }
+}
