@@ -8,7 +8,7 @@ import { type Fields, type Schema, type Variants, variantOf } from './schema.ts'
 export const messageBytesMax = 65_536
 export const durableBytesMax = 16 * 1024 * 1024
 /** Fields and items in one input. Each can take two bytes there, and 200 in memory. A blockchain grows by less than 120,000 in an hour. */
-export const decodedValuesMax = 300_000
+const decodedValuesMax = 300_000
 
 /** The schemas of a schema. */
 export interface ProtocolSchemas<V extends ProtocolSchema> {

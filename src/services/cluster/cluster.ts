@@ -35,7 +35,7 @@ const refreshIntervalMs = 1000
 const statusGraceMs = 3000
 
 /** The run that a peer follows, or null once it has closed the cluster. */
-export const statusRecord = record({ runId: nullable(runIdSchema), wantsNode: bool })
+const statusRecord = record({ runId: nullable(runIdSchema), wantsNode: bool })
 
 export interface ClusterNode extends ManifestNode {
   /** Its peer is in the room and follows this run. */

@@ -19,7 +19,7 @@ const earlyMessageMs = 5000
 const earlyMessagesMax = 1000
 const earlyBytesMax = 4 * 2 ** 20
 
-export const conditionsRecord = record({ runId: runIdSchema, conditions: runConditions })
+const conditionsRecord = record({ runId: runIdSchema, conditions: runConditions })
 
 export interface RunFollowerOptions<V extends ProtocolSchema, Node>
   extends RunDirectoryOptions<V, Node>,
