@@ -1,5 +1,5 @@
-// Shared documents beside y-webrtc, automerge-repo and y-indexeddb, all in one run of one browser; what an edit costs on the
-// wire; and a crowd that types at once. What is promised is said beside what was measured.
+// Compares shared documents with y-webrtc, automerge-repo and y-indexeddb in one browser. Also measures the size of an edit on the
+// wire, and how fast 30 concurrent typists converge.
 
 import { type BrowserContext, chromium, type Page } from 'playwright'
 import { loopbackLaunch, loopbackPermissions } from '../e2e/network/test-page-server.ts'
@@ -7,11 +7,11 @@ import { measureConvergence } from '../unit/services/documents/concurrent-typing
 import { serveBenchPage } from './bench-page-server.ts'
 import { editingTraceUpdate, wireOverheadRatio } from './document-wire-overhead.ts'
 import type { DocumentLibrary } from './pages/document-libraries.ts'
-// The page's own types, for what it is asked.
+// Declares `window.documentsBench`.
 import type {} from './pages/documents.ts'
 import { progress } from './progress.ts'
 
-/** At most so many times what it is compared with. */
+/** The highest acceptable ratio to each baseline. */
 const aims = { keystroke: 1, burst: 1 / 5, bytes: 1.3, load: 1.5, open: 1, crowdMs: 2000 } as const
 const kinds: readonly DocumentLibrary[] = ['tabswarm', 'y-webrtc', 'automerge-repo']
 const tabCount = 6
@@ -25,7 +25,7 @@ export async function documentsBench(): Promise<boolean> {
   const pages = await serveBenchPage('documents')
   const browser = await chromium.launch(loopbackLaunch)
   const within: boolean[] = []
-  /** Prints a ratio and its aim, and remembers whether it is met. */
+  /** Prints a ratio next to its target, and records whether it meets the target. */
   const judge = (what: string, ratio: number, aim: number) => {
     console.log(`  ${what}: ${ratio.toFixed(2)} (at most ${aim.toFixed(2)} wanted)${ratio <= aim ? '' : '  MISSED'}`)
     within.push(ratio <= aim)
@@ -78,7 +78,7 @@ export async function documentsBench(): Promise<boolean> {
   progress('thirty peers typing at once')
   const crowd = await measureConvergence({ seed: 30 })
   console.log(
-    `thirty peers that type at once hold the same ${ms(crowd.tookMs)} after the last key (at most ${aims.crowdMs} ms wanted)`,
+    `thirty peers typing at once converge ${ms(crowd.tookMs)} after the last key (at most ${aims.crowdMs} ms wanted)`,
   )
   return within.every(Boolean) && crowd.tookMs <= aims.crowdMs
 }
@@ -95,7 +95,7 @@ async function openTabs(context: BrowserContext, url: string, count: number): Pr
   return tabs
 }
 
-/** In turns, so that what else the machine does falls on all of them. */
+/** The libraries take turns, so that background load affects them equally. */
 async function measureEdits(withTabs: WithTabs): Promise<Record<DocumentLibrary, Edits>> {
   const edits = Object.fromEntries(kinds.map(kind => [kind, { keystrokes: [], bursts: [] }])) as unknown as Record<
     DocumentLibrary,
@@ -145,21 +145,21 @@ async function measureEdits(withTabs: WithTabs): Promise<Record<DocumentLibrary,
   return edits
 }
 
-/** The first keys of a fresh page find code that was never run. */
+/** The first keystrokes in a new page run code that has not been optimized yet. */
 const warmUp = 10
 
-/** A newcomer is a fresh tab, whose yjs has never run: so is the one that loads alone. */
+/** Both the newcomer and the baseline use a new tab, in which yjs has not run yet. */
 async function measureLoads(withTabs: WithTabs, update: string) {
   const [shared, alone]: [number[], number[]] = [[], []]
   for (let count = 0; count < loads; count++) {
     progress(`joining late, round ${count + 1}/${loads}`)
     await withTabs(3, async tabs => {
-      const [server, joiner, hermit] = tabs as [Page, Page, Page]
+      const [server, joiner, baseline] = tabs as [Page, Page, Page]
       for (const tab of [server, joiner]) await tab.evaluate(room => window.documentsBench.join(room), `late ${count}`)
       await joiner.waitForFunction(() => window.documentsBench.peers() === 1)
       const length = await server.evaluate(update => window.documentsBench.serve(update), update)
       shared.push(await joiner.evaluate(length => window.documentsBench.load(length), length))
-      alone.push(await hermit.evaluate(update => window.documentsBench.loadAlone(update), update))
+      alone.push(await baseline.evaluate(update => window.documentsBench.loadAlone(update), update))
     })
   }
   return { shared, alone }

@@ -1,4 +1,4 @@
-// What the bench of documents measures in pages: how fast an edit is in other tabs, and how fast a document opens.
+// The browser side of the documents benchmark: how fast an edit reaches other tabs, and how fast a document opens.
 
 import { IndexeddbPersistence } from 'y-indexeddb'
 import { applyUpdate, Doc } from 'yjs'
@@ -8,24 +8,24 @@ import { openDocument } from '../../../src/services/documents/open-document.ts'
 import { type DocumentLibrary, openText, type SharedText, type SharedTextAddress } from './document-libraries.ts'
 
 interface DocumentsBench {
-  /** Opens a text; gives the key by which other tabs find it. */
+  /** Opens a text, and returns the key that other tabs need to open it. */
   open(kind: DocumentLibrary, address: SharedTextAddress): Promise<string>
   others(): number
-  /** Says back to whoever edits, over a channel of its own, each time that the text is as long as one of these. */
+  /** Acknowledges, over a separate channel, each time the text reaches one of these lengths. */
   echo(lengths: readonly number[]): void
-  /** Types one letter after the other, at the pace of a hand; from each letter until all others said it back. */
+  /** Types at a human pace, and returns the time until every other tab acknowledged each keystroke. */
   keystrokes(count: number, echoes: number): Promise<readonly number[]>
-  /** So many edits of so many letters in one go, until all others said the last one back. */
+  /** Makes many edits at once, and returns the time until every other tab acknowledged the last. */
   burst(count: number, letters: number, echoes: number): Promise<number>
   join(room: string): Promise<void>
   peers(): number
-  /** Opens the document in the room that was joined, and leaves it open. Gives its length. Updates come as base64. */
+  /** Opens a document with this base64 update, leaves it open and returns its length. */
   serve(update: string): number
-  /** From opening the document in the room until it is so long. */
+  /** The time from opening the document until it reaches this length. */
   load(length: number): Promise<number>
   /** The same update applied by yjs. */
   loadAlone(update: string): number
-  /** Keeps a document in both databases. */
+  /** Stores a document in both databases. */
   keep(update: string): Promise<void>
   openKept(): Promise<{ readonly ours: number; readonly theirs: number }>
 }
@@ -128,7 +128,7 @@ window.documentsBench = {
 
 const bytesOf = (base64: string): Uint8Array => Uint8Array.from(atob(base64), letter => letter.charCodeAt(0))
 
-/** All others said that the text is so long. */
+/** Resolves when every other tab has acknowledged this length. */
 function echoed(length: number, expected: number): Promise<void> {
   let count = 0
   return new Promise(resolve => {

@@ -1,5 +1,4 @@
-// Goal: a document survives all that happens to real tabs. Method: six tabs of one Chromium that type at once, of which
-// some crash, reload and go away; and the editors that others bound to yjs, unchanged.
+// Documents in real tabs that crash, reload and leave, and with unmodified yjs editor bindings.
 
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { serveTestPages, type TestPageServer } from '../network/test-page-server.ts'
@@ -44,18 +43,18 @@ test('six tabs type at once; one crashes, one reloads, one leaves and comes back
     tab.evaluate(([name, count]) => window.typeMarks(name, count, 40), [name, count] as const)
   const typing = tabs.slice(3).map((tab, index) => type(tab, `steady${index}`, 100))
   for (const [index, name] of ['crashing', 'reloading', 'leaving'].entries()) {
-    void type(tabs[index]!, name, 100).catch(() => {}) // what it does not live to type
+    void type(tabs[index]!, name, 100).catch(() => {}) // The tab is gone before it finishes.
   }
   const typed = (name: string) => [...acknowledged].filter(mark => mark.startsWith(name)).length
   for (const name of ['crashing', 'reloading', 'leaving']) await expect.poll(() => typed(name)).toBeGreaterThan(10)
 
   const devtools = await context.newCDPSession(tabs[0]!)
-  void devtools.send('Page.crash').catch(() => {}) // nobody is left to answer
+  void devtools.send('Page.crash').catch(() => {}) // A crashed page does not respond.
   await Promise.all([
     open(tabs[1]!, 'six').then(() => type(tabs[1]!, 'reloaded', 20)),
     tabs[2]!.evaluate(() => window.room.leave()),
   ])
-  await type(tabs[2]!, 'apart', 20) // it goes on, for itself
+  await type(tabs[2]!, 'apart', 20) // It keeps typing offline.
   await Promise.all([
     ...typing,
     expect.poll(() => typed('leaving')).toBe(100),
@@ -73,9 +72,7 @@ test('six tabs type at once; one crashes, one reloads, one leaves and comes back
   expect(typed('crashing')).toBeGreaterThan(10)
 })
 
-test('a document is there when everyone has closed it and the browser comes back, and no other room has it', async ({
-  context,
-}) => {
+test('a document survives closing every tab, and stays in its own room', async ({ context }) => {
   const tab = await openTab(context, 'night')
   await tab.evaluate(async () => {
     window.shared.doc.getText('text').insert(0, 'written at night')
@@ -86,9 +83,7 @@ test('a document is there when everyone has closed it and the browser comes back
   expect(await textsIn([morning, elsewhere])()).toEqual(['written at night', ''])
 })
 
-test('where the browser keeps nothing, the page hears of it, and the document is shared all the same', async ({
-  context,
-}) => {
+test('without IndexedDB, the page is warned and the document is still shared', async ({ context }) => {
   await context.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('not here', 'SecurityError')
@@ -104,9 +99,7 @@ test('where the browser keeps nothing, the page hears of it, and the document is
   ])
 })
 
-test('a disk that is full is told of, and what was written meanwhile is kept when there is room again', async ({
-  context,
-}) => {
+test('a full disk is reported, and edits are saved once there is space again', async ({ context }) => {
   await context.addInitScript(() => {
     const add = IDBObjectStore.prototype.add
     Object.assign(window, { isFull: false })

@@ -1,4 +1,4 @@
-// A document between laptops: two browsers that share nothing but a relay, which carries all they say, dies and comes back.
+// Two browsers share a document only through a relay, which is restarted while they type.
 
 import { type Browser, chromium, expect, type Page, test } from '@playwright/test'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
@@ -19,7 +19,7 @@ test.afterAll(async () => {
 async function open(browser: Browser): Promise<Page> {
   const context = await browser.newContext()
   await context.exposeFunction('acknowledge', () => {})
-  await context.addInitScript(() => Reflect.deleteProperty(window, 'RTCPeerConnection')) // no way but by the relay
+  await context.addInitScript(() => Reflect.deleteProperty(window, 'RTCPeerConnection')) // Forces the relayed route.
   const page = await context.newPage()
   await page.goto(`http://127.0.0.1:${relay.port}/document.html`)
   await page.waitForFunction(() => window.openShared !== undefined)
@@ -27,7 +27,7 @@ async function open(browser: Browser): Promise<Page> {
   return page
 }
 
-test('the relay is restarted while two laptops type: what each wrote without the other is there for both, to the byte', async () => {
+test('edits made while the relay is down are merged once it is back', async () => {
   const laptops = (await Promise.all(browsers.map(open))) as [Page, Page]
   const read = () => Promise.all(laptops.map(page => page.evaluate(() => window.read())))
   const status = () => Promise.all(laptops.map(page => page.evaluate(() => window.shared.status.sync)))

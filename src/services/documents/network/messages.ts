@@ -23,7 +23,7 @@ export const compactUpdatesChannelName = 'e'
 export const updateBytesMax = payloadBytesMax - 1024
 export const awarenessBytesMax = 65_536
 export const documentIdBytes = 16
-export const stateDigestBytesMax = 16
+const stateDigestBytesMax = 16
 export const aliasBits = 24
 
 /** Proves that a peer may write: the owner signed the writer's key, and that key signed the peer's ID. */
