@@ -1,12 +1,12 @@
-// Decides which files a page downloads without a click. They are limited by bytes, of which no member can use up all.
+// Decides which files a page downloads without a click. They share a byte allowance that no single member can exhaust.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { fairShare } from '../../network/limits/fair-share.ts'
 import type { RoomFile } from '../../services/files/room-files.ts'
 
-/** Of all members together. */
+/** The total for all members. */
 export const automaticBytesMax = 536_870_912
-/** What a smaller file counts as, so that their number is limited, too. */
+/** Smaller files count as this size, which also limits their number. */
 const fileBytesMin = 1_048_576
 
 export class AutomaticDownloads {
@@ -15,7 +15,7 @@ export class AutomaticDownloads {
   readonly #bytesBySeeder = new Map<PeerId, number>()
   #resumedBytes = 0
 
-  /** True if the page should download this file now. Each file counts for one of the members that have it. */
+  /** True if the page should download this file now. The file is charged to one of its seeders. */
   begin({ id, size, seeders }: Pick<RoomFile, 'id' | 'size' | 'seeders'>): boolean {
     if (this.#files.has(id)) return false
     const cost = Math.max(size, fileBytesMin)
@@ -30,14 +30,14 @@ export class AutomaticDownloads {
     return true
   }
 
-  /** Counts the rest of a download that an earlier visit began, unless it is so large that it needed a click. */
+  /** Charges the remainder of a resumed download, unless the file is large enough to have needed a click. */
   countResumed({ id, size, bytes }: Pick<RoomFile, 'id' | 'size' | 'bytes'>): void {
     if (this.#files.has(id) || size > fairShare(automaticBytesMax, 0)) return
     this.#files.add(id)
     this.#resumedBytes += size - bytes
   }
 
-  /** Others may still offer it. */
+  /** Keeps a removed file from being downloaded again while others still offer it. */
   exclude(id: string): void {
     this.#files.add(id)
   }

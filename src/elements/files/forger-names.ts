@@ -1,4 +1,4 @@
-// The names that the forgers of the listed files had when they were first reported.
+// Remembers the name that each sender of a forged piece had when it was first reported.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { setAsLatest } from '../../network/limits/least-recently-used.ts'
@@ -10,7 +10,7 @@ const departedPeersMax = 256
 
 export class ForgerNames {
   #names = new Map<PeerId, string>()
-  /** Files are reported with a delay, in which a forger can leave. */
+  /** File changes are reported after a delay, by which time the forger may have left. */
   readonly #departedPeers = new Map<PeerId, RoomPeer>()
 
   /** Empty if the forger had no name. */

@@ -3,8 +3,9 @@
 import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import type { Translator } from '../../locales/translator.ts'
+import { offersMax } from '../../services/files/messages.ts'
 import { fileBytesMax } from '../../services/files/pieces.ts'
-import type { RoomFile } from '../../services/files/room-files.ts'
+import { FileError, type RoomFile } from '../../services/files/room-files.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { cardStyles } from '../card-styles.ts'
@@ -263,7 +264,12 @@ export class SwarmFiles extends LitElement {
               name: file.name,
               sizeMax: formatBytes(fileBytesMax, this.#language.code),
             })
-          : t('{name} could not be read. Choose it again.', { name: file.name })
+          : error instanceof FileError
+            ? t('You can share up to {countMax} files. Remove one before you add {name}.', {
+                countMax: offersMax,
+                name: file.name,
+              })
+            : t('{name} could not be read. Choose it again.', { name: file.name })
       if (!signal.aborted) this.problems = [...this.problems, problem]
     }
   }

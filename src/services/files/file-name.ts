@@ -1,11 +1,11 @@
-// Names and types of files, which other members choose: what is safe to show, to save and to open.
+// Sanitizes the file names and MIME types that other members choose.
 
 import { truncateText } from '../../network/messaging/messages.ts'
 
 export const fileNameBytesMax = 200
 export const fileTypeBytesMax = 100
 
-/** A page that opens a blob of another type, such as HTML or SVG, could run scripts of the sender. */
+/** Opening a blob of any other type, such as HTML or SVG, could run the sender's scripts. */
 const safeTypes = [
   /^(image|audio|video|font)\/[\w.-]+$/,
   /^text\/(plain|csv|markdown)$/,
@@ -13,7 +13,7 @@ const safeTypes = [
   /^application\/vnd\.(oasis\.opendocument|openxmlformats-officedocument)\.[a-z.]+$/,
 ]
 
-/** Without its parameters; empty if it is not safe. */
+/** Strips the type's parameters. Returns an empty string for an unsafe type. */
 export function safeFileType(type: string): string {
   const essence = type.split(';')[0]!
   return safeTypes.some(pattern => pattern.test(essence)) ? essence : ''
@@ -24,7 +24,7 @@ export function sanitizeFileName(name: string): string {
   const plain = truncateText(name, fileNameBytesMax)
     .trim()
     .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\u115f\u1160\u2800\u3164\uffa0\ufffc\ufffd\u{1d159}\\/:*?"<>|]/gu, '_')
-    .replace(/(?:\s[\p{M}\p{DI}]*){2,}/gu, ' ') // or a list of downloads would not show the extension
+    .replace(/(?:\s[\p{M}\p{DI}]*){2,}/gu, ' ') // padding could push the extension out of view
     .replace(/^\.+|[. ]+$/g, '_')
   return plain === '' ? 'file' : plain
 }

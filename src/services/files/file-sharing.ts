@@ -1,102 +1,95 @@
-// The files of a room: who has which, and which of them this page downloads or shares. Each file has a node of the protocol
-// `files`, see shared-file.ts.
+// Tracks which members have which files, and which of those this page shares or downloads. Each member lists its public
+// files in one record. The transfer itself is in shared-file.ts.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { raceWithSignal } from '../../network/async/deadline.ts'
+import { Semaphore } from '../../network/async/semaphore.ts'
 import { callIsolated } from '../../network/async/throw-later.ts'
 import { startTimeout } from '../../network/async/unthrottled-timers.ts'
+import { setAsLatest } from '../../network/limits/least-recently-used.ts'
 import { Throttle } from '../../network/limits/throttle.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { viaOtherPeers } from '../../network/network-adapters/network-adapter.ts'
+import type { Records } from '../../network/records/records.ts'
+import type { Room } from '../../network/room/room.ts'
 import { fileOf } from '../../protocols/files/hash-tree.ts'
-import { DistantOffers } from './distant-offers.ts'
-import { contactSeeders } from './distant-seeders.ts'
 import { safeFileType, sanitizeFileName } from './file-name.ts'
-import type { FileDescription, FileStore, StoredPiece } from './file-store.ts'
-import { offerOf, viewOf } from './file-views.ts'
-import { MemberSemaphores } from './member-semaphores.ts'
-import { MessageLimit } from './message-limit.ts'
+import { type FileDescription, type FileStore, noFileStore, type StoredPiece } from './file-store.ts'
 import {
   bitfieldOf,
-  type FileKey,
   type FileOffer,
   type FilesChannel,
   type FilesMessage,
   filesChannelName,
   filesChannelOptions,
   idOf,
+  offersMax,
   piecesIn,
   responseBytesMax,
 } from './messages.ts'
-import { hasManyFreePlaces, placeForOffer, reassignOneOffer } from './offer-limits.ts'
 import { fileBytesMax, pieceDigestsOf, pieceOf } from './pieces.ts'
-import { FileError, type FilesRoom, type RoomFile, type ShareOptions } from './room-files.ts'
+import { FileError, type RoomFile, type ShareOptions } from './room-files.ts'
 import { SharedFile } from './shared-file.ts'
 
-// Which members may get the pieces of a file from this page.
-
-const mayRead = (peer: PeerId, { file: { readers } }: SharedFile): boolean => readers?.includes(peer) ?? true
-
-/**
- * Members that offer a private file and may not read it here. They announce their pieces only in return for a first
- * announcement, so they have to learn when a download begins and when it is removed.
- */
-const nonReadersOf = (file: SharedFile): PeerId[] => [...file.members.keys()].filter(peer => !mayRead(peer, file))
-
-/** Of one member about one file: for a file with thousands of pieces, each takes some milliseconds. */
-const announcementIntervalMs = 100
-/** After this time without progress, the piece is requested from others. */
 const requestOptions = { timeoutMs: 30_000, responseBytesMax }
-/** Changes of this time are reported together. */
+/** Downloading many files at once must not use up the requests that a member lets us have in flight. */
+const requestsPerMemberMax = 16
+/** The size of the largest room. */
+const privateSendersMax = 128
+const advertiseIntervalMs = 50
 const reportDelayMs = 100
 
-interface PiecesAnnouncement {
-  readonly from: PeerId
-  readonly message: Extract<FilesMessage, { type: 'have' }>
-}
-
-export interface FileSharingOptions {
-  readonly room: FilesRoom
+interface FileSharingOptions {
+  readonly room: Room
+  readonly offers: Records<readonly FileOffer[]>
   readonly store: FileStore
   readonly changed: (files: readonly RoomFile[]) => void
+}
+
+/** Starts sharing, and resumes the files that were stored before a reload. */
+export async function openFileSharing({
+  store = noFileStore,
+  ...options
+}: Omit<FileSharingOptions, 'store'> & { readonly store: FileStore | undefined }): Promise<FileSharing> {
+  const stored = await store.load().catch(() => null)
+  // If loading failed, save nothing: overwriting a stored description could make a private file public.
+  return new FileSharing({ ...options, store: stored === null ? noFileStore : store }, stored ?? [])
 }
 
 export class FileSharing {
   readonly #options: FileSharingOptions
   readonly #channel: FilesChannel
-  readonly #distantOffers: DistantOffers
   readonly #files = new Map<string, SharedFile>()
-  readonly #messageLimit = new MessageLimit(to => void this.#channel.send(to, { type: 'hello' }))
-  readonly #semaphores = new MemberSemaphores()
-  readonly #announcements = new Throttle<string, PiecesAnnouncement>(announcementIntervalMs, ({ from, message }) =>
-    this.#files.get(idOf(message))?.receiveAnnouncement(from, piecesIn(message)),
-  )
-  /** Members that have offered more files than are listed. */
-  readonly #partlyListed = new Set<PeerId>()
-  #connectedPeers: ReadonlySet<PeerId> = new Set()
+  /** Like records, these outlive their sender's presence, because it may only appear to have left. */
+  readonly #privateOffers = new Map<PeerId, readonly FileOffer[]>()
+  /** The connected members, each with its queue of our piece requests. */
+  readonly #links = new Map<PeerId, Semaphore>()
+  /** Each advertisement lists all files, so changes in quick succession go out together. */
+  readonly #advertisements = new Throttle<PeerId | null, true>(advertiseIntervalMs, (_, reader) => {
+    const offers = this.#offersFor(reader)
+    if (reader === null) this.#options.offers.publish(offers)
+    else void this.#channel.send(reader, { type: 'privateOffers', offers })
+  })
   #isReportDue = false
 
-  constructor(options: FileSharingOptions) {
+  constructor(options: FileSharingOptions, stored: Awaited<ReturnType<FileStore['load']>>) {
     this.#options = options
-    const { room } = options
+    const { room, offers } = options
     this.#channel = room.channel(filesChannelName, filesChannelOptions)
     this.#channel.onMessage((from, message) => this.#receive(from, message))
-    this.#channel.onRequest(({ number, ...key }, context) =>
-      this.#semaphores.of(context.from).reads.run(context.signal, () => {
-        const file = this.#fileFor(context.from, key) // not earlier: it can become private while the request waits
-        if (file === undefined) throw new RequestError('refused', 'this file is not here')
-        return file.respond(context.from, number)
-      }),
-    )
-    this.#distantOffers = new DistantOffers(room, this.#channel, () => this.#files.values())
-    room.on('peer-join', () => this.greetPeers())
-    room.on('peer-change', () => this.greetPeers())
-    room.on('peer-leave', ({ id }) => {
-      this.#partlyListed.delete(id)
-      for (const file of this.#files.values()) this.#memberLeft(file, id)
-      this.greetPeers()
-      this.#semaphores.forget(id)
+    this.#channel.onRequest(({ number, ...key }, { from }) => {
+      const file = this.#files.get(idOf(key))
+      if (!file?.mayRead(from)) throw new RequestError('refused', 'this file is not here')
+      return file.respond(from, number)
     })
+    for (const { file, pieces } of stored) this.#replace(file).start(pieces)
+    // Publishing even an empty list tells the others that this page now listens, so they repeat what it has missed.
+    this.#advertise([])
+    for (const peer of room.peers.keys()) this.#syncWith(peer)
+    offers.subscribe(author => author !== room.self && this.#syncWith(author))
+    room.on('peer-join', ({ id }) => this.#syncWith(id))
+    room.on('peer-leave', ({ id }) => this.#syncWith(id))
+    room.on('peer-change', ({ id }) => this.#isConnected(id) !== this.#links.has(id) && this.#syncWith(id))
     room.onLeave(() => {
       for (const file of this.#files.values()) file.close(new FileError(`${file.file.name}: this page left the room`))
     })
@@ -111,191 +104,122 @@ export class FileSharing {
     })
     const { metainfo, pieces } = fileOf(digests)
     const key = { root: metainfo.root, size: blob.size }
-    const known = this.#files.get(idOf(key))
-    const readersBefore = known?.isComplete ? known.file.readers : [] // an offer alone does not prove that it is public
+    const id = idOf(key)
+    const known = this.#files.get(id)
+    if ([...this.#files.values()].filter(file => file.isOwn && file !== known).length >= offersMax)
+      throw new FileError(`${safeName}: a page can share at most ${offersMax} files; remove one first`)
+    const readersBefore = known?.isComplete ? known.file.readers : [] // someone else's offer does not make our copy public
     const readers = to === undefined || readersBefore === null ? null : [...new Set([...readersBefore, to])]
-    const file = this.#replace(known, { ...key, name: safeName, mimeType: safeFileType(blob.type), readers }, null)
+    const file = this.#replace({ ...key, name: safeName, mimeType: safeFileType(blob.type), readers })
     const ownPieces = new Map(
       [...pieces].map(([number, piece]) => [number, { ...piece, bytes: pieceOf(blob, number) }]),
     )
+    file.isOwn = true
     file.onReadError = () => {
-      this.remove(idOf(key))
-      if (unreadable !== undefined) callIsolated(unreadable, idOf(key))
+      this.remove(id)
+      if (unreadable !== undefined) callIsolated(unreadable, id)
     }
-    this.#start(file, ownPieces)
+    this.#start(file, ownPieces, readers ?? known?.file.readers)
     file.save(ownPieces)
-    return idOf(key)
+    return id
   }
 
   async download(id: string, signal = new AbortController().signal): Promise<Blob> {
     const file = this.#files.get(id)
     if (file === undefined) throw new FileError('no member shares this file')
-    if (!file.isWanted) this.#start(file, new Map())
+    if (!file.isWanted) this.#start(file, new Map(), file.file.readers)
     const orIfSharedSince = (error: Error) =>
       this.#files.get(id)?.isComplete ? this.#files.get(id)!.whole() : Promise.reject(error)
     return await raceWithSignal(signal, file.whole().catch(orIfSharedSince))
   }
 
-  /** While it is incomplete, it has one of the places for offers: it may be one that never arrives. */
-  resume(description: FileDescription, pieces: ReadonlyMap<number, StoredPiece>): void {
-    this.#start(this.#replace(undefined, description, this.#options.room.self), pieces)
-  }
-
   remove(id: string): void {
     const file = this.#files.get(id)
-    if (file === undefined) return
-    const { root, size } = file.file
-    if (file.isWanted) {
-      this.#tellReaders(file, { type: 'withdraw', root, size })
-      for (const peer of nonReadersOf(file)) void this.#channel.send(peer, { type: 'withdraw', root, size })
-      void this.#options.store.deleteFile(file.file).catch(() => {}) // it was not stored either
-    }
-    this.#replace(file, file.file)
+    if (!file?.isWanted) return
+    void this.#options.store.deleteFile(file.file).catch(() => {}) // then storage is unavailable, and it was never saved
+    this.#replace(file.file)
     if (file.members.size === 0) this.#files.delete(id)
-    this.#report()
+    this.#advertise(file.file.readers)
   }
 
-  /** Members that are connected tell each other about their files. */
-  greetPeers(): void {
-    const { peers } = this.#options.room
-    const connected = [...peers.values()].filter(({ route }) => route !== viaOtherPeers).map(({ id }) => id)
-    const before = this.#connectedPeers
-    if (connected.length === before.size && connected.every(peer => before.has(peer))) return
-    this.#connectedPeers = new Set(connected)
-    for (const file of this.#files.values()) this.#updatePeers(file)
-    for (const peer of connected) {
-      if (before.has(peer)) continue
-      this.#sendOffers(peer)
-      void this.#channel.send(peer, { type: 'hello' })
-    }
-  }
-
-  #start(file: SharedFile, pieces: ReadonlyMap<number, StoredPiece>): void {
+  #start(file: SharedFile, pieces: ReadonlyMap<number, StoredPiece>, readers: Readers): void {
     file.start(pieces)
-    this.#updatePeers(file)
-    this.#tellReaders(file, offerOf(file))
-    if (!file.isComplete) contactSeeders(file, () => this.#connectedPeers)
-    if (!file.isComplete) for (const peer of nonReadersOf(file)) file.announceTo(peer)
-    this.#report()
+    this.#advertise(readers)
+    file.updatePeers()
   }
 
-  /** The members that have the file remain known. */
-  #replace(
-    before: SharedFile | undefined,
-    description: FileDescription,
-    offeredBy: PeerId | null = before?.offeredBy ?? null,
-  ): SharedFile {
-    before?.close(new FileError(`${description.name}: removed`))
+  /** Lists a file afresh, without pieces. The members that offer it stay known. */
+  #replace(description: FileDescription): SharedFile {
     const { room, store } = this.#options
     const { root, size } = description
+    const before = this.#files.get(idOf(description))
+    before?.close(new FileError(`${description.name}: removed`))
     const file: SharedFile = new SharedFile({
       self: room.self,
       file: description,
-      offeredBy,
       members: before?.members ?? new Map(),
       store,
-      request: (to, number, signal) =>
-        this.#semaphores
-          .of(to)
-          .requests.run(signal, () => this.#channel.request(to, { root, size, number }, requestOptions)),
-      announce: (to, pieces) =>
-        void this.#channel.send(to, {
-          type: 'have',
-          root,
-          size,
-          bitfield: bitfieldOf(mayRead(to, file) ? pieces : new Set()),
-        }),
-      completed: () => this.#completed(file),
+      isConnected: peer => this.#links.has(peer),
+      request: async (to, number, signal) =>
+        await this.#links.get(to)!.run(signal, () => this.#channel.request(to, { root, size, number }, requestOptions)),
+      announce: (to, pieces) => void this.#channel.send(to, { type: 'have', root, size, bitfield: bitfieldOf(pieces) }),
+      completed: () => this.#advertise(file.file.readers),
       changed: () => this.#report(),
     })
     this.#files.set(idOf(description), file)
     return file
   }
 
-  #completed(file: SharedFile): void {
-    this.#tellReaders(file, offerOf(file))
-    this.#requestUnlistedOffers(file)
-  }
-
-  /** To be called when the file no longer takes one of the places for offers. */
-  #requestUnlistedOffers({ offeredBy }: SharedFile): void {
-    if (offeredBy === null || !hasManyFreePlaces([...this.#files.values()], offeredBy)) return
-    if (this.#partlyListed.delete(offeredBy)) this.#messageLimit.requestOffers(offeredBy)
-  }
-
   #receive(from: PeerId, message: FilesMessage): void {
-    if (!this.#messageLimit.take(from, message)) return
-    if (message.type === 'hello') return this.#sendOffers(from)
-    if (message.type === 'requestOffers') return this.#distantOffers.respond(from)
-    if (message.type === 'offer') this.#listOffered(from, message)
-    const file = this.#files.get(idOf(message))
-    if (file === undefined) return
-    // An offer makes its sender a source, but not a reader, of a file that another member has offered privately.
-    if (message.type !== 'offer' && !file.members.has(from) && !mayRead(from, file)) return
-    if (message.type === 'withdraw') return this.#memberLeft(file, from)
-    // The offer of a whole file is broadcast, and can overtake the earlier one of its download.
-    const before = file.members.get(from)
-    if (before === undefined || (message.type === 'offer' && (message.isComplete || !before.isComplete))) {
-      file.members.set(from, message.type === 'offer' ? message : { isComplete: false, isOwn: false })
-      this.#updatePeers(file)
-      this.#report()
+    if (message.type === 'have') return this.#files.get(idOf(message))?.receiveAnnouncement(from, piecesIn(message))
+    setAsLatest(this.#privateOffers, from, message.offers, privateSendersMax)
+    this.#readOffersOf(from)
+  }
+
+  /** Runs whenever a member's presence, link or record changes. Each of those can mean that it has missed messages. */
+  #syncWith(peer: PeerId): void {
+    const isNewLink = this.#isConnected(peer) && !this.#links.has(peer)
+    if (isNewLink) this.#links.set(peer, new Semaphore(requestsPerMemberMax))
+    if (!this.#isConnected(peer)) this.#links.delete(peer)
+    this.#readOffersOf(peer)
+    const offers = this.#offersFor(peer)
+    if (isNewLink || offers.length > 0) void this.#channel.send(peer, { type: 'privateOffers', offers })
+  }
+
+  #readOffersOf(peer: PeerId): void {
+    const { room, offers } = this.#options
+    const isPresent = room.peers.has(peer)
+    const privateOffers = isPresent ? (this.#privateOffers.get(peer) ?? []) : []
+    const publicOffers = isPresent ? (offers.get(peer) ?? []) : []
+    const offered = new Map([...privateOffers, ...publicOffers].map(offer => [idOf(offer), offer]))
+    for (const [id, { root, size, name, mimeType }] of offered)
+      if (!this.#files.has(id))
+        this.#replace({ root, size, name: sanitizeFileName(name), mimeType: safeFileType(mimeType), readers: null })
+    for (const offer of privateOffers) if (this.#files.get(idOf(offer))!.makePrivate()) this.#advertise([])
+    for (const [id, file] of this.#files) {
+      file.setOffer(peer, offered.get(id))
+      if (file.members.size === 0 && !file.isWanted) this.#files.delete(id)
     }
-    if (message.type === 'have') this.#announcements.receive(`${from} ${idOf(message)}`, { from, message })
-    else if (this.#connectedPeers.has(from)) file.announceTo(from)
-  }
-
-  #listOffered(from: PeerId, offer: FileOffer): void {
-    if (this.#files.has(idOf(offer)) || !this.#makePlaceFor(from, offer)) return
-    const { root, size, name, mimeType, isPrivate } = offer
-    const readers = isPrivate ? [from] : null
-    const file = { root, size, name: sanitizeFileName(name), mimeType: safeFileType(mimeType), readers }
-    this.#replace(undefined, file, from)
-  }
-
-  #makePlaceFor(offerer: PeerId, offer: FileOffer): boolean {
-    const files = [...this.#files.values()]
-    reassignOneOffer(files, offerer, offer)
-    const replaced = placeForOffer(files, offerer, offer)
-    if (replaced === 'free') return true
-    if (replaced === 'none' || replaced.offeredBy === offerer) this.#partlyListed.add(offerer)
-    if (replaced === 'none') return false
-    this.remove(idOf(replaced.file))
-    this.#files.delete(idOf(replaced.file))
-    return true
-  }
-
-  #memberLeft(file: SharedFile, peer: PeerId): void {
-    if (!file.members.delete(peer)) return
-    if (file.members.size === 0 && !file.isWanted && this.#files.delete(idOf(file.file)))
-      this.#requestUnlistedOffers(file)
-    this.#updatePeers(file)
     this.#report()
   }
 
-  /** Undefined for a member that may not know of it. */
-  #fileFor(peer: PeerId, key: FileKey): SharedFile | undefined {
-    const file = this.#files.get(idOf(key))
-    return file !== undefined && mayRead(peer, file) ? file : undefined
+  /** Publishes this page's public files, and tells the given readers about their private ones. */
+  #advertise(readers: Readers): void {
+    for (const reader of [null, ...(readers ?? [])]) this.#advertisements.receive(reader, true)
+    this.#report()
   }
 
-  #updatePeers(file: SharedFile): void {
-    file.setPeers([...file.members.keys()].filter(peer => this.#connectedPeers.has(peer)))
+  /** Null stands for the whole room. If there are too many, files that this page merely passes on are left out. */
+  #offersFor(reader: PeerId | null): FileOffer[] {
+    return [...this.#files.values()]
+      .filter(({ isWanted, file }) => isWanted && (reader === null ? !file.readers : file.readers?.includes(reader)))
+      .sort((left, right) => Number(right.isOwn) - Number(left.isOwn))
+      .slice(0, offersMax)
+      .map(({ file: { readers, ...description }, isComplete }) => ({ ...description, isComplete }))
   }
 
-  /** The own files first: the receiver lists only some, and others choose what this page passes on. */
-  #sendOffers(to: PeerId): void {
-    const isPassedOn = ({ offeredBy }: SharedFile) => Number(offeredBy !== null)
-    for (const file of [...this.#files.values()].sort((left, right) => isPassedOn(left) - isPassedOn(right))) {
-      if (!file.isWanted || !mayRead(to, file)) continue
-      void this.#channel.send(to, offerOf(file))
-      if (file.members.get(to)?.isComplete === false) file.announceTo(to) // it may have dropped the last announcement
-    }
-  }
-
-  /** Everybody learns who has all of a file. Who downloads it matters only to those that are connected. */
-  #tellReaders({ file, isComplete }: SharedFile, message: FilesMessage): void {
-    if (file.readers === null && isComplete) void this.#channel.broadcast(message)
-    else for (const reader of file.readers ?? this.#connectedPeers) void this.#channel.send(reader, message)
+  #isConnected(peer: PeerId): boolean {
+    return (this.#options.room.peers.get(peer)?.route ?? viaOtherPeers) !== viaOtherPeers
   }
 
   #report(): void {
@@ -305,5 +229,21 @@ export class FileSharing {
       this.#isReportDue = false
       this.#options.changed([...this.#files].map(([id, file]) => viewOf(id, file)))
     })
+  }
+}
+
+type Readers = FileDescription['readers'] | undefined
+
+function viewOf(id: string, { file, isWanted, isComplete, byteCount, seeders, forgers }: SharedFile): RoomFile {
+  return {
+    id,
+    name: file.name,
+    size: file.size,
+    type: file.mimeType,
+    status: isComplete ? 'complete' : isWanted ? 'downloading' : 'offered',
+    bytes: byteCount,
+    copies: seeders.length + (isComplete ? 1 : 0),
+    seeders,
+    forgers: [...forgers],
   }
 }

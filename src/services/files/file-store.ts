@@ -1,4 +1,4 @@
-// Persistent store of the pieces that a member has, so that it goes on after a reload of the page.
+// Stores a member's pieces, so that it can resume seeding and downloading after a reload.
 
 import { type DBSchema, type IDBPDatabase, openDB } from 'idb'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -6,9 +6,9 @@ import type { Piece } from '../../protocols/files/schemas.ts'
 import type { FileKey } from './messages.ts'
 import { pieceBytesOf } from './pieces.ts'
 
-/** Of all rooms of this site. The oldest files are deleted when there are more. */
+/** The total for all of this site's rooms. Above it, the oldest files are deleted. */
 const storedBytesMax = 8_589_934_592
-/** The stored bytes are counted when a page saves its first piece, and again after this part of the limit. */
+/** Usage is measured when a page saves its first piece, and again each time it has saved this fraction of the limit. */
 const uncountedShareMax = 1 / 64
 
 export interface FileDescription extends FileKey {
@@ -30,12 +30,12 @@ interface StoredFile {
 export interface FileStore {
   load(): Promise<readonly StoredFile[]>
   saveFile(file: FileDescription): Promise<void>
-  /** Does nothing when the file was deleted meanwhile. */
+  /** Does nothing if the file has been deleted. */
   savePieces(file: FileKey, pieces: ReadonlyMap<number, StoredPiece>): Promise<void>
   deleteFile(file: FileKey): Promise<void>
 }
 
-/** Store that keeps nothing, for pages without persistence. */
+/** For pages without persistent storage. */
 export const noFileStore: FileStore = {
   load: async () => [],
   saveFile: async () => {},
@@ -43,7 +43,7 @@ export const noFileStore: FileStore = {
   deleteFile: async () => {},
 }
 
-/** Store in IndexedDB. `owner` is the member, as several tabs can be in the same room. */
+/** Uses IndexedDB. `owner` identifies the room and the member, because several tabs can be in the same room. */
 export function browserFileStore(owner: string, bytesMax = storedBytesMax): FileStore {
   let uncountedBytes = Number.POSITIVE_INFINITY
   let opening: Promise<Database> | null = null
@@ -107,7 +107,7 @@ async function loadPieces(database: Database, file: StoredFileKey): Promise<Map<
   return new Map(keys.map(([, , , number], index) => [number, pieces[index]!]))
 }
 
-/** Counts the pieces that are stored: a member can claim any size for a file that it never sends. */
+/** Counts stored pieces rather than file sizes, because a member can claim any size for a file it never sends. */
 async function deleteOldest(database: Database, bytesMax: number): Promise<void> {
   const [keys, records] = await Promise.all([database.getAllKeys('files'), database.getAll('files')])
   const newestFirst = records
@@ -129,5 +129,5 @@ async function deleteStoredFile(database: Database, file: StoredFileKey): Promis
   ])
 }
 
-/** All keys that begin with these parts: an array sorts after text and numbers. */
+/** Matches all keys with this prefix. IndexedDB sorts arrays after strings and numbers. */
 const rangeBelow = (prefix: readonly (string | number)[]): IDBKeyRange => IDBKeyRange.bound(prefix, [...prefix, []])

@@ -1,48 +1,43 @@
-// Messages between members that share files.
+// The wire format of file sharing: offers, piece announcements and piece requests.
 
 import { bool, bytesOf, type Infer, intBetween, list, record, textOf, variantOf } from '../../engine/core/schema.ts'
 import type { Channel } from '../../network/messaging/typed-channel.ts'
 import { fileNameBytesMax, fileTypeBytesMax } from './file-name.ts'
 import { fileBytesMax, pieceBytesMax, pieceCountOf, piecesMax } from './pieces.ts'
 
-/** The root of its hash tree and the size identify a file: the size is not part of the tree. */
+/** A file is identified by the root of its hash tree and by its size, which the tree does not cover. */
 const fileKey = { root: textOf(64), size: intBetween(0, fileBytesMax) }
-const number = intBetween(1, piecesMax)
 
-export const filesMessage = variantOf({
-  /** The sender begins to share files, or has missed messages, and wants those of the receiver. */
-  hello: {},
-  /** The sender has this file, or downloads it. A private one is only for the receiver. */
-  offer: {
-    ...fileKey,
-    name: textOf(fileNameBytesMax),
-    mimeType: textOf(fileTypeBytesMax),
-    isComplete: bool,
-    isPrivate: bool,
-    /** The sender shares it itself, and does not only pass it on. */
-    isOwn: bool,
-  },
-  withdraw: fileKey,
-  /** All pieces that the sender has, one bit for each, as in BitTorrent (BEP 3). */
-  have: { ...fileKey, bitfield: bytesOf(piecesMax / 8) },
-  /** As `hello`, but broadcast, for the members that the sender is not connected with. */
-  requestOffers: {},
+/** A file that the author has or is downloading. */
+const fileOffer = record({
+  ...fileKey,
+  name: textOf(fileNameBytesMax),
+  mimeType: textOf(fileTypeBytesMax),
+  isComplete: bool,
 })
-export type FilesMessage = Infer<typeof filesMessage>
-export type FileOffer = Extract<FilesMessage, { type: 'offer' }>
-/** What a member says it has of a file. */
-export type FilePossession = Pick<FileOffer, 'isComplete' | 'isOwn'>
+export type FileOffer = Infer<typeof fileOffer>
 export type FileKey = Pick<FileOffer, 'root' | 'size'>
 
-export const pieceRequest = record({ ...fileKey, number })
-export type PieceRequest = Infer<typeof pieceRequest>
+/** This many offers fit in one record, even with the longest names. */
+export const offersMax = 500
+export const fileOffers = list(fileOffer, offersMax)
+export const offersTopic = 'tabswarm files'
+
+export const filesMessage = variantOf({
+  /** Everything the sender offers to the receiver alone. Records are no place for this, because every member reads them. */
+  privateOffers: { offers: fileOffers },
+  /** The sender's pieces, one bit each, as in BitTorrent (BEP 3). */
+  have: { ...fileKey, bitfield: bytesOf(piecesMax / 8) },
+})
+export type FilesMessage = Infer<typeof filesMessage>
+
+export const pieceRequest = record({ ...fileKey, number: intBetween(1, piecesMax) })
+type PieceRequest = Infer<typeof pieceRequest>
 
 const pieceResponse = record({
-  /** The hashes that lead from the digest of the piece to the root of the file. */
+  /** The Merkle proof from the piece's digest to the file's root. */
   proof: list(bytesOf(32), Math.log2(piecesMax)),
   bytes: bytesOf(pieceBytesMax),
-  /** As in an offer, but proven to come from a member that has the piece. */
-  isPrivate: bool,
 })
 export type PieceResponse = Infer<typeof pieceResponse>
 /** The largest piece and its proof. */
@@ -54,7 +49,7 @@ export function bitfieldOf(pieces: ReadonlySet<number>): Uint8Array {
   return bitfield.subarray(0, bitfield.findLastIndex(byte => byte > 0) + 1)
 }
 
-/** Only those that the file has: a set takes 160 times the memory of a bitfield. */
+/** Ignores bits beyond the end of the file. */
 export function piecesIn({
   bitfield,
   size,
@@ -73,7 +68,7 @@ export const filesChannelOptions = {
   request: pieceRequest,
   response: pieceResponse,
   message: filesMessage,
-  mayBeBroadcast: ({ type }: FilesMessage) => type !== 'hello',
+  mayBeBroadcast: () => false,
 }
 export type FilesChannel = Channel<PieceRequest, PieceResponse, FilesMessage>
 

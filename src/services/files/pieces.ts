@@ -1,10 +1,9 @@
-// Pieces of a shared file. The protocol `files` gets the digest of each piece as its content, so that its nodes never hold the
-// bytes themselves.
+// Splits a file into pieces and hashes them. The protocol's nodes see only each piece's digest, never its bytes.
 
 import { sha256 } from '../../algorithms/crypto/hash.ts'
 import { toHex } from '../../engine/core/bytes.ts'
 
-/** Occupies a data channel of 30 MB/s for eight milliseconds. */
+/** A piece of this size occupies a 30 MB/s data channel for about 8 ms. */
 const pieceBytesMin = 262_144
 /** Files over a gigabyte have larger pieces, so that the list of them stays short. */
 export const piecesMax = 4096
@@ -22,7 +21,7 @@ export function pieceBytesOf(size: number): number {
 /** An empty file has one empty piece. */
 export const pieceCountOf = (size: number): number => Math.max(1, Math.ceil(size / pieceBytesOf(size)))
 
-/** Pieces are counted from 1. */
+/** Piece numbers start at 1. */
 export function pieceOf(file: Blob, number: number): Blob {
   const bytes = pieceBytesOf(file.size)
   return file.slice((number - 1) * bytes, number * bytes)
@@ -32,7 +31,7 @@ export function pieceOf(file: Blob, number: number): Blob {
 export const pieceLengthOf = (size: number, number: number): number =>
   Math.min(pieceBytesOf(size), size - (number - 1) * pieceBytesOf(size))
 
-/** The digest of each piece. `read` is called with the number of bytes read so far, and may throw. */
+/** Calls `read` with the number of bytes hashed so far. It can throw to cancel. */
 export async function pieceDigestsOf(file: Blob, read: (bytes: number) => void): Promise<string[]> {
   const pieceBytes = pieceBytesOf(file.size)
   const digests: string[] = []

@@ -1,35 +1,34 @@
-// `room.files`: files that the members of a room share. Whoever has a part of a file passes it on to the others. The
-// implementation is loaded when the page first uses it; until then, the page ignores the files of others.
+// `room.files`: BitTorrent-style file sharing among a room's members. The implementation loads on first use, and until
+// then the page ignores other members' files.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { loadOnce } from '../../network/async/load-once.ts'
 import { callIsolated } from '../../network/async/throw-later.ts'
-import type { RoomPeer } from '../../network/messaging/room-peer.ts'
-import type { ChannelOptions } from '../../network/messaging/typed-channel.ts'
+import type { Room } from '../../network/room/room.ts'
 import type { FileSharing } from './file-sharing.ts'
 import type { FileStore } from './file-store.ts'
-import type { FilesChannel, FilesMessage, PieceRequest, PieceResponse } from './messages.ts'
+import { fileOffers, offersTopic } from './messages.ts'
 
 export class FileError extends Error {
   override readonly name = 'FileError'
 }
 
-/** A file as pages see it. Its name is safe to save under, but other members choose it. */
+/** A file in the room. Another member may have chosen its name, which is sanitized so that it is safe to save under. */
 export interface RoomFile {
   readonly id: string
   readonly name: string
   readonly size: number
-  /** MIME type; empty if it is unknown, or if such files can contain scripts. */
+  /** The MIME type. Empty if it is unknown or if files of that type can contain scripts. */
   readonly type: string
-  /** `offered` by others, until this page downloads it. */
+  /** `offered` means that other members have it and this page has not started downloading it. */
   readonly status: 'offered' | 'downloading' | 'complete'
-  /** That are here and verified. */
+  /** How much this page has received and verified. */
   readonly bytes: number
-  /** How many members have all of it, this one included. */
+  /** The number of members with a complete copy, including this one. */
   readonly copies: number
-  /** The other members that say they have all of it. */
+  /** The other members that claim to have a complete copy. */
   readonly seeders: readonly PeerId[]
-  /** Members that sent forged pieces, and are asked for no more. */
+  /** Members that sent a forged piece. They get no further requests. */
   readonly forgers: readonly PeerId[]
 }
 
@@ -39,19 +38,10 @@ export interface ShareOptions {
   /** Shares it with this member only. */
   readonly to?: PeerId
   readonly signal?: AbortSignal
-  /** Called while the file is read, before the others learn of it. */
+  /** Reports progress while the file is hashed, before it is offered. */
   readonly progress?: (progress: { readonly bytes: number; readonly size: number }) => void
-  /** Called when the file was removed because it can no longer be read, as after a change on the disk. */
+  /** Called if the file is removed because it can no longer be read, usually because it changed on disk. */
   readonly unreadable?: (id: string) => void
-}
-
-/** The part of a room that file sharing needs. */
-export interface FilesRoom {
-  readonly self: PeerId
-  readonly peers: ReadonlyMap<PeerId, RoomPeer>
-  on(name: 'peer-join' | 'peer-change' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
-  onLeave(handler: () => void): void
-  channel(name: string, options: ChannelOptions<PieceRequest, PieceResponse, FilesMessage>): FilesChannel
 }
 
 export type OpenFileStore = () => Promise<FileStore>
@@ -61,12 +51,20 @@ export class RoomFiles {
   readonly #watchers = new Set<(files: readonly RoomFile[]) => void>()
   #latest: readonly RoomFile[] = []
 
-  constructor(room: FilesRoom, openStore: OpenFileStore | null) {
+  /** @internal */
+  constructor(room: Room, openStore: OpenFileStore | null) {
+    const offers = room.records(offersTopic, fileOffers)
+    // After a reload our old record comes back, and it would offer files that this page is not serving.
+    const stopRetracting = offers.subscribe(author => {
+      if (author === room.self && offers.get(author)?.length) offers.publish([])
+    })
     this.#open = loadOnce(async () => {
-      const { openFileSharing } = await import('./open-file-sharing.ts')
+      const [{ openFileSharing }, store] = await Promise.all([import('./file-sharing.ts'), openStore?.()])
+      stopRetracting()
       return await openFileSharing({
         room,
-        openStore,
+        offers,
+        store,
         changed: files => {
           this.#latest = files
           for (const watcher of this.#watchers) callIsolated(watcher, files)
@@ -75,7 +73,7 @@ export class RoomFiles {
     })
   }
 
-  /** Calls back with all files of the room, now and after each change, until the returned function is called. */
+  /** Calls the watcher with the room's files, now and after each change. Returns a function that stops watching. */
   watch(watcher: (files: readonly RoomFile[]) => void): () => void {
     const own: typeof watcher = files => watcher(files) // the same function can be registered twice
     this.#watchers.add(own)
@@ -84,17 +82,17 @@ export class RoomFiles {
     return () => void this.#watchers.delete(own)
   }
 
-  /** Resolves with the id of the file when the others know of it. They get it from each other, also after this one left. */
+  /** Offers a file and resolves with its ID. Members that download it pass it on, even after this page has left. */
   async share(file: Blob, options: ShareOptions = {}): Promise<string> {
     return await (await this.#open()).share(file, options)
   }
 
-  /** Resolves when all of it is here and verified. A download goes on after a reload of the page. */
+  /** Resolves with the complete, verified file. An unfinished download resumes after a reload. */
   async download(id: string, { signal }: { readonly signal?: AbortSignal } = {}): Promise<Blob> {
     return await (await this.#open()).download(id, signal)
   }
 
-  /** Ends a download, or no longer shares the file. Others keep what they have. */
+  /** Cancels a download or stops sharing a file. Other members keep their copies. */
   async remove(id: string): Promise<void> {
     ;(await this.#open()).remove(id)
   }

@@ -1,5 +1,5 @@
-// One file of a room, with its node of the protocol `files`. In a room nobody is choked: a node may ask every member for
-// pieces at any time. So there are no rounds, and the answers set the pace.
+// Transfers one file, using a node of the BitTorrent lab's protocol. Nobody is choked in a room, so there are no rounds:
+// a node may ask any member for pieces at any time, and the responses set the pace.
 
 import { MemberList } from '../../engine/core/cluster-members.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -7,38 +7,38 @@ import type { Effect, Input, Message } from '../../engine/core/protocol.ts'
 import { SeededRandom } from '../../engine/core/seeded-random.ts'
 import { StepContext, step } from '../../engine/core/step.ts'
 import { sleep } from '../../network/async/sleep.ts'
-import { startTimeout } from '../../network/async/unthrottled-timers.ts'
-import { randomInteger } from '../../network/identity/random-id.ts'
+import { startInterval, startTimeout } from '../../network/async/unthrottled-timers.ts'
+import { randomElement, randomInteger } from '../../network/identity/random-id.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { filesDecisions } from '../../protocols/files/decision-functions.ts'
 import { type FilesNode, files, missingPieces } from '../../protocols/files/protocol.ts'
 import type { Files } from '../../protocols/files/schemas.ts'
 import type { FileDescription, FileStore, StoredPiece } from './file-store.ts'
-import type { FilePossession, PieceResponse } from './messages.ts'
+import type { FileOffer, PieceResponse } from './messages.ts'
 import { digestOf, pieceBytesOf, pieceCountOf, pieceLengthOf } from './pieces.ts'
 
 /**
- * Requested from all members together, at least a piece from each: the bandwidth-delay product of 30 ms at 30 MB/s. More would
- * make long queues at slow uplinks that several ask, and the pieces there seem rare although others have them by then.
+ * Bytes in flight from all members together: the bandwidth-delay product of 30 ms at 30 MB/s. A larger window builds queues
+ * at slow uplinks, where pieces wait that other members could already supply.
  */
 const requestedBytesMax = 1_048_576
-/** In one transaction, which others have to wait for. */
+/** Keeps each IndexedDB transaction short. */
 const savedPiecesMax = 32
-/** New pieces of this time are announced together. */
 const announceDelayMs = 50
-/** Then others are asked for the piece as well, once they have nothing else to send. Slow uplinks take seconds. */
+/** Members that start together need this long to hear of each other. Until then they would all request the same pieces. */
+const startDelayMs = 80
+/** After this time, idle members are asked for the piece too. A slow uplink can take seconds. */
 const lateRequestMs = 5000
-/** A member that refuses a piece is not asked for another before. */
+/** The pause before asking a member again after a failed request. */
 const retryDelayMs = 500
+const stallTimeoutMs = 2000
 
 export interface SharedFileOptions {
   readonly self: PeerId
   readonly file: FileDescription
-  /** The member among whose offers the file counts, or this one after a reload; null if this page shares it. */
-  readonly offeredBy: PeerId | null
-  /** The other members that have the file or download it. */
-  readonly members: Map<PeerId, FilePossession>
+  readonly members: Map<PeerId, FileOffer>
   readonly store: FileStore
+  readonly isConnected: (peer: PeerId) => boolean
   readonly request: (to: PeerId, number: number, signal: AbortSignal) => Promise<PieceResponse>
   readonly announce: (to: PeerId, pieces: ReadonlySet<number>) => void
   readonly completed: () => void
@@ -47,13 +47,13 @@ export interface SharedFileOptions {
 
 export class SharedFile {
   file: FileDescription
-  offeredBy: PeerId | null
-  readonly members: Map<PeerId, FilePossession>
-  /** They have sent forged pieces. */
+  /** True if this page shared the file, rather than downloading or resuming it. */
+  isOwn = false
+  /** The other members that have the file or are downloading it. */
+  readonly members: Map<PeerId, FileOffer>
+  /** Members that have sent a forged piece. */
   readonly forgers = new Set<PeerId>()
-  /** When the latest verified piece arrived. */
-  latestPieceMs = 0
-  /** The slices of a `File` cannot be read after it has changed on the disk. */
+  /** A `File` becomes unreadable when it changes on disk. */
   onReadError = (): void => {}
   readonly #options: SharedFileOptions
   readonly #protocol = files(
@@ -74,24 +74,24 @@ export class SharedFile {
   readonly #latePieces = new Set<number>()
   readonly #awaitingAnnouncement = new Set<PeerId>()
   readonly #closed = new AbortController()
-  readonly whenComplete: Promise<void>
+  readonly #whenComplete: Promise<void>
   #complete!: () => void
   /** Null until this page wants the file. */
   #node: FilesNode | null = null
+  #isRequesting = false
   readonly #unsaved = new Map<number, StoredPiece>()
   #saving: Promise<void> = Promise.resolve()
 
   constructor(options: SharedFileOptions) {
     this.file = options.file
-    this.offeredBy = options.offeredBy
     this.members = options.members
     this.#options = options
     this.#context = new StepContext(options.self, new MemberList([]))
-    this.whenComplete = new Promise((resolve, reject) => {
+    this.#whenComplete = new Promise((resolve, reject) => {
       this.#complete = resolve
       this.#closed.signal.addEventListener('abort', () => reject(this.#closed.signal.reason))
     })
-    this.whenComplete.catch(() => {}) // perhaps nobody waits for it
+    this.#whenComplete.catch(() => {}) // there may be no caller waiting
   }
 
   get isWanted(): boolean {
@@ -102,12 +102,15 @@ export class SharedFile {
     return this.#bytes.size === pieceCountOf(this.file.size)
   }
 
-  /** That are here and verified. */
+  get seeders(): PeerId[] {
+    return [...this.members].flatMap(([peer, { isComplete }]) => (isComplete ? [peer] : []))
+  }
+
   get byteCount(): number {
     return this.isComplete ? this.file.size : this.#bytes.size * pieceBytesOf(this.file.size)
   }
 
-  /** Takes part, with the pieces that are here already. */
+  /** Starts seeding or downloading, with the pieces that this page already has. */
   start(pieces: ReadonlyMap<number, StoredPiece>): void {
     const { root, size } = this.file
     for (const [number, { bytes }] of pieces) this.#bytes.set(number, bytes)
@@ -115,11 +118,26 @@ export class SharedFile {
     const durable = { metainfo: { root, pieceCount: pieceCountOf(size) }, pieces }
     this.#node = step(this.#protocol, undefined, { type: 'start', durable, random }, this.#context)
     if (this.isComplete) this.#complete()
-    this.#saving = this.#options.store.saveFile(this.file)
-    this.#saving.catch(() => {}) // the disk is full, or the browser denies access to it
+    else this.#startDownload()
+    this.#saveDescription()
   }
 
-  /** Pieces that arrive while others are being saved are saved together. */
+  mayRead(peer: PeerId): boolean {
+    return this.file.readers?.includes(peer) ?? true
+  }
+
+  /**
+   * A private offer overrides public ones, or anyone who knows the file's ID could get it from its recipient. Returns
+   * whether this page has to withdraw a public offer of its own.
+   */
+  makePrivate(): boolean {
+    if (this.file.readers !== null || this.isComplete) return false
+    this.file = { ...this.file, readers: [] }
+    if (this.isWanted) this.#saveDescription()
+    return this.isWanted
+  }
+
+  /** Batches the pieces that arrive while a write is in progress. */
   save(pieces: ReadonlyMap<number, StoredPiece>): void {
     for (const [number, piece] of pieces) this.#unsaved.set(number, piece)
     this.#saving = this.#saving.then(async () => {
@@ -132,9 +150,8 @@ export class SharedFile {
     this.#saving.catch(() => {}) // they are downloaded again after a reload
   }
 
-  /** Resolves when all pieces are here. */
   async whole(): Promise<Blob> {
-    await this.whenComplete
+    await this.#whenComplete
     const { size, mimeType } = this.file
     const parts = Array.from({ length: pieceCountOf(size) }, (_, index) => this.#bytes.get(index + 1)!)
     return new Blob(parts, { type: mimeType || 'application/octet-stream' }) // Firefox would sniff for HTML
@@ -144,18 +161,25 @@ export class SharedFile {
     this.#closed.abort(reason)
   }
 
-  /** Those of `members` that are connected with this one. */
-  setPeers(peers: readonly PeerId[]): void {
-    if (this.#node === null) return
-    this.#step({ type: 'peers', peers })
-    this.#requestPieces()
+  /** Records what a member currently offers of this file, if anything. */
+  setOffer(peer: PeerId, offer: FileOffer | undefined): void {
+    if (offer !== undefined) this.members.set(peer, offer)
+    else if (!this.members.delete(peer)) return
+    this.updatePeers([peer])
   }
 
-  /** Tells a member which pieces are here. */
-  announceTo(peer: PeerId): void {
+  /** Gives the node the connected members, and exchanges piece lists with those that have changed. */
+  updatePeers(changed: readonly PeerId[] = [...this.members.keys()]): void {
     if (this.#node === null) return
-    if (this.#awaitingAnnouncement.size === 0) startTimeout(announceDelayMs, () => this.#announce())
-    this.#awaitingAnnouncement.add(peer)
+    const { root, size } = this.file
+    const peers = [...this.members.keys()].filter(this.#options.isConnected)
+    this.#step({ type: 'peers', peers })
+    for (const peer of changed.filter(peer => peers.includes(peer))) {
+      if (!this.members.get(peer)!.isComplete) this.#announceTo(peer)
+      // A seeder's offer already says that it has every piece.
+      else if (!this.isComplete) this.#receive(peer, { type: 'have', root, pieces: allPiecesOf(size) })
+    }
+    this.#requestPieces()
   }
 
   receiveAnnouncement(from: PeerId, pieces: ReadonlySet<number>): void {
@@ -171,7 +195,7 @@ export class SharedFile {
       if (!this.#closed.signal.aborted) this.onReadError()
       throw new RequestError('refused', 'this piece cannot be read')
     })
-    return { proof: response.proof, bytes: new Uint8Array(buffer), isPrivate: this.file.readers !== null }
+    return { proof: response.proof, bytes: new Uint8Array(buffer) }
   }
 
   #receive(from: PeerId, message: Message<Files>): readonly Effect<Files>[] {
@@ -182,22 +206,48 @@ export class SharedFile {
     step(this.#protocol, this.#node!, input, this.#context)
     const { effects } = this.#context
     for (const effect of effects)
-      if (effect.type === 'send' && effect.message.type === 'have') this.announceTo(effect.to)
+      if (effect.type === 'send' && effect.message.type === 'have') this.#announceTo(effect.to)
     return effects
   }
 
+  #announceTo(peer: PeerId): void {
+    if (!this.mayRead(peer) || this.members.get(peer)?.isComplete) return
+    if (this.#awaitingAnnouncement.size === 0) startTimeout(announceDelayMs, () => this.#announce())
+    this.#awaitingAnnouncement.add(peer)
+  }
+
   #announce(): void {
-    if (this.#closed.signal.aborted) return // after `withdraw`, others would list this member again
+    if (this.#closed.signal.aborted) return
     const pieces = new Set(this.#bytes.keys())
     for (const peer of this.#awaitingAnnouncement) this.#options.announce(peer, pieces)
     this.#awaitingAnnouncement.clear()
   }
 
-  /** Each member counts as one that has just unchoked this node. */
+  #startDownload(): void {
+    startTimeout(startDelayMs, () => {
+      this.#isRequesting = true
+      this.#requestPieces()
+    })
+    this.#connectWhileStalled()
+  }
+
+  /** In a large room, no connected member may have the missing pieces. Any message to a seeder opens a connection. */
+  #connectWhileStalled(): void {
+    let { byteCount } = this
+    const stop = startInterval(stallTimeoutMs, () => {
+      const seeder = randomElement(this.seeders.filter(peer => !this.#options.isConnected(peer)))
+      if (seeder !== undefined && byteCount === this.byteCount) this.#options.announce(seeder, new Set())
+      byteCount = this.byteCount
+    })
+    this.#whenComplete.then(stop, stop)
+  }
+
+  /** Fills each member's request window, by telling the node that the member has unchoked it. */
   #requestPieces(): void {
+    if (!this.#isRequesting) return
     const { root, size } = this.file
     for (const peer of this.#context.peers) {
-      if (this.forgers.has(peer)) continue // the node forgets those that leave
+      if (this.forgers.has(peer)) continue // the node forgets its bans when a peer leaves
       while (!this.#closed.signal.aborted && this.#requestCount(peer) < this.#requestsMax(size)) {
         const request = sentIn(this.#receive(peer, { type: 'unchoke', root }), 'request')
         if (request === undefined) break
@@ -207,8 +257,8 @@ export class SharedFile {
   }
 
   /**
-   * Each member that downloads begins with a part of its own, and then helps with what the others would request last. So the
-   * owner sends nearly every piece only once.
+   * Each downloader starts on its own share of the pieces, then helps with those the others would request last. The seeder
+   * therefore uploads nearly every piece only once.
    */
   #firstOfOwnPart(numbers: readonly number[]): number {
     const receivers = [...this.members].flatMap(([peer, { isComplete }]) => (isComplete ? [] : [peer]))
@@ -216,7 +266,7 @@ export class SharedFile {
     return numbers.find(number => number % (receivers.length + 1) === place) ?? numbers.at(-1)!
   }
 
-  /** In the endgame, only members that are not busy are asked for what others may be about to send. */
+  /** In the endgame, only idle members get duplicate requests. */
   #requestsMax(size: number): number {
     const isEndgame = missingPieces(this.#node!).every(number => this.#node!.requested.has(number))
     return isEndgame ? 1 : Math.max(1, Math.floor(requestedBytesMax / this.#context.peers.length / pieceBytesOf(size)))
@@ -235,8 +285,8 @@ export class SharedFile {
     const response = await this.#options.request(from, number, this.#closed.signal).catch(() => null)
     if (response !== null) await this.#receivePiece(from, number, response)
     stopWaiting()
-    this.#node!.requested.delete(number) // it is here, or has to be requested again
-    this.#latePieces.add(number) // or a member that fails just in time could be the only one that is ever asked
+    this.#node!.requested.delete(number) // it has either arrived or must be requested again
+    this.#latePieces.add(number) // otherwise a member that keeps failing could be the only one asked for it
     if (response === null) {
       this.#requestPieces()
       await sleep(retryDelayMs)
@@ -245,9 +295,8 @@ export class SharedFile {
     this.#requestPieces()
   }
 
-  /** The digest is that of the bytes, whatever the sender claims. */
-  async #receivePiece(from: PeerId, number: number, { proof, bytes, isPrivate }: PieceResponse): Promise<void> {
-    // Not left to the node: whoever made the hash tree can have put anything into it.
+  async #receivePiece(from: PeerId, number: number, { proof, bytes }: PieceResponse): Promise<void> {
+    // The hash tree does not fix the length, because its author could have hashed anything.
     if (bytes.length !== pieceLengthOf(this.file.size, number)) {
       this.forgers.add(from)
       return this.#options.changed()
@@ -256,12 +305,15 @@ export class SharedFile {
     if (this.#closed.signal.aborted) return
     const effects = this.#receive(from, { type: 'piece', root: this.file.root, number, ...piece })
     const events = effects.flatMap(effect => (effect.type === 'emit' ? [effect.event.type] : []))
-    // The node does not verify the piece of a member that has just withdrawn its offer.
+    // The node ignores duplicates and pieces from members that have withdrawn their offer, so check those here.
     const isGenuine = events.includes('received') || filesDecisions.isPieceOf(this.#node!.metainfo!, number, piece)
     if (!isGenuine) this.forgers.add(from)
     if (events.includes('received')) {
-      this.latestPieceMs = performance.now()
-      this.#updateReaders(from, isPrivate)
+      if (this.file.readers?.length === 0) {
+        // Only a member that has proved it has the private file may read it back.
+        this.file = { ...this.file, readers: [from] }
+        this.#saveDescription()
+      }
       const blob = new Blob([bytes as Uint8Array<ArrayBuffer>])
       this.#bytes.set(number, blob)
       this.save(new Map([[number, { ...piece, bytes: blob }]]))
@@ -273,20 +325,16 @@ export class SharedFile {
     this.#options.changed()
   }
 
-  /**
-   * Anybody who knows the id can have listed the file, so its first piece decides whether it is private. A public piece undoes
-   * that, or a member could keep others from passing on a public file.
-   */
-  #updateReaders(sender: PeerId, isPrivate: boolean): void {
-    const before = this.file
-    if (!isPrivate) this.file = this.#options.file
-    else if (this.#bytes.size === 0) this.file = { ...before, readers: [sender] }
-    if (this.file === before) return
+  #saveDescription(): void {
     this.#saving = this.#saving.then(async () => {
       if (!this.#closed.signal.aborted) await this.#options.store.saveFile(this.file)
     })
+    this.#saving.catch(() => {}) // the disk is full, or the browser denies access to it
   }
 }
+
+const allPiecesOf = (size: number): ReadonlySet<number> =>
+  new Set(Array.from({ length: pieceCountOf(size) }, (_, index) => index + 1))
 
 function sentIn<Type extends Message<Files>['type']>(
   effects: readonly Effect<Files>[],

@@ -9,7 +9,7 @@ import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { testFile } from './file-fixtures.ts'
 import { useVirtualTime, virtualTimeOf, withLimitedUplink } from './limited-uplinks.ts'
 
-const owner = peerId('owner')
+const owner = peerId('seeder')
 const receivers = ['ann', 'bob', 'carol', 'dan'].map(peerId)
 const [leaving, ...staying] = receivers as [PeerId, ...PeerId[]]
 const file = testFile(16_000_000)

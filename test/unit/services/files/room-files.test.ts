@@ -4,10 +4,11 @@ import 'fake-indexeddb/auto'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { fileOf } from '../../../../src/protocols/files/hash-tree.ts'
 import { sanitizeFileName } from '../../../../src/services/files/file-name.ts'
-import { browserFileStore, type FileStore } from '../../../../src/services/files/file-store.ts'
-import { offersPerMemberMax } from '../../../../src/services/files/offer-limits.ts'
-import { pieceBytesOf } from '../../../../src/services/files/pieces.ts'
+import { browserFileStore, type FileStore, noFileStore } from '../../../../src/services/files/file-store.ts'
+import { fileOffers, offersMax, offersTopic } from '../../../../src/services/files/messages.ts'
+import { pieceBytesOf, pieceDigestsOf, pieceOf } from '../../../../src/services/files/pieces.ts'
 import { eventually } from '../../network/eventually.ts'
 import { join, leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { bytesIn, offerIn, testFile, watchFiles } from './file-fixtures.ts'
@@ -57,15 +58,57 @@ describe('a shared file', () => {
     await to.files.share(file)
     expect(await bytesIn(await download)).toEqual(await bytesIn(file))
   })
-  it('that found no place in a list is listed when the earlier files of its owner are removed', async () => {
+  it('is refused once the page shares as many files as its record holds, and others list all of those', async () => {
     const network = new InMemoryNetwork()
     const [from, to] = [join(network, ann), join(network, bob)]
+    const share = (number: number) =>
+      from.files.share(new Blob([`${number}`], { type: `image/${'a'.repeat(94)}` }), { name: 'n'.repeat(200) })
+    const ids = await Promise.all(Array.from({ length: offersMax }, (_, number) => share(number)))
+    await expect(share(offersMax)).rejects.toThrow('at most 500 files')
     const list = watchFiles(to)
-    const ids: string[] = []
-    for (let length = 0; length <= offersPerMemberMax; length++) ids.push(await from.files.share(testFile(length)))
-    await eventually(() => list().length).toBe(offersPerMemberMax)
-    for (const { id } of list()) await from.files.remove(id)
-    await eventually(() => list().map(({ id }) => id)).toEqual(ids.slice(-1))
+    await eventually(() => list().length).toBe(offersMax)
+    await from.files.remove(ids[0]!)
+    await share(offersMax)
+  })
+  it('does not use up the requests that a seeder accepts, however many files are downloaded at once', async () => {
+    const network = new InMemoryNetwork()
+    const [seeder, room] = [join(network, ann), join(network, bob)]
+    const list = watchFiles(room)
+    await Promise.all(Array.from({ length: 300 }, (_, number) => seeder.files.share(new Blob([`${number}`]))))
+    await eventually(() => list().length).toBe(300)
+    const read = vi.spyOn(Blob.prototype, 'arrayBuffer').mockReturnValue(new Promise(() => {}))
+    onTestFinished(() => read.mockRestore())
+    for (const { id } of list()) room.files.download(id).catch(() => {})
+    await eventually(() => read.mock.calls.length).toBeGreaterThan(0)
+    seeder.channel('echo').onRequest(value => value)
+    expect(await room.channel('echo').request(ann, 1)).toBe(1)
+  })
+  it('reaches its private recipient even if that page starts using files later', async () => {
+    const network = new InMemoryNetwork()
+    const [from, to] = [join(network, ann), join(network, bob)]
+    const list = watchFiles(from)
+    await eventually(() => from.peers.size).toBe(1)
+    const id = await from.files.share(testFile(1000), { to: bob })
+    await eventually(() => list().length).toBe(1)
+    await offerIn(to)
+    await to.files.download(id)
+    await eventually(() => list()[0]!.seeders).toEqual([bob])
+    await to.files.remove(id)
+    await eventually(() => list()[0]!.seeders).toEqual([])
+    await from.files.remove(id)
+    await eventually(watchFiles(to)).toEqual([])
+  })
+  it('is completed by two members that each have half of it', async () => {
+    const network = new InMemoryNetwork()
+    const blob = testFile(2 * pieceBytes)
+    const { metainfo, pieces } = fileOf(await pieceDigestsOf(blob, () => {}))
+    const file = { root: metainfo.root, size: blob.size, name: 'a', mimeType: '', readers: null }
+    const lists = [ann, bob].map((id, index) => {
+      const half = new Map([[index + 1, { ...pieces.get(index + 1)!, bytes: pieceOf(blob, index + 1) }]])
+      const store = { ...noFileStore, load: async () => [{ file, pieces: half }] }
+      return watchFiles(join(network, id, { openFileStore: async () => store }))
+    })
+    await eventually(() => lists.map(list => list()[0]?.copies)).toEqual([2, 2])
   })
   it('may be empty', async () => {
     const network = new InMemoryNetwork()
@@ -173,6 +216,23 @@ describe('after a reload', () => {
     await join(network, ann).files.share(file)
     expect(await bytesIn(await after.files.download(id))).toEqual(await bytesIn(file))
     await eventually(() => received.toSorted((left, right) => left - right)).toEqual([6, 7, 8, 9, 10, 11, 12])
+  })
+  it('a page that no longer uses files retracts its offers', async () => {
+    const network = new InMemoryNetwork()
+    const [before, other] = [join(network, ann), join(network, bob)]
+    const offers = other.records(offersTopic, fileOffers)
+    await before.files.share(testFile(1000))
+    await offerIn(other)
+    await before.leave()
+    join(network, ann)
+    await eventually(() => offers.get(ann)).toEqual([])
+  })
+  it('a page that could not load its stored files does not overwrite their readers', async () => {
+    const store = { ...noFileStore, load: () => Promise.reject(new Error('busy')), saveFile: vi.fn(async () => {}) }
+    const room = join(new InMemoryNetwork(), bob, { openFileStore: async () => store })
+    await room.files.share(testFile(1000))
+    await offerIn(room)
+    expect(store.saveFile).not.toHaveBeenCalled()
   })
   it('a removed file is gone', async () => {
     const store = browserFileStore('room ann')
