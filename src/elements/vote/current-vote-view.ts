@@ -1,4 +1,4 @@
-// A vote that has begun: the ballot of this page, who has voted, and at the end the result.
+// Renders a running vote: this page's ballot, who has voted, and finally the result.
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
@@ -18,7 +18,7 @@ export interface CurrentVoteViewOptions {
   readonly language: string
   readonly join: () => void
   readonly save: () => void
-  /** Begins with another question. */
+  /** Starts over with another question. */
   readonly repeat: () => void
   readonly leave: () => void
 }
@@ -79,8 +79,8 @@ function renderClosed({ vote, t, language, save, repeat, leave }: CurrentVoteVie
 }
 
 /**
- * It can always be left: any member can begin a vote, and never end it. Latecomers come last, or one could put the button that
- * admits it where the chair is about to click.
+ * Users can always leave, because any member can start a vote and never end it. Latecomers are listed last, so that an
+ * Admit button cannot appear where the chair is about to click.
  */
 function renderOpen(options: CurrentVoteViewOptions, names: (ids: readonly PeerId[]) => string): TemplateResult {
   const { vote, t, isPresent, leave, latecomers } = options
@@ -131,7 +131,7 @@ function renderBallot({ vote, t, isPresent, join }: CurrentVoteViewOptions): Tem
   </form>`
 }
 
-/** The chair can always end the voting. The others need it only without the chair. The button stays, or a second click would hit “Leave”. */
+/** Other voters need this button only when the chair is away. It stays after a click, or a double click would hit “Leave”. */
 function renderEnding({ vote, t, isPresent }: CurrentVoteViewOptions): TemplateResult | typeof nothing {
   const { chair } = vote.election
   if (!vote.isChair && isPresent(chair)) return nothing

@@ -1,4 +1,4 @@
-// The form with which a member starts a vote: question, options, voters, and traitors for practice.
+// The form for starting a vote: the question, the options, the voters and any practice traitors.
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
@@ -9,9 +9,9 @@ export type NamedMember = Pick<RoomPeer, 'id' | 'name'>
 
 export interface DraftView {
   readonly t: Translator
-  /** The element names it. */
+  /** Set by the element's attribute. */
   readonly hasQuestion: boolean
-  /** This page is the first. */
+  /** This page comes first. */
   readonly members: readonly NamedMember[]
   readonly excludedVoters: ReadonlySet<string>
   readonly traitorsMax: number

@@ -68,7 +68,7 @@ export class SwarmVote extends LitElement {
   declare options: string
   /** The room in which the vote takes place, unless the attribute `room` names one. */
   declare joinedRoom: Room | null
-  /** That of the attribute `room`. */
+  /** The room joined through the `room` attribute. */
   declare private ownRoom: CountedReference<Room> | null
   declare private progress: 'idle' | 'joining' | 'starting'
   /** Called when rendering, so that it follows a change of the language. */
@@ -78,7 +78,7 @@ export class SwarmVote extends LitElement {
   readonly #language = new LocalizeController(this)
   readonly #connectionNotice = new ConnectionNotice(this, () => this.ownRoom?.value)
   readonly #fileCheck = new ResultFileCheck(this)
-  /** By the chair. They stay so when they leave and return. */
+  /** Chosen by the chair, and remembered when a member leaves and returns. */
   readonly #excludedVoters = new Set<string>()
   #session: VoteSession | null = null
   #latestVoteId: string | null = null
@@ -181,7 +181,7 @@ export class SwarmVote extends LitElement {
       },
       leave: () => {
         session.abandon()
-        this.isDraftOpen = vote.phase !== 'closed' // or the next vote that a member shows would hide the form at once
+        this.isDraftOpen = vote.phase !== 'closed' // otherwise the next announced vote would hide the form at once
       },
     })
   }
@@ -225,7 +225,7 @@ export class SwarmVote extends LitElement {
     else this.#excludedVoters.add(value)
   }
 
-  /** This page is the first. */
+  /** This page comes first. */
   #members(): readonly NamedMember[] {
     const room = this.currentRoom!
     return [{ id: room.self, name: room.name }, ...room.peers.values()].map(({ id, name }) => ({

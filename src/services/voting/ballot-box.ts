@@ -1,5 +1,4 @@
-// The ballot box that the replicas of an election have in common: a state machine whose commands are signed by voters, so that
-// not even a majority of traitors can forge a ballot.
+// The replicated state machine of a vote. Voters sign its commands, so not even a faulty quorum can forge a ballot.
 
 import { signatureBytes } from '../../algorithms/crypto/ed25519.ts'
 import { hashBytes, hmacSha256, sha256Hex } from '../../algorithms/crypto/hash.ts'
@@ -37,11 +36,11 @@ import { optionsMax } from './option-limits.ts'
 
 const signature = bytesOf(signatureBytes)
 
-/** Shows what a ballot contains. Without the salt, others could find the choice by trying all. */
+/** Reveals a ballot. Without the salt, anyone could find the choice by hashing each option. */
 export const opening = record({ choice: intBetween(0, optionsMax - 1), salt: bytesOf(hashBytes) })
 export type BallotOpening = Infer<typeof opening>
 
-/** A voter signs the hash of its choice. An open ballot shows the choice at once, a secret one after the voting. */
+/** A voter signs a commitment to its choice. An open ballot includes the opening; a secret one is opened after voting ends. */
 const ballot = { voter: peer, commitment: hash, signature, opening: nullable(opening) } as const
 const ballotRecord = record(ballot)
 export type Ballot = Infer<typeof ballotRecord>
@@ -53,17 +52,12 @@ const ending = { by: peer, phase: endedPhase, signature } as const
 export const voteCommand = variantOf({
   vote: ballot,
   open: { voter: peer, opening },
-  /** By the chair, for a latecomer. */
+  /** The chair admits a latecomer. */
   admit: admission,
-  /** Agrees to go on without those who are missing. */
+  /** Agrees to end a phase without waiting for the remaining voters. */
   end: ending,
 })
 export type VoteCommand = Infer<typeof voteCommand>
-
-export function authorOf(command: VoteCommand, { chair }: { readonly chair: PeerId }): PeerId {
-  if (command.type === 'admit') return chair
-  return command.type === 'end' ? command.by : command.voter
-}
 
 const response = enumOf('accepted', 'repeated', 'tooLate', 'invalid')
 export type VoteResponse = Infer<typeof response>
@@ -120,13 +114,13 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
     const voters = signersOf('voting')
     const hasVotingEnded = voters.includes(this.election.chair) || 2 * voters.length > voterCount
     if (ballots.length < voterCount && !hasVotingEnded) return 'voting'
-    // Who ends the opening has read ballots, and discards others. A majority of the voters could be latecomers of the chair.
+    // Ending this phase discards unopened ballots, so it takes a quorum. The chair could admit a majority of the voters.
     const replicas = signersOf('opening').filter(id => this.committee.includes(id))
     const hasOpeningEnded = replicas.length >= replicaDecisions.quorum(this.committee.length)
     return hasOpeningEnded || ballots.every(({ opening }) => opening !== null) ? 'closed' : 'opening'
   }
 
-  /** Commands only append, and open ballots. After the voting they add no voter and no ballot, and after the opening nothing. */
+  /** States only grow. After voting ends they gain no voters or ballots, and a closed state never changes. */
   canFollow({ earlier, later }: { readonly earlier: BallotBoxState; readonly later: BallotBoxState }): boolean {
     const phase = this.phaseOf(earlier)
     if (phase === 'closed') return deepEqual(earlier, later)
@@ -141,7 +135,7 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
     )
   }
 
-  /** Names the voter whose part of the state is not genuine; null if there is none. */
+  /** Returns a voter whose entry in the state is forged, or null. */
   forgedPartOf(state: BallotBoxState): PeerId | null {
     const isUnique = (ids: readonly string[], id: string) => ids.indexOf(id) === ids.lastIndexOf(id)
     const voters = this.votersIn(state).map(({ id }) => id)
@@ -215,7 +209,7 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
     return this.#isSignedBy(this.#publicKeyOf(state, by), statement, signature)
   }
 
-  /** No signature is valid for the empty key of somebody who is not a voter. */
+  /** A non-voter gets an empty key, for which no signature is valid. */
   #publicKeyOf(state: BallotBoxState, id: PeerId): Uint8Array {
     return this.votersIn(state).find(voter => voter.id === id)?.publicKey ?? Uint8Array.of()
   }
@@ -249,7 +243,7 @@ const isPrefix = (prefix: readonly unknown[], items: readonly unknown[]): boolea
 const commitmentTo = (electionId: string, voter: PeerId, { choice, salt }: BallotOpening): string =>
   sha256Hex(concatBytes(utf8Encode(`${electionId} ${voter} ${choice} `), salt))
 
-/** The commands of one voter. */
+/** Creates and signs one voter's commands. */
 export class VoterCommands {
   readonly #box: BallotBox
   readonly #self: PeerId
@@ -269,7 +263,7 @@ export class VoterCommands {
     return { type: 'vote', voter: this.#self, commitment, signature, opening: isSecret ? null : opening }
   }
 
-  /** What this voter has chosen, also after a reload. */
+  /** Recovers this voter's choice from its ballot, which works even after a reload. */
   choiceIn({ commitment }: Ballot): number {
     const { electionId, election } = this.#box
     return election.options.findIndex(
@@ -289,7 +283,7 @@ export class VoterCommands {
     return { type: 'end', by: this.#self, phase, signature: this.#sign('ending', utf8Encode(phase)) }
   }
 
-  /** The salt is derived from the secret key, so that nothing else must be kept until the ballot is opened. */
+  /** The salt is derived from the secret key, so nothing else has to be stored until the ballot is opened. */
   #openingFor(choice: number): BallotOpening {
     return { choice, salt: hmacSha256({ key: this.#secretKey, message: utf8Encode(this.#box.electionId) }) }
   }

@@ -1,4 +1,4 @@
-// A vote that has begun, as one page follows it: by its own node, if it is one of the first voters, or by what others can prove.
+// A running or finished vote as one page sees it. The page learns certified states from its own replica or from records.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
@@ -24,12 +24,12 @@ import {
 } from './result-certificate.ts'
 import { checkCodeOf, resultOf, type VoteResult } from './vote-result.ts'
 
-// The commands of this page that were executed, until a signed state contains them. A primary can keep the last state from being
-// signed, and no replica waits for that. Further requests fill their logs, and then they replace it.
-
-/** How long after the execution of a command a page waits for a signed state that contains it. */
 const certificationTimeoutMs = 5000
 
+/**
+ * This page's executed commands that no certified state contains yet. A faulty primary can leave the last state unsigned
+ * without any replica timing out. Repeating the commands fills the replicas' logs, which forces a view change.
+ */
 class UncertifiedCommands {
   readonly #executedMs = new Map<VoteCommand, number>()
 
@@ -46,13 +46,13 @@ class UncertifiedCommands {
 
 export interface CurrentVoteOptions {
   readonly signed: SignedElection
-  /** Null for a page that did not take part in the beginning. */
+  /** Null for a spectator. */
   readonly ownVoter: OwnVoter | null
-  /** Resolves when the committee has executed the command, or rejects if that is not known. */
+  /** Resolves when the committee has executed the command. Rejects if the outcome is unknown. */
   readonly execute: (command: VoteCommand) => Promise<unknown>
   readonly sendOpening?: (to: PeerId, opening: BallotOpening) => void
   readonly changed: () => void
-  /** What the page has saved before a reload. */
+  /** The state saved before a reload. */
   readonly accepted?: AcceptedState | null | undefined
   readonly save?: (accepted: AcceptedState) => Promise<void>
 }
@@ -66,9 +66,9 @@ export class CurrentVote {
   readonly #deadline: OpeningDeadline
   #accepted: AcceptedState | null
   #saving: Promise<void> | undefined
-  /** It can vote if it is in the roll, or once the chair has admitted it. */
+  /** This page's key. It can vote once the key is on the roll or has been admitted. */
   #ownVoter: OwnVoter | null
-  /** The chair may have got the request all the same, so the page keeps its key. */
+  /** The chair may have received a failed request for admission, so the page keeps its key. */
   #hasRequestFailed = false
   #hasSentBallot = false
   #isSending = false
@@ -93,12 +93,12 @@ export class CurrentVote {
     return this.#verifier.committee
   }
 
-  /** So many of the committee may lie. */
+  /** How many faulty replicas the committee tolerates. */
   get traitorsMax(): number {
     return faultyMax(this.committee.length)
   }
 
-  /** So many of the committee must be present. */
+  /** How many replicas must be present. */
   get quorum(): number {
     return pbftDecisions.quorum(this.committee.length)
   }
@@ -116,7 +116,7 @@ export class CurrentVote {
     return this.#accepted?.certified ?? null
   }
 
-  /** They have signed two states that contradict each other: more traitors than the committee can bear. */
+  /** The replicas that signed two conflicting states, which proves that more than f are faulty. */
   get provenTraitors(): readonly PeerId[] {
     return this.#accepted?.provenTraitors ?? []
   }
@@ -157,12 +157,12 @@ export class CurrentVote {
     return ballot === undefined ? null : (this.#commands?.choiceIn(ballot) ?? null)
   }
 
-  /** Also if the ballot was not recorded: a primary can hold it back until the voting is over. */
+  /** True even if the ballot was never recorded, because a primary can hold it back until voting ends. */
   get hasVoted(): boolean {
     return this.#hasSentBallot || this.ownChoice !== null
   }
 
-  /** The ballot of this page is on its way. */
+  /** True while this page's ballot is on its way. */
   get isSending(): boolean {
     return this.#isSending && this.#ownBallot === undefined
   }
@@ -176,7 +176,7 @@ export class CurrentVote {
     return this.#ownVoter !== null && !this.#hasRequestFailed && !this.isVoter
   }
 
-  /** This page has a key that it may still need, and would lose by following another vote. */
+  /** True if this page still needs its key, which it would lose by following another vote. */
   get isParticipating(): boolean {
     return (this.isVoter || this.isLatecomer) && this.phase !== 'closed'
   }
@@ -194,7 +194,7 @@ export class CurrentVote {
     }
   }
 
-  /** As the chair, or together with more than half of the voters: ends the voting without those who are missing. */
+  /** Asks to end voting early. This takes effect if the chair asks, or more than half of the voters do. */
   async end(): Promise<void> {
     if (this.phase === 'voting') await this.#execute(commands => commands.end('voting'))
   }
@@ -203,7 +203,7 @@ export class CurrentVote {
     await this.#execute(commands => commands.admit(latecomer))
   }
 
-  /** The page participates while it waits for the answer of the chair, and afterwards unless that fails. */
+  /** The page counts as participating from now on, unless the request to the chair fails. */
   async becomeLatecomer(latecomer: OwnVoter, answered: Promise<unknown>): Promise<void> {
     this.#ownVoter = latecomer
     this.#hasRequestFailed = false
@@ -218,12 +218,12 @@ export class CurrentVote {
     }
   }
 
-  /** Or its chair could admit the page late, and so keep it out of a vote whose roll it has signed meanwhile. */
+  /** Otherwise a late admission could keep this page out of another vote that it has signed in the meantime. */
   forgetFailedRequest(): void {
     if (this.#hasRequestFailed && !this.isVoter) this.#ownVoter = null
   }
 
-  /** Whether the roll has the id of this page with a key that the page does not have: nothing binds a key to an id. */
+  /** Whether the roll lists this page's ID with someone else's key. Nothing binds a voting key to a peer ID. */
   isImpersonated(self: PeerId): boolean {
     return !this.isVoter && this.voters.some(({ id }) => id === self)
   }
@@ -233,14 +233,20 @@ export class CurrentVote {
     return this.#verifier.box.apply(this.#state, command).response === 'accepted'
   }
 
-  /** From the own replica, or from a member that may lie. A state that contradicts the accepted one never replaces it. */
+  /** Whether this is a valid certificate of the accepted state. Replicas may collect different signatures for one state. */
+  isProvenBy(certified: CertifiedState): boolean {
+    if (certified.stable.checkpoint.digest !== this.certified?.stable.checkpoint.digest) return false
+    return deepEqual(certified, this.certified) || this.#verifier.isCertified(certified)
+  }
+
+  /** Only this page's own replica is trusted. A state that contradicts the accepted one never replaces it. */
   handleCertifiedState(certified: CertifiedState, isTrusted: boolean): void {
     const { certified: known, provenTraitors } = this
     if (certified.stable.checkpoint.digest === known?.stable.checkpoint.digest) return
     if (!(isTrusted ? this.#verifier.isWellFormed(certified) : this.#verifier.isCertified(certified))) return
-    if (this.#verifier.box.forgedPartOf(ballotBoxIn(certified)) !== null) return // too many traitors have signed it
+    if (this.#verifier.box.forgedPartOf(ballotBoxIn(certified)) !== null) return // a faulty quorum signed a forged ballot
     if (known !== null && this.#verifier.areContradictory(known, certified)) {
-      if (provenTraitors.length > 0) return // the first proof stands: misled replicas may sign what follows it
+      if (provenTraitors.length > 0) return // keep the first proof, because misled honest replicas may sign later states
       const signers = new Set(known.stable.endorsements.map(({ by }) => by))
       const signersOfBoth = certified.stable.endorsements.flatMap(({ by }) => (signers.has(by) ? [by] : []))
       this.#accept({ certified: known, provenTraitors: signersOfBoth })
@@ -249,12 +255,12 @@ export class CurrentVote {
     }
   }
 
-  /** Called again while others may have missed it. */
+  /** Reveals this page's secret ballot. It is called on every tick until the opening is recorded. */
   async openOwnBallot(): Promise<void> {
     const ballot = this.#ownBallot
     if (this.phase !== 'opening' || ballot?.opening !== null || this.#commands === null) return
     const command = this.#commands.open(ballot)
-    await this.#saving // or a reload would forget that the voting was over when the choice became known
+    await this.#saving // after revealing its choice, the page must never forget that voting has ended
     for (const id of this.committee) if (id !== ballot.voter) this.#options.sendOpening?.(id, command.opening)
     if (this.#isOpening) return
     this.#isOpening = true
@@ -266,13 +272,11 @@ export class CurrentVote {
     if (this.voters.some(({ id }) => id === voter)) this.#deadline.addOpening(voter, opening)
   }
 
-  /** To be called periodically. */
   endOpeningWhenDue(): void {
     if (this.phase !== 'opening' || this.#commands === null || this.#ownBallot?.opening === null) return
     if (this.committee.some(id => id === this.#ownVoter?.voter.id)) void this.#deadline.check(this.#commands)
   }
 
-  /** To be called periodically. */
   repeatUncertifiedCommands(): void {
     for (const command of this.#uncertified.takeOverdue()) {
       if (!this.isAcceptable(command)) continue
@@ -296,7 +300,7 @@ export class CurrentVote {
     return this.#state.ballots.find(({ voter }) => voter === this.#ownVoter?.voter.id)
   }
 
-  /** Null if this page has no vote. */
+  /** Null unless this page is a voter. */
   get #commands(): VoterCommands | null {
     const own = this.#ownVoter
     if (own === null || !this.voters.some(voter => deepEqual(voter, own.voter))) return null

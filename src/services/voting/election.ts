@@ -1,4 +1,4 @@
-// An election: the question, the electoral roll, which every voter has signed, and the committee that counts, drawn by lot.
+// An election: the question, the electoral roll that every voter signs, and the randomly drawn committee of replicas.
 
 import {
   publicKeyBytes,
@@ -19,7 +19,7 @@ import { truncateText } from '../../network/messaging/messages.ts'
 import { optionBytesMax, optionsMax } from './option-limits.ts'
 
 export const votersMax = 30
-/** With more voters, so many are drawn by lot to agree on the ballots. Seven tolerate two traitors. */
+/** With more voters than this, the committee is drawn by lot. Seven replicas tolerate two faults. */
 export const committeeMax = 7
 export const questionBytesMax = 256
 export const voterNameBytesMax = 64
@@ -33,7 +33,7 @@ export const voter = record({
   id: peer,
   name: textOf(voterNameBytesMax),
   publicKey: bytesOf(publicKeyBytes),
-  /** Hash of the voter's random number for the lot, which is revealed only after all have committed themselves. */
+  /** A commitment to the voter's random number for the draw. The number is revealed once the roll is fixed. */
   drawHash: hash,
 })
 export type Voter = Infer<typeof voter>
@@ -47,12 +47,12 @@ export const election = record({
   chair: peer,
   startedMs: intBetween(0, latestDateMs),
   voters: list(voter, votersMax),
-  /** For practice: these laptops try to change the result. */
+  /** In a practice vote, these voters try to change the result. */
   traitors: list(peer, votersMax),
 })
 export type Election = Infer<typeof election>
 
-/** The signature of a voter under the roll. */
+/** A voter's signature on the roll, with its revealed random number. */
 export const acceptance = record({ draw: bytesOf(drawBytes), signature: bytesOf(signatureBytes) })
 export type Acceptance = Infer<typeof acceptance>
 
@@ -62,7 +62,7 @@ export type SignedElection = Infer<typeof signedElection>
 
 export const electionIdOf = (value: Election): string => sha256Hex(encode(election, value))
 
-/** What a signature says. It is valid for one election and purpose. */
+/** The signed content. A signature is valid for only one election and one purpose. */
 export interface Statement {
   readonly electionId: string
   readonly purpose: 'roll' | 'ballot' | 'ending' | 'join' | 'admission' | 'agreement'
@@ -80,7 +80,7 @@ export const isSignedBy = (publicKey: Uint8Array, statement: Statement, signatur
 
 export const verifiedSignaturesMax = 2_048
 
-/** As `isSignedBy`, for signatures that come again and again: to verify one takes a hundred times as long as a look-up. */
+/** Returns an `isSignedBy` that remembers valid signatures, because the same ones arrive repeatedly. */
 export function cachedSignatureCheck(): typeof isSignedBy {
   const verified = new Set<string>()
   return (publicKey, statement, signature) => {
@@ -91,11 +91,11 @@ export function cachedSignatureCheck(): typeof isSignedBy {
   }
 }
 
-/** A voter as its own page knows it. */
+/** A voter with its secrets. */
 export const ownVoter = record({ voter, secretKey: bytesOf(secretKeyBytes), draw: bytesOf(drawBytes) })
 export type OwnVoter = Infer<typeof ownVoter>
 
-/** With a new key, which is valid for one election. */
+/** Generates a key for one election. */
 export function createVoter(id: PeerId, name: string): OwnVoter {
   const secretKey = crypto.getRandomValues(new Uint8Array(secretKeyBytes))
   const draw = crypto.getRandomValues(new Uint8Array(drawBytes))
@@ -107,7 +107,7 @@ export function createVoter(id: PeerId, name: string): OwnVoter {
   }
 }
 
-/** Whether a member may call itself so. */
+/** Whether the voter has this member's ID and a valid name. */
 export const isVoterOf = ({ id, name }: Voter, member: PeerId): boolean =>
   id === member && name !== '' && cleanText(name, voterNameBytesMax) === name
 
@@ -122,12 +122,12 @@ export const acceptElection = (value: Election, { secretKey, draw }: OwnVoter): 
   signature: signStatement(secretKey, rollStatement(value)),
 })
 
-/** Not the category of format characters, which grows with each version of Unicode: all replicas must accept the same names. */
+/** Avoids \p{Cf}, which grows with each Unicode version. All replicas must accept the same names. */
 const invisible = /[\p{Default_Ignorable_Code_Point}\ufff9-\ufffb]/gu
-/** With the blank Braille pattern. */
+/** Includes the blank Braille pattern. */
 const spaces = /[\s\u2800]+/gu
 
-/** As an election accepts the texts of people. Empty if nothing is visible. */
+/** Cleans user input for use in an election. Returns an empty string if nothing is visible. */
 export function cleanText(text: string, bytesMax: number): string {
   const cleaned = truncateText(text.replace(controlCharacters, ' ').trim(), bytesMax).trimEnd()
   return visibleText(cleaned) === '' ? '' : cleaned
@@ -137,7 +137,7 @@ export function cleanText(text: string, bytesMax: number): string {
 export const visibleText = (text: string): string =>
   text.replace(controlCharacters, ' ').replace(invisible, '').replace(spaces, ' ').trim().normalize('NFC')
 
-/** Without those that look like an earlier one, whose votes they would split. */
+/** Drops options that look like an earlier one, because they would split its votes. */
 export function distinctOptions(options: readonly string[]): readonly string[] {
   const visible = options.map(visibleText)
   return options.filter((_, index) => visible.indexOf(visible[index]!) === index)
@@ -159,7 +159,7 @@ export function isPossibleElection({ question, options, chair, voters, traitors 
   )
 }
 
-/** Whether the voter has signed this roll and drawn the number that it had committed itself to. */
+/** Whether the voter signed this roll and revealed the number it had committed to. */
 export const isAcceptedBy = (
   value: Election,
   { publicKey, drawHash }: Voter,
@@ -171,7 +171,7 @@ export const isSignedElection = ({ election, acceptances }: SignedElection): boo
   acceptances.length === election.voters.length &&
   election.voters.every((voter, index) => isAcceptedBy(election, voter, acceptances[index]!))
 
-/** The voters whose laptops agree on every ballot. Nobody knew the numbers of all others when choosing its own. */
+/** The voters that act as replicas. The draw is unbiased because everyone committed to a number before seeing the others. */
 export function committeeOf({ election, acceptances }: SignedElection): readonly PeerId[] {
   const ids = election.voters.map(({ id }) => id)
   if (ids.length <= committeeMax) return ids

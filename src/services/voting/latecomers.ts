@@ -1,7 +1,8 @@
-// The members that have asked the chair to admit them, and how such a member has its commands executed without a node.
+// Latecomers ask the chair for admission. They have no PBFT node, so replicas submit their commands for them.
 
 import { encode } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { setAsLatest } from '../../network/limits/least-recently-used.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { VoteCommand } from './ballot-box.ts'
 import type { CurrentVote } from './current-vote.ts'
@@ -13,23 +14,20 @@ import {
   signStatement,
   type Voter,
   voter as voterSchema,
-  votersMax,
 } from './election.ts'
-import { responseBytesMax, type VoteChannel, type VoteQuestion } from './messages.ts'
+import { responseBytesMax, type VoteChannel, type VoteRequest } from './messages.ts'
+
+/** The size of the largest room. */
+const latecomersMax = 128
 
 export class Latecomers {
   readonly #asking = new Map<PeerId, Voter>()
-  readonly #isPresent: (member: PeerId) => boolean
 
-  constructor(isPresent: (member: PeerId) => boolean) {
-    this.#isPresent = isPresent
-  }
-
-  /** Each present member has a place: somebody with many ids could take all of any smaller number. */
+  /** Requests outlive their sender's presence, because the chair may admit a page that is reloading. */
   add(latecomer: Voter): void {
-    const absent = [...this.#asking.keys()].filter(id => !this.#isPresent(id))
-    for (const id of absent.slice(0, -votersMax)) this.#asking.delete(id)
-    this.#asking.set(latecomer.id, latecomer)
+    if (this.#asking.has(latecomer.id))
+      this.#asking.set(latecomer.id, latecomer) // it keeps its place in the list
+    else setAsLatest(this.#asking, latecomer.id, latecomer, latecomersMax)
   }
 
   notAmong(voters: readonly Voter[]): readonly Voter[] {
@@ -41,14 +39,14 @@ export class Latecomers {
   }
 }
 
-type JoinQuestion = Extract<VoteQuestion, { readonly type: 'join' }>
+type JoinRequest = Extract<VoteRequest, { readonly type: 'join' }>
 
-export function createJoinQuestion(electionId: string, { voter, secretKey }: OwnVoter): JoinQuestion {
+export function createJoinRequest(electionId: string, { voter, secretKey }: OwnVoter): JoinRequest {
   return { type: 'join', electionId, voter, signature: signStatement(secretKey, joinStatement(electionId, voter)) }
 }
 
-/** The signature is a proof of possession: a key is admitted only once, so a copy would lock its owner out. */
-export const isJoinQuestionOf = ({ electionId, voter, signature }: JoinQuestion, member: PeerId): boolean =>
+/** The signature proves possession of the key. A key is admitted only once, so a copy would lock its owner out. */
+export const isJoinRequestOf = ({ electionId, voter, signature }: JoinRequest, member: PeerId): boolean =>
   isVoterOf(voter, member) && isSignedBy(voter.publicKey, joinStatement(electionId, voter), signature)
 
 const joinStatement = (electionId: string, voter: Voter): Statement => ({
@@ -58,8 +56,8 @@ const joinStatement = (electionId: string, voter: Voter): Statement => ({
 })
 
 /**
- * Asks each replica, as one may only say that it has passed the command on. Those that know it as executed refuse it.
- * It asks f + 1 at a time, since f may be silent. Asking all at once would cost a round of PBFT for each.
+ * Asks the replicas in turn until the command is executed, because a faulty one can falsely claim to have passed it on.
+ * Asking f + 1 at a time gets past f silent replicas, without the cost of one PBFT round for every replica.
  */
 export async function executeAsLatecomer(
   command: VoteCommand,

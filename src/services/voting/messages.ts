@@ -1,57 +1,48 @@
-// What the pages of a vote ask and tell each other, on one channel of their room.
+// The requests and messages that a vote's pages send each other directly. Elections and results travel as records.
 
 import { signatureBytes } from '../../algorithms/crypto/ed25519.ts'
 import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { utf8Encode } from '../../engine/core/bytes.ts'
 import { schemasOf } from '../../engine/core/codec.ts'
-import { bytesOf, type Infer, intBetween, nullable, variantOf } from '../../engine/core/schema.ts'
-import { partBytesMax } from '../../network/messaging/multipart-payload.ts'
+import { bytesOf, type Infer, intBetween, variantOf } from '../../engine/core/schema.ts'
 import type { Channel } from '../../network/messaging/typed-channel.ts'
 import { schema } from '../../protocols/pbft/schemas.ts'
 import { opening, voteCommand } from './ballot-box.ts'
-import { acceptance, election, hash, signedElection, voter } from './election.ts'
-import { certifiedState } from './result-certificate.ts'
+import { acceptance, election, hash, voter } from './election.ts'
 
 const request = variantOf({
-  /** By the member that starts a vote. */
+  /** The roll call: the chair asks for a new key, then for a signature on the roll. */
   invite: {},
   sign: { election },
-  /** For what the asking page has missed. */
-  follow: { electionId: nullable(hash), digest: nullable(hash) },
-  /** By a latecomer: to the chair, and with its ballot to the replicas. */
+  /** A latecomer asks the chair to join, and asks replicas to execute its commands. */
   join: { electionId: hash, voter, signature: bytesOf(signatureBytes) },
   execute: { command: voteCommand },
 })
-export type VoteQuestion = Infer<typeof request>
+export type VoteRequest = Infer<typeof request>
 
 const response = variantOf({
   invited: { voter },
   signed: { acceptance },
-  news: { signed: nullable(signedElection), certified: nullable(certifiedState) },
   done: {},
 })
 export type VoteResponseMessage = Infer<typeof response>
-/** The news of the largest vote fit. A state of 16 MB would take seconds and a gigabyte to decode. */
-export const responseBytesMax = partBytesMax
+/** A response holds one voter or one signature. */
+export const responseBytesMax = 1024
 
 /** With a committee of seven and a checkpoint after every request, even the largest valid NewView fits in one channel message. */
 const pbftMessage = schemasOf(schema).message
 
 const message = variantOf({
-  /** All voters have signed. */
-  begin: { signed: signedElection },
   agreement: { electionId: hash, message: pbftMessage },
-  /** Between traitors, which have two faces. */
+  /** Between the matching faces of two practice traitors. */
   conspiracy: { electionId: hash, face: intBetween(0, 1), message: pbftMessage },
-  /** To each replica, besides the request, which others can keep from arriving. */
+  /** Sent to every replica in addition to the PBFT request, which a faulty primary could hold back. */
   opening: { electionId: hash, opening },
-  /** To each voter, by a replica that is about to forget it. */
-  result: { electionId: hash, certified: certifiedState },
 })
 export type VoteMessage = Infer<typeof message>
 
 export const voteChannelSchemas = { request, response, message }
-export type VoteChannel = Channel<VoteQuestion, VoteResponseMessage, VoteMessage>
+export type VoteChannel = Channel<VoteRequest, VoteResponseMessage, VoteMessage>
 
-/** Pages with the same question meet. */
+/** Names both the channel and the record topic, so that pages with the same question vote together. */
 export const voteChannelName = (question: string): string => `vote ${sha256Hex(utf8Encode(question)).slice(0, 16)}`

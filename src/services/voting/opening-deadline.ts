@@ -1,4 +1,4 @@
-// The deadline for opening secret ballots, on a replica. After it, the replica agrees to count without the unopened ones.
+// A replica's deadline for opening secret ballots. Once it passes, the replica agrees to count without the unopened ones.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { BallotOpening, VoteCommand, VoterCommands } from './ballot-box.ts'
@@ -13,7 +13,7 @@ export interface OpeningDeadlineOptions {
 
 export class OpeningDeadline {
   readonly #options: OpeningDeadlineOptions
-  /** The latest of each voter, not verified. */
+  /** Each voter's latest opening, not yet verified. */
   readonly #openings = new Map<PeerId, VoteCommand>()
   #dueMs: number | null = null
   #isExecuting = false
@@ -26,7 +26,7 @@ export class OpeningDeadline {
     this.#openings.set(voter, { type: 'open', voter, opening })
   }
 
-  /** The first call starts the grace period. Received openings go first: a primary could hold them back until it has the endings. */
+  /** The first call starts the grace period. Openings we have received go first, so a primary cannot drop them. */
   async check(ownCommands: VoterCommands): Promise<void> {
     const { isAcceptable, execute } = this.#options
     this.#dueMs ??= performance.now() + openingGracePeriodMs

@@ -1,4 +1,4 @@
-// How many options a ballot can have, and how long. The form of a vote checks them without loading the rest.
+// Limits on a ballot's options. They are separate so that the form can check them without loading the voting code.
 
 export const optionsMax = 10
 export const optionBytesMax = 64

@@ -1,4 +1,4 @@
-// What a committee has agreed on, with its signatures: anybody can verify it, from a peer or from a file.
+// Certified states: a ballot box with a quorum's signatures. Anyone can verify one, whether it comes from a peer or a file.
 
 import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import type { SignatureScheme } from '../../algorithms/crypto/signature-scheme.ts'
@@ -26,17 +26,17 @@ import {
 export const certifiedState = record({ stable: stableCheckpoint, state: replicatedState })
 export type CertifiedState = Infer<typeof certifiedState>
 
-/** The largest honest one fits, and it fits into an answer beside the largest election: or others could not compare theirs with it. */
+/** Above the largest honest state, and small enough that a page can always publish its states for others to compare. */
 export const certifiedBytesMax = 48_000
 
-/** The latest state that a page has accepted, and who has signed two states that contradict each other. */
+/** The latest state that a page has accepted, and the replicas that have signed conflicting states. */
 export const acceptedState = record({ certified: certifiedState, provenTraitors: list(peer, committeeMax) })
 export type AcceptedState = Infer<typeof acceptedState>
 
 export const voteRecord = record({ signed: signedElection, certified: certifiedState })
 export type VoteRecord = Infer<typeof voteRecord>
 
-/** For an election that is known to be signed. */
+/** Assumes that the election's signatures have been verified. */
 export class StateVerifier {
   readonly box: BallotBox
   readonly committee: readonly PeerId[]
@@ -48,7 +48,7 @@ export class StateVerifier {
     this.#signer = createSigner(agreementSignatures(signed.election, null))
   }
 
-  /** A quorum of traitors can sign anything, and a replica takes that over. */
+  /** A faulty quorum can sign anything, and even an honest replica would adopt it. */
   isWellFormed(certified: CertifiedState): boolean {
     const { length } = encodeWithSchema(certifiedState, certified)
     return length <= certifiedBytesMax && accepts(this.box.state, certified.state.machine)
@@ -65,7 +65,7 @@ export class StateVerifier {
     )
   }
 
-  /** Whether no honest committee signs both of these different states, in whichever order they arrive. */
+  /** Whether these two different states cannot both come from an honest committee. */
   areContradictory(left: CertifiedState, right: CertifiedState): boolean {
     if (sequenceNumberOf(left) === sequenceNumberOf(right)) return true
     const [earlier, later] = sequenceNumberOf(left) < sequenceNumberOf(right) ? [left, right] : [right, left]
@@ -73,7 +73,7 @@ export class StateVerifier {
   }
 }
 
-/** The signatures of PBFT, by the voters' keys. `secretKey` is that of this page. */
+/** Signs PBFT messages with the voting keys. Pass null as `secretKey` to verify only. */
 export function agreementSignatures(election: Election, secretKey: Uint8Array | null): SignatureScheme {
   const keys = new Map(election.voters.map(({ id, publicKey }) => [id as string, publicKey]))
   const electionId = electionIdOf(election)
@@ -94,7 +94,7 @@ export type RecordProblem =
   | { readonly type: 'roll' | 'committee' | 'unfinished' }
   | { readonly type: 'forged'; readonly voter: PeerId }
 
-/** Why the record of a finished vote cannot be believed; null if it can. */
+/** Returns why a finished vote's record is invalid, or null if it is valid. */
 export function problemWith({ signed, certified }: VoteRecord): RecordProblem | null {
   if (!isSignedElection(signed)) return { type: 'roll' }
   const verifier = new StateVerifier(signed)

@@ -1,5 +1,5 @@
-// How a vote begins: its chair asks all members for a new key, and then for their signatures under the roll of those who
-// answered. Who does not sign is left out, and the others sign a new roll. If a member is busy, the vote does not begin.
+// The roll call that starts a vote. The chair asks each member for a new key, then asks those who responded to sign the
+// roll. If some do not sign, the rest sign a shorter roll. If a member is busy with another vote, the call fails.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { deepEqual } from '../../engine/core/state-value.ts'
@@ -22,23 +22,23 @@ import {
   type Voter,
   votersMax,
 } from './election.ts'
-import { responseBytesMax, type VoteChannel, type VoteQuestion, type VoteResponseMessage } from './messages.ts'
+import { responseBytesMax, type VoteChannel, type VoteRequest, type VoteResponseMessage } from './messages.ts'
 import { optionBytesMax, optionsMax } from './option-limits.ts'
 
-/** A laptop that does not answer within this time is left out. */
+/** A member that does not respond within this time is left out. */
 const responseTimeoutMs = 5_000
 const attemptsMax = 4
-/** A chair that does not continue within this time is forgotten. An attempt asks twice. */
+/** A page stops waiting for a chair after this time. One attempt takes two rounds of requests. */
 const callLifetimeMs = 3 * responseTimeoutMs
 
-/** Of one chair. Each invitation draws the committee again, and keeps a page from following others. */
+/** Per chair. Each invitation redraws the committee, so without a limit a chair could retry until its allies are drawn. */
 export const invitationRate = { perSecond: 1 / 60, capacity: 2 * attemptsMax }
-/** One chair needs four hours for so many invitations. */
+/** At that rate, one chair needs four hours to push out a roll. */
 const signedRollsMax = 256
 
 /**
- * Why an honest page refuses. Another member can cause each of these, and must not choose the voters that way: so the chair
- * recognizes busy members by these texts, which are part of the protocol.
+ * The reasons why an honest page refuses. Another member can cause any of them, and must not be able to pick the voters
+ * that way, so the chair reports these members as busy instead of leaving them out. The texts are part of the protocol.
  */
 const busyReasons = {
   otherVote: 'another vote has begun',
@@ -60,7 +60,7 @@ export interface RollCallOptions {
   readonly callFollowed: () => void
 }
 
-/** The call that this page follows; of several, that of the chair with the lowest id, until the page signs a roll. */
+/** The call that this page follows. Until it has signed a roll, a chair with a lower ID takes precedence. */
 interface Call {
   readonly chair: PeerId
   readonly own: OwnVoter
@@ -71,7 +71,7 @@ interface Call {
 export class RollCall {
   readonly #options: RollCallOptions
   readonly #invitations = new RateLimiter<PeerId>(invitationRate)
-  /** By election id, until the page enters that vote: a chair that invites again can still begin with an earlier roll. */
+  /** Our key for each signed election, kept until we enter it. A chair that invites again can still begin an earlier roll. */
   readonly #signedRolls = new Map<string, OwnVoter>()
   #call: Call | null = null
   #busyMembers: PeerId[] = []
@@ -80,7 +80,7 @@ export class RollCall {
     this.#options = options
   }
 
-  /** Because of them, the latest `start` has failed. */
+  /** The members whose refusal made the last `start` fail. */
   get busyMembers(): readonly PeerId[] {
     return this.#busyMembers
   }
@@ -121,7 +121,7 @@ export class RollCall {
     for (const [member, response] of await this.#askAll(members, { type: 'invite' })) {
       if (response.type !== 'invited' || response.voter.id !== member || election.voters.length >= votersMax) continue
       const extended = { ...election, voters: [...election.voters, response.voter] }
-      if (isPossibleElection(extended)) election = extended // else it has sent the key of another voter
+      if (isPossibleElection(extended)) election = extended // otherwise it sent another voter's key
     }
     const isVoter = (id: PeerId) => election.voters.some(voter => voter.id === id)
     return { ...election, traitors: traitors.filter(isVoter) }
@@ -156,7 +156,7 @@ export class RollCall {
     const isExpected =
       call?.chair === chair &&
       election.chair === chair &&
-      [null, id].includes(call.signedId) && // a signature reveals the draw, to which the chair could fit its own
+      [null, id].includes(call.signedId) && // signing reveals our draw, and the chair could adapt a second roll to it
       election.voters.some(voter => deepEqual(voter, call.own.voter)) &&
       isPossibleElection(election) &&
       this.#options.isAcceptable(election)
@@ -170,12 +170,12 @@ export class RollCall {
     return acceptElection(election, call.own)
   }
 
-  /** The voter of this page, if it has signed this election and not yet entered it. */
+  /** This page's key, if it has signed this election and not yet entered it. */
   ownVoterIn(electionId: string): OwnVoter | null {
     return this.#signedRolls.get(electionId) ?? null
   }
 
-  /** The vote has begun: once it is over, anybody can start the next. A second replica with its key could contradict the first. */
+  /** Forgets the key once the vote has begun, because a second replica with that key could contradict the first. */
   finish(electionId: string): void {
     this.#signedRolls.delete(electionId)
     this.#call = null
@@ -197,14 +197,14 @@ export class RollCall {
     return this.#call
   }
 
-  async #askAll(members: readonly PeerId[], question: VoteQuestion): Promise<ReadonlyMap<PeerId, VoteResponseMessage>> {
+  async #askAll(members: readonly PeerId[], question: VoteRequest): Promise<ReadonlyMap<PeerId, VoteResponseMessage>> {
     const responses = new Map<PeerId, VoteResponseMessage>()
     const options = { timeoutMs: responseTimeoutMs, responseBytesMax }
     const request = async (member: PeerId) => {
       try {
         responses.set(member, await this.#options.channel.request(member, question, options))
       } catch (error) {
-        // Any other member has left, or does not show the vote.
+        // Any other error means that the member has left or has no vote open on its page.
         if (Object.values(busyReasons).includes((error as Error).message)) this.#busyMembers.push(member)
       }
     }

@@ -1,5 +1,5 @@
-// The current and the previous vote of a page, saved so that a reloaded page is the same voter and replica, and knows what it has
-// accepted. They share one record, since all tabs of a browser together can keep only a few.
+// Saves a page's current and previous vote, so that after a reload it is the same voter and replica with the same accepted
+// state. Both votes share one storage entry, because a browser keeps only a few for all of its tabs.
 
 import { encode } from '../../engine/core/codec.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
@@ -11,9 +11,9 @@ import type { ClusterStore, StoredCluster } from '../cluster/hosting/durable-sto
 import { electionIdOf, ownVoter, type SignedElection, signedElection } from './election.ts'
 import { type AcceptedState, acceptedState } from './result-certificate.ts'
 
-/** A vote of yesterday is not continued. By the clock of this page, since a chair can claim any time. */
+/** Yesterday's vote is not resumed. Age is measured by this page's clock, because a chair can claim any start time. */
 const lifetimeMs = 12 * 3_600_000
-/** The same for all votes: each has disks of its own, which a late save of another one cannot change. */
+/** Shared by all votes. Each has its own disks, so a late write for one vote cannot change another. */
 const epochId = 'votes'
 const partsDisk = peerId('votes')
 
@@ -33,9 +33,9 @@ export interface LoadedVote extends StoredVote {
 export class SavedVote {
   readonly #store: ClusterStore
   readonly #name: string
-  /** Waits for the write before it. */
+  /** The entry to write once the previous write has finished. */
   #queued: StoredCluster | null = null
-  /** Disks are saved after it, or it would erase them. */
+  /** Disk writes wait for this, because it would erase them. */
   #latestWrite = Promise.resolve()
 
   constructor(store: ClusterStore, name: string) {
@@ -84,7 +84,7 @@ export class SavedVote {
   }
 }
 
-/** Null if the accepted state is unreadable: the page could take it back. */
+/** Returns null if the accepted state is unreadable, because the page could otherwise accept a conflicting one. */
 function withDisks(vote: StoredVote, { disks }: StoredCluster): LoadedVote | null {
   const replicaDisk = disks.get(diskOf(vote.signed, 'replica'))
   const acceptedDisk = disks.get(diskOf(vote.signed, 'accepted'))

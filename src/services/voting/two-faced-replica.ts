@@ -1,5 +1,5 @@
-// The node of a traitor, for practice: it votes twice, and runs two replicas with one key. Half of the honest voters hear one of
-// them, and half the other. Traitors help each other. With more of them than the committee can bear, there are two results.
+// A traitor in a practice vote. It equivocates by running two replicas with one key, each of which talks to half of the
+// honest voters. Traitors collude, so more than f of them produce two conflicting results.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message } from '../../engine/core/protocol.ts'
@@ -43,7 +43,7 @@ export class TwoFacedReplica implements Replica {
     await Promise.any(this.#faces.map((face, index) => face.execute(index === 0 ? command : this.#contradict(command))))
   }
 
-  /** Requests must reach both, or one half of the voters would miss the ballots of the other. */
+  /** Requests go to both faces, or each half of the voters would miss the other half's ballots. */
   receive(from: PeerId, message: Message<Pbft>): void {
     for (const [face, replica] of this.#faces.entries())
       if (message.type === 'request' || this.#faceFor(from) === face) replica.receive(from, message)
@@ -61,7 +61,7 @@ export class TwoFacedReplica implements Replica {
     return this.#honest.indexOf(honest) % 2
   }
 
-  /** What the second half hears instead. Not of a ballot that is handed in by another voter: this page would sign one unasked. */
+  /** The command that the second face submits. Only this voter's own ballot is changed, never one that it passes on. */
   #contradict(command: VoteCommand): VoteCommand {
     if (!('voter' in command) || command.voter !== this.#self) return command
     if (command.type === 'vote') return this.#commands.vote(this.#otherChoice(this.#commands.choiceIn(command)))

@@ -1,4 +1,4 @@
-// The PBFT node of one voter: a member of the committee, or only a client of it.
+// A voter's PBFT node. It is a replica if the voter is on the committee, and otherwise only a client.
 
 import { MemberList } from '../../engine/core/cluster-members.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
@@ -16,7 +16,7 @@ import { BallotBox, type VoteCommand } from './ballot-box.ts'
 import type { SignedElection } from './election.ts'
 import { agreementSignatures, type CertifiedState } from './result-certificate.ts'
 
-/** Laptops of a class answer within a tenth of a second, or within a second when they are busy. */
+/** Laptops in a classroom respond within 100 ms, or within a second when they are busy. */
 const timeouts = {
   viewChangeTimeoutMs: 3_000,
   viewChangeTimeoutMaxMs: 24_000,
@@ -28,16 +28,16 @@ export interface VoteReplicaOptions {
   readonly signed: SignedElection
   readonly self: PeerId
   readonly secretKey: Uint8Array
-  /** What it saved before a reload. */
+  /** The state saved before a reload. */
   readonly durable: Durable<Pbft> | undefined
   readonly save: (durable: Durable<Pbft>) => Promise<void>
   readonly send: (to: PeerId, message: Message<Pbft>) => void
-  /** The committee has signed another state. */
+  /** Called with each new stable checkpoint. */
   readonly certified: (certified: CertifiedState) => void
 }
 
 export interface Replica {
-  /** Resolves when the command is executed. Rejects if that is not known. */
+  /** Resolves when the command is executed. Rejects if the outcome is unknown. */
   execute(command: VoteCommand): Promise<void>
   receive(from: PeerId, message: Message<Pbft>): void
   close(): void
@@ -80,11 +80,9 @@ export class VoteReplica implements Replica {
     if (durable !== undefined) this.#reportCertifiedState(durable)
   }
 
-  /** Requests are executed one after the other: a voter that hands over hundreds of ballots would delay that of this page. */
+  /** A command that is already pending is not requested again. */
   execute(command: VoteCommand): Promise<void> {
-    const { self, signed } = this.#options
-    // The chair can sign any number of admissions. Other pages take one at a time, and it asks the next replica for the rest.
-    const key = command.type === 'admit' && self !== signed.election.chair ? command.type : deduplicationKey(command)
+    const key = deduplicationKey(command)
     const pending =
       this.#pendingCommands.get(key) ?? this.#request(command).finally(() => this.#pendingCommands.delete(key))
     this.#pendingCommands.set(key, pending)
@@ -107,7 +105,7 @@ export class VoteReplica implements Replica {
     this.#environment.close()
   }
 
-  /** Only what is saved: a committee of one that reloads before would sign another state, and be named as a traitor. */
+  /** Reports only saved states. Otherwise a committee of one could reload, sign a different state and look like a traitor. */
   #reportCertifiedState({ stable, state }: Durable<Pbft>): void {
     if (stable.checkpoint.sequenceNumber > 0) this.#options.certified({ stable, state })
   }

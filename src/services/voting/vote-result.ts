@@ -1,5 +1,4 @@
-// The result of a vote, and the file that proves it. The first part of the file is for people; the second, from which the first
-// follows, for verification.
+// A vote's result and the file that proves it. The file has a readable summary and a proof from which the summary is derived.
 
 import { sha256Hex } from '../../algorithms/crypto/hash.ts'
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
@@ -42,7 +41,7 @@ export function resultOf(box: BallotBox, state: ReturnType<typeof ballotBoxIn>):
 /** 128 bits: a chair can vary both the true result and a forged one, and would need 2^64 attempts for a collision. */
 const checkCodeDigits = 32
 
-/** The code that people compare: a hash of the election, of all voters with their keys, and of what each has chosen. */
+/** The code that people compare. It hashes the election and every voter's key and choice. */
 export function checkCodeOf(electionId: string, { choices }: VoteResult): string {
   const lines = choices.map(({ voter, choice }) => `${toHex(encode(voterSchema, voter))} ${choice}`)
   const hash = sha256Hex(utf8Encode([electionId, ...lines].join('\n')))
@@ -50,7 +49,7 @@ export function checkCodeOf(electionId: string, { choices }: VoteResult): string
 }
 
 const format = 'Tabswarm vote, version 2'
-/** Thirty voters need a tenth of it. */
+/** Thirty voters need about a tenth of this. */
 export const resultFileBytesMax = 524_288
 
 /** What people read in the file. */
@@ -108,7 +107,7 @@ export function checkResultFile(text: string): CheckedFile {
   const changed = [...new Set([...Object.keys(summary), ...Object.keys(fields)])].find(
     field => !Object.hasOwn(summary, field) || JSON.stringify(summary[field]) !== JSON.stringify(fields[field]),
   )
-  // Pages quote the name of the field, which the forger chooses: it must not be a sentence.
+  // The UI quotes the field's name, so a forger must not be able to put a sentence there.
   if (changed !== undefined)
     return rejected(/^[a-z]{1,20}$/i.test(changed) ? { type: 'changed', field: changed } : { type: 'unreadable' })
   const result = resultOf(box, state)
@@ -119,12 +118,12 @@ function parseFile(text: string): { readonly record: VoteRecord; readonly fields
   if (text.length > resultFileBytesMax) return null
   try {
     const parsed = parseUntrustedJson(text) as Record<string, unknown>
-    // Of two fields with one name, people read the first, and the parser keeps the last.
+    // Rejects duplicate keys: a person would read the first, but the parser keeps the last.
     if (withoutSpace(text) !== withoutSpace(JSON.stringify(parsed))) return null
     const { proof, ...fields } = parsed
     return { record: decode(voteRecord, fromBase64Url(String(proof)), 'proof', resultFileBytesMax), fields }
   } catch (error) {
-    // Each of the parsers throws its own, and deep nesting a `RangeError`.
+    // Each parser throws its own error type, and deep nesting throws a `RangeError`.
     if ([SyntaxError, MalformedError, TypeError, RangeError].some(type => error instanceof type)) return null
     throw error
   }

@@ -1,16 +1,15 @@
-// The votes among the members of a room, as one page takes part in them. It connects the page's node with those of the others,
-// and continues after a reload. All that members send is validated.
+// One page's part in a room's votes. It decides which vote to follow, connects the page's PBFT node to the others, and
+// resumes after a reload.
 
 import { unreachable } from '../../engine/core/assert.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Durable } from '../../engine/core/protocol.ts'
+import type { Durable, Message } from '../../engine/core/protocol.ts'
 import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
 import { faultyMax } from '../../protocols/shared/byzantine-replicas/decision-functions.ts'
 import { browserClusterStore, type ClusterStore, memoryClusterStore } from '../cluster/hosting/durable-store.ts'
-import { authorOf } from './ballot-box.ts'
 import { CurrentVote } from './current-vote.ts'
 import {
   cleanText,
@@ -18,32 +17,32 @@ import {
   createVoter,
   type Election,
   electionIdOf,
-  isSignedElection,
+  isPossibleElection,
   type OwnVoter,
   questionBytesMax,
   type SignedElection,
   type Voter,
   visibleText,
 } from './election.ts'
-import { createJoinQuestion, executeAsLatecomer, isJoinQuestionOf, Latecomers } from './latecomers.ts'
-import { VoteMessageLimiter } from './message-limiter.ts'
+import { createJoinRequest, executeAsLatecomer, isJoinRequestOf, Latecomers } from './latecomers.ts'
 import {
   responseBytesMax,
   type VoteChannel,
   type VoteMessage,
-  type VoteQuestion,
+  type VoteRequest,
   type VoteResponseMessage,
   voteChannelName,
   voteChannelSchemas,
 } from './messages.ts'
+import { certifiedBytesMax } from './result-certificate.ts'
 import { RollCall, type VoteDraft } from './roll-call.ts'
 import { type LoadedVote, SavedVote } from './saved-vote.ts'
 import { TwoFacedReplica } from './two-faced-replica.ts'
-import { VoteFollower } from './vote-follower.ts'
+import { VoteRecords } from './vote-records.ts'
 import { type Replica, VoteReplica, type VoteReplicaOptions } from './vote-replica.ts'
 
-const followIntervalMs = 1_000
-/** Nobody who only watches follows a vote that begins later, or it would hide all votes until then. */
+const tickIntervalMs = 1_000
+/** Spectators ignore a vote dated further ahead than this, because it would hide every vote until that time. */
 const clockErrorMsMax = 600_000
 
 export interface VoteSessionOptions {
@@ -60,17 +59,18 @@ export class VoteSession {
   readonly #channel: VoteChannel
   readonly #isAcceptable: (election: Election) => boolean
   readonly #rollCall: RollCall
-  readonly #follower: VoteFollower
-  readonly #limiter = new VoteMessageLimiter()
+  readonly #records: VoteRecords
   readonly #stopListening: readonly (() => void)[]
   readonly #resumed: Promise<void>
-  readonly #latecomers = new Latecomers(id => this.#room.peers.has(id))
-  /** The latest result for which this page has sent a ballot: anybody can begin another vote before people have read it. */
+  readonly #latecomers = new Latecomers()
+  /** The last closed vote in which this page cast a ballot. It stays visible, because anyone can start the next one at once. */
   previousVote: CurrentVote | null = null
   #vote: CurrentVote | null = null
+  /** The last closed vote that this page left without having voted. It is no longer shown. */
+  #leftVote: CurrentVote | null = null
   #replica: Replica | null = null
   #abandonedId: string | null = null
-  /** Until then, what others send about a vote could be that of this page. */
+  /** Until the saved vote has loaded, this page could mistake its own vote for someone else's. */
   #hasResumed = false
   #isClosed = false
 
@@ -93,16 +93,12 @@ export class VoteSession {
       isAcceptable: this.#isAcceptable,
       callFollowed: () => this.#vote?.forgetFailedRequest(),
     })
-    this.#follower = new VoteFollower({
-      room,
-      channel: this.#channel,
-      isClosed: () => this.#isClosed,
-      begin: signed => this.#begin(signed),
-    })
+    this.#records = new VoteRecords(room, name)
     this.#stopListening = [
-      this.#channel.onRequest((question, { from }) => this.#respond(from, question)),
+      this.#channel.onRequest((request, { from }) => this.#respond(from, request)),
       this.#channel.onMessage((from, message) => this.#receive(from, message)),
-      startInterval(followIntervalMs, () => this.#follower.follow(this.#vote, this.previousVote)),
+      startInterval(tickIntervalMs, () => this.#tick()),
+      this.#records.subscribe(() => this.#readRecords()),
     ]
     this.#resumed = this.#resume()
   }
@@ -112,27 +108,28 @@ export class VoteSession {
     return this.#vote
   }
 
-  /** So many of the laptops that are present may lie, and the result of a vote would still hold. */
+  /** How many faulty replicas a vote among all present members would tolerate. */
   get traitorsMax(): number {
     return faultyMax(Math.min(this.#room.peers.size + 1, committeeMax))
   }
 
-  /** They ask the chair to admit them. */
+  /** The members waiting for this page, as the chair, to admit them. */
   get latecomers(): readonly Voter[] {
     return this.#latecomers.notAmong(this.#vote?.voters ?? [])
   }
 
-  /** They have refused the latest `start`. The chair can try again, or leave them out. */
+  /** The members that refused the last `start`. The chair can try again or leave them out. */
   get busyMembers(): readonly PeerId[] {
     return this.#rollCall.busyMembers
   }
 
-  /** Asks these members to vote with this page. Returns whether a vote has begun. */
+  /** Invites these members to a vote that this page chairs. Resolves with whether the vote began. */
   async start(draft: VoteDraft, members: readonly PeerId[]): Promise<boolean> {
     const signed = await this.#rollCall.start(draft, members)
-    if (signed === null || this.#isClosed) return false
-    void this.#channel.broadcast({ type: 'begin', signed })
+    await this.#resumed
+    if (signed === null || this.#isClosed || !isPossibleElection(signed.election)) return false
     this.#begin(signed)
+    this.#syncRecords()
     return this.#vote?.signed === signed
   }
 
@@ -145,8 +142,8 @@ export class VoteSession {
       if (vote !== this.#vote || this.#isClosed) return
       await this.#saved.save({ signed: vote.signed, own, accepted: vote.accepted }, this.previousVote).catch(() => {}) // as in `abandon`
     }
-    const question = createJoinQuestion(vote.id, latecomer)
-    const request = () => this.#channel.request(vote.election.chair, question, { responseBytesMax })
+    const asking = createJoinRequest(vote.id, latecomer)
+    const request = () => this.#channel.request(vote.election.chair, asking, { responseBytesMax })
     try {
       await vote.becomeLatecomer(latecomer, save(latecomer).then(request)) // the chair may admit a page that is reloading
     } catch (error) {
@@ -157,11 +154,12 @@ export class VoteSession {
 
   /** Stops following a vote that cannot be finished, or a closed one that hides another. */
   abandon(): void {
-    this.#keepOrHandOverResult()
+    this.#keepResult()
     this.#abandonedId = this.#vote?.id ?? null
     this.#replica?.close()
     this.#replica = this.#vote = null
     this.#saved.save(null, this.previousVote).catch(() => {}) // the browser denies access to its storage
+    this.#records.publishMissing(null, this.#knownVotes)
     this.#options.changed()
   }
 
@@ -169,15 +167,16 @@ export class VoteSession {
     this.#isClosed = true
     for (const stop of this.#stopListening) stop()
     this.#replica?.close()
+    this.#records.withdraw()
   }
 
-  /** The chair of a vote can replace it by another one, unless it is secret: the others need this page to count their ballots. */
+  /** A chair can replace its own open vote. In a secret vote, the other voters still need this page to count their ballots. */
   #isFree(chair: PeerId): boolean {
     if (this.#vote?.isParticipating !== true) return true
     return this.#vote.election.chair === chair && (this.#vote.isChair || !this.#vote.election.isSecret)
   }
 
-  /** Continues the vote that this page has followed before a reload. */
+  /** Restores the votes that this page followed before a reload. */
   async #resume(): Promise<void> {
     const saved = await this.#saved.load().catch(() => null) // the browser denies access to its storage
     this.#hasResumed = true
@@ -185,33 +184,60 @@ export class VoteSession {
     if (saved?.previous) this.previousVote ??= this.#createVote(saved.previous)
     if (saved?.current && this.#vote === null) this.#enter(saved.current)
     else this.#options.changed()
+    this.#readRecords()
   }
 
+  #tick(): void {
+    this.#syncRecords()
+    this.#vote?.repeatUncertifiedCommands()
+    void this.#vote?.openOwnBallot()
+    this.#vote?.endOpeningWhenDue()
+  }
+
+  #syncRecords(): void {
+    this.#readRecords()
+    if (this.#hasResumed && !this.#isClosed) this.#records.publishMissing(this.#vote, this.#knownVotes)
+  }
+
+  #readRecords(): void {
+    if (!this.#hasResumed || this.#isClosed) return
+    // States come first, because a result frees this page for the next vote.
+    for (const vote of this.#knownVotes) this.#records.deliverStatesTo(vote)
+    for (const signed of this.#records.elections()) this.#begin(signed)
+    if (this.#vote !== null) this.#records.deliverStatesTo(this.#vote)
+  }
+
+  get #knownVotes(): CurrentVote[] {
+    const leftVote = this.#leftVote?.id === this.#vote?.id ? null : this.#leftVote
+    return [this.#vote, this.previousVote, leftVote].filter(vote => vote !== null)
+  }
+
+  /** Enters a correctly signed election, unless this page has a reason to stay where it is. */
   #begin(signed: SignedElection): void {
     const vote = this.#vote
     const { chair, startedMs } = signed.election
     const id = electionIdOf(signed.election)
     const own = this.#rollCall.ownVoterIn(id)
-    // A page on the roll follows only votes that it has signed, and so keeps its result, or its warning of an impersonation.
+    // A page on the roll moves on only to a vote that it has signed, so its result or impersonation warning stays visible.
     const isOnRoll = vote?.voters.some(voter => voter.id === this.#room.self) === true
     const isLatest = vote === null || (!isOnRoll && !vote.isParticipating && startedMs > vote.election.startedMs)
-    const mayWatch = this.#hasResumed && isLatest && startedMs < Date.now() + clockErrorMsMax
-    const isSuperseded = vote?.isParticipating === true && startedMs < vote.election.startedMs // anybody can replay it
+    const mayWatch = isLatest && startedMs < Date.now() + clockErrorMsMax
+    const isSuperseded = vote?.isParticipating === true && startedMs < vote.election.startedMs // anyone can replay an old election
     const mayEnter = own === null ? mayWatch : !isSuperseded && this.#rollCall.mayFollow(chair)
     const isKnown = [vote?.id, this.previousVote?.id, this.#abandonedId].includes(id)
-    if (isKnown || !mayEnter || !this.#isAcceptable(signed.election) || !isSignedElection(signed)) return
+    if (isKnown || !mayEnter || !this.#isAcceptable(signed.election)) return
     if (own !== null) this.#rollCall.finish(id)
-    this.#keepOrHandOverResult()
-    this.#saved.save({ signed, own }, this.previousVote).catch(() => {}) // the saves of its replica fail with it
+    this.#keepResult()
+    this.#saved.save({ signed, own }, this.previousVote).catch(() => {}) // without storage the replica cannot save either, and reports that
     this.#enter({ signed, own })
   }
 
-  /** A primary can let the vote close on this page alone, and the others may have no quorum without its replica. */
-  #keepOrHandOverResult(): void {
+  /** Call before leaving a vote. A faulty primary can let it close on this page alone, so others may need our result. */
+  #keepResult(): void {
     const vote = this.#vote
     if (vote?.record == null) return
     if (vote.hasVoted) this.previousVote = vote
-    else this.#follower.handOver(vote, vote.record)
+    else this.#leftVote = vote
   }
 
   #enter(loaded: LoadedVote): void {
@@ -243,59 +269,47 @@ export class VoteSession {
     })
   }
 
-  async #respond(from: PeerId, question: VoteQuestion): Promise<VoteResponseMessage> {
-    if (!this.#limiter.takeQuestion(from, performance.now())) throw new RequestError('refused', 'too many questions')
+  async #respond(from: PeerId, request: VoteRequest): Promise<VoteResponseMessage> {
     const vote = this.#vote
-    switch (question.type) {
+    switch (request.type) {
       case 'invite':
-        await this.#resumed // or the new vote would overwrite the key of the saved one
+        await this.#resumed // otherwise the new vote could overwrite the saved vote's key
         return { type: 'invited', voter: this.#rollCall.handleInvitation(from) }
       case 'sign':
-        return { type: 'signed', acceptance: this.#rollCall.sign(from, question.election) }
-      case 'follow': {
-        // The next vote can begin before a voter outside the committee has asked for the result.
-        const asked = [vote, this.previousVote].find(known => known?.id === question.electionId)
-        const certified = asked?.certified ?? null
-        const signed = question.electionId === vote?.id ? null : (vote?.signed ?? null)
-        const isKnown = question.digest === certified?.stable.checkpoint.digest
-        if (asked && !isKnown && question.digest !== null) this.#follower.handleOtherState(from, asked)
-        return { type: 'news', signed, certified: isKnown ? null : certified }
-      }
+        return { type: 'signed', acceptance: this.#rollCall.sign(from, request.election) }
       case 'join':
-        // Anybody can show a latecomer another vote that names this page as its chair.
-        if (vote?.id !== question.electionId) throw new RequestError('refused', 'this page follows another vote')
-        if (!vote.isChair || !isJoinQuestionOf(question, from))
+        // Anyone can show a latecomer a different vote that names this page as its chair.
+        if (vote?.id !== request.electionId) throw new RequestError('refused', 'this page follows another vote')
+        if (!vote.isChair || !isJoinRequestOf(request, from))
           throw new RequestError('refused', 'this page cannot admit anybody')
-        this.#latecomers.add(question.voter)
+        this.#latecomers.add(request.voter)
         this.#options.changed()
         return { type: 'done' }
       case 'execute':
-        if (!vote?.committee.includes(this.#room.self) || !vote.isAcceptable(question.command) || !this.#replica)
+        if (!vote?.committee.includes(this.#room.self) || !vote.isAcceptable(request.command) || !this.#replica)
           throw new RequestError('refused', 'the vote does not allow it')
-        // Behind each request that it can cause, a primary can hold the ballot of this page back.
-        if (from !== authorOf(question.command, vote.election))
-          throw new RequestError('refused', 'it is that of another voter')
-        await this.#replica.execute(question.command)
+        await this.#replica.execute(request.command)
         return { type: 'done' }
       default:
-        return unreachable(question)
+        return unreachable(request)
     }
   }
 
   #receive(from: PeerId, message: VoteMessage): void {
-    const nodes = { voters: this.#vote?.election.voters ?? [], committee: this.#vote?.committee ?? [] }
-    if (!this.#limiter.takeMessage(from, message, nodes, performance.now())) return // as if it was lost: PBFT asks for it again
-    if (message.type === 'begin') this.#begin(message.signed)
-    else if (message.electionId !== this.#vote?.id) return
-    else if (message.type === 'opening') this.#vote.handleOpening(from, message.opening)
-    else if (message.type === 'result') this.#vote.handleCertifiedState(message.certified, false)
+    const vote = this.#vote
+    if (message.electionId !== vote?.id) return
+    if (message.type === 'opening') vote.handleOpening(from, message.opening)
+    else if (!isForReplica(from, message.message, vote.election)) return
     else if (message.type === 'agreement') this.#replica?.receive(from, message.message)
     else if (this.#replica instanceof TwoFacedReplica)
       this.#replica.receiveFromTraitor(from, message.face, message.message)
   }
 }
 
-// Connects the PBFT node of a voter with its vote, and with the nodes of the others.
+/** Only voters on the signed roll have nodes. A replica would save an oversized state with every step. */
+const isForReplica = (from: PeerId, message: Message<Pbft>, { voters }: Election): boolean =>
+  voters.some(({ id }) => id === from) &&
+  (message.type !== 'state' || message.offset + message.bytes.length <= certifiedBytesMax)
 
 interface CreateReplicaOptions extends Pick<VoteReplicaOptions, 'self' | 'secretKey' | 'durable' | 'save'> {
   readonly vote: CurrentVote
@@ -317,9 +331,7 @@ function createReplica({ vote, channel, ...node }: CreateReplicaOptions): Replic
   })
 }
 
-// The name under which a page votes.
-
-/** Of two members with one name, each adds a part of its id. */
+/** Members with the same name are told apart by the end of their IDs. */
 function voterNameIn({ self, name, peers }: Room): string {
   const visible = visibleText(name)
   const isUnique = visible !== '' && [...peers.values()].every(peer => visibleText(peer.name) !== visible)

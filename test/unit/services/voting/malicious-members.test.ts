@@ -1,18 +1,20 @@
-// Members that speak the messages of a vote, but break its properties: the others vote without them, and are not disturbed.
+// Members that break the voting protocol's rules are refused, and the others vote without them.
 
-import { beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { BallotBox, emptyBallotBox, VoterCommands } from '../../../../src/services/voting/ballot-box.ts'
-import { acceptElection, createVoter, type Election, votersMax } from '../../../../src/services/voting/election.ts'
-import { createJoinQuestion, Latecomers } from '../../../../src/services/voting/latecomers.ts'
+import { acceptElection, createVoter, type Election } from '../../../../src/services/voting/election.ts'
+import { createJoinRequest } from '../../../../src/services/voting/latecomers.ts'
 import {
   type VoteChannel,
-  type VoteQuestion,
+  type VoteRequest,
   type VoteResponseMessage,
   voteChannelName,
   voteChannelSchemas,
 } from '../../../../src/services/voting/messages.ts'
+import { TwoFacedReplica } from '../../../../src/services/voting/two-faced-replica.ts'
+import { voteNews } from '../../../../src/services/voting/vote-records.ts'
 import { VoteReplica } from '../../../../src/services/voting/vote-replica.ts'
 import { eventually } from '../../network/eventually.ts'
 import { join } from '../../network/room/in-memory-rooms.ts'
@@ -25,14 +27,14 @@ const hers = createVoter(mallory, 'Mallory')
 
 function joinAsMallory(
   network: InMemoryNetwork,
-  response: (question: VoteQuestion) => VoteResponseMessage = () => ({ type: 'done' }),
+  response: (question: VoteRequest) => VoteResponseMessage = () => ({ type: 'done' }),
 ): VoteChannel {
   const channel: VoteChannel = join(network, mallory).channel(voteChannelName(''), voteChannelSchemas)
   channel.onRequest(response)
   return channel
 }
 
-it('who sends the key of another voter, or a false signature, is left out', async () => {
+it("a member that sends another voter's key or a false signature is left off the roll", async () => {
   const { network, pages } = await openPages('ann', 'ben')
   const [ann] = pages as [(typeof pages)[0]]
   let invitations = 0
@@ -65,25 +67,13 @@ it('a member cannot ask for admission with the key of a latecomer, which would l
   await session.start(zooOrSea, [])
   const channel = joinAsMallory(network)
   await eventually(() => room.peers.size).toBe(1)
-  const own = createJoinQuestion(session.vote!.id, hers)
-  const dans = createJoinQuestion(session.vote!.id, createVoter(peerId('dan'), 'Dan'))
+  const own = createJoinRequest(session.vote!.id, hers)
+  const dans = createJoinRequest(session.vote!.id, createVoter(peerId('dan'), 'Dan'))
   await channel.request(room.self, own)
   const voter = { ...dans.voter, id: mallory }
   for (const question of [own, dans])
     await expect(channel.request(room.self, { ...question, voter })).rejects.toThrow('cannot admit')
   expect(session.latecomers).toEqual([hers.voter])
-})
-
-it.each([
-  { others: 'stay', isPresent: true, keptCount: 2 * votersMax },
-  { others: 'leave', isPresent: false, keptCount: votersMax },
-])('a latecomer can ask for admission after many ids that $others', ({ isPresent, keptCount }) => {
-  const latecomers = new Latecomers(() => isPresent)
-  for (let number = 0; number < 2 * votersMax; number++)
-    latecomers.add({ ...hers.voter, id: peerId(`mallory ${number}`) })
-  const { voter: dan } = createVoter(peerId('dan'), 'Dan')
-  latecomers.add(dan)
-  expect(latecomers.notAmong([]).slice(keptCount)).toEqual([dan])
 })
 
 it('a page signs only a roll with the key that it has sent to this chair', async () => {
@@ -119,29 +109,18 @@ it('a voter that only says that it has passed on the ballot of a latecomer canno
   await eventually(() => pages.map(countsOn)).toEqual(pages.map(() => [0, 1]))
 })
 
-it('a voter outside the committee makes no requests for others, behind which a primary could hold ballots back', async () => {
-  const { pages } = await openPages('ann', 'ben', 'cleo', 'dan', 'eli', 'fay', 'gus', 'hal')
-  const [ann] = pages as [(typeof pages)[0]]
-  expect(await ann.session.start(zooOrSea, [...ann.room.peers.keys()])).toBe(true)
-  await eventually(() => pages.map(phaseOn)).toEqual(pages.map(() => 'voting'))
-  const { committee, signed, ownVoter } = ann.session.vote!
-  const outsider = pages.find(({ room }) => !committee.includes(room.self))!
-  const sender = pages.find(page => page !== outsider)!
-  const command = new VoterCommands(new BallotBox(signed), ann.room.self, ownVoter!.secretKey).vote(0)
-  const channel: VoteChannel = sender.room.channel(voteChannelName(''), voteChannelSchemas)
-  expect(outsider.session.vote!.isAcceptable(command)).toBe(true)
-  await expect(channel.request(outsider.room.self, { type: 'execute', command })).rejects.toThrow('does not allow')
-})
-
 it('nobody outside of the roll can end a vote, replace it, or vote in it', async () => {
   const { network, pages } = await openPages('ann', 'ben', 'cleo', 'dan')
   const [ann] = pages as [(typeof pages)[0]]
   expect(await ann.session.start(zooOrSea, [...ann.room.peers.keys()])).toBe(true)
   await eventually(() => pages.map(phaseOn)).toEqual(pages.map(() => 'voting'))
-  const channel = joinAsMallory(network)
+  const room = join(network, mallory)
+  const channel = room.channel(voteChannelName(''), voteChannelSchemas)
   await eventually(() => ann.room.peers.size).toBe(4)
   const election = { ...zooOrSea, chair: mallory, startedMs: Date.now() + 1, voters: [hers.voter] }
-  await channel.broadcast({ type: 'begin', signed: { election, acceptances: [acceptElection(election, hers)] } })
+  const signed = { election, acceptances: [acceptElection(election, hers)] }
+  room.records(voteChannelName(''), voteNews).publish({ signed, states: [] })
+  await eventually(() => ann.room.records(voteChannelName(''), voteNews).get(mallory)).toBeDefined()
   const commands = [
     { type: 'end', by: ann.room.self, phase: 'voting', signature: new Uint8Array(64) },
     { type: 'admit', voter: hers.voter, signature: new Uint8Array(64) },
@@ -150,4 +129,25 @@ it('nobody outside of the roll can end a vote, replace it, or vote in it', async
     await expect(channel.request(ann.room.self, { type: 'execute', command })).rejects.toThrow('does not allow')
   await Promise.all(pages.map(({ session }) => session.vote!.vote(0)))
   await eventually(() => pages.map(countsOn)).toEqual(pages.map(() => [4, 0]))
+})
+
+it('a practice traitor signs no ballot of its own when it is handed that of another voter', async () => {
+  const [ann, ben] = [createVoter(peerId('ann'), 'Ann'), createVoter(peerId('ben'), 'Ben')]
+  const voters = [hers, ann, ben]
+  const election: Election = {
+    ...zooOrSea,
+    traitors: [ann.voter.id],
+    chair: mallory,
+    startedMs: 1,
+    voters: voters.map(({ voter }) => voter),
+  }
+  const signed = { election, acceptances: voters.map(voter => acceptElection(election, voter)) }
+  const execute = vi.spyOn(VoteReplica.prototype, 'execute').mockClear().mockResolvedValue()
+  onTestFinished(() => execute.mockRestore())
+  const ignored = { send() {}, conspire() {}, certified() {}, save: async () => {}, durable: undefined }
+  const traitor = new TwoFacedReplica({ ...ignored, signed, self: ann.voter.id, secretKey: ann.secretKey })
+  onTestFinished(() => traitor.close())
+  const ballot = new VoterCommands(new BallotBox(signed), mallory, hers.secretKey).vote(0)
+  await traitor.execute(ballot)
+  expect(execute.mock.calls).toEqual([[ballot], [ballot]])
 })

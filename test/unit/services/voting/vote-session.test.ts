@@ -7,7 +7,9 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
 import { committeeMax } from '../../../../src/services/voting/election.ts'
+import { voteChannelName } from '../../../../src/services/voting/messages.ts'
 import { optionBytesMax } from '../../../../src/services/voting/option-limits.ts'
+import { voteNews } from '../../../../src/services/voting/vote-records.ts'
 import { checkResultFile, resultFileText } from '../../../../src/services/voting/vote-result.ts'
 import { eventually } from '../../network/eventually.ts'
 import { advanceTimeUntilSettled, longSimulation } from '../../network/simulated-time.ts'
@@ -193,4 +195,33 @@ it('a page that has left a vote is free for the next one after a reload', async 
   const reloaded = openPage(network, 'dan', store)
   await eventually(() => reloaded.room.peers.size + ben.room.peers.size).toBe(4)
   expect(await start(ben)).toBe(true)
+})
+
+it('a latecomer that was never admitted follows the next vote', async () => {
+  const { pages } = await openPages('ann', 'ben', 'cleo')
+  const [ann, ben, cleo] = pages as [VotingPage, VotingPage, VotingPage]
+  await ann.session.start(zooOrSea, [])
+  await eventually(() => phaseOn(ben)).toBe('voting')
+  await ben.session.join()
+  await vote(ann, 0)
+  await expectResult(pages, [1, 0])
+  await cleo.session.start(zooOrSea, [])
+  await eventually(() => ben.session.vote!.election.chair).toBe('cleo')
+})
+
+it('a vote and its result reach a newcomer after the chair has left, and an idle room publishes nothing', async () => {
+  vi.useFakeTimers()
+  const { network, pages } = await openPages('ann', 'ben')
+  await begin(pages)
+  await advanceTimeUntilSettled(Promise.all(pages.map(page => vote(page, 0))))
+  await expectResult(pages, [2, 0])
+  pages[0]!.session.close()
+  await pages[0]!.room.leave()
+  const cleo = openPage(network, 'cleo')
+  await vi.advanceTimersByTimeAsync(3000)
+  await expectResult([cleo], [2, 0])
+  const changed = vi.fn()
+  cleo.room.records(voteChannelName(''), voteNews).subscribe(changed)
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(changed).not.toHaveBeenCalled()
 })

@@ -1,22 +1,27 @@
-// Goal: a chair cannot discard secret ballots that it has read, and a vote closes without those who have left. Method: an honest
-// page that ignores some requests and makes others, in simulated time.
+// Guarantee: verifiable vote results. A chair cannot discard secret ballots after reading them, and a vote still closes
+// when a voter has left. The chair is an honest page whose messages the test filters.
 
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { renderResult } from '../../src/elements/vote/result-view.ts'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { english } from '../../src/locales/translator.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { BallotBox, type VoteCommand, VoterCommands } from '../../src/services/voting/ballot-box.ts'
-import { acceptElection, committeeOf, createVoter } from '../../src/services/voting/election.ts'
-import { VoteMessageLimiter } from '../../src/services/voting/message-limiter.ts'
-import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../src/services/voting/messages.ts'
-import { openingGracePeriodMs } from '../../src/services/voting/opening-deadline.ts'
-import { VoteReplica } from '../../src/services/voting/vote-replica.ts'
-import { checkResultFile, resultFileText } from '../../src/services/voting/vote-result.ts'
-import { VoteSession } from '../../src/services/voting/vote-session.ts'
-import { join } from '../unit/network/room/in-memory-rooms.ts'
-import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../unit/network/simulated-time.ts'
-import { countsOn, openPage, phaseOn, shareVerifications, zooOrSea } from '../unit/services/voting/in-memory-votes.ts'
+import { renderResult } from '../../../src/elements/vote/result-view.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { english } from '../../../src/locales/translator.ts'
+import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { BallotBox, type VoteCommand, VoterCommands } from '../../../src/services/voting/ballot-box.ts'
+import { acceptElection, committeeOf, createVoter } from '../../../src/services/voting/election.ts'
+import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../../src/services/voting/messages.ts'
+import { openingGracePeriodMs } from '../../../src/services/voting/opening-deadline.ts'
+import { VoteReplica } from '../../../src/services/voting/vote-replica.ts'
+import { checkResultFile, resultFileText } from '../../../src/services/voting/vote-result.ts'
+import { VoteSession } from '../../../src/services/voting/vote-session.ts'
+import { join } from '../../unit/network/room/in-memory-rooms.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled, longSimulation } from '../../unit/network/simulated-time.ts'
+import {
+  countsOn,
+  openPage,
+  phaseOn,
+  shareVerifications,
+  zooOrSea,
+} from '../../unit/services/voting/in-memory-votes.ts'
 
 vi.setConfig({ testTimeout: longSimulation.timeout })
 beforeEach(shareVerifications)
@@ -81,17 +86,11 @@ it('an opening that the primary holds back beyond the grace period is counted', 
   expect(pages.map(countsOn)).toEqual(pages.map(() => [1, 3]))
 })
 
-it('an opening is counted although the requests of its voter get nowhere, as when the chair has filled its queue', async () => {
+it('an opening is counted even if the PBFT requests of its voter are lost', async () => {
   const { vote, pages } = await openVote('a')
-  const { takeMessage } = VoteMessageLimiter.prototype
-  vi.spyOn(VoteMessageLimiter.prototype, 'takeMessage').mockImplementation(function (
-    this: VoteMessageLimiter,
-    from,
-    sent,
-    ...rest
-  ) {
-    const isRequest = sent.type === 'agreement' && sent.message.type === 'request'
-    return !(isRequest && from === 'cleo') && takeMessage.call(this, from, sent, ...rest)
+  const { receive } = VoteReplica.prototype
+  vi.spyOn(VoteReplica.prototype, 'receive').mockImplementation(function (this: VoteReplica, from, message) {
+    if (message.type !== 'request' || from !== 'cleo') receive.call(this, from, message)
   })
   void vote.vote(0)
   await advanceTimeUntil(() => vote.phase === 'closed' && phaseOn(pages[0]!) === 'closed')
@@ -107,7 +106,7 @@ it('a chair cannot move a voter to another vote before its secret ballot is open
   expect(await advanceTimeUntilSettled(eve.start(zooOrSea, [room.self]))).toBe(true)
 })
 
-it('nor a replica that has seen no ballot, without which the chair could read the others and then prevent a quorum', async () => {
+it('a chair cannot move a replica out of a secret vote before the first ballot', async () => {
   const network = new InMemoryNetwork()
   const [eve, ann] = [openPage(network, 'eve'), openPage(network, 'ann')]
   await advanceTimeUntil(() => eve.room.peers.size === 1)
@@ -117,7 +116,7 @@ it('nor a replica that has seen no ballot, without which the chair could read th
   expect(await start()).toBe(false)
 })
 
-it('nor a replica whose own ballot is opened, which the others still need', async () => {
+it('a chair cannot move a replica out of a secret vote after its own ballot is opened', async () => {
   const { eve, vote, pages } = await openVote('a', command => command.type === 'open' && command.voter === 'cleo')
   void vote.vote(0)
   await advanceTimeUntil(() => pages[0]!.session.vote!.result.counts[1] === 2)

@@ -1,11 +1,11 @@
-// Goal: invisible characters neither split the votes for an option, nor hide a voter. Method: texts that differ only by them.
+// Guarantee: invalid input is rejected. Invisible characters can neither split an option's votes nor hide a voter.
 
 import { beforeEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { createVoter, isPossibleElection } from '../../src/services/voting/election.ts'
-import { advanceTimeUntil, advanceTimeUntilSettled } from '../unit/network/simulated-time.ts'
-import { openPage, zooOrSea } from '../unit/services/voting/in-memory-votes.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { createVoter, isPossibleElection } from '../../../src/services/voting/election.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled } from '../../unit/network/simulated-time.ts'
+import { openPage, zooOrSea } from '../../unit/services/voting/in-memory-votes.ts'
 
 const { voter } = createVoter(peerId('eve'), 'Eve')
 const election = { ...zooOrSea, chair: voter.id, startedMs: 1, voters: [voter] }

@@ -1,29 +1,29 @@
-// Goal: no signed state takes back what a page has accepted, and no honest one causes a warning. Method: a chair that starts alone is
-// the whole committee, and signs what it likes. Rooms in memory, and simulated time.
+// Guarantee: verifiable vote results. Even a faulty quorum cannot take back a state that a page has accepted, and a second
+// result is exposed. Here the chair starts alone, so it is the whole committee and can sign anything.
 
 import { beforeEach, expect, it, vi } from 'vitest'
-import { sha256Hex } from '../../src/algorithms/crypto/hash.ts'
-import { renderPreviousVote } from '../../src/elements/vote/current-vote-view.ts'
-import { encode } from '../../src/engine/core/codec.ts'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { english } from '../../src/locales/translator.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { createSigner } from '../../src/protocols/pbft/server/signatures.ts'
-import { replicatedState } from '../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
-import { type ClusterStore, memoryClusterStore } from '../../src/services/cluster/hosting/durable-store.ts'
-import { BallotBox, type VoteCommand, VoterCommands } from '../../src/services/voting/ballot-box.ts'
-import { CurrentVote, type CurrentVoteOptions } from '../../src/services/voting/current-vote.ts'
-import { acceptElection, createVoter, type Election, type OwnVoter } from '../../src/services/voting/election.ts'
-import { voteChannelName, voteChannelSchemas } from '../../src/services/voting/messages.ts'
+import { sha256Hex } from '../../../src/algorithms/crypto/hash.ts'
+import { renderPreviousVote } from '../../../src/elements/vote/current-vote-view.ts'
+import { encode } from '../../../src/engine/core/codec.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { english } from '../../../src/locales/translator.ts'
+import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'
+import { replicatedState } from '../../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
+import { type ClusterStore, memoryClusterStore } from '../../../src/services/cluster/hosting/durable-store.ts'
+import { BallotBox, type VoteCommand, VoterCommands } from '../../../src/services/voting/ballot-box.ts'
+import { CurrentVote, type CurrentVoteOptions } from '../../../src/services/voting/current-vote.ts'
+import { acceptElection, createVoter, type Election, type OwnVoter } from '../../../src/services/voting/election.ts'
 import {
   agreementSignatures,
   type CertifiedState,
   certifiedBytesMax,
   StateVerifier,
-} from '../../src/services/voting/result-certificate.ts'
-import { join } from '../unit/network/room/in-memory-rooms.ts'
-import { advanceTimeUntil, advanceTimeUntilSettled } from '../unit/network/simulated-time.ts'
-import { countsOn, openPage, phaseOn, type VotingPage, zooOrSea } from '../unit/services/voting/in-memory-votes.ts'
+} from '../../../src/services/voting/result-certificate.ts'
+import { checkResultFile, resultFileText } from '../../../src/services/voting/vote-result.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled } from '../../unit/network/simulated-time.ts'
+import { countsOn, openPage, phaseOn, type VotingPage, zooOrSea } from '../../unit/services/voting/in-memory-votes.ts'
+import { joinAsChair } from '../scripted-chair.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 
@@ -70,7 +70,7 @@ it.each<[string, VoteCommand[], VoteCommand[]]>([
   ['drops an opening', [...ended, open(ann)], ended],
   ['opens a closed vote again', closed, closed.slice(0, -1)],
   ['adds an opening to the result', closed, [...ended, open(ann), open(ben), endOpening]],
-])('a later state that %s is a contradiction, whichever arrives first', (_, earlier, later) => {
+])('a later state that %s is a conflict, whichever arrives first', (_, earlier, later) => {
   const states = [certify(earlier), certify(later, 99)]
   for (const order of [states, states.toReversed()]) {
     const { certified, provenTraitors } = voteAfter(order)
@@ -78,7 +78,7 @@ it.each<[string, VoteCommand[], VoteCommand[]]>([
   }
 })
 
-it('no two states of an honest vote are a contradiction, whichever arrives first', () => {
+it('no two states of an honest vote conflict, whichever arrives first', () => {
   const commands = [admit(ann), vote(ann), admit(ben), by(ann).end('voting'), vote(ben), vote(ben, 1), endVoting]
   commands.push(open(ben), by(ben).end('opening'), open(ann), vote(eve))
   const states = commands.map((_, index) => certify(commands.slice(0, index + 1)))
@@ -112,47 +112,50 @@ it('a chair that refuses a latecomer after it has admitted it does not take its 
   expect(current.ownChoice).toBe(0)
 })
 
-/** Eve executes the commands of each page in a history of its own, unless `shown` has a state for it. */
+/** Ann and Ben follow Eve's vote. She executes each page's commands in a separate history, and shows it only that one. */
 async function openRoom() {
   const network = new InMemoryNetwork()
   const store = memoryClusterStore()
   const pages = [openPage(network, 'ann', store), openPage(network, 'ben')] as const
-  const histories = { ann: [] as VoteCommand[], ben: [] as VoteCommand[] }
-  const shown = new Map<string, CertifiedState>()
-  const channel = join(network, eve.voter.id).channel(voteChannelName(''), voteChannelSchemas)
-  channel.onRequest((question, { from }) => {
-    const history = histories[from as keyof typeof histories]
-    if (question.type === 'follow') return { type: 'news', signed, certified: shown.get(from) ?? certify(history) }
-    if (question.type === 'join') history.push(by(eve).admit(question.voter))
-    if (question.type === 'execute') history.push(question.command)
+  const chair = joinAsChair(network, 'eve')
+  const histories = new Map(pages.map(({ room }) => [room.self, [] as VoteCommand[]]))
+  chair.channel.onRequest((request, { from }) => {
+    if (request.type === 'join') histories.get(from)!.push(by(eve).admit(request.voter))
+    if (request.type === 'execute') histories.get(from)!.push(request.command)
     return { type: 'done' }
   })
-  await advanceTimeUntil(() => pages[0].room.peers.size === 2 && pages[1].room.peers.size === 2)
-  await channel.broadcast({ type: 'begin', signed })
-  await advanceTimeUntil(() => pages.every(page => phaseOn(page) === 'voting'))
-  const takePart = async (page: VotingPage, choice: number) => {
-    await advanceTimeUntilSettled(page.session.join())
-    await advanceTimeUntil(() => page.session.vote!.isVoter)
-    await advanceTimeUntilSettled(page.session.vote!.vote(choice))
-    histories[page.room.self as keyof typeof histories].push(endVoting)
-    await advanceTimeUntil(() => phaseOn(page) === 'closed')
+  await advanceTimeUntil(() => pages.every(({ room }) => room.peers.size === 2))
+  await chair.announce(signed)
+  /** Takes no simulated time, so the pages cannot compare their states before it ends. */
+  const takePart = async ({ room, session }: VotingPage, choice: number) => {
+    const [current, history] = [session.vote!, histories.get(room.self)!]
+    const show = () => current.handleCertifiedState(certify(history), false)
+    await session.join()
+    show()
+    await current.vote(choice)
+    history.push(endVoting)
+    show()
+    await vi.advanceTimersByTimeAsync(0)
+    show()
+    expect(current.phase).toBe('closed')
   }
-  const beginNextVote = async ({ room, session }: VotingPage) => {
-    const invited = await channel.request(room.self, { type: 'invite' })
-    if (invited.type !== 'invited') throw new Error('no invitation')
-    const next = { ...election, startedMs: 1, voters: [eve.voter, invited.voter] }
-    const response = await channel.request(room.self, { type: 'sign', election: next })
-    if (response.type !== 'signed') throw new Error('no signature')
-    const acceptances = [acceptElection(next, eve), response.acceptance]
-    await channel.send(room.self, { type: 'begin', signed: { election: next, acceptances } })
-    await advanceTimeUntil(() => session.previousVote !== null)
+  const publish = async (certified: CertifiedState) => {
+    chair.records.publish({ signed, states: [{ electionId: box.electionId, certified }] })
+    await vi.advanceTimersByTimeAsync(100)
   }
-  return { network, store, pages, shown, takePart, beginNextVote }
+  const beginNextVote = async (page: VotingPage) => await chair.announce(await chair.collectSignatures([page]))
+  return { network, store, pages, takePart, publish, beginNextVote }
 }
 
-async function reload({ room, session }: VotingPage, network: InMemoryNetwork, store: ClusterStore) {
+async function reload(
+  { room, session }: VotingPage,
+  network: InMemoryNetwork,
+  store: ClusterStore,
+  meanwhile = async () => {},
+) {
   session.close()
   await advanceTimeUntilSettled(room.leave())
+  await meanwhile()
   const page = openPage(network, room.self, store)
   await vi.advanceTimersByTimeAsync(5_000)
   return page
@@ -162,29 +165,29 @@ const otherResult = certify([vote(eve), open(eve)], 99)
 const warningOn = ({ session }: VotingPage) => session.vote!.provenTraitors
 
 it('a page keeps its result, and then its warning, when it is reloaded', async () => {
-  const { network, store, pages, shown, takePart } = await openRoom()
+  const { network, store, pages, publish, takePart } = await openRoom()
   await takePart(pages[0], 1)
   const { certified } = pages[0].session.vote!
   pages[1].session.close()
-  shown.set('ann', otherResult)
-  const reloaded = await reload(pages[0], network, store)
+  const reloaded = await reload(pages[0], network, store, () => publish(otherResult))
   expect([phaseOn(reloaded), countsOn(reloaded), warningOn(reloaded)]).toEqual(['closed', [0, 1], ['eve']])
-  shown.set('ann', certified!)
+  await publish(certified!)
   expect(warningOn(await reload(reloaded, network, store))).toEqual(['eve'])
 })
 
 it('a page that asks to be admitted keeps the state that it has saved', async () => {
-  const { network, store, pages, shown } = await openRoom()
-  shown.set('ann', certify(voted.slice(1)))
+  const { network, store, pages, publish } = await openRoom()
+  await publish(certify(voted.slice(1)))
   await advanceTimeUntil(() => pages[0].session.vote!.voters.length === 2)
   await advanceTimeUntilSettled(pages[0].session.join())
-  shown.set('ann', certify([], 99))
-  expect(warningOn(await reload(pages[0], network, store))).toEqual(['eve'])
+  pages[1].session.close()
+  expect(warningOn(await reload(pages[0], network, store, () => publish(certify([], 99))))).toEqual(['eve'])
 })
 
 it('latecomers notice that each has its own result, although neither is on the roll of the other', async () => {
   const { pages, takePart } = await openRoom()
-  await Promise.all(pages.map(takePart))
+  for (const [choice, page] of pages.entries()) await takePart(page, choice)
+  expect(pages.map(warningOn)).toEqual([[], []])
   await vi.advanceTimersByTimeAsync(4_000)
   expect(pages.map(warningOn)).toEqual([['eve'], ['eve']])
 })
@@ -192,10 +195,10 @@ it('latecomers notice that each has its own result, although neither is on the r
 it('the next vote prevents neither the comparison of a result nor its warning', async () => {
   const { pages, takePart, beginNextVote } = await openRoom()
   const [annsPage, bensPage] = pages
-  const bensState = vi.spyOn(bensPage.session.vote!, 'certified', 'get').mockReturnValue(null)
+  await bensPage.session.join() // keeps Ben in this vote
   await takePart(annsPage, 1)
   await beginNextVote(annsPage)
-  bensState.mockReturnValue(otherResult)
+  bensPage.session.vote!.handleCertifiedState(otherResult, false)
   await vi.advanceTimersByTimeAsync(3_000)
   const view = renderPreviousVote({ vote: annsPage.session.previousVote!, t: english, language: 'en', save: () => {} })
   expect(JSON.stringify(view)).toContain(
@@ -206,18 +209,18 @@ it('the next vote prevents neither the comparison of a result nor its warning', 
   )
 })
 
-it('the result before the current vote survives a reload, and its vote is not shown anew', async () => {
-  const { network, store, pages, shown, takePart, beginNextVote } = await openRoom()
+it('the result before the current vote survives a reload, and its vote is not entered again', async () => {
+  const { network, store, pages, publish, takePart, beginNextVote } = await openRoom()
   await takePart(pages[0], 1)
+  pages[1].session.close() // or Ben would announce the next vote to Ann again
   await beginNextVote(pages[0])
   pages[0].session.abandon()
-  shown.set('ann', otherResult)
-  const { session } = await reload(pages[0], network, store)
+  const { session } = await reload(pages[0], network, store, () => publish(otherResult))
   expect(session.vote).toBe(null)
   expect([session.previousVote!.result.counts, session.previousVote!.provenTraitors]).toEqual([[0, 1], ['eve']])
 })
 
-it('the next vote takes no second record, which would evict the key of another tab', async () => {
+it('the next vote takes no second storage entry, which would evict the key of another tab', async () => {
   const { store, pages, takePart, beginNextVote } = await openRoom()
   const reset = vi.spyOn(store, 'reset')
   await takePart(pages[0], 1)
@@ -253,16 +256,73 @@ it('a latecomer that is reloaded before a slow chair has answered keeps its key'
   const network = new InMemoryNetwork()
   const store = memoryClusterStore()
   const page = openPage(network, 'ann', store)
-  const history: VoteCommand[] = []
-  const channel = join(network, eve.voter.id).channel(voteChannelName(''), voteChannelSchemas)
-  channel.onRequest(async question => {
-    if (question.type !== 'join') return { type: 'news', signed, certified: certify(history) }
+  const { channel, records, announce } = joinAsChair(network, 'eve')
+  await announce(signed)
+  channel.onRequest(async request => {
+    if (request.type !== 'join') return { type: 'done' }
     await new Promise(response => setTimeout(response, 2_000))
-    history.push(by(eve).admit(question.voter))
+    const certified = certify([by(eve).admit(request.voter)])
+    records.publish({ signed, states: [{ electionId: box.electionId, certified }] })
     return { type: 'done' }
   })
   await advanceTimeUntil(() => phaseOn(page) === 'voting')
   page.session.join().catch(() => {})
   await vi.advanceTimersByTimeAsync(100)
   expect((await reload(page, network, store)).session.vote!.isVoter).toBe(true)
+})
+
+it('a state without valid signatures is ignored, and does not keep the genuine one from being published', async () => {
+  const { pages, publish } = await openRoom()
+  const genuine = certify(closed)
+  await publish({ ...genuine, stable: { ...genuine.stable, endorsements: [] } })
+  expect(pages.map(phaseOn)).toEqual(['voting', 'voting'])
+  pages[0].session.vote!.handleCertifiedState(genuine, false)
+  await vi.advanceTimersByTimeAsync(2000)
+  expect(pages.map(phaseOn)).toEqual(['closed', 'closed'])
+})
+
+it.each(['leaves the vote', 'enters the next vote'])(
+  'a page without a ballot passes on a result that only it has when it %s',
+  async how => {
+    const { pages, beginNextVote } = await openRoom()
+    await pages[1].session.join() // keeps Ben in this vote
+    pages[0].session.vote!.handleCertifiedState(certify(closed), false)
+    if (how === 'leaves the vote') pages[0].session.abandon()
+    else await beginNextVote(pages[0])
+    await vi.advanceTimersByTimeAsync(2000)
+    expect(phaseOn(pages[1])).toBe('closed')
+  },
+)
+
+function codeInFile(certified: CertifiedState): string {
+  const text = resultFileText({ signed, certified })
+  const { checkCode } = JSON.parse(text) as { checkCode: string }
+  expect(checkResultFile(text)).toMatchObject({ type: 'genuine', checkCode })
+  return checkCode
+}
+
+const resultWith = (latecomer: OwnVoter, choice = 0, chairsChoice = 0) => [
+  admit(latecomer),
+  vote(latecomer, choice),
+  vote(eve, chairsChoice),
+  open(latecomer, choice),
+  open(eve, chairsChoice),
+]
+
+it.each([
+  ['another key for a latecomer', resultWith(voterNamed('ann'))],
+  ['another name for a latecomer', resultWith({ ...ann, voter: { ...ann.voter, name: 'Ben' } })],
+  ['another ballot of the chair', resultWith(ann, 0, 1)],
+  ['a latecomer left out', [vote(eve), open(eve)]],
+  ['a ballot left out', [admit(ann), vote(eve), endVoting, open(eve)]],
+])('a second result file with %s has a different check code', (_, commands) => {
+  expect(codeInFile(certify(commands))).not.toBe(codeInFile(certify(resultWith(ann))))
+})
+
+it("a page shows the file's check code, whichever certificate of the result it has", () => {
+  const code = codeInFile(certify(resultWith(ann)))
+  expect(code).toMatch(/^[\dA-F]{4}( [\dA-F]{4}){7}$/)
+  const reordered = [admit(ann), vote(eve), vote(ann), open(eve), open(ann)]
+  for (const certified of [certify(resultWith(ann), 9), certify(reordered)])
+    expect(voteAfter([certified]).checkCode).toBe(code)
 })

@@ -1,17 +1,17 @@
-// Goal: a primary cannot keep a vote open by leaving its last state unsigned. Method: the messages of an honest primary are changed
-// on their way, in simulated time.
+// Guarantee: verifiable vote results. One faulty primary out of four replicas cannot keep a result from being certified.
 
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { createSigner } from '../../src/protocols/pbft/server/signatures.ts'
-import { signRequest } from '../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
-import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../src/services/voting/messages.ts'
-import { agreementSignatures } from '../../src/services/voting/result-certificate.ts'
-import { VoteReplica } from '../../src/services/voting/vote-replica.ts'
-import { VoteSession } from '../../src/services/voting/vote-session.ts'
-import { join } from '../unit/network/room/in-memory-rooms.ts'
-import { advanceTimeUntil } from '../unit/network/simulated-time.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { createSigner } from '../../../src/protocols/pbft/server/signatures.ts'
+import { signRequest } from '../../../src/protocols/shared/byzantine-replicas/signed-requests.ts'
+import { type VoteChannel, voteChannelName, voteChannelSchemas } from '../../../src/services/voting/messages.ts'
+import { agreementSignatures } from '../../../src/services/voting/result-certificate.ts'
+import { voteNews } from '../../../src/services/voting/vote-records.ts'
+import { VoteReplica } from '../../../src/services/voting/vote-replica.ts'
+import { VoteSession } from '../../../src/services/voting/vote-session.ts'
+import { join } from '../../unit/network/room/in-memory-rooms.ts'
+import { advanceTimeUntil } from '../../unit/network/simulated-time.ts'
 import {
   countsOn,
   openPage,
@@ -19,7 +19,7 @@ import {
   shareVerifications,
   type VotingPage,
   zooOrSea,
-} from '../unit/services/voting/in-memory-votes.ts'
+} from '../../unit/services/voting/in-memory-votes.ts'
 
 beforeEach(shareVerifications)
 
@@ -28,18 +28,20 @@ afterEach(() => {
   vi.restoreAllMocks()
 })
 
-it('a vote closes although its primary has made one replica leave the view, and does not sign the last state', async () => {
+it('a vote closes even if its primary drives one replica out of the view and does not sign the last state', async () => {
   vi.useFakeTimers()
   const network = new InMemoryNetwork()
   const room = join(network, peerId('a')) // the lowest id is the first primary
   const channel: VoteChannel = room.channel(voteChannelName(''), voteChannelSchemas)
   let isSigning = true
-  const [send, respond] = [channel.send.bind(channel), channel.onRequest.bind(channel)]
+  const send = channel.send.bind(channel)
   channel.send = async (to, sent) => {
     const isOrdering = sent.type === 'agreement' && ['prePrepare', 'commit'].includes(sent.message.type)
     if (isSigning || isOrdering) await send(to, sent)
   }
-  channel.onRequest = handler => respond((...asked) => (isSigning ? handler(...asked) : { type: 'done' }))
+  const records = room.records(voteChannelName(''), voteNews)
+  records.publish = () => {} // or Eve would give away the certificate that only she can complete
+  vi.spyOn(room, 'records').mockReturnValue(records as never)
   vi.spyOn(room, 'channel').mockReturnValue(channel as never)
   const eve = new VoteSession(room, { question: '', changed: () => {} })
   onTestFinished(() => eve.close())

@@ -1,10 +1,10 @@
-// Goal: a member cannot keep the others in a vote of its own. Method: pages in memory, and the template of their element.
+// What <swarm-vote> offers to a user who is stuck in a vote, using pages in memory.
 
 import { expect, it } from 'vitest'
-import { renderCurrentVote, renderPreviousVote } from '../../src/elements/vote/current-vote-view.ts'
-import { english } from '../../src/locales/translator.ts'
-import { eventually } from '../unit/network/eventually.ts'
-import { countsOn, openPages, phaseOn, type VotingPage, zooOrSea } from '../unit/services/voting/in-memory-votes.ts'
+import { renderCurrentVote, renderPreviousVote } from '../../../../src/elements/vote/current-vote-view.ts'
+import { english } from '../../../../src/locales/translator.ts'
+import { eventually } from '../../network/eventually.ts'
+import { countsOn, openPages, phaseOn, type VotingPage, zooOrSea } from '../../services/voting/in-memory-votes.ts'
 
 const view = { t: english, language: 'en', join() {}, save() {}, repeat() {}, leave() {}, isPresent: () => true }
 const currentVoteOn = ({ session }: VotingPage, isPresent = view.isPresent): string =>

@@ -1,14 +1,14 @@
-// Goal: the disk of a replica costs a page nothing else that it has saved. Method: pages reload after a view has overflowed, or a
-// disk was damaged. In simulated time.
+// A damaged replica disk or accepted state must not cost a page anything else that it has saved.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { uintMax } from '../../src/engine/core/schema.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { memoryClusterStore } from '../../src/services/cluster/hosting/durable-store.ts'
-import { voteChannelName } from '../../src/services/voting/messages.ts'
-import { SavedVote } from '../../src/services/voting/saved-vote.ts'
-import { advanceTimeUntil, advanceTimeUntilSettled } from '../unit/network/simulated-time.ts'
-import { openPage, phaseOn, zooOrSea } from '../unit/services/voting/in-memory-votes.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
+import { uintMax } from '../../../../src/engine/core/schema.ts'
+import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
+import { memoryClusterStore } from '../../../../src/services/cluster/hosting/durable-store.ts'
+import { voteChannelName } from '../../../../src/services/voting/messages.ts'
+import { SavedVote } from '../../../../src/services/voting/saved-vote.ts'
+import { advanceTimeUntil, advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+import { openPage, phaseOn, zooOrSea } from './in-memory-votes.ts'
 
 afterEach(() => void vi.useRealTimers())
 
@@ -56,4 +56,18 @@ it('an unreadable accepted state costs only its own vote', async () => {
   const { reloadWithDamaged } = await saveTwoVotes()
   const { vote, previousVote } = await reloadWithDamaged('accepted')
   expect([previousVote?.result.counts, vote]).toEqual([[1, 0], null])
+})
+
+it("a saved vote expires by this page's clock, whatever start time the chair claims", async () => {
+  vi.useFakeTimers({ toFake: ['Date'] })
+  const electionAt = (startedMs: number) => ({
+    election: { ...zooOrSea, chair: peerId('eve'), startedMs, voters: [] },
+    acceptances: [],
+  })
+  const saved = new SavedVote(memoryClusterStore(), 'vote')
+  await saved.save({ signed: electionAt(8_640_000_000_000_000), own: null }, null)
+  vi.advanceTimersByTime(24 * 3_600_000)
+  expect(await saved.load()).toBe(null)
+  await saved.save({ signed: electionAt(0), own: null }, null)
+  expect(await saved.load()).not.toBe(null)
 })
