@@ -1,5 +1,5 @@
-// Distributed hash table of a room (Kademlia): each value is stored by the peers whose ids are closest to its key. The
-// implementation is loaded with the first request, whether local or remote.
+// `room.dht`: a Kademlia hash table in which each value is stored by the members whose IDs are closest to its key. The
+// implementation loads with the first local or remote request.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf } from '../../engine/core/schema.ts'
@@ -9,9 +9,9 @@ import type { RoomPeer } from '../../network/messaging/room-peer.ts'
 import type { Channel, ChannelOptions } from '../../network/messaging/typed-channel.ts'
 import type { RoomKademlia } from './kademlia.ts'
 
-/** A value as text, and the ids of peers closer to its key. */
+/** Enough for an encoded value and the IDs of closer peers. */
 export const dhtMessageBytesMax = 65_536
-/** Three hops, each of which may meet a peer that does not answer. */
+/** Allows for three hops that each run into an unresponsive peer. */
 const dhtTimeoutMs = 10_000
 
 export class DhtError extends Error {
@@ -49,7 +49,7 @@ export class DistributedHashTable {
     channel.onMessage((from, message) => {
       this.#open().then(
         kademlia => kademlia.receive(from, message),
-        () => {}, // as if the message was lost; a request of this page reports the error
+        () => {}, // the message is lost, and the next local request reports the load error
       )
     })
   }

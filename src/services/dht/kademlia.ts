@@ -1,10 +1,10 @@
-// Runs the Kademlia protocol over a channel of a room: one node for each member. Members know each other already, so a node
-// need not search for them, and the messages of hostile ones are checked before it gets them.
+// Runs this member's Kademlia node over a room channel. The room already knows its members, so the node does not have to
+// discover them.
 
 import { MemberList } from '../../engine/core/cluster-members.ts'
 import { encode } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Input, Message, Request, Timer } from '../../engine/core/protocol.ts'
+import type { Message, Request } from '../../engine/core/protocol.ts'
 import type { Outcome } from '../../engine/core/request-outcome.ts'
 import { text } from '../../engine/core/schema.ts'
 import { healthyNetwork, networkLatency } from '../../engine/faults/network-conditions.ts'
@@ -12,52 +12,36 @@ import type { TraceEvent } from '../../engine/trace/event.ts'
 import { fromBase64Url, toBase64Url } from '../../network/encoding/base64url.ts'
 import { decodeOrNull } from '../../network/encoding/schema-codec.ts'
 import { randomInteger } from '../../network/identity/random-id.ts'
-import { evictable } from '../../network/limits/eviction.ts'
-import { RateLimiter } from '../../network/limits/rate-limiter.ts'
 import { Throttle } from '../../network/limits/throttle.ts'
 import { kademliaDecisions } from '../../protocols/kademlia/decision-functions.ts'
-import { type KademliaNode, valuesMax } from '../../protocols/kademlia/protocol.ts'
+import type { KademliaNode } from '../../protocols/kademlia/protocol.ts'
 import { type Contact, closestPeers } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocols/shared/distributed-hash-tables/versioned-values.ts'
 import { type ForwardingResult, LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
 import type { DhtChannel, DhtRoom } from './distributed-hash-table.ts'
-import { OpenPut, type StoreMessage } from './open-put.ts'
+import { OpenPut } from './open-put.ts'
 import { callTimeoutMs, messageSchema, replicationFactor, roomProtocol, valueLifetimeMs } from './room-protocol.ts'
 
 export const dhtKeyBytesMax = 128
 export const dhtValueBytesMax = 32_768
 
-/** Tolerated clock difference, enough for a wrong time zone. A version from the far future could never be replaced. */
+/** Allows for a wrong time zone. A version from further in the future could never be replaced. */
 const clockSkewMsMax = 24 * 3_600_000
-/** On members that are not among the closest to the key. A `put` does not find their versions, and wins by its time alone. */
-const distantClockSkewMsMax = 60_000
-/** Of one member. When another leaves, it may send copies of all its values at once. Others are ignored, as if they were lost. */
-export const messageRate = { perSecond: 200, capacity: 2000 } as const
-/** Values that one member can store here, of the thousand that a node holds. */
-export const valuesPerMemberMax = 100
-/** Any member can cause hand-overs, by joining with further ids. */
+/** Spreads out the lookups when many members join at once. */
 const handOversPerSecondMax = 20
-
-interface ValueOrigin {
-  readonly member: PeerId
-  readonly isRepublished: boolean
-}
 
 export class RoomKademlia {
   readonly #room: DhtRoom
   readonly #channel: DhtChannel
   readonly #environment: LiveHostEnvironment<Kademlia, KademliaNode>
   #members = new MemberList([])
-  /** Kept, as any member can have them searched with each message, and fill the cache of `idOf` with keys. */
   #contacts: readonly Contact[] = []
-  /** Who stored each value here first. */
-  readonly #storedBy = new Map<string, ValueOrigin>()
-  readonly #handedOver = new WeakSet<ValueOrigin>()
+  /** The stored keys that this node has not yet handed over to closer members. */
+  readonly #heldKeys = new Set<string>()
   readonly #handOvers = new Throttle<'values', true>(1000, () => this.#handOverValues())
   readonly #openPuts = new Set<OpenPut>()
-  readonly #messageRate = new RateLimiter<PeerId>(messageRate)
 
   constructor(room: DhtRoom, channel: DhtChannel) {
     const { self } = room
@@ -89,7 +73,7 @@ export class RoomKademlia {
     })
   }
 
-  /** Returns the other members that have confirmed their copy. */
+  /** Resolves with the other members that confirmed their copy. */
   async put(key: string, bytes: Uint8Array): Promise<readonly PeerId[]> {
     if (bytes.length > dhtValueBytesMax)
       throw new Error(`value: expected at most ${dhtValueBytesMax} bytes, got ${bytes.length}`)
@@ -114,18 +98,17 @@ export class RoomKademlia {
   }
 
   receive(from: PeerId, bytes: Uint8Array): void {
-    if (!this.#messageRate.take(from, 1, performance.now())) return
     const decoded = decodeOrNull(messageSchema, bytes, 'message')
-    const message = decoded && this.#checkMessage(from, decoded)
-    if (message === null) return // as if it was lost: its sender is not asked again
+    const message = decoded && this.#checkMessage(decoded)
+    if (message === null) return // the sender treats it as lost
     if (message.type === 'storeReply') for (const put of this.#openPuts) put.handleReply(from, message)
     this.#environment.deliverMessage(from, this.#room.self, message, 0)
   }
 
-  /** Without peers at first, or it would search for those that it is about to learn of. */
+  /** Starts the node without peers, so that it skips the bootstrap lookup. */
   #start(): void {
     this.#members = new MemberList([this.#room.self])
-    this.#storedBy.clear()
+    this.#heldKeys.clear()
     this.#environment.startNode(this.#room.self, undefined, null)
     this.#membersChanged()
   }
@@ -145,32 +128,26 @@ export class RoomKademlia {
     this.#members = new MemberList([this.#room.self, ...this.#room.peers.keys()])
     this.#contacts = this.#members.all.map(peer => ({ peer, id: idOf(peer), failures: 0 }))
     this.#environment.sendPeersToNodes(0)
-    if (this.#storedBy.size > 0) this.#handOvers.receive('values', true)
+    if (this.#heldKeys.size > 0) this.#handOvers.receive('values', true)
   }
 
-  /** Lookups end at the closest members. A page that is no longer among them republishes the value ahead of time, once. */
+  /** Lookups end at the closest members, so a node that is no longer one of them republishes the value early. */
   #handOverValues(): void {
-    const due = [...this.#storedBy].filter(
-      ([key, origin]) => !this.#handedOver.has(origin) && !this.#closestMembers(key).includes(this.#room.self),
-    )
-    for (const [key, origin] of due.slice(0, handOversPerSecondMax)) {
-      this.#handedOver.add(origin)
-      this.#fireTimer({ type: 'republish', key })
+    const due = [...this.#heldKeys].filter(key => !this.#closestMembers(key).includes(this.#room.self))
+    for (const key of due.slice(0, handOversPerSecondMax)) {
+      this.#heldKeys.delete(key)
+      this.#environment.hosts.get(this.#room.self)!.receive({ type: 'timer', timer: { type: 'republish', key } }, null)
     }
     if (due.length > handOversPerSecondMax) this.#handOvers.receive('values', true)
   }
 
-  #fireTimer(timer: Timer<Kademlia>): void {
-    this.#environment.hosts.get(this.#room.self)!.receive({ type: 'timer', timer }, null)
-  }
-
-  /** Returns what the node may learn from a member that may lie, or null. */
-  #checkMessage(from: PeerId, message: Message<Kademlia>): Message<Kademlia> | null {
-    // A lookup would wait for each invented peer.
+  /** Returns the message without anything that the node should not believe, or null to drop it. */
+  #checkMessage(message: Message<Kademlia>): Message<Kademlia> | null {
+    // A lookup would wait for every peer that has left or never existed.
     const membersIn = (peers: readonly PeerId[]) => peers.filter(peer => this.#members.indexOf(peer) >= 0)
     switch (message.type) {
       case 'store':
-        if (!this.#mayStore(message.key, message.version) || !this.#makePlaceFor(from, message)) return null
+        if (!isAcceptable(message.version)) return null
         return { ...message, lifetimeMs: Math.min(message.lifetimeMs, valueLifetimeMs) }
       case 'findNodeReply':
         return { ...message, response: membersIn(message.response) }
@@ -184,55 +161,22 @@ export class RoomKademlia {
     }
   }
 
-  #mayStore(key: string, version: ValueVersion): boolean {
-    const isAhead = version.sequence > Date.now() + distantClockSkewMsMax
-    return isAcceptable(version) && (!isAhead || this.#closestMembers(key).includes(this.#room.self))
-  }
-
   #closestMembers(key: string): readonly PeerId[] {
     return closestPeers(this.#contacts, idOf(key), replicationFactor, kademliaDecisions)
   }
 
-  /**
-   * One person can be many members: a value for which there is no place replaces one of the member that has stored the most.
-   * Others choose what a member republishes, so those values are replaced first, and make place for its own.
-   */
-  #makePlaceFor(from: PeerId, store: StoreMessage): boolean {
-    if (this.#storedBy.has(store.key)) return true
-    const stored = [...this.#storedBy].map(([key, origin]) => ({ key, ...origin }))
-    const ofSender = stored.filter(({ member }) => member === from)
-    const isBelowQuota = ofSender.length < valuesPerMemberMax
-    if (isBelowQuota && stored.length < valuesMax) return true
-    const ofOthers = isBelowQuota ? evictable(stored, ({ member }) => member, from) : []
-    const candidates = ofOthers.length > 0 || isRepublished(store) ? ofOthers : ofSender
-    const replaced = candidates.findLast(value => value.isRepublished) ?? ofOthers[0]
-    if (replaced === undefined) return false
-    this.#fireTimer({ type: 'expire', key: replaced.key })
-    return true
-  }
-
   #recordStoredValues(event: TraceEvent<Kademlia>): void {
     if (event.type !== 'step') return
-    const { input, effects } = event
-    for (const effect of effects) {
+    for (const effect of event.effects) {
       if (effect.type !== 'emit') continue
-      if (effect.event.type === 'expired') this.#storedBy.delete(effect.event.key)
-      if (effect.event.type === 'stored') this.#storedBy.set(effect.event.key, this.#originOf(input))
+      if (effect.event.type === 'expired') this.#heldKeys.delete(effect.event.key)
+      if (effect.event.type === 'stored') this.#heldKeys.add(effect.event.key)
     }
-  }
-
-  /** A value of this page is stored in the step that ends its lookup, which is mostly a reply. */
-  #originOf(input: Input<Kademlia>): ValueOrigin {
-    return input.type === 'message' && input.message.type === 'store'
-      ? { member: input.from, isRepublished: isRepublished(input.message) }
-      : { member: this.#room.self, isRepublished: false }
   }
 }
 
 /** The room's connections add their own delays. */
 const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }
-
-const isRepublished = ({ lifetimeMs }: StoreMessage): boolean => lifetimeMs < valueLifetimeMs
 
 const isAcceptable = ({ value, sequence }: ValueVersion): boolean =>
   /^[\w-]*$/.test(value) && sequence <= Date.now() + clockSkewMsMax

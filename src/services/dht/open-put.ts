@@ -1,4 +1,4 @@
-// Collects the confirmations of all copies of a value. The protocol itself waits for one.
+// Collects the confirmations of all of a value's replicas. The protocol itself waits only for the first.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message } from '../../engine/core/protocol.ts'

@@ -1,5 +1,4 @@
-// WebRTC connections that carry media, one for each receiver. Their descriptions are exchanged over the room's connections,
-// which authenticate them.
+// The WebRTC connections that carry media, one per viewer. They are negotiated over the room's authenticated connections.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { startInterval } from '../../network/async/unthrottled-timers.ts'
@@ -29,9 +28,9 @@ import type { IncomingMedia, MediaRequest } from './room-media.ts'
 
 /** A camera and a screen. */
 const sharesPerMemberMax = 2
-/** To and from each member. Each offer makes both browsers create a connection. */
+/** Per member. Each offer costs a peer connection, and Chromium allows a page only 500, counting uncollected closed ones. */
 export const offerRate = { perSecond: 0.5, capacity: 10 }
-/** Members that show no media yet, or have lost the connection, are invited again. */
+/** How often to invite members that have not subscribed yet or have lost their connection. */
 export const inviteIntervalMs = 3000
 
 export class MediaConnections {
@@ -41,8 +40,6 @@ export class MediaConnections {
   /** By sender and share. */
   readonly #incoming = new Map<string, MediaConnection>()
   readonly #incomingOfferRate = new RateLimiter<PeerId>(offerRate)
-  /** A member could otherwise leave and return without end. */
-  readonly #outgoingOfferRate = new RateLimiter<PeerId>(offerRate)
 
   constructor(room: Room, channel: Channel<MediaRequest, Uint8Array>, received: (media: IncomingMedia) => void) {
     this.#room = room
@@ -52,7 +49,7 @@ export class MediaConnections {
     room.signal.addEventListener('abort', () => this.#closeIncoming(() => true))
   }
 
-  /** Shows the stream to all members until the returned function is called, or all its tracks have ended. */
+  /** Sends the stream to all members until the returned function is called or all of its tracks have ended. */
   share(stream: MediaStream): () => void {
     const tracks = stream.getTracks()
     if (!hasDistinctKinds(tracks))
@@ -62,7 +59,7 @@ export class MediaConnections {
     const room = this.#room
     const share = randomInteger(32)
     let isSharing = true
-    /** Null for a member that has been invited. */
+    /** Null while an invitation is pending. */
     const connections = new Map<PeerId, MediaConnection | null>()
     const connect = async (peer: PeerId) => {
       if (connections.has(peer)) return
@@ -71,7 +68,6 @@ export class MediaConnections {
       try {
         await this.#channel.request(peer, { type: 'invite', share })
         if (!isSharing) return
-        if (!this.#outgoingOfferRate.take(peer, 1, performance.now())) return void connections.delete(peer)
         connection = new MediaConnection(this.#room.ice, () => connections.delete(peer))
         connections.set(peer, connection)
         const offer = await connection.offer(stream)
@@ -79,12 +75,12 @@ export class MediaConnections {
         const answer = await this.#channel.request(peer, { type: 'offer', share, description })
         await connection.acceptAnswer(decodeResponse(answer), offer)
       } catch {
-        // It is invited again. If this connection was closed before, the entry belongs to a later attempt.
+        // The next update invites it again. If this connection was already closed, the entry belongs to a later attempt.
         if (connection === null) connections.delete(peer)
         else connection.close()
       }
     }
-    // Also called periodically: `track.stop()` causes no event.
+    // This also runs periodically, because `track.stop()` fires no event.
     const update = () => {
       if (room.signal.aborted || (tracks.length > 0 && tracks.every(({ readyState }) => readyState === 'ended'))) stop()
       if (isSharing) for (const peer of room.peers.keys()) void connect(peer)
@@ -136,7 +132,7 @@ export class MediaConnections {
   }
 }
 
-/** Its data channel carries no messages: it tells at once when the other side closes the connection. */
+/** The data channel carries no messages. It exists so that we notice at once when the other side closes. */
 class MediaConnection {
   readonly #prepared: PreparedPeerConnection
   readonly #closed: () => void
@@ -158,7 +154,7 @@ class MediaConnection {
     return compactOffer(await this.#describe(await this.#prepared.offer()))
   }
 
-  /** Passes on the stream when the connection is open. */
+  /** Calls `received` once the connection is open. */
   async answer(offer: MediaOffer, received: (stream: MediaStream) => void): Promise<MediaAnswer> {
     const { connection, channel } = this.#prepared
     connection.ontrack = ({ streams: [stream] }) => {
@@ -176,7 +172,7 @@ class MediaConnection {
     if (this.#isClosed) return
     this.#isClosed = true
     const { connection, channel } = this.#prepared
-    // A busy page closes the connection late.
+    // Stop sending now, because a busy page may close the connection much later.
     for (const sender of connection.getSenders()) sender.replaceTrack(null).catch(() => {}) // the browser has closed it
     closePeerConnection(connection, channel)
     this.#closed()

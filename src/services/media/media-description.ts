@@ -1,5 +1,5 @@
-// Compact form of the session description of a media connection. As for data connections, the remote description is rebuilt from
-// a few validated fields: 64 kB of hostile SDP can block the browser's parser, and with it the page, for twenty seconds.
+// A compact session description for media connections. As with data connections, the remote SDP is rebuilt from a few
+// validated fields, so untrusted SDP never reaches the browser's parser.
 
 import {
   enumOf,
@@ -45,7 +45,7 @@ export const mediaOffer = record({ ...transportFields, tracks: list(track, 2) })
 export type MediaAnswer = Infer<typeof mediaAnswer>
 export type MediaOffer = Infer<typeof mediaOffer>
 
-/** From the SDP of this browser, once it has its candidates. All tracks use those of the first section (RFC 9143). */
+/** Takes local SDP after ICE gathering. All tracks are bundled on the first section's candidates (RFC 9143). */
 export function compactAnswer(sdp: string): MediaAnswer {
   const candidates = [...sectionsOf(sdp)[0]!.matchAll(/^a=(candidate:\S+ 1 .*)/gm)] // component 2 is for RTCP alone
     .map(([, candidate]) => candidate!)

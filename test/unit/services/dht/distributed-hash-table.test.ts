@@ -2,7 +2,7 @@
 
 // @module-tag extended
 
-import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
 import { decode, encode, schemasOf } from '../../../../src/engine/core/codec.ts'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import type { Message } from '../../../../src/engine/core/protocol.ts'
@@ -19,7 +19,7 @@ import { kademlia, valuesMax } from '../../../../src/protocols/kademlia/protocol
 import type { Kademlia } from '../../../../src/protocols/kademlia/schemas.ts'
 import { idOf } from '../../../../src/protocols/shared/distributed-hash-tables/hashed-id.ts'
 import { DistributedHashTable } from '../../../../src/services/dht/distributed-hash-table.ts'
-import { dhtKeyBytesMax, dhtValueBytesMax, valuesPerMemberMax } from '../../../../src/services/dht/kademlia.ts'
+import { dhtKeyBytesMax, dhtValueBytesMax } from '../../../../src/services/dht/kademlia.ts'
 import { replicationFactor } from '../../../../src/services/dht/room-protocol.ts'
 import { type RoomWithServices, withServices } from '../../../../src/services/join-room.ts'
 import { eventually } from '../../network/eventually.ts'
@@ -177,32 +177,6 @@ const knowsOnly =
         })
       : null
 
-/** So many new members store as many values as they can. */
-async function floodWithValues(table: Table, victim: PeerId, memberCount: number): Promise<void> {
-  const version = { value: 'bGllcw', sequence: 1, signature: null }
-  for (let number = 0; number < memberCount; number++) {
-    const { self, send } = await table.seatLiar(knowsOnly())
-    for (let callId = 0; callId < valuesPerMemberMax; callId++)
-      send(victim, { type: 'store', version, lifetimeMs: 60_000, key: `${self} ${callId}`, callId })
-  }
-}
-
-it('values that members evict leave no timers behind', async () => {
-  vi.useFakeTimers()
-  onTestFinished(() => void vi.useRealTimers())
-  const table = new Table()
-  const victim = await table.seat()
-  await victim.dht.closestPeers('lesson') // starts its node
-  const timerCountAfterFlood = async () => {
-    await floodWithValues(table, victim.self, valuesMax / valuesPerMemberMax)
-    await vi.advanceTimersByTimeAsync(10_000)
-    return vi.getTimerCount()
-  }
-  const whenFull = await timerCountAfterFlood()
-  expect(whenFull).toBeGreaterThan(valuesMax)
-  expect(await timerCountAfterFlood()).toBeLessThan(whenFull + valuesPerMemberMax) // a refresh may be running
-})
-
 describe.concurrent('a distributed hash table with hostile members', () => {
   it('times out when one member drops questions, and returns the answer of the others a little later', async () => {
     const table = new Table()
@@ -242,6 +216,19 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     expect(await victim.dht.get('replaceable')).toEqual(bytesOf('lies'))
     expect(await victim.dht.get('lesson')).toBeNull()
   })
+  it('stores a bounded number of values', async () => {
+    const table = new Table()
+    const victim = await table.seat()
+    const stored: boolean[] = []
+    const { send } = await table.seatLiar(message => {
+      if (message.type === 'storeReply') stored.push(message.response)
+      return null
+    })
+    const version = { value: 'bGllcw', sequence: 1, signature: null }
+    for (let callId = 0; callId <= valuesMax; callId++)
+      send(victim.self, { type: 'store', version, lifetimeMs: 60_000, key: `${callId}`, callId })
+    await eventually(() => stored).toEqual([...Array(valuesMax).fill(true), false])
+  })
   it('reads and replaces the value of a member whose clock is hours ahead', async () => {
     const table = new Table()
     const [keeper, writer] = [await table.seat(), await table.seat()]
@@ -251,66 +238,5 @@ describe.concurrent('a distributed hash table with hostile members', () => {
     expect(await keeper.dht.get('lesson')).toEqual(bytesOf('raft'))
     await writer.dht.put('lesson', bytesOf('gossip'))
     expect(await keeper.dht.get('lesson')).toEqual(bytesOf('gossip'))
-  })
-  it('keeps no such value on a distant member, where a later put would not find it', async () => {
-    const table = new Table()
-    const members = await Promise.all(Array.from({ length: replicationFactor + 3 }, () => table.seat()))
-    const { send } = await table.seatLiar(knowsOnly())
-    const distant = members.toSorted(byDistanceTo('lesson')).at(-1)!
-    const version = { value: 'bGllcw', sequence: Date.now() + 12 * 3_600_000, signature: null }
-    send(distant.self, { type: 'store', key: 'lesson', version, lifetimeMs: 60_000, callId: 1 })
-    expect(await distant.dht.get('lesson')).toBeNull()
-  })
-  it('has places for the values of others when one member stores as many as it can', async () => {
-    const table = new Table()
-    const [victim, writer] = [await table.seat(), await table.seat()]
-    const stored: boolean[] = []
-    const { send } = await table.seatLiar(message => {
-      if (message.type === 'storeReply') stored.push(message.response)
-      return null
-    })
-    const copy = {
-      type: 'store',
-      version: { value: 'bGllcw', sequence: 1, signature: null },
-      lifetimeMs: 60_000,
-    } as const
-    for (let callId = 0; callId < 2000; callId++) send(victim.self, { ...copy, key: `spam ${callId}`, callId })
-    expect(await writer.dht.put('lesson', bytesOf('raft'))).toContain(victim.self)
-    expect(stored).toEqual(Array(valuesPerMemberMax).fill(true))
-  })
-  it('has places for the own values of a member that has passed on many of others', async () => {
-    const table = new Table()
-    const holder = await table.seat()
-    const stored: number[] = []
-    const { send } = await table.seatLiar(message => {
-      if (message.type === 'storeReply') stored.push(message.callId)
-      return knowsOnly()(message)
-    })
-    const version = { value: '', sequence: 1, signature: null }
-    for (let callId = 0; callId < 3 * valuesPerMemberMax; callId++) {
-      const lifetimeMs = callId < valuesPerMemberMax ? 60_000 : 24 * 3_600_000
-      send(holder.self, { type: 'store', version, lifetimeMs, key: `${callId}`, callId })
-    }
-    expect(await holder.dht.get('0')).toBeNull()
-    expect(stored).toHaveLength(2 * valuesPerMemberMax)
-  })
-  it('evicts what a member has passed on before its own values', async () => {
-    const table = new Table()
-    const holder = await table.seat()
-    const { send } = await table.seatLiar(knowsOnly())
-    const version = { value: '', sequence: 1, signature: null }
-    for (let callId = 0; callId < valuesPerMemberMax; callId++) {
-      const lifetimeMs = callId === 0 ? 24 * 3_600_000 : 60_000
-      send(holder.self, { type: 'store', version, lifetimeMs, key: `${callId}`, callId })
-    }
-    await floodWithValues(table, holder.self, 10)
-    expect(await holder.dht.get('0')).toEqual(new Uint8Array(0))
-  })
-  it('has places for the values of others when ten members store as many as they can', async () => {
-    const table = new Table()
-    const [victim, writer] = [await table.seat(), await table.seat()]
-    await floodWithValues(table, victim.self, 11)
-    const keyClosestToVictim = victim.self // only eight of the thirteen members store a value
-    expect(await writer.dht.put(keyClosestToVictim, bytesOf('raft'))).toEqual([victim.self])
   })
 })

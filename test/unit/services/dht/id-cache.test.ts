@@ -1,8 +1,7 @@
-// Goal: the keys that members look up do not keep later ids out of the cache, which the labs of the page share.
-// Method: counts the hashes from which an id is read.
+// The cache of hashed IDs keeps working after many keys have been looked up.
 
 import { expect, it, vi } from 'vitest'
-import { idOf, knownIdsMax } from '../../src/protocols/shared/distributed-hash-tables/hashed-id.ts'
+import { idOf, knownIdsMax } from '../../../../src/protocols/shared/distributed-hash-tables/hashed-id.ts'
 
 it('the id of a name is computed once, also after as many keys as the cache holds', () => {
   for (let number = 0; number < knownIdsMax; number++) idOf(`key ${number}`)

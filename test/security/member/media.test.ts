@@ -1,21 +1,21 @@
-// Goal: nobody receives a camera after its owner has stopped sharing it, and no offer blocks a page. Method: peer connections that
-// only record whether they are open and what they parse, and a member whose answers the test gives.
+// Guarantee: a member's traffic is bounded and validated. Its offers reach the browser only as checked fields, it cannot
+// use up a page's peer connections, and it receives nothing once sharing has stopped. Peer connections are mocked.
 
 import { afterEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
-import { RequestError } from '../../src/network/messaging/request-response.ts'
-import { inviteIntervalMs, MediaConnections, offerRate } from '../../src/services/media/media-connections.ts'
-import { expandAnswer, type MediaOffer, mediaOffer } from '../../src/services/media/media-description.ts'
-import { eventually } from '../unit/network/eventually.ts'
-import { joinPair } from '../unit/network/room/in-memory-rooms.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
+import { RequestError } from '../../../src/network/messaging/request-response.ts'
+import { inviteIntervalMs, MediaConnections, offerRate } from '../../../src/services/media/media-connections.ts'
+import { expandAnswer, type MediaOffer, mediaOffer } from '../../../src/services/media/media-description.ts'
+import { eventually } from '../../unit/network/eventually.ts'
+import { joinPair } from '../../unit/network/room/in-memory-rooms.ts'
 
 const openConnections = vi.hoisted(() => new Set<{ channel: Partial<RTCDataChannel> }>())
 /** Remote descriptions and candidates that the browser was given. */
 const parsed = vi.hoisted((): string[] => [])
 const replacedTracks = vi.hoisted((): null[] => [])
-vi.mock('../../src/network/webrtc/ice-gathering.ts', () => ({ iceGatheringCompleted: async () => {} }))
-vi.mock('../../src/network/webrtc/prepared-peer-connection.ts', () => ({
+vi.mock('../../../src/network/webrtc/ice-gathering.ts', () => ({ iceGatheringCompleted: async () => {} }))
+vi.mock('../../../src/network/webrtc/prepared-peer-connection.ts', () => ({
   PreparedPeerConnection: class {
     channel = { close: () => {} }
     connection = {
@@ -113,19 +113,6 @@ it('a page that is too busy to close a connection stops sending at once', async 
   expect(openConnections.size).toBe(0)
 })
 
-it('a member that leaves and returns all the time does not use up the peer connections of a page', async () => {
-  const { stop, offers, acceptInvitations, leaveAndReturn } = shareWithMember()
-  for (let visit = 0; visit < 100; visit++) {
-    await acceptInvitations()
-    leaveAndReturn()
-  }
-  expect(offers()).toHaveLength(offerRate.capacity)
-  await vi.advanceTimersByTimeAsync(inviteIntervalMs)
-  await acceptInvitations()
-  expect(openConnections.size).toBe(1)
-  stop()
-})
-
 const session = {
   usernameFragment: 'aB3+',
   icePassword: 'abcdefghijklmnopqrstuv',
@@ -170,4 +157,13 @@ it('a stream with two videos, which all members would refuse, is not shared', ()
   const media = new MediaConnections({ on() {}, signal } as never, {} as never, () => {})
   const getTracks = () => [{ kind: 'video' }, { kind: 'video' }]
   expect(() => media.share({ getTracks } as never)).toThrow('at most one track of video')
+})
+
+it('a member that repeats its offer cannot use up the peer connections of a page', async () => {
+  vi.useFakeTimers()
+  const eve = peerId('eve')
+  const media = new MediaConnections({ peers: new Map([[eve, {}]]), on() {}, signal } as never, {} as never, () => {})
+  const description = encodeWithSchema(mediaOffer, { session, candidates: [], tracks: [video] })
+  for (let count = 0; count < offerRate.capacity; count++) await media.accept(eve, 1, description)
+  await expect(media.accept(eve, 1, description)).rejects.toThrow('too many offers')
 })

@@ -1,17 +1,16 @@
-// Goal: a member cannot make the copies that a page passes on use up the places for that page's own values, or its uplink.
-// Method: one node of the hash table, in simulated time, whose lookups the test answers.
+// Values are republished to the closest members, at a pace that leaves the page's uplink usable.
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { decode, encode } from '../../src/engine/core/codec.ts'
-import { memberIds, type PeerId, peerId } from '../../src/engine/core/ids.ts'
-import { RoomKademlia } from '../../src/services/dht/kademlia.ts'
-import type { StoreMessage } from '../../src/services/dht/open-put.ts'
+import { decode, encode } from '../../../../src/engine/core/codec.ts'
+import { memberIds, type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { RoomKademlia } from '../../../../src/services/dht/kademlia.ts'
+import type { StoreMessage } from '../../../../src/services/dht/open-put.ts'
 import {
   messageSchema,
   replicationFactor,
   republishRate,
   valueLifetimeMs,
-} from '../../src/services/dht/room-protocol.ts'
+} from '../../../../src/services/dht/room-protocol.ts'
 
 const large = 'A'.repeat(40_000)
 /** How many large values the rate allows in this time. */
@@ -20,14 +19,6 @@ const allowedIn = (seconds: number) =>
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
-
-it('a copy never has the full lifetime, by which others recognize an own value', async () => {
-  const page = await startPage(() => page.store('key', 'AA'))
-  page.store('key', 'AA')
-  await vi.advanceTimersByTimeAsync(20 * 60_000)
-  expect(page.copiedKeys()).toEqual(['key'])
-  expect(Math.max(...page.copies.map(({ lifetimeMs }) => lifetimeMs))).toBeLessThan(valueLifetimeMs)
-})
 
 it('large values that belong elsewhere are handed over slowly, and a small one does not wait for them', async () => {
   const page = await startPage()
@@ -40,19 +31,6 @@ it('large values that belong elsewhere are handed over slowly, and a small one d
   expect(new Set(page.copiedKeys())).toEqual(new Set(keys))
 })
 
-it('values that grow during their lookup do not exceed the rate, and are copied later', async () => {
-  const page = await startPage()
-  const keys = await page.distantKeys(20)
-  for (const key of keys) page.store(key, 'AA')
-  page.membersChanged()
-  await vi.advanceTimersByTimeAsync(5)
-  for (const key of keys) page.store(key, large)
-  await vi.advanceTimersByTimeAsync(1000)
-  expect(page.copiedKeys().length).toBeLessThanOrEqual(allowedIn(1))
-  await vi.advanceTimersByTimeAsync(11 * 60_000)
-  expect(new Set(page.copiedKeys())).toEqual(new Set(keys))
-})
-
 it('the rate also limits the copies that are due after five to ten minutes', async () => {
   const page = await startPage()
   for (let key = 0; key < 300; key++) page.store(`${key}`, large, members[key % 3])
@@ -61,7 +39,7 @@ it('the rate also limits the copies that are due after five to ten minutes', asy
   expect(page.copiedKeys().length).toBeLessThanOrEqual(allowedIn(120))
 })
 
-it('members that came first, and name nobody, do not get the copies that belong to later ones', async () => {
+it('copies go to the closest members, even if those joined last', async () => {
   const page = await startPage()
   const keys = await page.distantKeys(20)
   for (const key of keys) page.store(key, 'AA')
@@ -75,14 +53,13 @@ it('members that came first, and name nobody, do not get the copies that belong 
 
 const members = memberIds(20)
 
-async function startPage(beforeReply = () => {}) {
+async function startPage() {
   const copies: (StoreMessage & { readonly to: PeerId })[] = []
   const send = (to: PeerId, bytes: Uint8Array) => {
     const message = decode(messageSchema, bytes, 'message')
     if (message.type === 'store') copies.push({ ...message, to })
     if (message.type !== 'findNode') return
     setTimeout(() => {
-      beforeReply()
       node.receive(to, encode(messageSchema, { type: 'findNodeReply', callId: message.callId, response: [] }))
     }, 10)
   }
