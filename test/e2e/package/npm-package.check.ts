@@ -240,6 +240,7 @@ const readmes = [
   'README.md',
   ...[
     'services/documents/README',
+    'services/README',
     'server/README',
     'network/README',
     'services/cluster/README',
