@@ -10,7 +10,7 @@ import type { Channel, ChannelOptions } from '../../network/messaging/typed-chan
 import type { RoomKademlia } from './kademlia.ts'
 
 /** Enough for an encoded value and the IDs of closer peers. */
-export const dhtMessageBytesMax = 65_536
+const dhtMessageBytesMax = 65_536
 /** Allows for three hops that each run into an unresponsive peer. */
 const dhtTimeoutMs = 10_000
 
