@@ -5,7 +5,7 @@ import { AbstractMessageStream, AbstractStream, AbstractStreamMuxer } from '@lib
 import { yamux } from '@libp2p/yamux'
 import { assert } from '../../engine/core/assert.ts'
 import { MalformedError } from '../../engine/core/byte-reader-writer.ts'
-import { arrayOverheadBytes } from '../limits/memory-budget.ts'
+import { arrayOverheadBytes } from '../limits/array-overhead.ts'
 import { compactBuffer } from './buffer-compaction.ts'
 import { acceptedStreamsMax } from './data-channel-muxer.ts'
 import { limitDecryption } from './noise-message-limits.ts'

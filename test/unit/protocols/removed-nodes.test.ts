@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { loadLazyParts, renderDiagram } from '../../../src/diagrams/render-diagram.ts'
 import { LabSession } from '../../../src/lab/interactive/session.ts'
 import { SimulatedRun } from '../../../src/lab/simulated-run.ts'
-import { attempt } from '../../security/invented-runs/attempt.ts'
+import { attempt } from '../../security/writer/invented-runs/attempt.ts'
 import { drawSession } from '../elements/lab/diagram/draw-session.ts'
 import { labFolders, withoutRules } from './all-labs.ts'
 

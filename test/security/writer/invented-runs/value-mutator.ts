@@ -1,10 +1,10 @@
 // Changes plain data in one place. The result often fits the schema of the original, but no longer its invariants.
 
-import { estimatedBytes } from '../../../src/engine/core/estimated-bytes.ts'
-import { groupBy } from '../../../src/engine/core/group-by.ts'
-import { uintMax } from '../../../src/engine/core/schema.ts'
-import type { Random } from '../../../src/engine/core/seeded-random.ts'
-import { deepClone } from '../../../src/engine/core/state-value.ts'
+import { estimatedBytes } from '../../../../src/engine/core/estimated-bytes.ts'
+import { groupBy } from '../../../../src/engine/core/group-by.ts'
+import { uintMax } from '../../../../src/engine/core/schema.ts'
+import type { Random } from '../../../../src/engine/core/seeded-random.ts'
+import { deepClone } from '../../../../src/engine/core/state-value.ts'
 
 /** A part of a value. All items of a list, map or set have one `path`. */
 interface Part {

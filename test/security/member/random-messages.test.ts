@@ -1,19 +1,22 @@
-// Goal: no sequence of valid messages separates honest members, or changes what they write. Method: hostile members that send
-// random messages of all protocols of a room, and return with another id. `SECURITY_SEEDS=2000 npx vitest run --project node
-// test/security/random` searches longer.
+// Guarantee: a member cannot impersonate others. No sequence of well-formed messages, sent under changing IDs, separates
+// honest members or changes what they write. For a longer search, run `SECURITY_SEEDS=2000 npx vitest run random-messages`.
 
 import { expect, it } from 'vitest'
-import { type PeerId, peerId } from '../../src/engine/core/ids.ts'
-import type { Schema } from '../../src/engine/core/schema.ts'
-import { SeededRandom } from '../../src/engine/core/seeded-random.ts'
-import { encodeWithSchema } from '../../src/network/encoding/schema-codec.ts'
-import { type RoomMessage, roomMessage } from '../../src/network/messaging/messages.ts'
-import { documentsChannelName, type MuxedMessage, muxedMessage } from '../../src/services/documents/network/messages.ts'
-import { documentIdOf } from '../../src/services/documents/write-permission.ts'
-import { filesChannelName, filesMessage, pieceRequest } from '../../src/services/files/messages.ts'
-import { withServices } from '../../src/services/join-room.ts'
-import { eventually } from '../unit/network/eventually.ts'
-import { InMemoryRooms, insertText, textOf } from '../unit/services/documents/in-memory-rooms.ts'
+import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
+import type { Schema } from '../../../src/engine/core/schema.ts'
+import { SeededRandom } from '../../../src/engine/core/seeded-random.ts'
+import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
+import { type RoomMessage, roomMessage } from '../../../src/network/messaging/messages.ts'
+import {
+  documentsChannelName,
+  type MuxedMessage,
+  muxedMessage,
+} from '../../../src/services/documents/network/messages.ts'
+import { documentIdOf } from '../../../src/services/documents/write-permission.ts'
+import { filesChannelName, filesMessage, pieceRequest } from '../../../src/services/files/messages.ts'
+import { withServices } from '../../../src/services/join-room.ts'
+import { eventually } from '../../unit/network/eventually.ts'
+import { InMemoryRooms, insertText, textOf } from '../../unit/services/documents/in-memory-rooms.ts'
 
 const seedCount = Number(process.env.SECURITY_SEEDS ?? 20)
 const messagesPerSeed = 400

@@ -1,15 +1,15 @@
-// Goal: no view of a lab throws for events that a participant invents. Method: mutation fuzzing, with all views on one page.
+// Guarantee: a node operator cannot corrupt other runs. Events that it invents must not make any view of a lab throw.
 
 import { expect, it, onTestFinished } from 'vitest'
 import { page } from 'vitest/browser'
-import { loadElement } from '../../../src/elements/element-loaders.ts'
-import type { SwarmLab } from '../../../src/elements/lab/swarm-lab.ts'
-import { selectionOf } from '../../../src/elements/lab-view/selection.ts'
-import type { Lab } from '../../../src/lab/define-lab.ts'
-import { LabSession } from '../../../src/lab/interactive/session.ts'
+import { loadElement } from '../../../../src/elements/element-loaders.ts'
+import type { SwarmLab } from '../../../../src/elements/lab/swarm-lab.ts'
+import { selectionOf } from '../../../../src/elements/lab-view/selection.ts'
+import type { Lab } from '../../../../src/lab/define-lab.ts'
+import { LabSession } from '../../../../src/lab/interactive/session.ts'
 import { InventedRun } from './invented-run.ts'
 
-const labLoaders = import.meta.glob<Lab>('../../../src/protocols/*/lab.ts', { import: 'default' })
+const labLoaders = import.meta.glob<Lab>('../../../../src/protocols/*/lab.ts', { import: 'default' })
 const commonViews = ['network', 'timeline', 'state', 'properties', 'faults', 'operations', 'charts', 'event-log']
 const inventionsPerRun = 60
 

@@ -1,18 +1,19 @@
-// Goal: a member cannot freeze a page with JSON whose strings or numbers collide in the hash tables of the browser. Method: which
-// ones collide depends on the engine, so these tests check that `JSON.parse` interns no strings, and that slow keys are refused.
+// Guarantee: one member's traffic is bounded. The budget cannot interrupt a single message, so JSON whose keys collide in
+// the browser's hash tables must not freeze the page. Which keys collide depends on the engine, so these tests check
+// that `JSON.parse` interns no strings and that slow keys are refused.
 
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { decode, encode } from '../../src/engine/core/codec.ts'
-import { textOf } from '../../src/engine/core/schema.ts'
-import { wireValue } from '../../src/engine/core/wire-value.ts'
-import { CollisionError, CollisionGuard } from '../../src/network/encoding/collision-guard.ts'
-import { decodeOrNull } from '../../src/network/encoding/schema-codec.ts'
-import { nativeStringsMax } from '../../src/network/encoding/untrusted-json.ts'
-import { json } from '../../src/network/encoding/value-schemas.ts'
-import { openJsonRpc } from '../../src/network/messaging/json-rpc-endpoint.ts'
-import { checkResultFile } from '../../src/services/voting/vote-result.ts'
-import { joinPair, leaveRooms } from '../unit/network/room/in-memory-rooms.ts'
-import { attackStoredDocument, bytesOf } from './malicious-document-peer.ts'
+import { decode, encode } from '../../../src/engine/core/codec.ts'
+import { textOf } from '../../../src/engine/core/schema.ts'
+import { wireValue } from '../../../src/engine/core/wire-value.ts'
+import { CollisionError, CollisionGuard } from '../../../src/network/encoding/collision-guard.ts'
+import { decodeOrNull } from '../../../src/network/encoding/schema-codec.ts'
+import { nativeStringsMax } from '../../../src/network/encoding/untrusted-json.ts'
+import { json } from '../../../src/network/encoding/value-schemas.ts'
+import { openJsonRpc } from '../../../src/network/messaging/json-rpc-endpoint.ts'
+import { checkResultFile } from '../../../src/services/voting/vote-result.ts'
+import { joinPair, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
+import { attackStoredDocument, bytesOf } from '../malicious-document-peer.ts'
 
 const text = JSON.stringify({ word: 'flood', others: Array(nativeStringsMax).fill('') })
 

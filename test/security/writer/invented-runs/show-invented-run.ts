@@ -2,14 +2,14 @@
 // its diagram and node views.
 
 import { createContext, runInContext } from 'node:vm'
-import { loadLazyParts, renderDiagram } from '../../../src/diagrams/render-diagram.ts'
-import type { Property } from '../../../src/engine/checkers/properties/property.ts'
-import type { TraceEvent } from '../../../src/engine/trace/event.ts'
-import type { Lab } from '../../../src/lab/define-lab.ts'
-import { LabSession } from '../../../src/lab/interactive/session.ts'
-import type { NodeView } from '../../../src/lab/node-view.ts'
-import { english } from '../../../src/locales/translator.ts'
-import { drawSession } from '../../unit/elements/lab/diagram/draw-session.ts'
+import { loadLazyParts, renderDiagram } from '../../../../src/diagrams/render-diagram.ts'
+import type { Property } from '../../../../src/engine/checkers/properties/property.ts'
+import type { TraceEvent } from '../../../../src/engine/trace/event.ts'
+import type { Lab } from '../../../../src/lab/define-lab.ts'
+import { LabSession } from '../../../../src/lab/interactive/session.ts'
+import type { NodeView } from '../../../../src/lab/node-view.ts'
+import { english } from '../../../../src/locales/translator.ts'
+import { drawSession } from '../../../unit/elements/lab/diagram/draw-session.ts'
 import { attempt } from './attempt.ts'
 import { InventedRun } from './invented-run.ts'
 

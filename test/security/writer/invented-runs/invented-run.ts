@@ -1,14 +1,14 @@
 // A live run that begins like a simulation, and goes on with invented events: only such as a page would merge.
 
-import { MemberList } from '../../../src/engine/core/cluster-members.ts'
-import { SeededRandom } from '../../../src/engine/core/seeded-random.ts'
-import { digest } from '../../../src/engine/core/state-digest.ts'
-import type { TraceEvent } from '../../../src/engine/trace/event.ts'
-import { traceEventValidator } from '../../../src/engine/trace/event-validator.ts'
-import { NodeReplayer } from '../../../src/engine/trace/node-replayer.ts'
-import type { Lab } from '../../../src/lab/define-lab.ts'
-import { prepareExperiment } from '../../../src/lab/experiment.ts'
-import { LiveRun } from '../../../src/lab/live-run.ts'
+import { MemberList } from '../../../../src/engine/core/cluster-members.ts'
+import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
+import { digest } from '../../../../src/engine/core/state-digest.ts'
+import type { TraceEvent } from '../../../../src/engine/trace/event.ts'
+import { traceEventValidator } from '../../../../src/engine/trace/event-validator.ts'
+import { NodeReplayer } from '../../../../src/engine/trace/node-replayer.ts'
+import type { Lab } from '../../../../src/lab/define-lab.ts'
+import { prepareExperiment } from '../../../../src/lab/experiment.ts'
+import { LiveRun } from '../../../../src/lab/live-run.ts'
 import { attempt } from './attempt.ts'
 import { EventFuzzer } from './event-fuzzer.ts'
 
