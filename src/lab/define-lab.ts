@@ -125,7 +125,7 @@ export interface Lab<V extends ProtocolSchema = any, Node = any, Options = any, 
 interface RealPeersSettings<Options = any> {
   /** These replace the scenario's options, usually to allow for real delays. */
   readonly options?: Partial<Options>
-  /** The protocol supports joining, so a latecomer becomes a new node instead of a client. */
+  /** Every participant gets a node, even a latecomer, and the scenario's number of nodes does not apply. */
   readonly hasNodePerParticipant?: boolean
   /** With `hasNodePerParticipant`, the fewest nodes that a run starts with. Defaults to one. */
   readonly initialNodes?: number

@@ -39,7 +39,7 @@ interface LiveRecording<V extends ProtocolSchema> {
 }
 
 /** Fixed when the cluster was created. */
-export interface LiveRunParameters {
+interface LiveRunParameters {
   readonly scenario: string
   readonly mutant: string | null
   readonly options: Readonly<Record<string, WireValue>>

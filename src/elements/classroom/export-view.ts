@@ -42,7 +42,7 @@ export function renderSaving({ classCode, session, seats, recordings, t }: Savin
 
 type FileNameParts = Pick<SavingOptions, 'classCode' | 't'>
 
-export function saveRecording(name: FileNameParts, recording: LabSession | null): void {
+function saveRecording(name: FileNameParts, recording: LabSession | null): void {
   if (recording === null) return
   const { lab, run, history } = recording
   save(name, `-${lab.name}.jsonl`, serializeTrace({ header: run.header, events: history.events }))

@@ -3,7 +3,7 @@
 
 import type { Protocol } from '../../engine/core/protocol.ts'
 import type { WireValue } from '../../engine/core/wire-value.ts'
-import type { Lab } from '../../lab/define-lab.ts'
+import { type Lab, worstFaultScheduleOf } from '../../lab/define-lab.ts'
 import { prepareExperiment } from '../../lab/experiment.ts'
 import type { Scenario } from '../../lab/scenario.ts'
 import { traceHeaderOf } from '../../lab/trace-header-from-experiment.ts'
@@ -27,6 +27,8 @@ export interface LabClusterConfig {
   readonly nodesMin: number
   /** Any further participants are clients. */
   readonly nodesMax: number
+  /** A latecomer becomes a new node, because the protocol supports joining and nobody has fixed the size. */
+  readonly acceptsJoins: boolean
   /** The lab started this run by itself, to give a new tab a node. */
   readonly isAutomatic: boolean
 }
@@ -87,6 +89,7 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
     options: header.options,
     nodesMin: count,
     nodesMax: hasNodePerParticipant ? liveNodesMax : grownCount,
+    acceptsJoins: hasNodePerParticipant || (!field('nodes') && Boolean(worstFaultScheduleOf(lab).weights.join)),
     isAutomatic: record.isAutomatic === true,
   }
 }

@@ -76,7 +76,6 @@ export class LiveLabSession {
       ...runSettingsOf(configReader.write(attributes)),
       name: `lab ${lab.name}`,
       protocol: config => configReader.read(config).protocol,
-      acceptsJoins: hasNodePerParticipant,
       ...(quorum === undefined ? {} : { quorum }),
     })
     try {
@@ -228,6 +227,7 @@ export class LiveLabSession {
 
 const runSettingsOf = (config: LabClusterConfig): RunSettings => ({
   config: config.text,
+  acceptsJoins: config.acceptsJoins,
   nodes: participantCount => nodeCountFor(config, participantCount),
 })
 

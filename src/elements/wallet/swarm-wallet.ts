@@ -100,10 +100,11 @@ export class SwarmWallet extends LitElement {
     const { t } = this.#language
     const { cluster, wallet } = this
     if (cluster === null || wallet === null) return nothing
-    const self = cluster.ownNode
+    // The first node that is up on this page: its own, or else one of its bots.
+    const self = cluster.members.find(member => cluster.node(member) !== undefined)
     const node = self && cluster.node(self)
     // Whatever others make of the run, the user sees a miner that runs, and can stop it.
-    const showsMiner = this.mayMine && (self !== null || pageMiner.hasSearches)
+    const showsMiner = this.mayMine && (self !== undefined || pageMiner.hasSearches)
     return html`<section part="wallet" aria-labelledby="title">
       <h4 id="title">${t('Your miner and your coins')}</h4>
       ${showsMiner ? this.#renderMiner() : nothing}

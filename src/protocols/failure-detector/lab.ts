@@ -87,7 +87,7 @@ export default defineLab({
   properties,
   mutants,
   /** A class can watch a suspicion before the node is given up. With periods of 250 ms, 16 nodes fill the recording in seven minutes. */
-  onRealPeers: { options: { intervalMs: 1_000, pingTimeoutMs: 300, suspicionMs: 4_000 }, hasNodePerParticipant: false },
+  onRealPeers: { options: { intervalMs: 1_000, pingTimeoutMs: 300, suspicionMs: 4_000 } },
   faultSchedule: churnFaultSchedule,
   variedOptions: { detector: ['swim', 'swim', 'timeout', 'phi-accrual'] },
   displayNames: {

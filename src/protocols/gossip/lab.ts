@@ -110,7 +110,7 @@ export default defineLab({
   mutants,
   requestForms,
   /** A class can watch each round. With rounds of 100 ms, thirty nodes fill the recording in six minutes. */
-  onRealPeers: { options: { cycleMs: 1_000 }, hasNodePerParticipant: false },
+  onRealPeers: { options: { cycleMs: 1_000 } },
   faultSchedule: churnFaultSchedule,
   variedOptions: { variant: ['push-pull-feedback-counter', 'push-blind-coin', 'pull-feedback-coin'] },
   displayNames: {

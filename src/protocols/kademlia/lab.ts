@@ -139,7 +139,6 @@ export default defineLab({
    */
   onRealPeers: {
     options: { bucketSize: 3, lifetimeMs: 3_600_000, timeoutMs: 1_000, refreshMs: 10_000, republishMs: 10_000 },
-    hasNodePerParticipant: false,
   },
   attacksOn,
   faultSchedule: churnFaultSchedule,

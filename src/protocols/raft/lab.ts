@@ -88,7 +88,6 @@ export default defineLab({
   // The defaults of etcd: a class on Wi-Fi elects no leaders by accident, and its recording lasts longer.
   onRealPeers: {
     options: { heartbeatIntervalMs: 100, electionTimeoutMs: [1_000, 2_000] },
-    hasNodePerParticipant: false,
   },
   // No node joins or leaves: a server that leaves and joins again has lost its disk, which Raft does not tolerate.
   faultSchedule: {

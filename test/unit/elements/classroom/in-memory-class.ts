@@ -2,14 +2,15 @@
 
 import { vi } from 'vitest'
 import { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
-import { emptyLesson, type Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
+import { emptyLesson, type Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 import { InMemoryPages } from '../../services/cluster/in-memory-pages.ts'
 
-export const [lecturer, ann, bob] = [peerId('lecturer'), peerId('ann'), peerId('bob')]
+const lecturer = peerId('lecturer')
+export const [ann, bob] = [peerId('ann'), peerId('bob')]
 export const runId = 'run'
 
 export class InMemoryClass {

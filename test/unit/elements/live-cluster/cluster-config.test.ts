@@ -29,6 +29,14 @@ describe('the configuration of a live cluster', () => {
     const config = new LabClusterConfigReader(lab).write(attributes)
     expect([1, 5, 7, 30].map(participants => nodeCountFor(config, participants))).toEqual(expected)
   })
+  test.each([
+    ['ping', ping, {}, true],
+    ['ping with a fixed size', ping, { nodes: '3' }, false],
+    ['MapReduce with any size', mapReduce, { nodes: '3' }, true],
+    ['Raft', raft, {}, false],
+  ])('says whether a latecomer becomes a node: %s', (_, lab, attributes, expected) => {
+    expect(new LabClusterConfigReader(lab).write(attributes).acceptsJoins).toBe(expected)
+  })
   test('is parsed once while it does not change', () => {
     const configReader = new LabClusterConfigReader(raft)
     const calm = configReader.write({ scenario: 'calm' })

@@ -17,7 +17,6 @@ async function buttonsIfUp(runningNodes: readonly string[]): Promise<string[]> {
   const cluster = {
     self,
     members,
-    participantsByNode: new Map(members.map(node => [node, self])),
     node: (node: string) => (runningNodes.includes(node) ? {} : undefined),
   }
   const wallet = document.body.appendChild(

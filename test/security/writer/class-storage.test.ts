@@ -1,14 +1,14 @@
-// Goal: the runs of a class neither evict what other rooms have stored, nor fill the disk. Method: stores that share one IndexedDB.
+// Guarantee: one run cannot corrupt another. A class's runs neither evict what other rooms have stored nor fill the disk.
 
 import 'fake-indexeddb/auto'
 import { openDB } from 'idb'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { peerId } from '../../src/engine/core/ids.ts'
-import { InMemoryNetwork } from '../../src/network/network-adapters/in-memory.ts'
-import { browserClusterStore, storedClustersMax } from '../../src/services/cluster/hosting/durable-store.ts'
-import { createCluster } from '../../src/services/cluster/open-cluster.ts'
-import { effectsProtocol } from '../unit/engine/host/effects-on-request-protocol.ts'
-import { join, leaveRooms } from '../unit/network/room/in-memory-rooms.ts'
+import { peerId } from '../../../src/engine/core/ids.ts'
+import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { browserClusterStore, storedClustersMax } from '../../../src/services/cluster/hosting/durable-store.ts'
+import { createCluster } from '../../../src/services/cluster/open-cluster.ts'
+import { effectsProtocol } from '../../unit/engine/host/effects-on-request-protocol.ts'
+import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
 
 const [node, disk] = [peerId('n1'), Uint8Array.of(7)]
 const stored = { id: 'run', createdMs: 5, disks: new Map([[node, disk]]) }
