@@ -24,6 +24,7 @@ describe.each(sampleLabFolders)('$folder in a live cluster', ({ lab }) => {
     const all = await advanceTimeUntilSettled(pages.start(['ann', 'bob', 'cyd'], options))
     const recordings = all.map(({ cluster }) => cluster.record())
     const ann = all[0]!.cluster
+    const window = ann.record({ windowEvents: 20 })
     if (scenario.workload !== undefined) ann.startLoad(scenario.workload)
     if (worstFaultScheduleOf(lab).weights.loss !== undefined)
       all[2]!.cluster.injectFault({ type: 'loss', perMille: 50, from: null, to: null })
@@ -39,5 +40,10 @@ describe.each(sampleLabFolders)('$folder in a live cluster', ({ lab }) => {
       expect(reports.filter(({ verdict }) => isViolation(verdict))).toEqual([])
       expect(reports.length).toBeGreaterThan(0)
     }
+    // A window that has slid begins with checkpoints, and can be exported like any other trace.
+    const exported = recordedRunOf(window, lab, scenario.name)
+    expect(exported.divergence).toBe(null)
+    const reports = exported.propertyVerdicts.reportsAt(exported.history.length)
+    expect(reports.filter(({ id, verdict }) => safety.has(id) && verdict.type === 'broken')).toEqual([])
   })
 })

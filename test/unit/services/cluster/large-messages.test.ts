@@ -16,12 +16,12 @@ const pages = pagesWithFakeTimers()
 
 // With 70 commands, the log entry for a Promise also outgrows one room message.
 test.for([17, 70])(
-  'Multi-Paxos recovers %i large commands, and every page replays the recovery',
+  'Multi-Paxos recovers %i large commands, and both a host and a latecomer replay the recovery',
   { ...longSimulation, tags: ['extended'] },
   async count => {
     const options = { nodes: 6, protocol: paxos.protocol({ variant: 'log', checksDisks: true }) }
     const all = await advanceTimeUntilSettled(pages.start<any, any>(['ann', 'bob', 'cyd'], options))
-    const recordings = all.map(({ cluster }) => cluster.record())
+    const recordings = [all[0]!.cluster.record()]
     const { cluster } = all[0]!
     await vi.advanceTimersByTimeAsync(2_000)
     const leader = [n(4), n(5)].find(peer => recordings[0]!.node(peer).leadership?.proposals)!
