@@ -36,10 +36,10 @@ export { RequestError, type RequestOptions } from './network/messaging/request-r
 export type { Channel, ChannelOptions } from './network/messaging/typed-channel.ts'
 export type { Records } from './network/records/records.ts'
 export type { RoomEvents, RoomPeer } from './network/room/room.ts'
-export type { Admission, RosterMember, Standing } from './network/roster/member-list.ts'
 export { type OwnerKey, ownerKey } from './network/roster/owner-key.ts'
 export { NotOwnerError, type OwnerRecord } from './network/roster/owner-record.ts'
 export type { Roster } from './network/roster/roster.ts'
+export type { Admission, RosterMember, Standing } from './network/roster/roster-state.ts'
 export type { ClusterNode, RoomCluster, RoomClusterEvents } from './services/cluster/cluster.ts'
 export type { RunManifest } from './services/cluster/manifest.ts'
 export {

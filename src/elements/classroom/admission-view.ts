@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit'
 import { repeat } from 'lit/directives/repeat.js'
 import { msg } from '../../engine/core/text.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { Admission } from '../../network/roster/member-list.ts'
 import type { Roster } from '../../network/roster/roster.ts'
+import type { Admission } from '../../network/roster/roster-state.ts'
 
 const admissionMessages: Record<Admission, ReturnType<typeof msg>> = {
   open: msg('Join right away'),

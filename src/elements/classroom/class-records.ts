@@ -3,7 +3,13 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, nullable, peer, record, text, uint } from '../../engine/core/schema.ts'
-import { emptyLesson, type Lesson, type LessonContent, lessonContent } from '../../services/classroom/lesson.ts'
+import {
+  contentOf,
+  emptyLesson,
+  type Lesson,
+  type LessonContent,
+  lessonContent,
+} from '../../services/classroom/lesson.ts'
 import { Attendance, seatsMax } from './attendance.ts'
 import { remember, remembered } from './tab-storage.ts'
 
@@ -26,10 +32,9 @@ type StoredRecords = Infer<typeof storedRecords>
 
 export function storeRecords(classCode: string, records: ClassRecords, latest: Lesson): void {
   const { attendance, predictions, storedLesson } = records
-  const { shown, questions, sides, mayExplore } = latest
   const stored: StoredRecords = {
     classCode,
-    lesson: { shown, questions, sides, mayExplore },
+    lesson: contentOf(latest),
     // A restored lesson is one revision lower: each reload would let a student replay an older one.
     revision: Math.max(latest.revision, storedLesson.revision),
     seats: attendance.all.slice(0, seatsMax).map(({ student, joinedMs, leftMs }) => ({ student, joinedMs, leftMs })),

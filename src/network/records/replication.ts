@@ -163,8 +163,11 @@ export class RecordReplication {
     if (link.isSending) return
     link.isSending = true
     while (this.#links.get(peer) === link && link.toPush.size + link.toAnnounce.size > 0) {
-      for (const stored of this.#take(peer, link.toPush, 1))
-        await this.#channel.send(peer, { type: 'record', record: await this.#store.sign(stored) })
+      for (const stored of this.#take(peer, link.toPush, 1)) {
+        const record = await this.#store.sign(stored)
+        // A peer can ask for the same records again and again, so they count as replies to it.
+        await this.#room.charge(peer, () => this.#channel.send(peer, { type: 'record', record }))
+      }
       const headers = this.#take(peer, link.toAnnounce, headersPerMessage).map(headerOf)
       if (headers.length > 0) await this.#channel.send(peer, { type: 'have', headers })
     }

@@ -12,17 +12,17 @@ import { nameBytesMax, roomMessage } from '../messaging/messages.ts'
 import type { DialRule, NetworkAdapterListener } from '../network-adapters/network-adapter.ts'
 import { ownerAuthor, type RecordName, type RecordStore, signedRecord } from '../records/store.ts'
 import type { RoomNetworkAdapter } from '../room/room-network-adapter.ts'
+import { OwnerRecord } from './owner-record.ts'
 import {
-  type MemberList,
-  memberList,
   ownerRole,
   ownerTabTopic,
+  type RosterState,
+  rosterState,
   rosterTopic,
   type Verdict,
   verdict,
   verdictOn,
-} from './member-list.ts'
-import { OwnerRecord } from './owner-record.ts'
+} from './roster-state.ts'
 
 /** A newcomer gives the owner this long to connect to it before it asks other peers for the roster. */
 export const ownerWaitMs = 1500
@@ -60,7 +60,7 @@ export class AdmissionGate {
   readonly self: PeerId
   /** Whether this tab has the owner's key. */
   readonly isOwner: boolean
-  readonly list: OwnerRecord<MemberList>
+  readonly list: OwnerRecord<RosterState>
   readonly ownerTab: OwnerRecord<PeerId>
   readonly events = new EventEmitter<{ change: undefined; close: undefined }>()
   readonly #inner: RoomNetworkAdapter
@@ -78,7 +78,7 @@ export class AdmissionGate {
     this.isOwner = isOwner
     this.#inner = inner
     this.#store = store
-    this.list = new OwnerRecord(store, rosterTopic, memberList, isOwner)
+    this.list = new OwnerRecord(store, rosterTopic, rosterState, isOwner)
     this.ownerTab = new OwnerRecord(store, ownerTabTopic, peer, isOwner)
     store.mayExchange = (id, name) => this.#mayExchange(id, name)
     this.list.subscribe(() => {

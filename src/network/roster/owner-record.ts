@@ -41,11 +41,17 @@ export class OwnerRecord<Value> {
     return this.#store.get(this.#name)?.version ?? 0
   }
 
-  /**
-   * The version defaults to the current time, which supersedes what the owner published from other devices. Pass a
-   * lower `versionMin` for an initial or restored value that should yield to a newer copy held by a member.
-   */
-  publish(value: Value, { versionMin = Date.now() } = {}): void {
+  /** Versions follow the clock, so this also supersedes what the owner published earlier from other devices. */
+  publish(value: Value): void {
+    this.#write(value, Date.now())
+  }
+
+  /** Publishes an initial or saved value under the given version. It yields to any newer copy, whether that has arrived yet or not. */
+  restore(value: Value, version: number): void {
+    if (version > this.version) this.#write(value, version)
+  }
+
+  #write(value: Value, versionMin: number): void {
     if (!this.#isOwner) throw new NotOwnerError()
     const bytes = encodeWithSchema(this.#schema, this.#schema.check(value, this.#name.topic))
     this.#store.publish(this.#name, bytes, versionMin)

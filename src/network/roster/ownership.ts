@@ -6,9 +6,9 @@ import { ownerAuthor, type RecordSigner, RecordStore, signedRecord } from '../re
 import type { RoomOptions } from '../room/room.ts'
 import type { RoomNetworkAdapter } from '../room/room-network-adapter.ts'
 import { AdmissionGate } from './admission-gate.ts'
-import { rosterTopic } from './member-list.ts'
 import { type OwnerKey, ownerKey, ownerSigner, parseOwnerId, shortIdOf } from './owner-key.ts'
 import { Roster } from './roster.ts'
+import { rosterTopic } from './roster-state.ts'
 
 /** Keeps the signed roster across reloads. Without it, a removed peer could hand a reloaded member an older one. */
 export interface RosterStorage {

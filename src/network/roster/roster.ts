@@ -6,26 +6,37 @@ import { startTimeout } from '../async/unthrottled-timers.ts'
 import { controlCharacters } from '../encoding/control-characters.ts'
 import type { RecordStore } from '../records/store.ts'
 import type { AdmissionGate } from './admission-gate.ts'
+import { OwnerRecord } from './owner-record.ts'
 import {
   type Admission,
-  emptyMemberList,
-  type MemberList,
+  emptyRoster,
   ownerRole,
   type RosterMember,
+  type RosterState,
   type Standing,
   withMember,
   withoutMember,
-} from './member-list.ts'
-import { OwnerRecord } from './owner-record.ts'
+} from './roster-state.ts'
 
 /** If the owner has two tabs, the later one acts for it. The other one takes over when that has been gone this long. */
 export const takeoverMs = 5000
 /** Newcomers that arrive within this time are listed in one version of the roster. */
 const listingDelayMs = 250
 
+/** By this time after its first link opens, a recovered owner has received the roster that members hold. */
+const recoveryMs = 1000
+
+type Decision = (list: RosterState) => RosterState
+
 export class Roster {
   readonly #gate: AdmissionGate
   readonly #store: RecordStore
+  /**
+   * A tab without a saved roster cannot tell a new room from one that it is recovering. Until it has met someone, its
+   * decisions yield to any existing roster, and are then applied again on top of that. Null afterward.
+   */
+  #provisional: Decision[] | null = null
+  #cancelRecovery: (() => void) | null = null
   #cancelListing: (() => void) | null = null
   #cancelTakeover: (() => void) | null = null
 
@@ -34,10 +45,12 @@ export class Roster {
     this.#gate = gate
     this.#store = store
     if (!gate.isOwner) return
+    if (gate.list.version === 0) this.#provisional = []
     gate.ownerTab.publish(gate.self)
     this.#listPresent()
     gate.events.on('change', () => this.#maintain())
     gate.events.on('close', () => {
+      this.#cancelRecovery?.()
       this.#cancelListing?.()
       this.#cancelTakeover?.()
     })
@@ -125,21 +138,35 @@ export class Roster {
     this.#gate.setName(name)
   }
 
-  get #list(): MemberList {
-    return this.#gate.list.value ?? emptyMemberList
+  get #list(): RosterState {
+    return this.#gate.list.value ?? emptyRoster
   }
 
-  #change(subject: PeerId | null, change: (list: MemberList) => MemberList): void {
+  #change(subject: PeerId | null, decision: Decision): void {
     if (this.isOwner && subject === this.#gate.self) throw new RangeError("The owner's own entry cannot be changed.")
-    this.#gate.list.publish(change(this.#withPresent()))
+    const list = decision(this.#withPresent())
+    this.#provisional?.push(decision)
+    if (this.#provisional === null) this.#gate.list.publish(list)
+    else this.#amend(list)
   }
 
-  #withMember(list: MemberList, change: Parameters<typeof withMember>[1]): MemberList {
+  /** Raises the version by just one, so that it never outranks a decision made on another device. */
+  #amend(list: RosterState): void {
+    this.#gate.list.restore(list, this.#gate.list.version + 1)
+  }
+
+  #finishRecovery(): void {
+    const decisions = this.#provisional ?? []
+    this.#provisional = null
+    if (decisions.length > 0) this.#change(null, list => decisions.reduce((next, decision) => decision(next), list))
+  }
+
+  #withMember(list: RosterState, change: Parameters<typeof withMember>[1]): RosterState {
     return withMember(list, change, id => this.#gate.exposedPeers().includes(id))
   }
 
   /** Everyone who comes in is listed, so that closing the room does not shut them out. */
-  #withPresent(): MemberList {
+  #withPresent(): RosterState {
     const { self } = this.#gate
     let list = this.#list
     const isListedAsOwner = list.members.some(({ id, role }) => id === self && role === ownerRole)
@@ -151,13 +178,9 @@ export class Roster {
     return list
   }
 
-  /**
-   * Listing raises the version by just one, whereas the owner's decisions are versioned by the clock. So an owner that
-   * recovers on a new device adopts the roster that members hold, instead of replacing it with an open one.
-   */
   #listPresent(): void {
     const list = this.#withPresent()
-    if (list !== this.#list) this.#gate.list.publish(list, { versionMin: 0 })
+    if (list !== this.#list) this.#amend(list)
   }
 
   #maintain(): void {
@@ -165,6 +188,8 @@ export class Roster {
       this.#cancelListing = null
       this.#listPresent()
     })
+    if (this.#provisional !== null && this.#gate.exposedPeers().length > 0)
+      this.#cancelRecovery ??= startTimeout(recoveryMs, () => this.#finishRecovery())
     const { self, ownerTab } = this.#gate
     if (this.owner === self || this.#gate.exposedPeers().includes(this.owner!)) {
       this.#cancelTakeover?.()

@@ -7,10 +7,11 @@ import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Channel } from '../../network/messaging/typed-channel.ts'
 import type { Room } from '../../network/room/room.ts'
-import { ownerRole } from '../../network/roster/member-list.ts'
 import type { OwnerRecord } from '../../network/roster/owner-record.ts'
 import type { Roster } from '../../network/roster/roster.ts'
+import { ownerRole } from '../../network/roster/roster-state.ts'
 import {
+  contentOf,
   currentQuestionOf,
   emptyLesson,
   type Lesson,
@@ -60,7 +61,11 @@ export class ClassSession {
     this.#channel = room.channel('predictions', { request: prediction, response: empty })
     // The stored run may have ended, so it is left out. Publishing one revision lower lets the copy of a student who is
     // still there bring it back, while anything older loses.
-    if (this.isLecturer) this.#publish({ ...storedLesson, shown: null, sides: [] }, storedLesson.revision - 1)
+    if (this.isLecturer)
+      this.#record.restore(
+        contentOf({ ...storedLesson, shown: null, sides: [] }),
+        Math.max(1, storedLesson.revision - 1),
+      )
     const lessonChanged = () => {
       this.#lesson = null
       changed()
@@ -111,7 +116,7 @@ export class ClassSession {
 
   /** Changes the lesson for everyone. Only the instructor may call it. */
   change(change: Partial<LessonContent>): void {
-    this.#publish({ ...this.lesson, ...change }, Date.now())
+    this.#record.publish(contentOf({ ...this.lesson, ...change }))
   }
 
   /** The option that this student has chosen for the current question. */
@@ -129,10 +134,6 @@ export class ClassSession {
 
   close(): void {
     for (const stop of this.#stopFunctions.splice(0)) stop()
-  }
-
-  #publish({ shown, questions, sides, mayExplore }: LessonContent, versionMin: number): void {
-    this.#record.publish({ shown, questions, sides, mayExplore }, { versionMin })
   }
 
   #receivePrediction(from: PeerId, { question, option }: Prediction): undefined {

@@ -15,7 +15,7 @@ import {
   variantOf,
 } from '../../engine/core/schema.ts'
 import type { Room } from '../../network/room/room.ts'
-import { listedMax } from '../../network/roster/member-list.ts'
+import { listedMax } from '../../network/roster/roster-state.ts'
 
 /** A share link includes the instructor's manual actions, so it can be long. */
 export const linkBytesMax = 100_000
@@ -92,6 +92,13 @@ export const emptyLesson: Lesson = {
   sides: [],
   mayExplore: false,
 }
+
+export const contentOf = ({ shown, questions, sides, mayExplore }: LessonContent): LessonContent => ({
+  shown,
+  questions,
+  sides,
+  mayExplore,
+})
 
 /** The question that is shown now. */
 export function currentQuestionOf({ questions }: Lesson): Question | null {

@@ -30,7 +30,7 @@ export class OwnedRoom {
   async start<const Names extends readonly string[]>(...names: Names) {
     const owner = await this.join('host', key)
     const members = await Promise.all(names.map(name => this.join(name)))
-    await settle()
+    await vi.advanceTimersByTimeAsync(1500)
     return [owner, ...members] as unknown as [typeof owner, ...{ [Index in keyof Names]: typeof owner }]
   }
 }

@@ -3,11 +3,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { peerId } from '../../../../src/engine/core/ids.ts'
 import { text } from '../../../../src/engine/core/schema.ts'
-import { emptyMemberList, listedMax, withMember } from '../../../../src/network/roster/member-list.ts'
 import { formatCode, ownerKey, parseCode } from '../../../../src/network/roster/owner-key.ts'
 import { NotOwnerError } from '../../../../src/network/roster/owner-record.ts'
 import { parseOwner } from '../../../../src/network/roster/ownership.ts'
 import { takeoverMs } from '../../../../src/network/roster/roster.ts'
+import { emptyRoster, listedMax, withMember } from '../../../../src/network/roster/roster-state.ts'
 import { leaveRooms } from '../room/in-memory-rooms.ts'
 import { key, OwnedRoom, peersOf, settle } from './owned-rooms.ts'
 
@@ -131,6 +131,22 @@ it.each([
   expect(ann.roster.roleOf(ann.self)).toBe('miner')
 })
 
+it('applies a decision made right after recovering to the existing roster', async () => {
+  const [host, ann, eve] = await room.start('ann', 'eve')
+  host.roster.remove(eve.self)
+  host.roster.setRole(ann.self, 'miner')
+  await vi.advanceTimersByTimeAsync(2000)
+  await host.leave()
+  await settle()
+  room.network.partition([peerId('laptop')])
+  const laptop = await room.join('laptop', key)
+  laptop.roster.setAdmission('locked')
+  room.network.heal()
+  await vi.advanceTimersByTimeAsync(2000)
+  expect(ann.roster).toMatchObject({ admission: 'locked', removed: ['eve'] })
+  expect([ann.roster.roleOf(ann.self), peersOf(laptop)]).toEqual(['miner', ['ann']])
+})
+
 it("hands back to the owner's first tab when its second one closes", async () => {
   const [, ann] = await room.start('ann')
   const second = await room.join('second', key)
@@ -143,7 +159,7 @@ it("hands back to the owner's first tab when its second one closes", async () =>
 
 it('forgets the earliest absent member without a role when the list is full', () => {
   const isPresent = (id: string) => id === 'peer1'
-  let list = withMember(emptyMemberList, { id: peerId('peer0'), role: 'miner' }, isPresent)
+  let list = withMember(emptyRoster, { id: peerId('peer0'), role: 'miner' }, isPresent)
   for (let number = 1; number < listedMax; number++) list = withMember(list, { id: peerId(`peer${number}`) }, isPresent)
   expect(list.members).toHaveLength(listedMax)
   list = withMember(list, { id: peerId('one more') }, isPresent)

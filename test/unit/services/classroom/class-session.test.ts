@@ -66,6 +66,19 @@ it('continues with the same lesson and roles on another laptop', async () => {
   expect(laptop.lesson.lecturers).toEqual(['instructor', 'laptop'])
 })
 
+it('keeps a lesson that arrives before the recovered instructor opens its session', async () => {
+  const [instructor, ann] = [await join('instructor', key), await join('ann')]
+  instructor.change({ shown })
+  await settle()
+  await instructor.leave()
+  const room = await place.join('laptop', key)
+  await settle()
+  const laptop = new ClassSession({ room, changed: () => {} })
+  await settle()
+  expect([laptop.lesson.shown, ann.lesson.shown]).toEqual([shown, shown])
+  laptop.close()
+})
+
 it("after a reload, prefers a student's copy of the latest lesson but not an older one", async () => {
   const [instructor, ann, bob] = [await join('instructor', key), await join('ann'), await join('bob')]
   instructor.change({ mayExplore: true })

@@ -24,15 +24,15 @@ export interface RosterMember {
 /** What happens to a peer that is not listed: it joins, it waits for the owner, or it is turned away. */
 export type Admission = 'open' | 'ask' | 'locked'
 
-export const memberList = record({
+export const rosterState = record({
   admission: enumOf('open', 'ask', 'locked'),
   newcomersAreAudience: bool,
   members: list(rosterMember, listedMax),
   removed: list(peer, listedMax),
 })
-export type MemberList = Infer<typeof memberList>
+export type RosterState = Infer<typeof rosterState>
 
-export const emptyMemberList: MemberList = { admission: 'open', newcomersAreAudience: false, members: [], removed: [] }
+export const emptyRoster: RosterState = { admission: 'open', newcomersAreAudience: false, members: [], removed: [] }
 
 export type Standing = 'member' | 'audience' | 'waiting' | 'locked-out' | 'removed'
 
@@ -40,7 +40,7 @@ export type Standing = 'member' | 'audience' | 'waiting' | 'locked-out' | 'remov
 export const verdict = record({ standing: enumOf('member', 'audience', 'waiting', 'locked-out', 'removed'), role })
 export type Verdict = Infer<typeof verdict>
 
-export function verdictOn(id: PeerId, { admission, newcomersAreAudience, members, removed }: MemberList): Verdict {
+export function verdictOn(id: PeerId, { admission, newcomersAreAudience, members, removed }: RosterState): Verdict {
   const listed = members.find(member => member.id === id)
   if (listed !== undefined) return { standing: listed.isAudience ? 'audience' : 'member', role: listed.role }
   if (removed.includes(id)) return { standing: 'removed', role: null }
@@ -50,10 +50,10 @@ export function verdictOn(id: PeerId, { admission, newcomersAreAudience, members
 
 /** Adds or updates a member. A full list forgets its earliest member that is absent and has no role. */
 export function withMember(
-  roster: MemberList,
+  roster: RosterState,
   change: Pick<RosterMember, 'id'> & Partial<RosterMember>,
   isPresent: (id: PeerId) => boolean,
-): MemberList {
+): RosterState {
   const isListed = roster.members.some(({ id }) => id === change.id)
   const members = isListed
     ? roster.members.map(member => (member.id === change.id ? { ...member, ...change } : member))
@@ -66,7 +66,7 @@ export function withMember(
 }
 
 /** An open room switches to `ask`, or the removed peer would simply return with a new identity. */
-export const withoutMember = (roster: MemberList, id: PeerId): MemberList => ({
+export const withoutMember = (roster: RosterState, id: PeerId): RosterState => ({
   ...roster,
   admission: roster.admission === 'open' ? 'ask' : roster.admission,
   members: roster.members.filter(member => member.id !== id),
