@@ -28,12 +28,12 @@ import {
 
 export const reconcileIntervalMs = 5000
 /** Changes within this time leave together. */
-export const coalesceMs = 20
+const coalesceMs = 20
 /** Several neighbors usually announce the same record. We ask a second one only after this time. */
 const refetchMs = 1000
 const headersPerMessage = 512
 
-export const recordsMessage = variantOf({
+const recordsMessage = variantOf({
   record: { record: signedRecord },
   have: { headers: list(recordHeader, headersPerMessage) },
   want: { names: list(recordName, headersPerMessage) },

@@ -11,7 +11,7 @@ import { nameBytesMax } from '../messaging/messages.ts'
 export const recordBytesMax = 200_000
 /** Every record counts as this much more than its value, so one byte limit also bounds the number of records. */
 const overheadBytes = 4096
-export const authorBytesMax = 1_310_720
+const authorBytesMax = 1_310_720
 /** Shared by all authors that are not in the room. */
 export const absentBytesMax = 8_388_608
 

@@ -25,7 +25,7 @@ import {
 } from './roster-state.ts'
 
 /** A newcomer gives the owner this long to connect to it before it asks other peers for the roster. */
-export const ownerWaitMs = 1500
+const ownerWaitMs = 1500
 /** For everything that is not charged to a member's budget. The most expensive message costs one signature check. */
 const messageRate = { perSecond: 20, capacity: 100 }
 

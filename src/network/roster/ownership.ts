@@ -16,7 +16,7 @@ export interface RosterStorage {
   save(roster: string): void
 }
 
-export interface OwnershipOptions {
+interface OwnershipOptions {
   readonly adapter: RoomNetworkAdapter
   readonly roomId: string
   readonly signer?: RecordSigner

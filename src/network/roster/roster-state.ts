@@ -11,7 +11,7 @@ export const listedMax = 512
 /** Given to every tab that has held the owner's key. */
 export const ownerRole = 'owner'
 
-export const role = nullable(textOf(32))
+const role = nullable(textOf(32))
 const rosterMember = record({ id: peer, role, isAudience: bool })
 
 export interface RosterMember {
