@@ -274,7 +274,8 @@ export class SwarmClassroom extends LitElement {
         if (protocol !== '') this.#firstLab = this.#namedLab
         this.#isNamedLabOffered = false
         this.isLobbyOpen = true
-        void this.#lead(ownerKey().recoveryCode)
+        // A recovered class keeps its admission mode, so only a new one is opened.
+        void this.#lead(ownerKey().recoveryCode).then(() => this.joined?.session.roster.setAdmission('open'))
       },
       join: classCode => void this.#join(classCode, null),
       recover: recoveryCode => void this.#lead(recoveryCode),

@@ -134,12 +134,15 @@ export class RecordStore {
     for (const oldest of absent) {
       total -= costOf([oldest])
       if (total < absentBytesMax) return
-      const { author, topic } = oldest
-      const topics = this.#authors.get(author)!
-      topics.delete(topic)
-      if (topics.size === 0) this.#authors.delete(author)
-      this.#events.emit('change', { author, topic, cause: 'evicted' })
+      this.delete(oldest)
     }
+  }
+
+  delete({ author, topic }: RecordName): void {
+    const topics = this.#authors.get(author)
+    if (!topics?.delete(topic)) return
+    if (topics.size === 0) this.#authors.delete(author)
+    this.#events.emit('change', { author, topic, cause: 'evicted' })
   }
 
   #set(stored: StoredRecord, cause: RecordChange['cause']): void {

@@ -84,6 +84,8 @@ export class AdmissionGate {
     this.list.subscribe(() => {
       this.#toldVerdict = null
       this.#rulesChanged()
+      for (const name of store.all())
+        if (name.author !== this.self && !this.#mayPublish(name.author)) store.delete(name)
     })
     this.ownerTab.subscribe(() => this.#rulesChanged())
   }
@@ -176,7 +178,20 @@ export class AdmissionGate {
   }
 
   #mayExchange(id: PeerId, { author, topic }: RecordName): boolean {
-    return this.#links.get(id)?.exposedAs === 'peer' || (author === ownerAuthor && topic !== rosterTopic)
+    if (this.#links.get(id)?.exposedAs === 'peer') return this.#mayPublish(author)
+    return author === ownerAuthor && topic !== rosterTopic
+  }
+
+  /** Otherwise a member could plant records under invented keys, which would outlast its removal. */
+  #mayPublish(author: PeerId): boolean {
+    const standing = this.verdictOn(author)?.standing
+    return author === ownerAuthor || standing === 'member' || standing === 'audience'
+  }
+
+  /** The audience has no roster to compare with, so a removed member could pass off an old one as the latest. */
+  #takesRecord(from: PeerId, { author, topic }: RecordName): boolean {
+    const isAudience = this.ownVerdict?.standing === 'audience'
+    return author === ownerAuthor && (topic !== rosterTopic || !isAudience || from === this.ownerTab.value)
   }
 
   #receive(from: PeerId, bytes: Uint8Array): void {
@@ -184,7 +199,7 @@ export class AdmissionGate {
     const delayMs = this.#rates.overdraw(from, 1, performance.now())
     if (delayMs > 0) this.#inner.pauseReading?.(from, delayMs)
     const message = bytes[0] === gateTag ? decodeOrNull(gateMessage, bytes.subarray(1), 'admission') : null
-    if (message?.type === 'record' && message.record.author === ownerAuthor) void this.#store.receive(message.record)
+    if (message?.type === 'record' && this.#takesRecord(from, message.record)) void this.#store.receive(message.record)
     if (message?.type !== 'greeting') return
     // A peer's first message can precede the adapter's notification, and it may have reconnected without one.
     const link = this.#links.get(from) ?? new Link()

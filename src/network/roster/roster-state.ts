@@ -32,7 +32,8 @@ export const rosterState = record({
 })
 export type RosterState = Infer<typeof rosterState>
 
-export const emptyRoster: RosterState = { admission: 'open', newcomersAreAudience: false, members: [], removed: [] }
+/** Closed, because the owner may be recovering a closed room that no member is around to tell it about. */
+export const emptyRoster: RosterState = { admission: 'ask', newcomersAreAudience: false, members: [], removed: [] }
 
 export type Standing = 'member' | 'audience' | 'waiting' | 'locked-out' | 'removed'
 

@@ -11,7 +11,8 @@ import { roomMessage } from '../../../src/network/messaging/messages.ts'
 import { RecordStore } from '../../../src/network/records/store.ts'
 import { gateMessage, gateTag } from '../../../src/network/roster/admission-gate.ts'
 import { ownerKey } from '../../../src/network/roster/owner-key.ts'
-import { leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
+import { parseOwner } from '../../../src/network/roster/ownership.ts'
+import { join, leaveRooms } from '../../unit/network/room/in-memory-rooms.ts'
 import { key, OwnedRoom, peersOf, settle } from '../../unit/network/roster/owned-rooms.ts'
 
 let room: OwnedRoom
@@ -78,15 +79,60 @@ it('a removed member cannot replay the old roster to a member that reloads while
   expect([eve.roster.standing, peersOf(reloaded)]).toEqual(['member', []])
 })
 
+it('an owner that has lost the roster does not reopen the room', async () => {
+  const [host] = await room.start()
+  await host.leave()
+  room.savedRosters.clear()
+  const [restarted, stranger] = [await room.join('host', key), await room.join('stranger')]
+  await settle()
+  expect([peersOf(restarted), stranger.roster.standing]).toEqual([[], 'waiting'])
+})
+
+it('a removed member cannot win over the audience with an old roster', async () => {
+  const [host, eve] = await room.start('eve')
+  room.network.partition([eve.self]) // Eve keeps a roster in which every newcomer is a full member.
+  host.roster.setAdmission('open', { newcomersAreAudience: true })
+  const bob = await room.join('bob')
+  await settle()
+  host.roster.remove(eve.self)
+  await host.leave()
+  room.network.heal()
+  await settle()
+  expect([bob.roster.standing, peersOf(eve)]).toEqual(['audience', []])
+})
+
+it('records of a removed member, and those it planted under invented authors, go with it', async () => {
+  const [host, ann] = await room.start('ann')
+  const adapter = room.network.adapter(peerId('eve'))
+  const owned = await parseOwner(key.id).open({ adapter, roomId: 'room' })
+  join(room.network, adapter.self, owned).records('motto', text).publish('mine')
+  const plant = (author: string) =>
+    owned.recordStore.publish({ author: peerId(author), topic: 'motto' }, encodeWithSchema(text, 'planted'))
+  const authors = () => [...ann.records('motto', text).all.keys()].sort()
+  await settle()
+  plant('ghost')
+  await settle()
+  expect(authors()).toEqual(['eve', 'ghost']) // An open room admits any key.
+  host.roster.setAdmission('locked')
+  await settle()
+  owned.recordStore.mayExchange = () => true
+  plant('ghost2')
+  await settle()
+  expect(authors()).toEqual(['eve'])
+  host.roster.remove(adapter.self)
+  await settle()
+  expect(authors()).toEqual([])
+})
+
 it('a peer with another key can neither pose as the owner nor give itself a role', async () => {
   const [, ann] = await room.start('ann')
   const eve = await room.join('eve', ownerKey())
-  eve.roster.setAdmission('locked')
+  eve.roster.setAdmission('open', { newcomersAreAudience: true })
   eve.roster.record('lesson', text).publish('forged')
   const newcomer = await room.join('bob')
   await settle()
   for (const { roster } of [ann, newcomer]) {
-    expect([roster.owner, roster.admission, roster.roleOf(eve.self)]).toEqual(['host', 'open', null])
+    expect([roster.owner, roster.standing, roster.roleOf(eve.self)]).toEqual(['host', 'member', null])
     expect(roster.record('lesson', text).value).toBeUndefined()
   }
 })

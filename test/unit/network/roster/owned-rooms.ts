@@ -14,6 +14,7 @@ export const settle = () => vi.advanceTimersByTimeAsync(500)
 
 export class OwnedRoom {
   readonly network = new InMemoryNetwork()
+  #isCreated = false
   readonly savedRosters = new Map<string, string>()
 
   async join(name: string, owner: OwnerKey | string = key.id, options: Partial<RoomOptions> = {}) {
@@ -23,6 +24,8 @@ export class OwnedRoom {
     }
     const adapter = options.adapter ?? this.network.adapter(peerId(name))
     const owned = await parseOwner(owner, () => storage).open({ adapter, roomId: 'room' })
+    if (owner === key && !this.#isCreated) owned.roster.setAdmission('open')
+    this.#isCreated ||= owner === key
     return Object.assign(join(this.network, peerId(name), { name, ...options, ...owned }), { roster: owned.roster })
   }
 
