@@ -227,6 +227,7 @@ test('a restart needs a confirmation, and the recording before it can still be s
   const nodeCount = () => student.locator('swarm-lab').evaluate((lab: SwarmLab) => lab.session?.members.length)
   const nodes = lecturer.locator('#run').getByLabel('Nodes')
   await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
+  await expect(lecturer.locator('.seat.here')).toHaveCount(1) // A latecomer would get no node.
   await nodes.fill('2')
   await nodes.press('Enter')
   await expect(student.getByText('This device runs')).toBeVisible()

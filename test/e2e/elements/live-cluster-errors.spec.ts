@@ -70,19 +70,11 @@ test('an error disappears when another participant starts a new run', async ({ c
   }
   const first = await join()
   await restartWith(first, { scenario: 'unknown' })
-  const second = await join()
   await expect(first.locator('.error')).toBeVisible()
-
-  // The layout is still shifting as the live run opens, so a mouse click could miss.
-  await second.locator('button.restart').press('Enter')
-  await second
-    .getByRole('button', {
-      name: spanish('{participants, plural, one {Restart} other {Restart for all {participants} participants}}', {
-        participants: 2,
-      }),
-    })
-    .click()
-
+  await join() // The second tab starts the next run by itself.
+  await expect(first.locator('.notice')).toHaveText(
+    spanish('Another tab joined, so the lab started a new run that includes it.'),
+  )
   await expect(first.locator('.error')).toBeHidden()
 })
 

@@ -1,6 +1,7 @@
 // Test page that joins a Raft cluster in a room and reports its state to a test.
 
 import type { PeerId } from '../../../../src/engine/core/ids.ts'
+import { propertiesUndecidedAfterGap } from '../../../../src/lab/live-property-verdicts.ts'
 import type { JoinOptions } from '../../../../src/network/join-room.ts'
 import raftLab from '../../../../src/protocols/raft/lab.ts'
 import { keyValueWorkload } from '../../../../src/protocols/raft/workload.ts'
@@ -11,7 +12,10 @@ import { brokenPropertiesOf, recordedRunOf } from '../../../unit/services/cluste
 
 export interface ClusterVerdict {
   readonly divergence: string | null
+  /** Includes the properties in `undecided`. */
   readonly broken: readonly string[]
+  /** Properties that failed only after a gap in the recording. */
+  readonly undecided: readonly string[]
   readonly lost: number
   readonly clients: number
 }
@@ -78,6 +82,7 @@ window.judge = () => {
   return {
     divergence: divergence && JSON.stringify(divergence),
     broken: brokenPropertiesOf(run),
+    undecided: propertiesUndecidedAfterGap(run.propertyVerdicts.reportsAt(history.length)),
     lost: history.events.filter(({ type }) => type === 'lost').length,
     clients: new Set(operations.map(({ client }) => client)).size,
   }
