@@ -240,7 +240,8 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     if (this.#options.runId !== undefined)
       throw new ClusterError('A cluster with a runId cannot restart. Close it, and create one with a new runId.')
     const { config, acceptsJoins } = this.manifest
-    await this.#startRun({ ...this.#options, config, acceptsJoins, ...settings }, this.manifest)
+    const { participants: _, ...initial } = this.#options
+    await this.#startRun({ ...initial, config, acceptsJoins, ...settings }, this.manifest)
   }
 
   /** Starts the first run, unless this peer finds one before it is ready to. @internal */

@@ -32,8 +32,16 @@ export const runManifest = record({
 })
 export type RunManifest = Infer<typeof runManifest>
 
-export const isConsistent = ({ nodes, initialCount }: RunManifest): boolean =>
-  initialCount <= nodes.length && new Set(nodes.map(({ id }) => id)).size === nodes.length
+/**
+ * A peer could freeze a run permanently by publishing the largest number that a counter can hold. Counters are therefore capped
+ * by the wall clock, which honest ones never reach and which always leaves room for one more.
+ */
+export const isPlausibleCounter = (count: number): boolean => count <= Date.now()
+
+export const isConsistent = ({ nodes, initialCount, generation }: RunManifest): boolean =>
+  isPlausibleCounter(generation) &&
+  initialCount <= nodes.length &&
+  new Set(nodes.map(({ id }) => id)).size === nodes.length
 
 export const hostOf = ({ nodes }: RunManifest, node: PeerId): PeerId | undefined =>
   nodes.find(({ id }) => id === node)?.peer

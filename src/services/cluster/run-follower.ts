@@ -6,9 +6,24 @@ import { record } from '../../engine/core/schema.ts'
 import type { Fault } from '../../engine/faults/fault.ts'
 import { sleep } from '../../network/async/sleep.ts'
 import { SynchronizedClock } from './clock.ts'
-import { compareVersions, faultsBetween, runConditions, withFault } from './conditions.ts'
+import {
+  compareVersions,
+  faultsBetween,
+  initialConditions,
+  type RunConditions,
+  runConditions,
+  withFault,
+} from './conditions.ts'
 import type { ClusterStore } from './hosting/durable-store.ts'
-import { clusterNodesMax, hostOf, nodesOn, type RunManifest, runIdSchema, withNode } from './manifest.ts'
+import {
+  clusterNodesMax,
+  hostOf,
+  isPlausibleCounter,
+  nodesOn,
+  type RunManifest,
+  runIdSchema,
+  withNode,
+} from './manifest.ts'
 import type { NodeMessage } from './messages.ts'
 import { Run, type RunOptions } from './run.ts'
 import { RunDirectory, type RunDirectoryOptions, startDelayMs } from './run-directory.ts'
@@ -64,6 +79,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
       if (this.run === null || this.#isClosed) return
       this.directory.keepPublished(this.run.manifest)
       this.#update(this.run, this.run.manifest)
+      this.#keepConditionsPublished(this.run)
     })
   }
 
@@ -118,7 +134,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     } catch (error) {
       return this.#options.warn('saved run', (error as Error).message)
     }
-    this.#start(saved.manifest, new SynchronizedClock(Date.now() + saved.clockOffsetMs), saved.disks)
+    this.#start(saved.manifest, new SynchronizedClock(Date.now() + saved.clockOffsetMs), saved)
   }
 
   async #switchTo(manifest: RunManifest): Promise<void> {
@@ -132,14 +148,17 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#start(manifest, clock)
   }
 
-  #start(manifest: RunManifest, clock: SynchronizedClock, disks: SavedRun['disks'] = new Map()): void {
+  #start(manifest: RunManifest, clock: SynchronizedClock, saved?: SavedRun): void {
     if (this.#isClosed) return
     const { room, channel, isInRoom, onEvent, warn } = this.#options
     const protocol = this.directory.protocolOf(manifest)
     const store = this.#store
     this.directory.clock = clock
-    this.run = new Run({ self: room.self, manifest, protocol, clock, channel, store, isInRoom, onEvent, warn }, disks)
-    this.#update(this.run, manifest)
+    this.run = new Run(
+      { self: room.self, manifest, protocol, clock, channel, store, isInRoom, onEvent, warn },
+      saved?.disks ?? new Map(),
+    )
+    this.#update(this.run, manifest, saved?.conditions)
   }
 
   async #extend(run: Run<V, Node>, manifest: RunManifest): Promise<void> {
@@ -147,9 +166,10 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#update(run, manifest)
   }
 
-  #update(run: Run<V, Node>, manifest: RunManifest): void {
+  #update(run: Run<V, Node>, manifest: RunManifest, known = run.conditions): void {
     if (run.isClosed) return
-    const conditions = this.#latestConditions(run)
+    const conditions = this.#latestConditions(manifest, known)
+    if (conditions !== known) this.#store.saveConditions(manifest.id, conditions).catch(this.#options.failed)
     if (manifest !== run.manifest || conditions !== run.conditions || !run.hasStarted) run.update(manifest, conditions)
     this.#earlyMessages = this.#earlyMessages.filter(
       ({ peer, message, untilMs }) => performance.now() < untilMs && !run.receive(peer, message),
@@ -157,18 +177,31 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#options.changed()
   }
 
-  /** Each version includes the faults of its predecessors, so its author needs permission only for what it changes. */
-  #latestConditions({ manifest, conditions }: Run<V, Node>) {
-    const { permissions } = this.#options
+  /** The faults in effect must stay published when their record is gone, or when its author has lost permission. */
+  #keepConditionsPublished({ manifest, conditions }: Run<V, Node>): void {
+    const published = this.#latestConditions(manifest, initialConditions)
+    const own = { ...conditions, author: this.#options.room.self }
+    if (published.version < own.version && this.#isAllowed(published, own))
+      this.#conditions.publish({ runId: manifest.id, conditions: own })
+  }
+
+  #latestConditions(manifest: RunManifest, known: RunConditions): RunConditions {
     return [...this.#conditions.all]
       .filter(([author, record]) => record.runId === manifest.id && record.conditions.author === author)
       .map(([, record]) => record.conditions)
       .sort(compareVersions)
-      .reduce((current, next) => {
-        const isAllowed = (fault: Fault) => permissions?.mayInject?.(next.author, fault) ?? true
-        if (compareVersions(next, current) <= 0) return current
-        const faults = faultsBetween(current, next)
-        return (faults.length === 0 ? isAllowed({ type: 'heal' }) : faults.every(isAllowed)) ? next : current
-      }, conditions)
+      .reduce(
+        (current, next) => (compareVersions(next, current) > 0 && this.#isAllowed(current, next) ? next : current),
+        known,
+      )
+  }
+
+  /** Each version includes the faults of its predecessors, so its author needs permission only for what it changes. */
+  #isAllowed(current: RunConditions, next: RunConditions): boolean {
+    const mayInject = (fault: Fault) => this.#options.permissions?.mayInject?.(next.author, fault) ?? true
+    const faults = faultsBetween(current, next)
+    return (
+      isPlausibleCounter(next.version) && (faults.length === 0 ? mayInject({ type: 'heal' }) : faults.every(mayInject))
+    )
   }
 }

@@ -2,7 +2,9 @@
 
 import { expect, it, vi } from 'vitest'
 import { memberIds, type PeerId, peerId } from '../../../src/engine/core/ids.ts'
-import { runManifest } from '../../../src/services/cluster/manifest.ts'
+import { record, uintMax } from '../../../src/engine/core/schema.ts'
+import { runConditions } from '../../../src/services/cluster/conditions.ts'
+import { runIdSchema, runManifest } from '../../../src/services/cluster/manifest.ts'
 import type { ClusterPermissions } from '../../../src/services/cluster/options.ts'
 import { effectsProtocol as protocol } from '../../unit/engine/host/effects-on-request-protocol.ts'
 import { advanceTimeUntilSettled as settle } from '../../unit/network/simulated-time.ts'
@@ -55,6 +57,25 @@ it('a member that may disturb the network cannot remove a node', async () => {
   await settle(ann.cluster.request(n1, { type: 'keep', amount: 1 }))
   await vi.advanceTimersByTimeAsync(100)
   expect([ann.cluster.members, bob.cluster.node(n2).heard]).toEqual([[n1, n2], []])
+})
+
+it('a member cannot freeze the faults or the run with the largest possible counters', async () => {
+  const { ann, bob, eve } = await start({})
+  const { manifest } = ann.cluster
+  const network = [{ type: 'cut', from: null, to: null } as const]
+  const conditions = { version: uintMax, author: eve.room.self, network, removed: [] }
+  eve.room
+    .records('faults test', record({ runId: runIdSchema, conditions: runConditions }))
+    .publish({ runId: manifest.id, conditions })
+  eve.room.records('run test', runManifest).publish({ ...manifest, id: 'frozen', generation: uintMax })
+  await vi.advanceTimersByTimeAsync(2000)
+  ann.cluster.injectFault({ type: 'heal' })
+  await settle(ann.cluster.request(n1, { type: 'keep', amount: 1 }))
+  await vi.advanceTimersByTimeAsync(100)
+  expect(bob.cluster.node(n2).heard).toEqual([{ from: n1, total: 1 }])
+  await settle(ann.cluster.restart())
+  await vi.advanceTimersByTimeAsync(1000)
+  expect(bob.cluster.manifest).toMatchObject({ author: 'ann', generation: 1 })
 })
 
 it('only members that run a node or have permission can send requests', async () => {

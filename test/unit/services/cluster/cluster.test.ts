@@ -146,6 +146,13 @@ describe('runs that were created separately', () => {
 })
 
 describe('a latecomer', () => {
+  it('gets a node when the creator restarts, even though it was not among the original participants', async () => {
+    const [ann] = await start('ann bob')
+    await settle(pages.open('cyd', options))
+    await settle(ann.cluster.restart())
+    expect(nodePlacementOf(ann)).toBe('n1@ann n2@bob n3@cyd')
+  })
+
   it('is a client until the next run, which any peer can start', async () => {
     const [ann] = await start('ann bob', { config: 'first' })
     const cyd = await settle(pages.open('cyd', options))

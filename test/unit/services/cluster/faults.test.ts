@@ -40,6 +40,29 @@ it('applies a partition on every peer until it is healed, even across reloads', 
   expect(await receiversOf(again, [ann, bob])).toEqual([n1, n2])
 })
 
+it('keeps faults and removed nodes after every tab was closed, and tells newcomers about them', async () => {
+  const [ann, bob] = await start()
+  await inject(ann, { type: 'leave', node: n3 }, { type: 'cut', from: n1, to: n2 })
+  await settle(pages.close())
+  const annAgain = await settle(pages.open('ann', { ...options, store: ann.store }))
+  expect(annAgain.cluster.members).toEqual([n1, n2])
+  const bobAgain = await settle(pages.open('bob', { ...options, store: bob.store }))
+  const newcomer = await settle(pages.open('dan', options))
+  await vi.advanceTimersByTimeAsync(1500)
+  expect([newcomer.cluster.members, await receiversOf(annAgain, [bobAgain])]).toEqual([[n1, n2], []])
+})
+
+it('shows a newcomer the faults in effect after their author has lost permission', async () => {
+  const injectors = new Set(['ann', 'bob'])
+  const limited = { ...options, permissions: { mayInject: (peer: PeerId) => injectors.has(peer) } }
+  const [, bob] = await settle(pages.start(['ann', 'bob', 'cyd'], limited))
+  await inject(bob!, { type: 'leave', node: n3 })
+  injectors.delete('bob')
+  const newcomer = await settle(pages.open('dan', limited))
+  await vi.advanceTimersByTimeAsync(1500)
+  expect(newcomer.cluster.members).toEqual([n1, n2])
+})
+
 it('agrees on the network after both sides of a real partition have changed it', async () => {
   const [ann, bob, cyd] = await start()
   pages.cut('ann')
