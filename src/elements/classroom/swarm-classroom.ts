@@ -172,8 +172,8 @@ export class SwarmClassroom extends LitElement {
       const name = recoveryCode === null ? this.name || savedDisplayName() || generatedName(this.#language.t) : ''
       if (name !== '') setDisplayNameOfPage(name)
       const relays = parseRelaysAttribute(this.relays)
-      const owner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
-      const attributes = { room: classRoomName, owner, name, password: '', relays, meet: this.meet }
+      const roomOwner = recoveryCode === null ? keyHash : { id: keyHash, recoveryCode }
+      const attributes = { room: classRoomName, roomOwner, name, password: '', relays, meet: this.meet }
       const [room] = await Promise.all([joinRoomOfElement(attributes), loadElement('swarm-lab')])
       if (!this.isConnected || attempt !== this.#joinCount) return void room.leave() // removed or moved while joining
       this.joined = this.#openClass(room, keyHash, recoveryCode)

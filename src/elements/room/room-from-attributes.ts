@@ -16,8 +16,8 @@ export interface RoomAttributes {
   readonly relays: readonly string[] | null
   /** `anywhere`, or empty. */
   readonly meet: string
-  /** No attribute sets it. */
-  readonly owner?: OwnerKey | string
+  /** No attribute sets it. The `owner` attribute of a document is unrelated. */
+  readonly roomOwner?: OwnerKey | string
 }
 
 export async function joinRoomOfElement({
@@ -26,7 +26,7 @@ export async function joinRoomOfElement({
   password,
   relays,
   meet,
-  owner,
+  roomOwner,
 }: RoomAttributes): Promise<RoomWithServices> {
   const [{ joinRoom }, { roomNameLengthMax }] = await Promise.all([
     import('../../services/join-room.ts'),
@@ -44,7 +44,7 @@ export async function joinRoomOfElement({
     ...parsePageRoomOptions(usePageRoomOptions()),
     room,
     name,
-    ...(owner !== undefined && { owner }),
+    ...(roomOwner !== undefined && { owner: roomOwner }),
     ...(password !== '' && { password }),
     ...(relays !== null && { relays }),
     ...(meet === 'anywhere' && { meet }),

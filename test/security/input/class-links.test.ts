@@ -42,8 +42,8 @@ it("a link with the instructor's own class code but another key leaves the instr
 })
 
 it('a link to another page cannot name the room of a class', async () => {
-  const attributes = { room: 'class', owner: 'ABCDEFGH', name: '', password: '', relays: null, meet: '' }
-  const { owner: _, ...linked } = attributes
+  const attributes = { room: 'class', roomOwner: 'ABCDEFGH', name: '', password: '', relays: null, meet: '' }
+  const { roomOwner: _, ...linked } = attributes
   const [ofClass, ofLink] = [await joinRoomOfElement(attributes), await joinRoomOfElement(linked)]
   await Promise.all([ofClass.leave(), ofLink.leave()])
   expect(ofLink.id).not.toBe(ofClass.id)
