@@ -4,6 +4,7 @@
 import { assert } from '../engine/core/assert.ts'
 import type { PeerId } from '../engine/core/ids.ts'
 import type { Schema } from '../engine/core/schema.ts'
+import { listenForPageClose } from './async/page-close.ts'
 import { type Libp2pNetworkAdapter, libp2pNetworkAdapter } from './connections/libp2p-network-adapter.ts'
 import type { RelaySignaling, RelaySignalingOptions } from './connections/relay-signaling.ts'
 import { isSignedBy, peerIdOfKey } from './identity/ed25519-key-pair.ts'
@@ -99,6 +100,7 @@ export interface CommonJoinOptions<Presence = unknown> {
 const closingRooms = new Map<string, Promise<void>>()
 
 export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence>): Promise<Room<Presence>> {
+  listenForPageClose()
   const { password, site = siteOfPage(), storage = 'browser' } = options
   const room = await roomNameIn(options)
   const relays = (options.relays ?? relaysInPageHead()).map(absoluteUrl)

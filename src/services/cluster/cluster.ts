@@ -9,6 +9,7 @@ import type { TraceEvent } from '../../engine/trace/event.ts'
 import { TraceEventListeners } from '../../engine/trace/event-listeners.ts'
 import type { Workload } from '../../engine/trace/workload.ts'
 import { EventEmitter } from '../../network/async/event-emitter.ts'
+import { onPageClose } from '../../network/async/page-close.ts'
 import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { reasonBytesMax, truncateText } from '../../network/messaging/messages.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
@@ -100,9 +101,6 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
       this.#roomPeers[change](peer)
       this.#reportChanges()
     }
-    const closeWithPage = (event: PageTransitionEvent) => void (event.persisted || this.close())
-    // In the capture phase, so that the end of the log is sent before the room closes its connections.
-    globalThis.addEventListener?.('pagehide', closeWithPage, true)
     this.#cleanups = [
       stopAnswering,
       this.#channel.onMessage((from, message) => {
@@ -116,7 +114,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
       room.on('peer-leave', ({ id }) => peersChanged('delete', id)),
       room.onLeave(() => this.#stop()),
       startInterval(refreshIntervalMs, () => void this.#follower.refresh().then(() => this.#askForOwnNode())),
-      () => globalThis.removeEventListener?.('pagehide', closeWithPage, true),
+      onPageClose(() => void this.close()),
     ]
     void this.#follower.refresh()
   }

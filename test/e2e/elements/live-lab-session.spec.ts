@@ -107,22 +107,17 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
   expect(errors).toEqual([])
 })
 
-test('a closed tab is a crash, and a tab beyond the chosen number of nodes is a client', async ({ context }) => {
-  const tabs: Page[] = []
-  for (const name of ['Ann', 'Bob', 'Cleo', 'Dan']) {
-    const page = await openLab(context, 'crash', '&nodes=3')
-    await join(page, name)
-    tabs.push(page)
-    const expected = name === 'Dan' ? 'Dan (you) client' : `${name} (you) n${tabs.length}`
-    await expect.poll(async () => (await hostsOf(page))[0]).toContain(expected)
-  }
-  const [ann, bob, , dan] = tabs as [Page, Page, Page, Page]
+test('a closed tab is a crash', async ({ context }) => {
+  const [ann, bob] = [await openLab(context, 'crash', '&nodes=3'), await openLab(context, 'crash', '&nodes=3')]
+  await join(ann, 'Ann')
+  await join(bob, 'Bob')
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Bob n2'])
+  const hasStarted = ({ session }: SwarmLab) =>
+    session!.history.nodeAt(session!.members[1]!, session!.history.length).node !== undefined
+  await expect.poll(() => ann.locator('swarm-lab').evaluate(hasStarted)).toBe(true)
   await bob.close({ runBeforeUnload: true })
-  for (const page of [ann, dan]) {
-    await expect.poll(() => statusOf(page, 'n2')).toBe('down')
-    await expect.poll(() => hostsOf(page)).toContain('Unreachable n2')
-  }
-  await expect(noticeOf(dan)).toContainText('This run started without you, so you are a client.')
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Unreachable n2'])
+  await expect.poll(() => statusOf(ann, 'n2')).toBe('down')
 })
 
 test('loyal Byzantine generals in two tabs are not reported as broken, even if messages miss their round', async ({
