@@ -9,9 +9,9 @@ import { LabClusterConfigReader } from '../../src/elements/live-cluster/cluster-
 import { joinRoom } from '../../src/network/join-room.ts'
 import type { WebSocketLike } from '../../src/network/message-ports/web-socket.ts'
 import ping from '../../src/protocols/ping/lab.ts'
+import { classPermissions } from '../../src/services/classroom/class-permissions.ts'
 import { ClassSession, classRoomName } from '../../src/services/classroom/class-session.ts'
 import { currentQuestionOf, type Question } from '../../src/services/classroom/lesson.ts'
-import { classPermissions } from '../../src/services/classroom/class-permissions.ts'
 import { joinCluster } from '../../src/services/cluster/open-cluster.ts'
 import type { Recording } from '../../src/services/cluster/recording/recording.ts'
 

@@ -3,11 +3,11 @@
 
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { ClassCluster } from '../../../src/elements/classroom/class-cluster.ts'
-import type { StudentRole } from '../../../src/services/classroom/lesson.ts'
 import { requireLab } from '../../../src/elements/lab/session/open-from-attributes.ts'
 import { encode, schemasOf } from '../../../src/engine/core/codec.ts'
 import { peerId } from '../../../src/engine/core/ids.ts'
 import type { Room } from '../../../src/network/room/room.ts'
+import type { StudentRole } from '../../../src/services/classroom/lesson.ts'
 import type { RoomCluster } from '../../../src/services/cluster/cluster.ts'
 import { runManifest } from '../../../src/services/cluster/manifest.ts'
 import { clusterMessage, clusterRequest, clusterResponse } from '../../../src/services/cluster/messages.ts'
