@@ -48,7 +48,7 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
   const { classCode, recoveryCode, session, attendance, t, isLobbyOpen, toggleLobby, leave } = options
   const students = attendance.present.length
   return html`<header class="bar">
-      <strong class="number">${formatCode(classCode)}</strong>
+      <strong class="number" role="heading" aria-level="2">${formatCode(classCode)}</strong>
       <span role="status">${t('{students, plural, one {1 student} other {{students} students}}', { students })}</span>
       <button type="button" part="button" aria-expanded=${isLobbyOpen} @click=${toggleLobby}>
         ${isLobbyOpen ? t('Hide the class code') : t('Show the class code')}</button>
