@@ -35,7 +35,9 @@ test('all tabs draw tiles of a fractal, and the next one is complete without a c
   await formOf(bob).getByRole('combobox', { name: 'picture' }).selectOption('its top')
   await send(bob)
   for (const page of [ann, bob]) {
-    await expect(diagramOf(page).getByRole('button', { name: /n4.*drew 0/ })).toBeVisible()
+    await expect(diagramOf(page).getByRole('button', { name: 'n4, crashed' })).toBeVisible()
+    // n4 drew part of the first picture, so only the second one can add up to 48 without it.
+    await expect.poll(() => tilesOfRunningWorkers(page)).toBe(48)
     await expect(diagramOf(page)).toContainText(/48\s*tiles drawn/)
     await expect(page.getByText('No property is violated so far')).toBeVisible()
   }
@@ -78,6 +80,11 @@ async function joinAll(protocol: string, context: BrowserContext): Promise<reado
 const diagramOf = (page: Page): Locator => page.locator('swarm-diagram')
 const formOf = (page: Page): Locator => page.getByRole('region', { name: 'Client request' })
 const send = (page: Page): Promise<void> => formOf(page).getByRole('button', { name: 'Send to' }).click()
+
+async function tilesOfRunningWorkers(page: Page): Promise<number> {
+  const counts = (await diagramOf(page).ariaSnapshot()).matchAll(/button "n[23], drew (\d+)"/g)
+  return [...counts].reduce((sum, [, count]) => sum + Number(count), 0)
+}
 
 async function teach(page: Page, rows: readonly string[], digit: number): Promise<void> {
   await draw(page, rows)

@@ -158,8 +158,6 @@ test('a removed student stays out, and the lecturer decides about newcomers', as
   await expect(ann.getByRole('alert')).toContainText('Waiting for the lecturer to admit you.')
   await rename(ann, 'Ann')
   const admit = lecturer.getByRole('group', { name: 'Ann' }).getByRole('button', { name: 'Admit' })
-  await expect(admit).toBeVisible()
-  await expectAccessible(lecturer)
   await admit.press('Enter')
   await expect(ann.getByRole('status').first()).toHaveText('You are connected with the lecturer: direct.')
 
@@ -167,6 +165,10 @@ test('a removed student stays out, and the lecturer decides about newcomers', as
   await expect((await open(context, search)).getByRole('alert')).toContainText('This class is locked.')
   await ann.reload()
   await expect(ann.getByRole('status').first()).toHaveText('You are connected with the lecturer: direct.')
+
+  await lecturer.getByLabel('New students').selectOption('Wait until I admit them')
+  await expect(lecturer.getByRole('button', { name: 'Turn away' })).toBeVisible()
+  await expectAccessible(lecturer)
 })
 
 test('a share link from a class shows its run to somebody who is in none', async ({ context }) => {

@@ -83,11 +83,12 @@ async function openDatabase() {
 async function loadCluster(database: Database, scope: string, name: string): Promise<StoredCluster | null> {
   const transaction = database.transaction(['clusters', 'disks'])
   const cluster = await transaction.objectStore('clusters').get([scope, name])
-  if (cluster === undefined) return null
+  // An open transaction would block other tabs if this one froze.
+  if (cluster === undefined) return await transaction.done.then(() => null)
   const { id, createdMs } = cluster
   const range = IDBKeyRange.bound([scope, name, id], [scope, name, id, []])
   const store = transaction.objectStore('disks')
-  const [keys, disks] = await Promise.all([store.getAllKeys(range), store.getAll(range)])
+  const [keys, disks] = await Promise.all([store.getAllKeys(range), store.getAll(range), transaction.done])
   return { id, createdMs, disks: new Map(keys.map(([, , , node], index) => [node, disks[index] ?? null])) }
 }
 
