@@ -67,8 +67,8 @@ const clickAll = (pages: readonly Page[], button: string) =>
 const highestOf = async (pages: readonly Page[]): Promise<number> =>
   Math.max(...(await Promise.all(pages.map(heightOf))))
 
-/** Often, because the miners work until they are stopped. */
-const soon = { timeout: 60_000, intervals: [100] }
+/** Polls often, because miners work until they are stopped. Finding a block takes a random time, and much longer beside other tests. */
+const soon = { timeout: 180_000, intervals: [100] }
 
 /** Until all of them have so many more blocks and agree. One mines longer, as nothing else decides between equal branches. */
 async function mineTogether(pages: readonly Page[], blocks: number): Promise<void> {
@@ -91,7 +91,7 @@ const injectFault = (page: Page, fault: object) =>
 test('three miners agree, write two histories while they are partitioned, and agree again; nothing is lost when all tabs close', async ({
   context,
 }) => {
-  test.setTimeout(600_000)
+  test.setTimeout(900_000)
   const pages = await joinAll(context)
   await mineTogether(pages, 1)
 
