@@ -293,7 +293,7 @@ export class ConnectionManager {
     return this.connectors.size < adapterPeersMax || this.#node.dialer.peers().includes(peer)
   }
 
-  /** In a full room, a newly opened connection replaces that of the newest peer that is no longer discovered. */
+  /** In a full room, a new connection displaces the newest peer that is no longer discovered. */
   #evictIfFull(): void {
     const connected = this.peers()
     if (connected.length <= adapterPeersMax) return

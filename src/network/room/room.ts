@@ -64,7 +64,7 @@ export class Room<Presence = unknown> {
   readonly id: string
   /** The room's STUN and TURN settings, for opening further WebRTC connections to its members. */
   readonly ice: IceOptions
-  /** Who may be in the room. Null unless the room was joined with an `owner`. */
+  /** The member list and the owner's controls. Null unless the room was joined with an `owner`. */
   readonly roster: Roster | null
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */

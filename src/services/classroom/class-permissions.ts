@@ -1,4 +1,4 @@
-// Who may do what in a class's run. Everything follows from the signed lesson, so a student cannot grant anything.
+// Permissions in a class's run. They follow from the instructor's lesson and roster, so a student cannot grant any.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { ClusterPermissions } from '../cluster/options.ts'

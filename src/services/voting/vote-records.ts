@@ -1,5 +1,5 @@
 // Spreads elections and their certified states through the room's records. Both carry their own signatures, so one copy
-// serves everyone, whoever publishes it. A page publishes only what no record holds yet. That keeps traffic low, and it
+// serves everyone, regardless of its publisher. A page publishes only what no record holds yet. That keeps traffic low, and it
 // guarantees that two conflicting states both get published, which exposes the replicas that signed them.
 
 import type { PeerId } from '../../engine/core/ids.ts'

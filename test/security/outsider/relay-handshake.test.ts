@@ -133,7 +133,7 @@ it('closes a WebSocket that never starts a handshake', async () => {
   await eventually(() => socket.readyState, { timeout: 5000 }).toBe(WebSocket.CLOSED)
 })
 
-it('closes a connection that never opens a stream, and keeps that of a member', async () => {
+it('closes a connection that never opens a stream, but keeps a connection that a member uses', async () => {
   const url = roomUrl(await start({ joinTimeoutMs: relayLimits.joinTimeoutMs }))
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] })
   const [idle, member] = [await dialRelay(url), await joinRelay(url)]

@@ -17,7 +17,7 @@ vi.mock('../../../src/services/documents/limits.ts', async importOriginal => ({
   subdocumentsMax: 100,
 }))
 
-it('a writer cannot overfill a document, and whoever types next is not disconnected', async () => {
+it('a writer cannot overfill a document, and the next editor is not disconnected', async () => {
   const { member, send, join } = await attackStoredDocument()
   for (let count = 0; count < 10; count++) await send(typed('x'.repeat(100_000), 'appendix'))
   expect(member.warnings).toEqual([{ is: 'tooLarge', peer: 'eve' }])

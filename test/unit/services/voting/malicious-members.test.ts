@@ -131,7 +131,7 @@ it('nobody outside of the roll can end a vote, replace it, or vote in it', async
   await eventually(() => pages.map(countsOn)).toEqual(pages.map(() => [4, 0]))
 })
 
-it('a practice traitor signs no ballot of its own when it is handed that of another voter', async () => {
+it('a practice traitor does not sign a ballot when it receives one from another voter', async () => {
   const [ann, ben] = [createVoter(peerId('ann'), 'Ann'), createVoter(peerId('ben'), 'Ben')]
   const voters = [hers, ann, ben]
   const election: Election = {

@@ -16,7 +16,7 @@ import {
 } from '../../../../src/services/voting/result-certificate.ts'
 import { voteNews } from '../../../../src/services/voting/vote-records.ts'
 
-const id = peerId('e'.repeat(52)) // as long as that of a key
+const id = peerId('e'.repeat(52)) // the length of a real peer ID
 const [hash, signature] = ['0'.repeat(64), new Uint8Array(64)]
 const copies = <Item>(length: number, item: Item): Item[] => Array.from({ length }, () => item)
 
