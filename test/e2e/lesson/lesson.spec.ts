@@ -88,7 +88,8 @@ async function runOnDevices(): Promise<void> {
 
 async function disconnectStudent(): Promise<void> {
   const { page: eva, unplug, plugIn } = computers.at(-1)!
-  const node = (await seatOf('Eva').locator('.nodes').textContent())!
+  // The label also names the node's role whenever Eva's node happens to lead.
+  const [node] = /^n\d+/.exec((await seatOf('Eva').locator('.nodes').textContent())!)!
   unplug()
   await expect(seatOf('Eva')).toContainText('has left')
   if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Nobody else is found')
