@@ -21,6 +21,7 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
   'swarm-event-log': () => import('./event-log/swarm-event-log.ts').then(module => module.SwarmEventLog),
   'swarm-live-cluster': () => import('./live-cluster/swarm-live-cluster.ts').then(module => module.SwarmLiveCluster),
   'swarm-wallet': () => import('./wallet/swarm-wallet.ts').then(module => module.SwarmWallet),
+  'swarm-invite': () => import('./swarm/swarm-invite.ts').then(module => module.SwarmInvite),
   'swarm-room': () => import('./room/swarm-room.ts').then(module => module.SwarmRoom),
   'swarm-mesh': () => import('./mesh/swarm-mesh.ts').then(module => module.SwarmMesh),
   'swarm-files': () => import('./files/swarm-files.ts').then(module => module.SwarmFiles),

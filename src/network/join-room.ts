@@ -91,6 +91,8 @@ export interface CommonJoinOptions<Presence = unknown> {
   readonly iceTransportPolicy?: RTCIceTransportPolicy
   /** Where keys are stored. `memory` creates a new identity for every page. */
   readonly storage?: 'browser' | 'memory' | SeedStore
+  /** Lets one page join a room several times. Each label gets its own identity, which survives a reload. */
+  readonly identity?: string
   readonly limits?: Partial<RoomLimits>
   /** For Node 20, which has no WebSocket. */
   readonly openWebSocket?: WebSocketFactory
@@ -116,8 +118,9 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
   try {
     const ownership = options.owner === undefined ? null : await loadOwnership(options.owner, storage === 'browser')
     const keys = await deriveRoomKeys({ site, room, password, owner: ownership?.shortId })
-    await closingRooms.get(keys.roomId)
-    identity = seeds === 'memory' ? await temporaryIdentity() : await claimIdentity({ scope: keys.roomId, seeds })
+    const scope = identityScope(keys, options)
+    await closingRooms.get(scope)
+    identity = seeds === 'memory' ? await temporaryIdentity() : await claimIdentity({ scope, seeds })
     return await openRoom({ options, ice, room, relays, keys, ownership, identity, preparedConnection })
   } catch (error) {
     identity?.release()
@@ -125,6 +128,9 @@ export async function joinRoom<Presence = unknown>(options: JoinOptions<Presence
     throw error
   }
 }
+
+const identityScope = ({ roomId }: RoomKeys, { identity }: Pick<CommonJoinOptions, 'identity'>): string =>
+  identity === undefined ? roomId : `${roomId} ${identity}`
 
 async function roomNameIn(options: Partial<RoomByName & RoomByInvitation>): Promise<string> {
   let { room, invitation } = options
@@ -194,7 +200,7 @@ async function openRoom<Presence>({
       node,
       onConnectError: (peer, error) => room?.reportConnectionProblem(peer, error.message, error.failure),
     }),
-    () => closingRooms.set(roomId, adapter.closed),
+    () => closingRooms.set(identityScope(keys, options), adapter.closed),
   )
   const signer = { sign: (statement: Uint8Array) => privateKey.sign(statement), verify: isSignedBy }
   const opened = new Room({
@@ -219,7 +225,7 @@ async function openRoom<Presence>({
   reconnectWhenOnline(opened, adapter)
   // Not in a handler of `onLeave`: those of the application run before, and may take long.
   void adapter.closed.then(() => {
-    closingRooms.delete(roomId)
+    closingRooms.delete(identityScope(keys, options))
     identity.release()
   })
   opened.onLeave(() => adapter.closed.then(node.stop))
@@ -265,8 +271,8 @@ function leaveOnPageHide(room: Room, adapter: Libp2pNetworkAdapter, identity: Ta
   }
   const show = async ({ persisted }: PageTransitionEvent) => {
     if (!persisted) return // the first time that the page is shown
-    if (await identity.reclaim()) adapter.resume()
-    else location.reload() // another tab is this member now
+    if (!(await identity.reclaim())) return location.reload() // Another tab is this member now.
+    if (room.isConnected) adapter.resume()
   }
   listenWhileJoined(room, 'pagehide', hide)
   listenWhileJoined(room, 'pageshow', show)

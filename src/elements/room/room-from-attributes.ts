@@ -1,5 +1,6 @@
 // Joins the room that the attributes of an element describe. Loads the network code.
 
+import type { CommonJoinOptions } from '../../network/join-room.ts'
 import type { OwnerKey } from '../../network/roster/owner-key.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 import { trackConnectionStatus } from './connection-status.ts'
@@ -20,14 +21,10 @@ export interface RoomAttributes {
   readonly roomOwner?: OwnerKey | string
 }
 
-export async function joinRoomOfElement({
-  room,
-  name,
-  password,
-  relays,
-  meet,
-  roomOwner,
-}: RoomAttributes): Promise<RoomWithServices> {
+export async function joinRoomOfElement(
+  { room, name, password, relays, meet, roomOwner }: RoomAttributes,
+  options: Pick<CommonJoinOptions, 'identity' | 'storage'> = {},
+): Promise<RoomWithServices> {
   const [{ joinRoom }, { roomNameLengthMax }] = await Promise.all([
     import('../../services/join-room.ts'),
     import('../../network/join-room.ts'),
@@ -42,6 +39,7 @@ export async function joinRoomOfElement({
     )
   const joined = await joinRoom({
     ...parsePageRoomOptions(usePageRoomOptions()),
+    ...options,
     room,
     name,
     ...(roomOwner !== undefined && { owner: roomOwner }),

@@ -13,6 +13,9 @@ export interface RoomNetworkAdapter extends NetworkAdapter {
   hasMet?(peer: PeerId): boolean
   /** Connects with a peer for as long as messages are exchanged with it; false where that is impossible. */
   keepConnected?(peer: PeerId): boolean
+  /** Closes all connections and stops looking for peers until `resume`. */
+  suspend?(): void
+  resume?(): void
   /** Call it again whenever the rule's answers change. */
   setDialRule?(ruleFor: (peer: PeerId) => DialRule): void
 }

@@ -69,6 +69,7 @@ export class Room<Presence = unknown> {
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */
   readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('peer-change', peer))
+  readonly #adapter: RoomNetworkAdapter
   readonly #budget: Budget
   readonly #membership: RoomMembership
   readonly #channels: ChannelRegistry
@@ -80,6 +81,7 @@ export class Room<Presence = unknown> {
   readonly #leaveHandlers = new CleanupStack()
   readonly #left = new AbortController()
   #leaving: Promise<void> | null = null
+  #isConnected = true
 
   constructor({
     adapter,
@@ -95,6 +97,7 @@ export class Room<Presence = unknown> {
     now = () => performance.now(),
   }: RoomOptions<Presence>) {
     this.self = adapter.self
+    this.#adapter = adapter
     this.id = id
     this.ice = ice
     this.#presenceSchema = presence ?? json
@@ -247,6 +250,24 @@ export class Room<Presence = unknown> {
    */
   onLeave(handler: () => Promise<void> | void): () => void {
     return this.#leaveHandlers.add(handler)
+  }
+
+  /** Goes offline without leaving: all connections close, but documents, records and clusters keep their state. */
+  disconnect(): void {
+    if (this.#adapter.suspend === undefined) throw new TypeError("disconnect: this room's adapter cannot be suspended")
+    this.#isConnected = false
+    this.#adapter.suspend()
+  }
+
+  /** Looks for the other members again after `disconnect()`. */
+  reconnect(): void {
+    this.#isConnected = true
+    this.#adapter.resume?.()
+  }
+
+  /** False between `disconnect()` and `reconnect()`. It does not say whether any member is reachable. */
+  get isConnected(): boolean {
+    return this.#isConnected
   }
 
   /** Aborted as soon as `leave()` is called, before any `onLeave` handler runs. */

@@ -1,0 +1,154 @@
+// Draws a swarm: its members on an ellipse, their real links, and the messages that are being replayed.
+
+import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit'
+import { keyed } from 'lit/directives/keyed.js'
+import { repeat } from 'lit/directives/repeat.js'
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Translator } from '../../locales/translator.ts'
+import type { SwarmLink, SwarmMember, SwarmView } from './members.ts'
+import type { MessageReplay, SwarmMessage } from './message-replay.ts'
+
+export interface Annotation {
+  /** Short texts next to the node. Two fit comfortably. */
+  readonly lines?: readonly string[] | undefined
+  readonly mark?: 'active' | 'done' | 'faulty' | undefined
+}
+
+export type LinkStyle = 'normal' | 'strong' | 'cut'
+
+export interface GraphOptions extends SwarmView {
+  readonly widthPx: number
+  readonly replay: MessageReplay
+  readonly t: Translator
+  annotate(member: SwarmMember): Annotation
+  showsLink(a: PeerId, b: PeerId): LinkStyle
+}
+
+interface Point {
+  readonly x: number
+  readonly y: number
+}
+
+const lineHeightPx = 16
+/** More labels than this would cover each other. The legend under the graph still names the messages. */
+const labeledMessagesMax = 3
+const labeledLinksMax = 5
+
+export function renderGraph(options: GraphOptions): TemplateResult {
+  const { members, links, widthPx, replay, t } = options
+  const heightPx = members.length <= 6 ? 330 : 420
+  const radius = Math.max(8, Math.min(28, (Math.min(widthPx, 520) * 0.6) / members.length))
+  const positions = new Map(members.map(({ id }, index) => [id, positionOf(index, members.length, widthPx, heightPx)]))
+  const isDrawn = ({ from, to }: SwarmMessage) => from !== to && positions.has(from) && positions.has(to)
+  const shown = replay.steps.slice(0, replay.position + 1).map(step => step.filter(isDrawn))
+  const hasFewMessages = replay.steps.flat().length <= labeledMessagesMax
+  const busyPairs = new Set(shown.flat().map(({ from, to }) => [from, to].sort().join()))
+  const hasLabel = ({ a, b }: SwarmLink) =>
+    members.length <= labeledLinksMax + 1 && !busyPairs.has([a, b].sort().join())
+  const messages = shown.flatMap((step, index) =>
+    step.map(message => {
+      const isCurrent = index === replay.position
+      const isLabeled = hasFewMessages || (isCurrent && step.length <= labeledMessagesMax)
+      const label = isLabeled ? `${shown.length > 1 ? `${index + 1}. ` : ''}${message.label}` : ''
+      const ends = [positions.get(message.from)!, positions.get(message.to)!] as const
+      return renderMessage(message, ...ends, { radius, label, isCurrent })
+    }),
+  )
+  return html`<svg class="graph" part="graph" height=${heightPx} role="group" aria-label=${t('Peers and their connections')}>
+    <defs>
+      <marker id="head" viewBox="0 0 10 10" refX="8" refY="5" markerWidth="5" markerHeight="5" orient="auto">
+        <path d="M0 0 10 5 0 10z"></path>
+      </marker>
+    </defs>
+    <g aria-hidden="true">
+      ${links.map(link => renderLink(link, positions, options.showsLink(link.a, link.b), hasLabel(link) ? linkText(link, widthPx, t) : ''))}
+      ${keyed(replay.frame, messages)}
+    </g>
+    ${repeat(
+      members,
+      ({ id }) => id,
+      member => renderMember(member, positions.get(member.id)!, radius, heightPx, options),
+    )}
+  </svg>`
+}
+
+/** The visitor comes first and sits on the left. The margins leave room for the text next to each node. */
+function positionOf(index: number, count: number, widthPx: number, heightPx: number): Point {
+  const angle = Math.PI + (2 * Math.PI * index) / count
+  const radiusX = count === 1 ? 0 : Math.min(widthPx / 2 - 52, 280)
+  return { x: widthPx / 2 + radiusX * Math.cos(angle), y: heightPx / 2 + (heightPx / 2 - 72) * Math.sin(angle) }
+}
+
+function routeName(route: string, t: Translator): string {
+  if (route === 'direct') return 'WebRTC'
+  if (route === 'turn') return 'TURN'
+  return route === 'tabs' ? 'BroadcastChannel' : t('relayed')
+}
+
+function linkText({ route, roundTripMs }: SwarmLink, widthPx: number, t: Translator): string {
+  if (roundTripMs === null) return ''
+  return widthPx < 480 ? `${roundTripMs} ms` : `${routeName(route, t)}, ${roundTripMs} ms`
+}
+
+function renderLink(
+  link: SwarmLink,
+  positions: Map<PeerId, Point>,
+  style: LinkStyle,
+  label: string,
+): SVGTemplateResult {
+  const [a, b] = [positions.get(link.a)!, positions.get(link.b)!]
+  const { x, y } = between(a, b, Math.abs(a.y - b.y) < 1 ? 0.33 : 0.5) // Diagonals cross in the middle.
+  return svg`<line class="link ${style}" data-route=${link.route} x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>
+    ${label === '' ? nothing : svg`<text class="halo quiet" x=${x} y=${y + 4}>${label}</text>`}`
+}
+
+function renderMessage(
+  { isDuplicate }: SwarmMessage,
+  sender: Point,
+  receiver: Point,
+  { radius, label, isCurrent }: { radius: number; label: string; isCurrent: boolean },
+): SVGTemplateResult {
+  const length = Math.hypot(receiver.x - sender.x, receiver.y - sender.y)
+  // Each direction keeps to its own side of the link, so that a reply does not cover its request.
+  const side = { x: (receiver.y - sender.y) / length, y: (sender.x - receiver.x) / length }
+  const at = (share: number, offset: number) => {
+    const { x, y } = between(sender, receiver, share)
+    return { x: x + side.x * offset, y: y + side.y * offset }
+  }
+  const gap = Math.min(0.45, (radius + 7) / length)
+  const [from, to, text] = [at(gap, 4), at(1 - gap, 4), at(0.5, 14)]
+  return svg`<g class="message ${isCurrent ? 'current' : ''} ${isDuplicate ? 'duplicate' : ''}">
+    <line x1=${from.x} y1=${from.y} x2=${to.x} y2=${to.y} marker-end="url(#head)"></line>
+    ${isCurrent ? svg`<circle r="6" cx=${from.x} cy=${from.y} .style=${`--dx: ${to.x - from.x}px; --dy: ${to.y - from.y}px`}></circle>` : nothing}
+    ${label === '' ? nothing : svg`<text class="halo" x=${text.x} y=${text.y + 4}>${label}</text>`}
+  </g>`
+}
+
+function renderMember(
+  member: SwarmMember,
+  { x, y }: Point,
+  radius: number,
+  heightPx: number,
+  { annotate, t }: GraphOptions,
+): SVGTemplateResult {
+  const { place, isOnline, color } = member
+  const { lines = [], mark } = annotate(member)
+  const name = place === 'you' ? t('You') : member.name || t('Guest')
+  const fitsInside = name.length * 4 <= radius
+  const where = place === 'tab' ? t('another tab') : place === 'device' ? t('another device') : ''
+  const notes = [fitsInside ? '' : name, isOnline ? where : t('offline'), ...lines].filter(note => note !== '')
+  const isAbove = y < heightPx / 2 - 1
+  const firstY = isAbove ? -radius - 9 - (notes.length - 1) * lineHeightPx : radius + 19
+  return svg`<g class="member hue-${color} ${mark ?? ''} ${isOnline ? '' : 'offline'}" data-place=${place} role="img"
+      aria-label=${[...new Set([name, ...notes])].join(', ')} transform="translate(${x} ${y})">
+    <circle class="ring" r=${radius + 4}></circle>
+    <circle class="disc" r=${radius}></circle>
+    ${fitsInside ? svg`<text class="name" y="5">${name}</text>` : nothing}
+    ${notes.map((note, index) => svg`<text class="halo ${note === where ? 'quiet' : ''}" y=${firstY + index * lineHeightPx}>${note}</text>`)}
+  </g>`
+}
+
+const between = (a: Point, b: Point, share: number): Point => ({
+  x: a.x + (b.x - a.x) * share,
+  y: a.y + (b.y - a.y) * share,
+})

@@ -1,0 +1,92 @@
+// Combines what a page's peers know into one view of the swarm: its members and the links between them.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import { type Infer, list, peer, record, textOf, uint } from '../../engine/core/schema.ts'
+import { adapterPeersMax, type PeerRoute, viaOtherPeers } from '../../network/network-adapters/network-adapter.ts'
+import type { Records } from '../../network/records/records.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
+
+/** Every member publishes this, because a peer cannot see the links between two others. */
+export const memberRecord = record({
+  /** Equal for the tabs of one browser. */
+  browser: textOf(32),
+  /** Orders the members, and picks their colors. */
+  number: uint,
+  widgets: list(textOf(32), 16),
+  links: list(record({ to: peer, route: textOf(16) }), adapterPeersMax),
+})
+
+export type MemberRecord = Infer<typeof memberRecord>
+
+/** A room member that runs on this page. */
+export interface LocalPeer {
+  readonly room: RoomWithServices
+  readonly id: PeerId
+  readonly name: string
+  readonly number: number
+  /** The page's first peer, which stands for the visitor and cannot be closed. */
+  readonly isVisitor: boolean
+  readonly isOnline: boolean
+}
+
+export interface SwarmMember {
+  readonly id: PeerId
+  readonly name: string
+  /** An index into `collaboratorColours`. The class `hue-N` sets `--hue` and `--on-hue` to it. */
+  readonly color: number
+  readonly place: 'you' | 'page' | 'tab' | 'device'
+  readonly isOnline: boolean
+  /** The kinds of widgets that the member's page has open. */
+  readonly widgets: readonly string[]
+}
+
+export interface SwarmLink {
+  readonly a: PeerId
+  readonly b: PeerId
+  readonly route: PeerRoute
+  /** Measured by the visitor's peer, so null on other links. */
+  readonly roundTripMs: number | null
+}
+
+export interface SwarmView {
+  readonly members: readonly SwarmMember[]
+  readonly links: readonly SwarmLink[]
+}
+
+export const linksOf = ({ peers }: RoomWithServices): MemberRecord['links'] =>
+  [...peers.values()].filter(({ route }) => route !== viaOtherPeers).map(({ id, route }) => ({ to: id, route }))
+
+export function viewOfSwarm(
+  localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
+  own: Pick<MemberRecord, 'browser' | 'widgets'>,
+  colorCount: number,
+): SwarmView {
+  const known = new Map<PeerId, { member: SwarmMember; number: number; links: MemberRecord['links'] }>()
+  for (const { id, name, number, isVisitor, isOnline, room } of localPeers.keys()) {
+    const place = isVisitor ? 'you' : 'page'
+    const member: SwarmMember = { id, name, color: number % colorCount, place, isOnline, widgets: own.widgets }
+    known.set(id, { member, number: isVisitor ? -1 : number, links: linksOf(room) })
+  }
+  for (const [{ room }, records] of localPeers)
+    for (const { id, name } of room.peers.values()) {
+      if (known.has(id)) continue
+      const { browser = '', number = 0, widgets = [], links = [] } = records.get(id) ?? {}
+      const place = browser === own.browser ? 'tab' : 'device'
+      known.set(id, { member: { id, name, color: number % colorCount, place, isOnline: true, widgets }, number, links })
+    }
+
+  const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)
+  const isLocal = (id: PeerId) => ['you', 'page'].includes(known.get(id)!.member.place)
+  const entries = [...known.values()].sort((x, y) => x.number - y.number || (x.member.id < y.member.id ? -1 : 1))
+  const links = new Map<string, SwarmLink>()
+  for (const { member, links: outgoing } of entries)
+    for (const { to, route } of outgoing) {
+      const pair = [member.id, to].sort().join()
+      // Where one end is on this page, that end knows better than the other end's last record.
+      if (!known.has(to) || links.has(pair) || (isLocal(to) && !isLocal(member.id))) continue
+      const measuredMs = member.id === visitor?.id ? (visitor.room.peers.get(to)?.roundTripMs ?? null) : null
+      const roundTripMs = measuredMs === null ? null : Math.max(1, Math.round(measuredMs))
+      links.set(pair, { a: member.id, b: to, route, roundTripMs })
+    }
+  return { members: entries.map(({ member }) => member), links: [...links.values()] }
+}
