@@ -144,10 +144,11 @@ export class SharedFile {
       while (this.#unsaved.size > 0 && !this.#closed.signal.aborted) {
         const batch = new Map([...this.#unsaved].slice(0, savedPiecesMax))
         for (const number of batch.keys()) this.#unsaved.delete(number)
-        await this.#options.store.savePieces(this.file, batch)
+        // Pieces that could not be saved are downloaded again after a reload.
+        await this.#options.store.savePieces(this.file, batch).catch(() => {})
       }
     })
-    this.#saving.catch(() => {}) // they are downloaded again after a reload
+    this.#saving.catch(() => {}) // The description could not be saved, so the pieces would be useless.
   }
 
   async whole(): Promise<Blob> {
@@ -326,9 +327,10 @@ export class SharedFile {
   }
 
   #saveDescription(): void {
-    this.#saving = this.#saving.then(async () => {
+    const save = async () => {
       if (!this.#closed.signal.aborted) await this.#options.store.saveFile(this.file)
-    })
+    }
+    this.#saving = this.#saving.then(save, save)
     this.#saving.catch(() => {}) // the disk is full, or the browser denies access to it
   }
 }

@@ -217,6 +217,15 @@ describe('after a reload', () => {
     expect(await bytesIn(await after.files.download(id))).toEqual(await bytesIn(file))
     await eventually(() => received.toSorted((left, right) => left - right)).toEqual([6, 7, 8, 9, 10, 11, 12])
   })
+  it('keeps saving a download after one write has failed', async () => {
+    const network = new InMemoryNetwork()
+    const savePieces = vi.fn(async () => {}).mockRejectedValueOnce(new Error('the disk is busy'))
+    const receiver = join(network, bob, { openFileStore: async () => ({ ...noFileStore, savePieces }) })
+    const id = await join(network, ann).files.share(testFile(12 * pieceBytes))
+    await offerIn(receiver)
+    await receiver.files.download(id)
+    await eventually(() => savePieces.mock.calls.length).toBeGreaterThan(1)
+  })
   it('a page that no longer uses files retracts its offers', async () => {
     const network = new InMemoryNetwork()
     const [before, other] = [join(network, ann), join(network, bob)]
