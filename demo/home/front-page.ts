@@ -8,7 +8,8 @@ import { showWidgetTabs } from './widget-tabs.ts'
 if (new URL(location.href).searchParams.has('room')) location.replace(`./demo/room.html${location.search}`)
 
 applyPageLanguage()
+const t = await loadPageTranslator()
 // The widget shows why a swarm could not start, so the error only needs to be logged here.
-showWidgetTabs(document.getElementById('swarm')!, await loadPageTranslator()).catch(console.error)
+showWidgetTabs(document.getElementById('swarm')!, t).catch(console.error)
 const { showLabCards } = await import('./lab-gallery.ts')
-showLabCards(document.getElementById('cards')!)
+showLabCards(document.getElementById('cards')!, document.getElementById('topics')!, t)

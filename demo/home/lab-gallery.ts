@@ -1,13 +1,17 @@
-// Gallery of all labs as cards, each with its diagram at the moment at which the lab opens.
+// Shows the labs of one topic as cards, each with the diagram that the lab opens on.
 
+import { html, render } from 'lit'
 import { loadElement } from '../../src/elements/element-loaders.ts'
 import { clusterMomentOf } from '../../src/elements/lab/diagram/cluster-moment.ts'
 import { drawMoment } from '../../src/elements/lab/diagram/draw-moment.ts'
 import { labNames, loadLab } from '../../src/elements/lab/protocol-loaders.ts'
 import { openFromAttributes } from '../../src/elements/lab/session/open-from-attributes.ts'
 import { MessageArrivalTimes } from '../../src/elements/network/state/message-arrival-times.ts'
+import { msg } from '../../src/engine/core/text.ts'
 import { loadLabTexts } from '../../src/lab/texts.ts'
+import type { Translator } from '../../src/locales/translator.ts'
 import { language, loadPageTranslator } from '../shared/page-language.ts'
+import { labTopics } from './lab-topics.ts'
 
 /** For a lab without key moments: later than its first events, so that the diagram is not empty. */
 const previewAtMs = 212
@@ -15,7 +19,7 @@ const previewAtMs = 212
 /** Of the frame of a card, by its diagram. */
 const filledShare = 0.9
 
-export function showLabCards(list: HTMLElement): void {
+export function showLabCards(list: HTMLElement, topicBar: HTMLElement, t: Translator): void {
   const observer = new IntersectionObserver(entries => {
     for (const { target, isIntersecting } of entries) {
       if (!isIntersecting) continue
@@ -23,15 +27,26 @@ export function showLabCards(list: HTMLElement): void {
       void fillCard(target as HTMLElement)
     }
   })
-  for (const name of labNames) {
+  const cards = new Map<string, HTMLElement>()
+  for (const name of new Set([...labTopics.flatMap(({ labs }) => labs), ...labNames])) {
     const card = document.createElement('li')
     card.className = 'card'
     card.dataset.lab = name
     card.innerHTML = cardHtml
     card.querySelector('h3')!.textContent = name
-    list.append(card)
+    cards.set(name, card)
     observer.observe(card)
   }
+  const topics = [...labTopics, { title: msg('All topics'), labs: [...cards.keys()] }]
+  const select = (selected: (typeof topics)[number]) => {
+    list.replaceChildren(...selected.labs.map(name => cards.get(name)!))
+    const buttons = topics.map(
+      topic =>
+        html`<button type="button" aria-pressed=${topic === selected} @click=${() => select(topic)}>${t(topic.title)}</button>`,
+    )
+    render(buttons, topicBar)
+  }
+  select(topics[0]!)
 }
 
 /** Static HTML; texts are inserted as text nodes. */

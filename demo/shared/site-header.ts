@@ -40,7 +40,8 @@ export function renderSiteHeader({ root, page, t = english, language, translatio
   )
   return `<header class="site">
       <a class="name" href="${root}index.html${query}">Tabswarm</a>
-      <nav aria-label="${escapeHtml(t('Pages'))}" data-translate="aria-label">${pageLinks.join('\n        ')}</nav>
+      <nav aria-label="${escapeHtml(t('Pages'))}" data-translate="aria-label"><a href="${root}index.html${query}#labs" data-translate>${escapeHtml(t('Labs'))}</a>
+        ${pageLinks.join('\n        ')}</nav>
       <nav class="languages" aria-label="${escapeHtml(t('Languages'))}" data-translate="aria-label">${languageLinks.join('\n        ')}</nav>
     </header>`
 }

@@ -8,6 +8,7 @@ const benches: Readonly<Record<string, () => Promise<boolean>>> = {
   lab: async () => (await import('./lab.ts')).labBench(),
   documents: async () => (await import('./documents.ts')).documentsBench(),
   swarm: async () => (await import('./swarm.ts')).swarmBench(process.argv.slice(3)),
+  home: async () => (await import('./home.ts')).homeBench(),
   files: async () => (await import('./files.ts')).filesBench(),
   classroom: async () => (await import('./classroom.ts')).classroomBench(),
   consensus: async () => (await import('./consensus.ts')).consensusBench(),

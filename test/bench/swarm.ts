@@ -10,6 +10,7 @@ import type { SignalingServers } from './pages/connections/measured-connection.t
 // The page's own types, for what it is asked.
 import type { NetworkLibrary } from './pages/swarm.ts'
 import { progress } from './progress.ts'
+import { rendererPercent } from './renderer-time.ts'
 import { startSignalingServers } from './signaling-servers.ts'
 
 const kinds: readonly NetworkLibrary[] = ['raw', 'tabswarm', 'carried', 'peerjs', 'trystero', 'y-webrtc', 'libp2p']
@@ -165,16 +166,9 @@ async function orStuck({ browser, kind, round }: Meeting, measuring: Promise<voi
 
 /** Of the browser's pages, while nobody asks anything of them. */
 async function idlePercent(browser: Browser): Promise<number> {
-  const devtools = await browser.newBrowserCDPSession()
-  const seconds = async () => {
-    const { processInfo } = await devtools.send('SystemInfo.getProcessInfo')
-    return processInfo.filter(({ type }) => type === 'renderer').reduce((sum, { cpuTime }) => sum + cpuTime, 0)
-  }
   progress(`measuring idle CPU, which takes ${(settleMs + idleMs) / 1000} s`)
   await pause(settleMs)
-  const before = await seconds()
-  await pause(idleMs)
-  return ((await seconds()) - before) / (idleMs / 100_000)
+  return await rendererPercent(browser, idleMs)
 }
 
 const pause = (ms: number): Promise<void> => new Promise(resolve => setTimeout(resolve, ms))

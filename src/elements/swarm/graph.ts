@@ -32,7 +32,6 @@ interface Point {
 const lineHeightPx = 16
 /** More labels than this would cover each other. The legend under the graph still names the messages. */
 const labeledMessagesMax = 3
-const labeledLinksMax = 5
 
 export function renderGraph(options: GraphOptions): TemplateResult {
   const { members, links, widthPx, replay, t } = options
@@ -44,7 +43,7 @@ export function renderGraph(options: GraphOptions): TemplateResult {
   const hasFewMessages = replay.steps.flat().length <= labeledMessagesMax
   const busyPairs = new Set(shown.flat().map(({ from, to }) => [from, to].sort().join()))
   const hasLabel = ({ a, b }: SwarmLink) =>
-    members.length <= labeledLinksMax + 1 && !busyPairs.has([a, b].sort().join())
+    members.length <= (widthPx < 480 ? 4 : 6) && !busyPairs.has([a, b].sort().join())
   const messages = shown.flatMap((step, index) =>
     step.map(message => {
       const isCurrent = index === replay.position
@@ -97,7 +96,7 @@ function renderLink(
   label: string,
 ): SVGTemplateResult {
   const [a, b] = [positions.get(link.a)!, positions.get(link.b)!]
-  const { x, y } = between(a, b, Math.abs(a.y - b.y) < 1 ? 0.33 : 0.5) // Diagonals cross in the middle.
+  const { x, y } = between(a, b, Math.abs(a.y - b.y) < 1 ? 0.33 : 0.55) // Diagonals cross in the middle.
   return svg`<line class="link ${style}" data-route=${link.route} x1=${a.x} y1=${a.y} x2=${b.x} y2=${b.y}></line>
     ${label === '' ? nothing : svg`<text class="halo quiet" x=${x} y=${y + 4}>${label}</text>`}`
 }

@@ -6,6 +6,8 @@ import { adapterPeersMax, type PeerRoute, viaOtherPeers } from '../../network/ne
 import type { Records } from '../../network/records/records.ts'
 import type { RoomWithServices } from '../../services/join-room.ts'
 
+import { colourIndexFor } from '../document/collaborator-colours.ts'
+
 /** Every member publishes this, because a peer cannot see the links between two others. */
 export const memberRecord = record({
   /** Equal for the tabs of one browser. */
@@ -59,27 +61,33 @@ export const linksOf = ({ peers }: RoomWithServices): MemberRecord['links'] =>
 export function viewOfSwarm(
   localPeers: ReadonlyMap<LocalPeer, Records<MemberRecord>>,
   own: Pick<MemberRecord, 'browser' | 'widgets'>,
-  colorCount: number,
 ): SwarmView {
-  const known = new Map<PeerId, { member: SwarmMember; number: number; links: MemberRecord['links'] }>()
+  const known = new Map<PeerId, { member: Omit<SwarmMember, 'color'>; number: number; links: MemberRecord['links'] }>()
   for (const { id, name, number, isVisitor, isOnline, room } of localPeers.keys()) {
     const place = isVisitor ? 'you' : 'page'
-    const member: SwarmMember = { id, name, color: number % colorCount, place, isOnline, widgets: own.widgets }
-    known.set(id, { member, number: isVisitor ? -1 : number, links: linksOf(room) })
+    known.set(id, { member: { id, name, place, isOnline, widgets: own.widgets }, number, links: linksOf(room) })
   }
   for (const [{ room }, records] of localPeers)
     for (const { id, name } of room.peers.values()) {
       if (known.has(id)) continue
-      const { browser = '', number = 0, widgets = [], links = [] } = records.get(id) ?? {}
+      const { browser = '', number = Infinity, widgets = [], links = [] } = records.get(id) ?? {}
       const place = browser === own.browser ? 'tab' : 'device'
-      known.set(id, { member: { id, name, color: number % colorCount, place, isOnline: true, widgets }, number, links })
+      known.set(id, { member: { id, name, place, isOnline: true, widgets }, number, links })
     }
 
   const visitor = [...localPeers.keys()].find(({ isVisitor }) => isVisitor)
   const isLocal = (id: PeerId) => ['you', 'page'].includes(known.get(id)!.member.place)
   const entries = [...known.values()].sort((x, y) => x.number - y.number || (x.member.id < y.member.id ? -1 : 1))
+  // Colors are dealt in an order that every page agrees on. After that, the visitor moves to the front.
+  const taken = new Set<number>()
+  const members = entries.map(({ member, number }) => {
+    const color = colourIndexFor(Number.isFinite(number) ? number : 0, taken)
+    taken.add(color)
+    return { ...member, color }
+  })
+  members.sort((x, y) => Number(y.place === 'you') - Number(x.place === 'you'))
   const links = new Map<string, SwarmLink>()
-  for (const { member, links: outgoing } of entries)
+  for (const { member, links: outgoing } of members.map(({ id }) => known.get(id)!))
     for (const { to, route } of outgoing) {
       const pair = [member.id, to].sort().join()
       // Where one end is on this page, that end knows better than the other end's last record.
@@ -88,5 +96,5 @@ export function viewOfSwarm(
       const roundTripMs = measuredMs === null ? null : Math.max(1, Math.round(measuredMs))
       links.set(pair, { a: member.id, b: to, route, roundTripMs })
     }
-  return { members: entries.map(({ member }) => member), links: [...links.values()] }
+  return { members, links: [...links.values()] }
 }

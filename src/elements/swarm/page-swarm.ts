@@ -7,7 +7,6 @@ import type { Translator } from '../../locales/translator.ts'
 import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
 import { randomId, randomInteger } from '../../network/identity/random-id.ts'
 import type { Records } from '../../network/records/records.ts'
-import { collaboratorColours } from '../document/collaborator-colours.ts'
 import { type CountedReference, ReferenceCountedMap } from '../room/reference-counted-rooms.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { type LocalPeer, linksOf, type MemberRecord, memberRecord, type SwarmView, viewOfSwarm } from './members.ts'
@@ -245,7 +244,7 @@ export class PageSwarm {
       const current: MemberRecord = { browser: own.browser, number, widgets: own.widgets, links: linksOf(room) }
       if (!room.signal.aborted && !isEqual(current, records.get(id))) records.publish(current)
     }
-    const view = viewOfSwarm(this.#peers, own, collaboratorColours.length)
+    const view = viewOfSwarm(this.#peers, own)
     if (isEqual(view, this.view)) return
     this.view = view
     for (const { id, name } of view.members) this.#names.set(id, name)

@@ -84,10 +84,11 @@ test('the front page shows a lab at rest, and on every card the whole diagram, a
   const errors: string[] = []
   page.on('console', message => message.type() === 'error' && errors.push(message.text()))
   await page.goto(pages.origin)
+  await page.locator('swarm-lab').scrollIntoViewIfNeeded()
   await expect(page.locator('swarm-lab h2')).toHaveText('Raft: many servers, one log')
   const clock = page.locator('swarm-lab .clock')
   const time = (await clock.textContent())!
-  await page.locator('#cards').scrollIntoViewIfNeeded()
+  await page.getByRole('button', { name: 'All topics' }).click()
   await expect(page.locator('.card h3')).not.toHaveCount(0)
   for (const card of await page.locator('.card').all()) {
     await card.scrollIntoViewIfNeeded()

@@ -4,8 +4,16 @@ import { expect, type Page } from '@playwright/test'
 import { openSection } from '../elements/lab-sections.ts'
 import { test } from './visitor.ts'
 
+/** The lab on the home page is below the swarm, and loads when it scrolls into view. */
+async function showHomeLab(page: Page): Promise<Page> {
+  await page.locator('swarm-lab').scrollIntoViewIfNeeded()
+  await expect(page.locator('swarm-lab .player')).toBeVisible()
+  return page
+}
+
 async function openFromGallery(page: Page, protocol: string): Promise<void> {
-  await expect(page.locator('swarm-lab .player')).toBeVisible() // The gallery moves down when this lab loads.
+  await showHomeLab(page) // The gallery moves down when this lab loads.
+  await page.locator('#topics button').last().click() // "All topics", in any language.
   const card = page.locator(`.card[data-lab="${protocol}"]`)
   await card.scrollIntoViewIfNeeded()
   await card.getByRole('link').click()
@@ -15,7 +23,7 @@ async function openFromGallery(page: Page, protocol: string): Promise<void> {
 const captionOn = (page: Page) => page.locator('swarm-lab .sentences > p').first()
 
 test('play the lab on the home page, pause it and rewind', async ({ newTab }) => {
-  const page = await newTab()
+  const page = await showHomeLab(await newTab())
   const position = async () => Number(await page.locator('.player').getByRole('slider').inputValue())
   const start = await position()
   await page.getByRole('button', { name: 'Play', exact: true }).click()
@@ -34,7 +42,7 @@ test('pick a lab from the gallery and watch a mutant violate a property', async 
 })
 
 test('crash a node and send the run to a friend', async ({ newTab, newDevice }) => {
-  const page = await newTab()
+  const page = await showHomeLab(await newTab())
   const nodeOn = (page: Page) => page.locator('swarm-lab .node[data-node="n4"]').first()
   await expect(page.getByRole('button', { name: 'Share' })).toBeVisible() // The controls load after the diagram.
   await nodeOn(page).click()
@@ -43,7 +51,7 @@ test('crash a node and send the run to a friend', async ({ newTab, newDevice }) 
   await openSection(page, 'Share')
   const link = await page.getByRole('textbox', { name: 'Link to this point of the run' }).inputValue()
 
-  const friend = await newDevice()
+  const friend = await showHomeLab(await newDevice())
   await expect(nodeOn(friend)).not.toHaveAccessibleName(/down|crashed/)
   await friend.goto(link)
   await expect(nodeOn(friend)).toHaveAccessibleName(/down|crashed/)

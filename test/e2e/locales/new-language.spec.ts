@@ -27,7 +27,7 @@ test.afterAll(async () => {
 const data = /\b(Ana|Ben|Cleo|Dan|Emil|Finn|seat [A-Z]|[A-Z\d]{4}-[A-Z\d]{4})\b/g
 const propertyIds = new Set(raft.properties.map(({ id }) => id))
 /** Proper names and unit symbols, which are the same in every language. */
-const untranslatable = new Set(['Tabswarm', ...Object.values(languageNames), 'ms'])
+const untranslatable = new Set(['Tabswarm', 'WebRTC', 'BroadcastChannel', ...Object.values(languageNames), 'ms'])
 
 /** Text and labels on the page, including its shadow roots, that still contain an English word. */
 async function untranslatedText(page: Page): Promise<string[]> {
@@ -59,11 +59,16 @@ const button = (page: Page, english: string) => page.getByRole('button', { name:
 
 test('the home page offers the new language and switches to it', async ({ page }) => {
   await page.goto(`${site.origin}index.html`)
+  await page.locator('swarm-lab').scrollIntoViewIfNeeded()
   // This also proves that the check sees English, both in the page and in a shadow root.
-  await expect.poll(() => untranslatedText(page)).toEqual(expect.arrayContaining(['All labs', 'Break something']))
+  await expect.poll(() => untranslatedText(page)).toEqual(expect.arrayContaining(['Labs', 'Break something']))
 
   await page.getByRole('link', { name: pseudo('Pseudo') }).click()
+  await page.waitForURL(new RegExp(`lang=${pseudoLanguage}`))
+  await expect(page.locator('.graph .link')).toHaveCount(6)
+  await page.locator('swarm-lab').scrollIntoViewIfNeeded()
   await expect(button(page, 'Break something')).toBeVisible()
+  await button(page, 'All topics').click()
   for (const card of await page.locator('#cards > li').all()) {
     await card.scrollIntoViewIfNeeded()
     await expect(card.getByRole('link')).toHaveText(pseudo('Open the lab'))
