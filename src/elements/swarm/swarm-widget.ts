@@ -64,6 +64,11 @@ export abstract class SwarmWidget<Session> extends LitElement {
     return nothing
   }
 
+  /** Renders shared state below the caption, where it stays in view next to the cards. */
+  protected renderOverview(): Content {
+    return nothing
+  }
+
   /** Renders anything that needs the full width, below the graph and the cards. */
   protected renderDetails(): Content {
     return nothing
@@ -149,6 +154,7 @@ export abstract class SwarmWidget<Session> extends LitElement {
         <div class="stage">
           ${graph}${this.#renderLegend()}
           <div class="caption" part="caption" aria-live="polite">${hasSessions ? this.renderCaption() : nothing}</div>
+          ${hasSessions ? this.renderOverview() : nothing}
           <slot></slot>
         </div>
         <div class="peers">
