@@ -224,6 +224,10 @@ export class ConnectionManager {
     for (const [peer, usedMs] of this.#onDemand)
       if (performance.now() - usedMs >= onDemandIdleTimeoutMs) this.#onDemand.delete(peer)
     this.#closeUnusedConnections()
+    // Even a small room has connections to close if the dial rule has changed since they were opened.
+    const unwanted = this.peers().filter(peer => this.#dialRuleFor(peer) === 'never')
+    for (const peer of unwanted) this.#onDemand.delete(peer)
+    if (unwanted.length > 0) this.#prune()
     if (this.#knownPeers().length <= fullMeshNeighboursMax) return this.#requestMissingDials()
     this.selectNeighbours()
     for (const peer of [...this.#neighbours, ...this.#onDemand.keys()]) this.#connectOrRequestDial(peer)

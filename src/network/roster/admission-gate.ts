@@ -13,6 +13,7 @@ import type { DialRule, NetworkAdapterListener } from '../network-adapters/netwo
 import { ownerAuthor, type RecordName, type RecordStore, signedRecord } from '../records/store.ts'
 import type { RoomNetworkAdapter } from '../room/room-network-adapter.ts'
 import { OwnerRecord } from './owner-record.ts'
+import { type BackupCipher, backupHoldersMax, type RosterBackup, rosterBackup } from './roster-backup.ts'
 import {
   ownerRole,
   ownerTabTopic,
@@ -42,9 +43,12 @@ export const gateMessage = variantOf({
   /** Sent when a link opens, which is when `isFirst` is set, and again whenever its content changes. */
   greeting: { isFirst: bool, greeting },
   record: { record: signedRecord },
+  /** From the owner to a member of the audience, and back to the owner's next tab. */
+  backup: { backup: rosterBackup },
 })
 /** The first byte of a gate message. No room message starts with it. */
 export const gateTag = 0xff
+const backupTopic = 'backup'
 const gossipTag = encodeWithSchema(roomMessage, { type: 'gossip', isFirst: false, rpcs: [] })[0]
 
 class Link {
@@ -54,6 +58,13 @@ class Link {
   readonly sentVersions = new Map<string, number>()
   /** How the room sees the link; null while it is hidden. */
   exposedAs: 'peer' | 'audience' | null = null
+
+  /** Returns false if this version has already been sent. */
+  markSent(topic: string, version: number): boolean {
+    if (this.sentVersions.get(topic) === version) return false
+    this.sentVersions.set(topic, version)
+    return true
+  }
 }
 
 export class AdmissionGate {
@@ -65,6 +76,7 @@ export class AdmissionGate {
   readonly events = new EventEmitter<{ change: undefined; close: undefined }>()
   readonly #inner: RoomNetworkAdapter
   readonly #store: RecordStore
+  readonly #cipher: BackupCipher | null
   readonly #links = new Map<PeerId, Link>()
   readonly #rates = new RateLimiter<PeerId>(messageRate)
   #listener: NetworkAdapterListener | null = null
@@ -72,8 +84,13 @@ export class AdmissionGate {
   /** Outlives the link to the owner, until a new roster arrives. */
   #toldVerdict: Verdict | null = null
   #hasWaitedForOwner = false
+  /** Kept for the owner. */
+  #backup: RosterBackup | null = null
 
-  constructor(inner: RoomNetworkAdapter, store: RecordStore, isOwner: boolean) {
+  /** Only the owner has a cipher. */
+  constructor(inner: RoomNetworkAdapter, store: RecordStore, cipher: BackupCipher | null) {
+    const isOwner = cipher !== null
+    this.#cipher = cipher
     this.self = inner.self
     this.isOwner = isOwner
     this.#inner = inner
@@ -200,6 +217,7 @@ export class AdmissionGate {
     if (delayMs > 0) this.#inner.pauseReading?.(from, delayMs)
     const message = bytes[0] === gateTag ? decodeOrNull(gateMessage, bytes.subarray(1), 'admission') : null
     if (message?.type === 'record' && this.#takesRecord(from, message.record)) void this.#store.receive(message.record)
+    if (message?.type === 'backup') this.#receiveBackup(from, message.backup)
     if (message?.type !== 'greeting') return
     // A peer's first message can precede the adapter's notification, and it may have reconnected without one.
     const link = this.#links.get(from) ?? new Link()
@@ -210,6 +228,16 @@ export class AdmissionGate {
     }
     link.received = message.greeting
     this.#update()
+  }
+
+  #receiveBackup(from: PeerId, backup: RosterBackup): void {
+    if (this.#cipher !== null) {
+      const roster = backup.version > this.list.version ? this.#cipher.decrypt(backup) : null
+      if (roster !== null) void this.#store.receive(roster)
+    } else if (from === this.ownerTab.value && backup.version >= (this.#backup?.version ?? 0)) {
+      this.#backup = backup
+      this.#links.get(from)?.sentVersions.set(backupTopic, backup.version)
+    }
   }
 
   #rulesChanged(): void {
@@ -232,6 +260,7 @@ export class AdmissionGate {
       link.exposedAs = isRestarting ? null : kind
       needsSecondPass ||= isRestarting
     }
+    this.#sendBackups()
     this.#listener.peersChanged(this.exposedPeers())
     if (needsSecondPass) this.#rulesChanged()
     this.events.emit('change', undefined)
@@ -258,10 +287,23 @@ export class AdmissionGate {
     return isAudience ? 'audience' : 'peer'
   }
 
+  #sendBackups(): void {
+    const [owner, backup] = [this.ownerTab.value!, this.#backup]
+    if (backup !== null && this.#links.get(owner)?.markSent(backupTopic, backup.version))
+      this.#send(owner, { type: 'backup', backup })
+    const stored = this.#store.get({ author: ownerAuthor, topic: rosterTopic })
+    if (!this.#isOwnerTab || stored === undefined) return
+    const holders = [...this.#links].filter(([, { exposedAs }]) => exposedAs === 'audience').slice(0, backupHoldersMax)
+    for (const [id, link] of holders)
+      if (link.markSent(backupTopic, stored.version))
+        void this.#store
+          .sign(stored)
+          .then(roster => this.#cipher && this.#send(id, { type: 'backup', backup: this.#cipher.encrypt(roster) }))
+  }
+
   async #sendRecord(id: PeerId, link: Link, topic: string): Promise<void> {
     const stored = this.#store.get({ author: ownerAuthor, topic })
-    if (stored === undefined || link.sentVersions.get(topic) === stored.version) return
-    link.sentVersions.set(topic, stored.version)
+    if (stored === undefined || !link.markSent(topic, stored.version)) return
     this.#send(id, { type: 'record', record: await this.#store.sign(stored) })
   }
 

@@ -8,6 +8,7 @@ import type { RoomNetworkAdapter } from '../room/room-network-adapter.ts'
 import { AdmissionGate } from './admission-gate.ts'
 import { type OwnerKey, ownerKey, ownerSigner, parseOwnerId, shortIdOf } from './owner-key.ts'
 import { Roster } from './roster.ts'
+import { BackupCipher } from './roster-backup.ts'
 import { rosterTopic } from './roster-state.ts'
 
 /** Keeps the signed roster across reloads. Without it, a removed peer could hand a reloaded member an older one. */
@@ -40,7 +41,7 @@ export function parseOwner(owner: OwnerKey | string, storageOf?: (roomId: string
       const signers = { signer, ownerSigner: ownerSigner(id, key?.recoveryCode ?? null) }
       const recordStore = new RecordStore({ self: adapter.self, roomId, ...signers })
       if (storageOf !== undefined) await persistRoster(recordStore, storageOf(roomId))
-      const gate = new AdmissionGate(adapter, recordStore, key !== null)
+      const gate = new AdmissionGate(adapter, recordStore, key && new BackupCipher(key.recoveryCode))
       return { adapter: gate.adapter, recordStore, roster: new Roster(gate, recordStore) }
     },
   }

@@ -114,6 +114,25 @@ export class Roster {
     this.#change(id, list => this.#withMember(list, { id, ...(isAudience !== undefined && { isAudience }) }))
   }
 
+  /**
+   * Moves the listed members for which `isAudience` returns true into the audience, and makes the others full members,
+   * all in one version of the roster. The owner's tabs are always full members. Does nothing if nobody has to move.
+   */
+  setAudience(isAudience: (id: PeerId) => boolean): void {
+    const moves = (member: RosterMember) => member.role !== ownerRole && member.isAudience !== isAudience(member.id)
+    const moved = new Map(this.#withPresent().members.flatMap(one => (moves(one) ? [[one.id, !one.isAudience]] : [])))
+    if (moved.size === 0) return
+    this.#change(null, list => ({
+      ...list,
+      members: list.members.map(member => ({ ...member, isAudience: moved.get(member.id) ?? member.isAudience })),
+    }))
+  }
+
+  /** Makes this tab the one that acts for the owner, if the owner has several. The audience moves over to it. */
+  takeOver(): void {
+    this.#gate.ownerTab.publish(this.#gate.self)
+  }
+
   /** Disconnects a peer from everyone and keeps it out. An open room switches to `ask`. */
   remove(id: PeerId): void {
     this.#change(id, list => withoutMember(list, id))

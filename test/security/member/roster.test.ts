@@ -101,6 +101,22 @@ it('a removed member cannot win over the audience with an old roster', async () 
   expect([bob.roster.standing, peersOf(eve)]).toEqual(['audience', []])
 })
 
+it('a removed member cannot undo its removal with an old backup of the roster', async () => {
+  const [host] = await room.start()
+  host.roster.setAdmission('open', { newcomersAreAudience: true })
+  const [eve, bob] = [await room.join('eve'), await room.join('bob')]
+  await vi.advanceTimersByTimeAsync(2000)
+  host.roster.remove(eve.self)
+  await settle()
+  await host.leave()
+  room.network.partition([bob.self]) // Eve's backup arrives first.
+  const laptop = await room.join('laptop', key)
+  await vi.advanceTimersByTimeAsync(2000)
+  room.network.heal()
+  await settle()
+  expect([laptop.roster.removed, peersOf(laptop)]).toEqual([['eve'], ['bob']])
+})
+
 it('records of a removed member, and those it planted under invented authors, go with it', async () => {
   const [host, ann] = await room.start('ann')
   const adapter = room.network.adapter(peerId('eve'))

@@ -29,6 +29,24 @@ it('connects each member of the audience to the owner and to nobody else', longS
   expect(negotiated).toHaveLength(2 * students.length) // Each connection has two ends.
 })
 
+it.each([4, 16])(
+  'connects promoted members to each other until they are demoted, in a class of %i',
+  longSimulation,
+  async count => {
+    const { place, host, students } = await openClass(count, true)
+    const openLinks = () =>
+      [...place.webRtc.connections.values()].filter(({ connectionState }) => connectionState === 'connected').length / 2
+    const promoted = students.slice(0, 3)
+    host.roster!.setAudience(id => !promoted.some(({ self }) => self === id))
+    await place.clock.advance(2000)
+    expect(students.map(({ peers }) => peers.size)).toEqual(students.map(room => (promoted.includes(room) ? 3 : 1)))
+    expect(openLinks()).toBe(count + 3)
+    host.roster!.setAudience(() => true)
+    await place.clock.advance(20_000)
+    expect([host.peers.size, openLinks()]).toEqual([count, count])
+  },
+)
+
 it('drops a removed member from a room that is too large for a full mesh', longSimulation, async () => {
   const { place, host, students } = await openClass(15, false)
   const [eve, ...others] = students as [Room, ...Room[]]

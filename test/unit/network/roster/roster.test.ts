@@ -202,6 +202,40 @@ describe('the audience', () => {
     ])
   })
 
+  it('gives the roster back to an owner that recovers on a new device', async () => {
+    const { host, ann, bob, cleo } = await startWithAudience()
+    host.roster.remove(cleo.self)
+    host.roster.setRole(bob.self, 'miner')
+    host.roster.setAdmission('locked')
+    await vi.advanceTimersByTimeAsync(2000)
+    await Promise.all([host.leave(), ann.leave()])
+    const laptop = await room.join('laptop', key)
+    await settle()
+    expect(laptop.roster).toMatchObject({ admission: 'locked', removed: ['cleo'] })
+    expect([peersOf(laptop), bob.roster.roleOf(bob.self), bob.roster.members]).toEqual([['bob'], 'miner', []])
+  })
+
+  it("follows whichever of the owner's tabs takes over", async () => {
+    const { host, bob } = await startWithAudience()
+    await room.join('second', key)
+    await settle()
+    expect(peersOf(bob)).toEqual(['second'])
+    host.roster.takeOver()
+    await settle()
+    expect(peersOf(bob)).toEqual(['host'])
+  })
+
+  it('is replaced in one step, which leaves the owner a full member', async () => {
+    const { host, ann, bob } = await startWithAudience()
+    host.roster.setAudience(id => id === ann.self || id === host.self)
+    await settle()
+    expect([host.roster.standing, peersOf(ann), peersOf(bob)]).toEqual(['member', ['host'], ['cleo', 'host']])
+    const changed = vi.fn()
+    host.roster.subscribe(changed)
+    host.roster.setAudience(id => id === ann.self)
+    expect(changed).not.toHaveBeenCalled()
+  })
+
   it('can be promoted to full members, and demoted again', async () => {
     const { host, ann, bob } = await startWithAudience()
     ann.records('motto', text).publish('hello')
