@@ -26,6 +26,8 @@ export interface LiveLabSessionOptions {
   readonly attributes: LabAttributes
   /** Set by a class, whose instructor starts every run. By default the lab joins the room's run, or creates one. */
   readonly openCluster?: (options: ClusterOptions<any, any> & RunSettings) => Promise<RoomCluster>
+  /** By default the page records from the start. Otherwise it begins when `session`, `recording` or `current` is read. */
+  readonly recordsOnDemand?: boolean
   /** Another run has replaced the current one. */
   readonly onRun?: (opened: OpenedSession) => void
   /** The participants, their nodes or the quorum changed. */
@@ -46,11 +48,12 @@ export class LiveLabSession {
   readonly #configReader: LabClusterConfigReader
   readonly #removeLeaveHandler: () => void
   readonly #sameBrowserPeers: SameBrowserPeers
-  #current: RecordedSession
+  #recorded: RecordedSession | null = null
   #previous: OpenedSession | null = null
   #stopWorkload: (() => void) | null = null
   #automaticRunCount = 0
   #isRestarting = false
+  #isClosed = false
 
   private constructor(options: LiveLabSessionOptions, configReader: LabClusterConfigReader, cluster: RoomCluster) {
     this.cluster = cluster
@@ -58,7 +61,7 @@ export class LiveLabSession {
     this.#options = options
     this.#configReader = configReader
     this.#sameBrowserPeers = new SameBrowserPeers(cluster.self, () => this.#update())
-    this.#current = this.#record()
+    if (!options.recordsOnDemand) this.#recorded = this.#record()
     cluster.on('run', () => this.#switchRun())
     cluster.on('change', () => this.#update())
     cluster.on('warning', ({ subject, reason }) => options.onError(`${subject}: ${reason}`))
@@ -139,6 +142,18 @@ export class LiveLabSession {
     this.#close()
   }
 
+  /** Discards the recording and stops reading the other peers' logs. This page's nodes keep running. */
+  stopRecording(): void {
+    this.#recorded?.recording.stop()
+    this.#recorded?.run.disconnect()
+    this.#recorded = null
+  }
+
+  get #current(): RecordedSession {
+    this.#recorded ??= this.#record()
+    return this.#recorded
+  }
+
   get #config(): LabClusterConfig {
     return this.#configReader.read(this.cluster.config)
   }
@@ -149,7 +164,7 @@ export class LiveLabSession {
   }
 
   #update(): void {
-    if (this.#current.run.isEnded) return
+    if (this.#isClosed) return
     this.#placeWorkload()
     this.#startRunForNewTab()
     this.#options.onChange()
@@ -165,7 +180,7 @@ export class LiveLabSession {
     if (!nodes.every(node => node.isReachable)) return // A closed tab is a crash to watch, not a reason to restart.
     this.#automaticRunCount++
     this.restart(this.#current.attributes, true).catch((error: Error) => {
-      if (!this.#current.run.isEnded) this.#options.onError(error.message)
+      if (!this.#isClosed) this.#options.onError(error.message)
     })
   }
 
@@ -182,7 +197,7 @@ export class LiveLabSession {
     void endRun(this.#current)
     const { session, attributes } = this.#current
     this.#previous = { session, attributes }
-    this.#current = this.#record()
+    this.#recorded = this.#record()
     this.#stopWorkload = null // The workload ended with its run.
     this.#options.onRun?.(this.current)
     this.#update()
@@ -190,10 +205,11 @@ export class LiveLabSession {
 
   #close(): void {
     this.#removeLeaveHandler()
-    if (this.#current.run.isEnded) return
+    if (this.#isClosed) return
+    this.#isClosed = true
     this.#sameBrowserPeers.close()
-    void endRun(this.#current)
-    this.session.notifyListeners()
+    if (this.#recorded !== null) void endRun(this.#recorded)
+    this.#recorded?.session.notifyListeners()
     this.#options.onChange()
   }
 
