@@ -27,10 +27,10 @@ export class Semaphore {
   }
 
   /** Rejects without running the work if the signal aborts before its turn. */
-  async run<Result>(signal: AbortSignal, work: () => Promise<Result>): Promise<Result> {
+  async run<Result>(work: () => Promise<Result>, signal?: AbortSignal): Promise<Result> {
     const release = await this.acquire(signal)
     try {
-      signal.throwIfAborted()
+      signal?.throwIfAborted()
       return await work()
     } finally {
       release()

@@ -232,7 +232,7 @@ export class RequestResponse {
     const { send, account, handlerOf } = this.#options
     const { signal } = controller
     const sendUnlessAborted = (message: RoomMessage) =>
-      this.#unsentParts.run(signal, () => raceWithSignal(signal, Promise.resolve(send(message))))
+      this.#unsentParts.run(() => raceWithSignal(signal, Promise.resolve(send(message))), signal)
     let responseBytes = 0
     try {
       const response = await handlerOf(channel)!(question.bytes, signal)

@@ -3,7 +3,8 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Protocol, ProtocolSchema, Request } from '../../engine/core/protocol.ts'
 import type { Outcome } from '../../engine/core/request-outcome.ts'
-import { bool, nullable, record } from '../../engine/core/schema.ts'
+import { bool, type Infer, list, nullable, peer, record } from '../../engine/core/schema.ts'
+import { deepEqual } from '../../engine/core/state-value.ts'
 import { type Fault, fault as faultSchema } from '../../engine/faults/fault.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
 import { TraceEventListeners } from '../../engine/trace/event-listeners.ts'
@@ -15,7 +16,7 @@ import { reasonBytesMax, truncateText } from '../../network/messaging/messages.t
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { RequestContext } from '../../network/messaging/typed-channel.ts'
 import { isShared } from './conditions.ts'
-import { hostOf, isRestartOf, type ManifestNode, nodesOn, type RunManifest, runIdSchema } from './manifest.ts'
+import { clusterNodesMax, hostOf, isRestartOf, type ManifestNode, nodesOn, type RunManifest, runIdSchema } from './manifest.ts'
 import {
   type ClusterChannel,
   type ClusterRequest,
@@ -34,13 +35,21 @@ import { RunFollower, type RunFollowerOptions } from './run-follower.ts'
 const refreshIntervalMs = 1000
 /** Early in a run, a peer's status may still name the previous one. */
 const statusGraceMs = 3000
+const lostDiskReason =
+  'its disk was evicted, cleared or corrupted, so it stays down. Starting it empty could lose acknowledged writes.'
 
-/** The run that a peer follows, or null once it has closed the cluster. */
-const statusRecord = record({ runId: nullable(runIdSchema), wantsNode: bool })
+const statusRecord = record({
+  /** The run that the peer follows, or null once it has closed the cluster. */
+  runId: nullable(runIdSchema),
+  wantsNode: bool,
+  nodesKeptDown: list(peer, clusterNodesMax),
+})
 
-export interface ClusterNode extends ManifestNode {
-  /** Its peer is in the room and follows this run. */
+export interface ClusterNode extends Omit<ManifestNode, 'diskId'> {
+  /** Its peer is in the room, follows this run and still has the node's disk. */
   readonly isReachable: boolean
+  /** Its disk was evicted, cleared or corrupted, so it stays down for the rest of this run. */
+  readonly hasLostDisk: boolean
 }
 
 export interface RoomClusterEvents {
@@ -67,9 +76,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   readonly #roomPeers: Set<PeerId>
   readonly #emitter = new EventEmitter<RoomClusterEvents>()
   readonly #listeners = new TraceEventListeners<V>(error => this.#warn('listener', error.message))
-  readonly #reportedConflicts = new Set<string>()
+  /** The conflicts and lost disks that a listener has heard of. They are often found before the caller can add one. */
+  readonly #reportedProblems = new Set<string>()
   readonly #cleanups: (() => void)[]
   #opening: { resolve(): void; reject(error: Error): void } | null = null
+  #publishedStatus: Infer<typeof statusRecord> | null = null
   #reported: { readonly runId: string; readonly state: string } | null = null
 
   /** @internal */
@@ -95,7 +106,8 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
       onEvent: event => this.#listeners.report(event),
       warn: (subject, reason) => this.#warn(subject, reason),
       changed: () => this.#reportChanges(),
-      failed: error => (options.isThrowaway ? null : this.#opening)?.reject(error) ?? this.#warn('run', error.message),
+      failed: error =>
+        void ((options.isThrowaway ? null : this.#opening)?.reject(error) ?? this.#warn('run', error.message)),
     })
     const peersChanged = (change: 'add' | 'delete', peer: PeerId) => {
       this.#roomPeers[change](peer)
@@ -149,7 +161,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     const { manifest, members } = this.#run
     return manifest.nodes
       .filter(({ id }) => members.indexOf(id) >= 0)
-      .map(node => ({ ...node, isReachable: this.#isReachable(node.peer) }))
+      .map(({ id, peer, isBot }) => {
+        const status = this.#statuses.get(peer)
+        const hasLostDisk = status?.runId === manifest.id && status.nodesKeptDown.includes(id)
+        return { id, peer, isBot, isReachable: this.#isReachable(peer) && !hasLostDisk, hasLostDisk }
+      })
   }
 
   /** The node that stands for this peer, or null if it is a client. */
@@ -250,7 +266,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
 
   /** Stops this peer's nodes, which the other peers see as a crash. Joining again restarts them from their disks. */
   async close(): Promise<void> {
-    if (this.#cleanups.length > 0 && this.#reported !== null) this.#statuses.publish({ runId: null, wantsNode: false })
+    if (this.#cleanups.length > 0 && this.#reported !== null) this.#statuses.publish({ runId: null, wantsNode: false, nodesKeptDown: [] })
     this.#stop()
   }
 
@@ -274,8 +290,8 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     const { directory, run } = this.#follower
     if (request.type === 'time') return { type: 'time', nowUs: directory.clock.nowUs }
     if (request.type === 'prepare') {
-      await directory.prepare(from, request)
-      return { type: 'prepared', wantsNode: !this.#options.isClient }
+      const diskId = await directory.prepare(from, request)
+      return { type: 'prepared', wantsNode: !this.#options.isClient, diskId }
     }
     if (request.type === 'nodeMessage') {
       this.#follower.receive(from, request)
@@ -284,7 +300,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     if (request.runId !== run?.manifest.id) throw new RequestError('refused', 'this peer is not in that run')
     if (request.type === 'readLog') return { type: 'logBatch', ...run.log.readFor(from, request.cursor) }
     if (request.type === 'join') {
-      await this.#follower.admit(from, request.bot)
+      await this.#follower.admit({ peer: from, diskId: request.diskId }, request.bot)
       return { type: 'ok' }
     }
     if (nodesOn(run.manifest, from).length === 0 && this.#options.permissions?.mayRequest?.(from) === false)
@@ -300,8 +316,9 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
 
   #askForNode(bot: PeerId | null): void {
     const { id, author } = this.manifest
-    if (author === this.self) void this.#follower.admit(author, bot)
-    else this.#channel.request(author, { type: 'join', runId: id, bot }).catch(() => {})
+    const { diskId } = this.#run.options
+    if (author === this.self) void this.#follower.admit({ peer: author, diskId }, bot)
+    else this.#channel.request(author, { type: 'join', runId: id, diskId, bot }).catch(() => {})
   }
 
   #isReachable(peer: PeerId): boolean {
@@ -313,31 +330,36 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
 
   #reportChanges(): void {
     if (this.#follower.run?.isClosed !== false) return
-    const { manifest } = this
+    const { manifest, nodesKeptDown } = this.#run
+    const status = { runId: manifest.id, wantsNode: !this.#options.isClient, nodesKeptDown: [...nodesKeptDown] }
+    // Publishing calls this method again.
+    if (!deepEqual(status, this.#publishedStatus)) return this.#statuses.publish((this.#publishedStatus = status))
     const previous = this.#reported
     const state = JSON.stringify([this.nodes, this.otherParticipants, this.waitingPeers])
     this.#reported = { runId: manifest.id, state }
     if (previous?.runId !== manifest.id) {
-      this.#statuses.publish({ runId: manifest.id, wantsNode: !this.#options.isClient })
       this.#askForOwnNode()
       this.#emitter.emit('run', manifest)
       this.#opening?.resolve()
       this.#opening = null
     }
     if (previous?.state !== state) this.#emitter.emit('change', undefined)
-    if (!this.#options.isThrowaway) this.#reportConflicts(manifest)
+    this.#reportProblems(manifest)
   }
 
-  #reportConflicts(current: RunManifest): void {
-    for (const other of this.#follower.directory.manifests) {
+  #reportProblems(current: RunManifest): void {
+    const reportOnce = (key: string, emit: () => boolean) =>
+      !this.#reportedProblems.has(key) && emit() && this.#reportedProblems.add(key)
+    for (const { id, hasLostDisk } of this.nodes)
+      if (hasLostDisk) reportOnce(`${current.id} ${id}`, () => this.#warn(id, lostDiskReason))
+    for (const other of this.#options.isThrowaway ? [] : this.#follower.directory.manifests) {
       const isRelated = other.id === current.id || isRestartOf(current, other) || isRestartOf(other, current)
-      if (!isRelated && !this.#reportedConflicts.has(other.id) && this.#emitter.emit('conflict', other))
-        this.#reportedConflicts.add(other.id)
+      if (!isRelated) reportOnce(other.id, () => this.#emitter.emit('conflict', other))
     }
   }
 
-  #warn(subject: string, reason: string): void {
-    this.#emitter.emit('warning', { subject, reason: truncateText(reason, reasonBytesMax) })
+  #warn(subject: string, reason: string): boolean {
+    return this.#emitter.emit('warning', { subject, reason: truncateText(reason, reasonBytesMax) })
   }
 
   #stop(): void {

@@ -10,8 +10,17 @@ export const configSchema = textOf(16_384)
 /** Until the year 2200, so that a time in microseconds is a safe integer. */
 export const wallTimeMsMax = 7_258_118_400_000
 
-const manifestNode = record({ id: peer, peer, isBot: bool })
+const manifestNode = record({
+  id: peer,
+  peer,
+  isBot: bool,
+  /** Drawn by the peer and saved with its disks. If it now has another one, it has lost them (as in Kafka's KIP-853). */
+  diskId: uint,
+})
 export type ManifestNode = Infer<typeof manifestNode>
+
+/** A peer that offers to run nodes. */
+export type NodeHost = Pick<ManifestNode, 'peer' | 'diskId'>
 
 export const runManifest = record({
   id: runIdSchema,
@@ -50,18 +59,13 @@ export const nodesOn = ({ nodes }: RunManifest, host: PeerId): PeerId[] =>
   nodes.filter(({ peer }) => peer === host).map(({ id }) => id)
 
 /** Gives each participant one node, in order, and deals out the remaining nodes as bots. */
-export function assignNodes(ids: readonly PeerId[], participants: readonly PeerId[], fallback: PeerId): ManifestNode[] {
-  return ids.map((id, index) => ({
-    id,
-    peer: participants[index % participants.length] ?? fallback,
-    isBot: index >= participants.length,
-  }))
-}
+export const assignNodes = (ids: readonly PeerId[], hosts: readonly NodeHost[], fallback: NodeHost): ManifestNode[] =>
+  ids.map((id, index) => ({ id, ...(hosts[index % hosts.length] ?? fallback), isBot: index >= hosts.length }))
 
 /** Adds a latecomer's own node, or a bot with the given name. */
-export function withNode(manifest: RunManifest, peer: PeerId, bot: PeerId | null): RunManifest {
+export function withNode(manifest: RunManifest, host: NodeHost, bot: PeerId | null): RunManifest {
   const id = bot ?? memberIds(clusterNodesMax).find(id => hostOf(manifest, id) === undefined)!
-  return { ...manifest, nodes: [...manifest.nodes, { id, peer, isBot: bot !== null }] }
+  return { ...manifest, nodes: [...manifest.nodes, { id, ...host, isBot: bot !== null }] }
 }
 
 /** The only way a manifest can change is by gaining nodes at its end. */

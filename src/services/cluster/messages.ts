@@ -54,7 +54,7 @@ export const clusterRequest = variantOf({
   prepare: { config: configSchema, nodeCount: intBetween(1, clusterNodesMax), protocol: textOf(128), runId },
   time: {},
   /** Asks the manifest's author to add a node on the sender: its own, or a bot for a `join` fault. */
-  join: { runId, bot: nullable(peer) },
+  join: { runId, diskId: uint, bot: nullable(peer) },
   request: { runId, node: peer, bytes: bytesOf(messageBytesMax) },
   readLog: { runId, cursor: nullable(logCursor) },
   /** Too large for a message. The room splits and reassembles requests. */
@@ -64,7 +64,7 @@ export type ClusterRequest = Infer<typeof clusterRequest>
 
 export const clusterResponse = variantOf({
   ok: {},
-  prepared: { wantsNode: bool },
+  prepared: { wantsNode: bool, diskId: uint },
   time: { nowUs: intBetween(0, wallTimeMsMax * 1000) },
   outcome: {
     status: enumOf('answered', 'refused', 'unknown'),

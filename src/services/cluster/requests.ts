@@ -41,7 +41,7 @@ export function requestOutcome<V extends ProtocolSchema>(
 /** Handles a request from another peer. */
 export async function answerRequest(run: Run, node: PeerId, bytes: Uint8Array, signal: AbortSignal) {
   const { schema } = run.options.protocol
-  if (!run.environment.hosts.has(node)) throw new RequestError('refused', `this peer does not run ${node}`)
+  if (hostOf(run.manifest, node) !== run.options.self) throw new RequestError('refused', `this peer does not run ${node}`)
   let request: Request<any>
   try {
     request = decode(schemasOf(schema).request, bytes, 'request')
@@ -114,6 +114,7 @@ async function askHost<V extends ProtocolSchema>(run: Run<V>, node: PeerId, requ
   const { channel, protocol, self } = run.options
   const peer = hostOf(run.manifest, node)
   if (run.isClosed) return refused('the cluster is closed')
+  if (run.nodesKeptDown.has(node)) return refused(`${node} has lost its disk`)
   if (peer === undefined || peer === self) return refused(`${node} is not a member`)
   const bytes = encode(schemasOf(protocol.schema).request, request)
   if (bytes.length > messageBytesMax) return refused(`request: expected at most ${messageBytesMax} bytes`)

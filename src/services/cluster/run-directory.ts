@@ -13,12 +13,14 @@ import {
   isConsistent,
   isExtensionOf,
   isRestartOf,
+  type NodeHost,
   nodesOn,
   type RunManifest,
   runManifest,
 } from './manifest.ts'
 import type { ClusterChannel, ClusterRequest } from './messages.ts'
 import { ClusterError, type ClusterOptions, type ClusterRoom, type RunSettings } from './options.ts'
+import type { RunStore } from './saved-run.ts'
 
 /** Time for a manifest to reach every peer and its disk, so that all nodes can start at the same instant. */
 export const startDelayMs = 300
@@ -40,12 +42,14 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
   clock = new SynchronizedClock()
   readonly records
   readonly #options: RunDirectoryOptions<V, Node>
+  readonly #store: RunStore
   /** Runs whose protocol or configuration this peer does not support. */
   readonly #unsupported = new Set<string>()
   #prepared: { readonly runId: string; readonly clock: SynchronizedClock } | null = null
 
-  constructor(options: RunDirectoryOptions<V, Node>) {
+  constructor(options: RunDirectoryOptions<V, Node>, store: RunStore) {
     this.#options = options
+    this.#store = store
     this.records = options.room.records(`run ${options.name}`, runManifest)
   }
 
@@ -105,12 +109,14 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     return await clock.catch(() => new SynchronizedClock(Math.max(Date.now(), startMs)))
   }
 
-  /** Gets ready for a run that another peer is about to start. Throws if this peer cannot take part. */
-  async prepare(from: PeerId, { runId, config, nodeCount, protocol }: PrepareRequest): Promise<void> {
+  /** Gets ready for a run that another peer is about to start, and returns its disk ID. Throws if this peer cannot take part. */
+  async prepare(from: PeerId, { runId, config, nodeCount, protocol }: PrepareRequest): Promise<number> {
     if (!this.mayStart(from) || runId !== (this.#options.runId ?? runId))
       throw new RequestError('refused', 'this peer does not follow that run')
     this.#buildProtocol(config, nodeCount, protocol)
-    this.#prepared = { runId, clock: await this.#synchronizeWith(from) }
+    const [clock, diskId] = await Promise.all([this.#synchronizeWith(from), this.#store.reserve(runId)])
+    this.#prepared = { runId, clock }
+    return diskId
   }
 
   /** Gets the participants ready, and returns an unpublished manifest for those that were ready in time. */
@@ -121,9 +127,14 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     const { clock } = this
     const nodeCount = nodeIdsFor(settings, participants.length).length
     const protocol = this.#buildProtocol(config, nodeCount).name
-    const ready = await this.#gather(participants, { type: 'prepare', runId, config, nodeCount, protocol }, settings)
-    const hosts = [...new Set(participants)].filter(peer => (peer === room.self ? !isClient : ready.has(peer)))
-    const nodes = assignNodes(nodeIdsFor(settings, hosts.length), hosts, room.self)
+    const [ready, diskId] = await Promise.all([
+      this.#gather(participants, { type: 'prepare', runId, config, nodeCount, protocol }, settings),
+      this.#store.reserve(runId),
+    ])
+    const own = { peer: room.self, diskId }
+    const offers = isClient ? ready : [own, ...ready]
+    const hosts = [...new Set(participants)].flatMap(peer => offers.find(offer => offer.peer === peer) ?? [])
+    const nodes = assignNodes(nodeIdsFor(settings, hosts.length), hosts, own)
     this.#buildProtocol(config, nodes.length)
     this.#prepared = { runId, clock }
     return {
@@ -131,7 +142,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
       firstRunId: previous?.firstRunId ?? runId,
       generation: previous === null ? 0 : previous.generation + 1,
       author: room.self,
-      startMs: Math.floor(clock.nowUs / 1000) + (ready.size === 0 ? 0 : startDelayMs),
+      startMs: Math.floor(clock.nowUs / 1000) + (ready.length === 0 ? 0 : startDelayMs),
       protocol,
       config,
       acceptsJoins,
@@ -141,15 +152,15 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
   }
 
   /** Returns the peers that are ready and want a node. Named participants are retried: they may still be loading. */
-  async #gather(peers: readonly PeerId[], request: PrepareRequest, settings: RunSettings): Promise<Set<PeerId>> {
+  async #gather(peers: readonly PeerId[], request: PrepareRequest, settings: RunSettings): Promise<NodeHost[]> {
     const { room, channel } = this.#options
     const { readyTimeoutMs: timeoutMs = 5000, participants } = settings
-    const ready = new Set<PeerId>()
+    const ready: NodeHost[] = []
     let isOver = false
     const ask = async (peer: PeerId) => {
       while (!isOver) {
         const response = await channel.request(peer, request, { timeoutMs }).catch(() => null)
-        if (response?.type === 'prepared' && response.wantsNode) ready.add(peer)
+        if (response?.type === 'prepared' && response.wantsNode) ready.push({ peer, diskId: response.diskId })
         if (response !== null || participants === undefined) return
         await sleep(prepareRetryMs)
       }

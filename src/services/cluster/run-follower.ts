@@ -19,6 +19,7 @@ import {
   clusterNodesMax,
   hostOf,
   isPlausibleCounter,
+  type NodeHost,
   nodesOn,
   type RunManifest,
   runIdSchema,
@@ -61,7 +62,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
   constructor(options: RunFollowerOptions<V, Node>) {
     this.#options = options
     this.#store = new RunStore(options.store, options.name)
-    this.directory = new RunDirectory(options)
+    this.directory = new RunDirectory(options, this.#store)
     this.#conditions = options.room.records(`faults ${options.name}`, conditionsRecord)
     this.#unsubscribe = [
       this.directory.records.subscribe(() => void this.refresh()),
@@ -84,18 +85,19 @@ export class RunFollower<V extends ProtocolSchema, Node> {
   }
 
   /** Adds a node on the peer, if this peer is the run's author and the rules allow it. */
-  admit(peer: PeerId, bot: PeerId | null): Promise<void> {
+  admit(host: NodeHost, bot: PeerId | null): Promise<void> {
     return this.#enqueue(async () => {
       const { room, permissions } = this.#options
       if (this.run?.manifest.author !== room.self) return
       const { manifest } = this.run
+      const { peer } = host
       const isAllowed =
         bot === null
           ? manifest.acceptsJoins && nodesOn(manifest, peer).length === 0 && permissions?.mayJoin?.(peer) !== false
           : hostOf(manifest, bot) === undefined && permissions?.mayInject?.(peer, { type: 'join', node: bot }) !== false
       if (!isAllowed || manifest.nodes.length >= clusterNodesMax) return
       // Saved before it is published, so that the author cannot give the same node to somebody else after a reload.
-      await this.#extend(this.run, withNode(manifest, peer, bot))
+      await this.#extend(this.run, withNode(manifest, host, bot))
       void this.refresh()
     })
   }
@@ -134,7 +136,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     } catch (error) {
       return this.#options.warn('saved run', (error as Error).message)
     }
-    this.#start(saved.manifest, new SynchronizedClock(Date.now() + saved.clockOffsetMs), saved)
+    this.#start(saved.manifest, new SynchronizedClock(Date.now() + saved.clockOffsetMs), saved.diskId, saved)
   }
 
   async #switchTo(manifest: RunManifest): Promise<void> {
@@ -142,27 +144,27 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     const clock = await this.directory.clockOf(manifest)
     if (this.#isClosed) return
     this.run?.close() // before its disks are deleted
-    await this.#store.begin({ manifest, clockOffsetMs: clock.offsetMs })
+    const diskId = await this.#store.begin(manifest, clock.offsetMs)
     const waitMs = manifest.startMs - clock.nowUs / 1000
     if (waitMs > 0) await sleep(Math.min(waitMs, startDelayMs))
-    this.#start(manifest, clock)
+    this.#start(manifest, clock, diskId)
   }
 
-  #start(manifest: RunManifest, clock: SynchronizedClock, saved?: SavedRun): void {
+  #start(manifest: RunManifest, clock: SynchronizedClock, diskId: number, saved?: SavedRun): void {
     if (this.#isClosed) return
     const { room, channel, isInRoom, onEvent, warn } = this.#options
     const protocol = this.directory.protocolOf(manifest)
     const store = this.#store
     this.directory.clock = clock
     this.run = new Run(
-      { self: room.self, manifest, protocol, clock, channel, store, isInRoom, onEvent, warn },
+      { self: room.self, manifest, protocol, clock, channel, store, diskId, isInRoom, onEvent, warn },
       saved?.disks ?? new Map(),
     )
     this.#update(this.run, manifest, saved?.conditions)
   }
 
   async #extend(run: Run<V, Node>, manifest: RunManifest): Promise<void> {
-    await this.#store.update({ manifest, clockOffsetMs: run.options.clock.offsetMs })
+    await this.#store.update(manifest)
     this.#update(run, manifest)
   }
 

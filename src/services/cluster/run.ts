@@ -24,7 +24,7 @@ import type { ClusterChannel, NodeMessage } from './messages.ts'
 import type { Warn } from './options.ts'
 import { Outbox } from './outbox.ts'
 import { EventLog } from './recording/event-log.ts'
-import { checkpointOf, encodeConditions, encodeEvent } from './recording/log-entry.ts'
+import { checkpointOf, encodeConditions, encodeEvent, faultEvent } from './recording/log-entry.ts'
 import type { RunStore, SavedRun } from './saved-run.ts'
 
 export interface RunOptions<V extends ProtocolSchema, Node> {
@@ -34,6 +34,7 @@ export interface RunOptions<V extends ProtocolSchema, Node> {
   readonly clock: SynchronizedClock
   readonly channel: ClusterChannel
   readonly store: RunStore
+  readonly diskId: number
   readonly isInRoom: (peer: PeerId) => boolean
   readonly onEvent: (event: TraceEvent<V>) => void
   readonly warn: Warn
@@ -52,6 +53,8 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
   readonly #outboxes = new Map<PeerId, Outbox>()
   /** What the nodes saved before a reload, until they have started from it. */
   readonly #unreadDisks: Map<PeerId, Uint8Array | null>
+  /** Nodes whose disk is lost or unreadable. With an empty one, they would break the promises that they have made. */
+  readonly nodesKeptDown = new Set<PeerId>()
 
   constructor(options: RunOptions<V, Node>, disks: SavedRun['disks']) {
     this.#unreadDisks = new Map(disks)
@@ -101,7 +104,7 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     for (const node of ownNodes) if (!members.includes(node)) environment.removeNode(node)
     if (members.join() !== formerMembers.join()) environment.sendPeersToNodes(null)
     for (const node of ownNodes) {
-      if (this.members.indexOf(node) < 0 || environment.hosts.has(node)) continue
+      if (this.members.indexOf(node) < 0 || environment.hosts.has(node) || this.nodesKeptDown.has(node)) continue
       // As in the simulator, a node that left comes back as a new machine.
       if (formerlyRemoved.includes(node))
         this.#saveDisk(node, undefined)?.catch(error => options.warn(node, error.message))
@@ -133,16 +136,15 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
     if (this.isClosed) return
     this.isClosed = true
     const { environment, options, manifest } = this
-    for (const [node, { isUp }] of environment.hosts)
-      if (isUp)
-        environment.recordTraceEvent({ type: 'fault', fault: { type: 'crash', node, disk: 'synced' }, cause: null })
+    for (const [node, { isUp }] of environment.hosts) if (isUp) environment.recordTraceEvent(crashOf(node))
     environment.close()
     for (const [reader, batch] of this.log.close())
       options.channel.send(reader, { type: 'lastEntries', runId: manifest.id, ...batch }).catch(() => {})
   }
 
   #startNode(node: PeerId): void {
-    const { protocol, warn } = this.options
+    const { protocol, diskId, warn } = this.options
+    if (this.manifest.nodes.find(({ id }) => id === node)!.diskId !== diskId) return this.#keepDown(node)
     const disk = this.#unreadDisks.get(node) ?? null
     try {
       const durable = disk === null ? undefined : decodeOwnDisk(schemasOf(protocol.schema).durable, disk, 'disk')
@@ -150,9 +152,14 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
       this.environment.startNode(node, durable, null)
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error
-      // Starting with an empty disk would break the promises that the node has made.
       warn(node, `its disk is unreadable, so it stays down: ${error.message}`)
+      this.#keepDown(node)
     }
+  }
+
+  #keepDown(node: PeerId): void {
+    this.nodesKeptDown.add(node)
+    this.environment.recordTraceEvent(crashOf(node))
   }
 
   #saveDisk(node: PeerId, durable: Durable<V> | undefined): Promise<void> | null {
@@ -199,7 +206,10 @@ export class Run<V extends ProtocolSchema = any, Node = any> {
         byzantineActions: host.byzantineActions,
       }),
     )
+    events.push(...[...this.nodesKeptDown].map(crashOf))
     const atMs = this.nowMs
     return [this.#conditionsEntry(), ...events.map(event => encodeEvent({ ...event, index: 0, atMs } as TraceEvent))]
   }
 }
+
+const crashOf = (node: PeerId) => faultEvent({ type: 'crash', node, disk: 'synced' })

@@ -161,7 +161,7 @@ export class FileSharing {
       store,
       isConnected: peer => this.#links.has(peer),
       request: async (to, number, signal) =>
-        await this.#links.get(to)!.run(signal, () => this.#channel.request(to, { root, size, number }, requestOptions)),
+        await this.#links.get(to)!.run(() => this.#channel.request(to, { root, size, number }, requestOptions), signal),
       announce: (to, pieces) => void this.#channel.send(to, { type: 'have', root, size, bitfield: bitfieldOf(pieces) }),
       completed: () => this.#advertise(file.file.readers),
       changed: () => this.#report(),

@@ -25,7 +25,7 @@ it('a member cannot restart the run, add nodes to it, or show a newcomer another
   const { ann, bob, eve, options } = await start()
   const { manifest } = ann.cluster
   await expect(bob.cluster.restart()).rejects.toThrow('permission')
-  const nodes = [...manifest.nodes, { id: peerId('n3'), peer: eve.room.self, isBot: false }]
+  const nodes = [...manifest.nodes, { id: peerId('n3'), peer: eve.room.self, isBot: false, diskId: 0 }]
   eve.room.records('run test', runManifest).publish({ ...manifest, nodes })
   await vi.advanceTimersByTimeAsync(3000)
   await settle(eve.cluster.restart())

@@ -39,9 +39,8 @@ export function memoryClusterStore(): ClusterStore {
 }
 
 /** `scope` identifies the room and the peer. Falls back to memory if the browser denies access to IndexedDB. */
-export function browserClusterStore(scope: string, kind: StoredClusterKind = 'cluster'): ClusterStore {
+export function browserClusterStore(scope: string, kind: StoredClusterKind = 'cluster', memory = memoryClusterStore()): ClusterStore {
   const opening = openDatabase()
-  const memory = memoryClusterStore()
   return {
     async load(name) {
       const database = await opening

@@ -252,6 +252,67 @@ describe('a peer that leaves', () => {
     const { cluster } = await settle(pages.open('ann', { ...options, store: ann.store }))
     cluster.injectFault({ type: 'cut', from: n2, to: n3 })
     expect([cluster.node(n1), cluster.node(n2)?.total]).toEqual([undefined, 0])
+    expect(cluster.nodes.map(({ hasLostDisk }) => hasLostDisk)).toEqual([true, false, false])
+  })
+
+  it('keeps its node down if its disk is gone, and every peer learns why', async () => {
+    const [ann, bob, cyd] = await start('ann bob cyd')
+    await keep(ann, n2, 5)
+    await settle(bob.room.leave())
+    const evicted = await settle(pages.open('bob', options))
+    const recording = ann.cluster.record()
+    await wait(2000)
+    for (const page of [ann, evicted]) {
+      expect(page.cluster.nodes[1]).toMatchObject({ hasLostDisk: true, isReachable: false })
+      expect(page.warnings).toEqual([expect.stringMatching(/^n2: its disk was evicted/)])
+      expect(await keep(page, n2, 1)).toEqual({ type: 'refused', reason: 'n2 has lost its disk' })
+    }
+    expect(recording.events).toContainEqual(expect.objectContaining({ fault: { type: 'crash', node: n2, disk: 'synced' } }))
+
+    await settle(evicted.room.leave())
+    const reloaded = await settle(pages.open('bob', { ...options, store: evicted.store }))
+    await cyd.cluster.close()
+    await wait(1000)
+    expect([reloaded.cluster.node(n2), ann.cluster.hasQuorum]).toEqual([undefined, false])
+    await settle(ann.cluster.restart())
+    await wait(100)
+    expect(await keep(ann, n2, 1)).toEqual(answered(1))
+  })
+
+  it('does not take its old node for a new one if it loses its disk and then finds an outdated manifest', async () => {
+    const [ann, bob] = await start('ann bob', { nodes: 2, acceptsJoins: true })
+    await settle(bob.room.leave())
+    await settle(pages.open('cyd', options))
+    await wait(1000)
+    await keep(ann, n3, 5)
+    await settle(pages.close())
+    await settle(pages.open('bob', { ...options, store: bob.store }))
+    const { cluster } = await settle(pages.open('cyd', options))
+    expect(cluster.members).toEqual([n1, n2])
+    await settle(pages.open('ann', { ...options, store: ann.store }))
+    await wait(2000)
+    expect([cluster.ownNode, cluster.node(n3)]).toEqual([n3, undefined])
+  })
+
+  it('starts its node if it reloads between getting ready and receiving the manifest', async () => {
+    const store = memoryClusterStore()
+    const room = pages.join('bob')
+    joinCluster(room, { ...options, store }).catch(() => {})
+    const opening = pages.open('ann', { ...options, participants: ['ann', 'bob', 'cyd'].map(peerId) }, createCluster)
+    await wait(2000)
+    await settle(room.leave())
+    const ann = await settle(opening)
+    await settle(pages.open('bob', { ...options, store }))
+    await wait(100)
+    expect([nodePlacementOf(ann), await keep(ann, n2, 1)]).toEqual(['n1@ann n2@bob n3@ann(bot)', answered(1)])
+  })
+
+  it('keeps its disks in a room without storage when it closes the cluster and joins again', async () => {
+    const room = pages.join('ann')
+    const first = await settle(createCluster(room, options))
+    await settle(first.request(n1, { type: 'keep', amount: 4 }))
+    await first.close()
+    expect((await settle(joinCluster(room, options))).node(n1)!.total).toBe(4)
   })
 
   it('does not leave a closed cluster in the memory of its room', async () => {

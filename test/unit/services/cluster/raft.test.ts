@@ -28,6 +28,20 @@ it('a peer that connects slowly waits for the cluster, so no acknowledged write 
   expect(await settle(get(ann.cluster, 'seat 1'))).toBe('zed')
 })
 
+it('a node whose disk was evicted does not help elect a leader that lacks an acknowledged write', async () => {
+  const [ann, bob, cyd] = await settle(pages.start(['ann', 'bob', 'cyd'], { protocol }))
+  pages.cut('cyd')
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(await settle(put(ann!.cluster, 'seat', 'ann'))).toBe(true)
+  await settle(bob!.room.leave())
+  pages.cut('ann')
+  await settle(pages.open('bob', { protocol }))
+  await vi.advanceTimersByTimeAsync(10_000)
+  pages.cut()
+  await vi.advanceTimersByTimeAsync(15_000)
+  expect(await settle(get(cyd!.cluster, 'seat'))).toBe('ann')
+})
+
 const windowEvents = 10_000
 
 it.runIf(isEndurance)(
