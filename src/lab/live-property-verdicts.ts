@@ -2,6 +2,7 @@
 // before it and the run stayed within the protocol's fault model. Otherwise the verdict is unknown, and says why.
 
 import {
+  memoryLimitReason,
   monitorProperties,
   type PropertyMonitor,
   type PropertyReport,
@@ -18,6 +19,8 @@ import { PropertyVerdicts, type PropertyVerdictsOptions } from './property-verdi
 export const gapReason = 'earlier events are missing from the recording, or late'
 /** Merging shifts an event's time by up to a second, because clocks differ. */
 const shiftMsMax = 1000
+/** Some properties, such as linearizability, remember the whole run. This limit applies once the window slides. */
+const propertyMemoryBytesMax = 2 * 2 ** 20
 
 /** A property failed, but only after the run had left the protocol's fault model. */
 interface OutsideFaultModel extends Unknown {
@@ -60,6 +63,7 @@ export class LivePropertyVerdicts extends PropertyVerdicts {
   /** The window's events were renumbered: each index is now lower by `count`. */
   slide(count: number): void {
     this.#offset += count
+    this.limitMemory(propertyMemoryBytesMax)
   }
 
   override observe(event: TraceEvent): void {
@@ -104,7 +108,13 @@ export class LivePropertyVerdicts extends PropertyVerdicts {
 
 /** The IDs of the properties that would be reported as violated if the recording had no gap. */
 export const propertiesUndecidedAfterGap = (reports: readonly PropertyReport[]): string[] =>
-  reports.filter(({ verdict }) => verdict.type === 'unknown' && verdict.reason === gapReason).map(({ id }) => id)
+  undecidedBecause(gapReason, reports)
+
+export const propertiesOverMemoryLimit = (reports: readonly PropertyReport[]): string[] =>
+  undecidedBecause(memoryLimitReason, reports.filter(({ type }) => type !== 'reachability'))
+
+const undecidedBecause = (reason: string, reports: readonly PropertyReport[]): string[] =>
+  reports.filter(({ verdict }) => verdict.type === 'unknown' && verdict.reason === reason).map(({ id }) => id)
 
 export const violationsOutsideFaultModel = (
   reports: readonly PropertyReport[],

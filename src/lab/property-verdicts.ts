@@ -59,6 +59,10 @@ export class PropertyVerdicts {
     if (event.type !== 'fault') this.observe(event)
   }
 
+  protected limitMemory(bytesMax: number): void {
+    this.#monitor.limitMemory(bytesMax)
+  }
+
   /** The verdicts known at this position. */
   reportsAt(position: number): readonly PropertyReport[] {
     return this.reportsBefore(position, this.isFinalAt(position))

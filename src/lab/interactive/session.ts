@@ -1,6 +1,7 @@
 // Lab session: the current position in a run and the tree of its branches, with step, play, rewind and manual actions.
 
 import type { PropertyReport } from '../../engine/checkers/properties/property-monitor.ts'
+import { propertiesOverMemoryLimit } from '../live-property-verdicts.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { PendingEvent } from '../../engine/simulator/pending-events.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
@@ -100,7 +101,9 @@ export class LabSession {
 
   /** Whether it is known already what must be true in the end. */
   get arePropertiesDecided(): boolean {
-    return this.propertyReports.every(({ type, verdict }) => type !== 'liveness' || verdict.type !== 'unknown')
+    const reports = this.propertyReports
+    const isLivenessDecided = reports.every(({ type, verdict }) => type !== 'liveness' || verdict.type !== 'unknown')
+    return isLivenessDecided && propertiesOverMemoryLimit(reports).length === 0
   }
 
   /** The node at the current position. Read-only, and valid until the next call. */

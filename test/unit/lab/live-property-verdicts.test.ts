@@ -185,6 +185,20 @@ it('catches a Raft mutant after a gap, because Election Safety tolerates gaps', 
 })
 
 describe('when the window slides', () => {
+  it('gives up on a property whose memory keeps growing, but keeps a violation that it has found', async () => {
+    const { cluster } = await settled(open('ann'))
+    const hoardingUntil = (countMax: number) =>
+      labWith(memory => (memory.events ??= []).push('x'.repeat(50_000)) < countMax || 'it is violated')
+    const runs = [lab, hoardingUntil(Infinity), hoardingUntil(50)].map(lab =>
+      follow(cluster, { lab, recording: cluster.record({ windowEvents: 60 }) }),
+    )
+    await keep(cluster)
+    expect(runs.map(verdictOf)).toEqual(['holds', 'holds', 'holds'])
+    for (let count = 0; count < 40; count++) await keep(cluster)
+    expect(runs.map(verdictOf)).toEqual(['holds', 'unknown', 'broken'])
+    expect(runs.map(run => new LabSession(run).arePropertiesDecided)).toEqual([true, false, true])
+  })
+
   it('monitors keep what they have seen, and a session stays at its event', async () => {
     const { cluster } = await settled(open('ann'))
     let slideCount = 0

@@ -4,7 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
-import { propertiesUndecidedAfterGap, violationsOutsideFaultModel } from '../../../lab/live-property-verdicts.ts'
+import { propertiesOverMemoryLimit, propertiesUndecidedAfterGap, violationsOutsideFaultModel } from '../../../lab/live-property-verdicts.ts'
 import { momentsOf, violationsOf } from '../../../lab/player-moments.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'
@@ -60,6 +60,10 @@ export function renderUndecidedProperties(
       reason: t(
         'This page joined late or a device was away, so earlier steps are missing from the recording. Restart the run to check this property again.',
       ),
+    })),
+    ...propertiesOverMemoryLimit(propertyReports).map(id => ({
+      id,
+      reason: t('This property needs more history than this page can keep. Restart the run to check it again.'),
     })),
     ...(brokenPropertyCount === 0 ? propertiesFailingAtEnd(run, position) : []).map(id => ({
       id,

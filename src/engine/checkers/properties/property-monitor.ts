@@ -1,5 +1,6 @@
 // Checks the properties of a protocol while a cluster runs, and keeps a verdict for each.
 
+import { estimatedBytes } from '../../core/estimated-bytes.ts'
 import type { PeerId } from '../../core/ids.ts'
 import type { ProtocolSchema } from '../../core/protocol.ts'
 import { deepClone } from '../../core/state-value.ts'
@@ -28,10 +29,12 @@ export interface PropertyReport {
 
 interface MonitoredProperty<V extends ProtocolSchema, Node> {
   readonly property: Property<V, Node>
-  readonly memory: unknown
+  memory: unknown
   /** Null while it may still change. */
   verdict: PropertyVerdict | null
 }
+
+export const memoryLimitReason = 'the run is too long to check this property'
 
 export const monitorProperties = (
   ...parameters: ConstructorParameters<typeof PropertyMonitor<any, any>>
@@ -89,6 +92,20 @@ export class PropertyMonitor<V extends ProtocolSchema, Node> {
     return unknown(error.message)
   }
 
+  /**
+   * For runs without an end. Gives up on each property that remembers more than `bytesMax`, which makes its verdict unknown.
+   * What it shares with the nodes' current states does not count.
+   */
+  limitMemory(bytesMax: number): void {
+    const counted = new Set<object>()
+    for (const member of this.#cluster.members) estimatedBytes(this.#cluster.node(member), counted)
+    for (const monitored of this.#properties) {
+      if (monitored.verdict === null && estimatedBytes(monitored.memory, counted) > bytesMax)
+        monitored.verdict = unknown(memoryLimitReason)
+      if (monitored.verdict !== null) monitored.memory = null
+    }
+  }
+
   /** The first violated property in the list, as far as the run shows it by now. */
   get firstBrokenProperty(): PropertyReport | null {
     const found = this.#properties.find(({ verdict }) => verdict?.type === 'broken')
@@ -98,8 +115,8 @@ export class PropertyMonitor<V extends ProtocolSchema, Node> {
   /** Whether a liveness property would be broken if the run ended now. */
   get isUnfinished(): boolean {
     return this.#properties.some(
-      ({ property, memory }) =>
-        property.type === 'liveness' && resultOf(this.#atEnd(property, memory)).type === 'broken',
+      ({ property, memory, verdict }) =>
+        property.type === 'liveness' && verdict === null && resultOf(this.#atEnd(property, memory)).type === 'broken',
     )
   }
 

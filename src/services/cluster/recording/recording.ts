@@ -9,6 +9,7 @@ import type { TraceEvent } from '../../../engine/trace/event.ts'
 import { TraceEventListeners } from '../../../engine/trace/event-listeners.ts'
 import { EventEmitter } from '../../../network/async/event-emitter.ts'
 import { sleep } from '../../../network/async/sleep.ts'
+import { timeSliceMs } from '../../../network/limits/time-slice.ts'
 import type { LogBatch } from '../messages.ts'
 import type { Run } from '../run.ts'
 import { LogReader } from './log-reader.ts'
@@ -22,8 +23,7 @@ const patienceMs = { reachable: 5000, unreachable: 2000 }
 const causeTimeoutMs = 3000
 /** Fetching from a peer pauses while this much of its log waits to be merged. */
 const queuedBytesMax = 2 ** 20
-/** The merge yields after this long, to keep the page responsive. */
-const mergeSliceMs = 20
+export const defaultWindowEvents = 50_000
 
 export interface RecordingOptions {
   /** How many events to keep. When the window is full, the older half is dropped. Default: 50,000. */
@@ -49,7 +49,7 @@ export class Recording<V extends ProtocolSchema = any, Node = any> implements Cl
   #isStopped = false
 
   /** @internal */
-  constructor(run: Run<V, Node>, isReachable: (peer: PeerId) => boolean, { windowEvents = 50_000 }: RecordingOptions) {
+  constructor(run: Run<V, Node>, isReachable: (peer: PeerId) => boolean, { windowEvents = defaultWindowEvents }: RecordingOptions) {
     this.#run = run
     this.#isReachable = isReachable
     this.#startedMs = this.#lastEntryMs = run.nowMs
@@ -172,7 +172,7 @@ export class Recording<V extends ProtocolSchema = any, Node = any> implements Cl
   /** Merges the entries that are ready. Returns false if it ran out of time first. */
   #merge(): boolean {
     const { nowMs } = this
-    const untilMs = performance.now() + mergeSliceMs
+    const untilMs = performance.now() + timeSliceMs
     const readers = [...this.#readers.values()]
     const awaited = readers.filter(reader => this.#checkLiveness(reader, nowMs))
     for (let next = nextReader(readers, awaited, nowMs); next; next = nextReader(readers, awaited, nowMs)) {

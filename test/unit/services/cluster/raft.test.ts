@@ -1,7 +1,9 @@
 // Live Raft as an application would use it: with a peer that connects slowly, and for a long time.
 
 import { expect, it, vi } from 'vitest'
+import { propertiesOverMemoryLimit } from '../../../../src/lab/live-property-verdicts.ts'
 import { createCluster } from '../../../../src/services/cluster/open-cluster.ts'
+import { defaultWindowEvents } from '../../../../src/services/cluster/recording/recording.ts'
 import { usedHeapBytes } from '../../../support/collect-garbage.ts'
 import { isEndurance } from '../../../support/endurance.ts'
 import { advanceTimeUntil, advanceTimeUntilSettled as settle } from '../../network/simulated-time.ts'
@@ -42,25 +44,25 @@ it('a node whose disk was evicted does not help elect a leader that lacks an ack
   expect(await settle(get(cyd!.cluster, 'seat'))).toBe('ann')
 })
 
-const windowEvents = 10_000
-
 it.runIf(isEndurance)(
   'outlasts three recording windows with flat memory, and a newcomer is then up to date within 2 s',
   {
     tags: ['extended'],
-    timeout: 600_000,
+    timeout: 1_800_000,
   },
   async () => {
     const [ann, bob] = await settle(pages.start(['ann', 'bob', 'cyd'], { protocol }))
-    const recording = ann!.cluster.record({ windowEvents })
+    const recording = ann!.cluster.record()
     const run = check(ann!.cluster, recording)
     bob!.cluster.startLoad(workload)
     const heapBytes: number[] = []
     recording.on('slide', () => heapBytes.push(usedHeapBytes()))
-    await advanceTimeUntil(() => recording.offset > 5 * windowEvents)
-    // The window slides by half. The first two windows are a warm-up, in which the peers' own logs fill up.
+    await advanceTimeUntil(() => recording.offset > 5 * defaultWindowEvents)
+    // The window slides by half. The first two windows are a warm-up, in which the peers' own logs and the monitors fill up.
     const growthBytes = heapBytes.at(-1)! - heapBytes.at(-7)!
+    console.log(`Heap after each slide, in MiB: ${heapBytes.map(bytes => (bytes / 2 ** 20).toFixed(1)).join(' ')}`)
     expect(growthBytes).toBeLessThan(2 * 2 ** 20)
+    expect(propertiesOverMemoryLimit(run.propertyVerdicts.reportsAt(run.history.length))).toEqual(['linearizability'])
     expect([violatedSafetyOf(run), recording.firstGapIndex, ann!.warnings]).toEqual([[], null, []])
 
     expect(await settle(put(bob!.cluster, 'seat', 'bob'))).toBe(true)
