@@ -22,7 +22,8 @@ import {
 } from '../../engine/core/schema.ts'
 import { fromBase64Url, toBase64Url } from '../encoding/base64url.ts'
 import { encodeWithSchema } from '../encoding/schema-codec.ts'
-import { peerIdOfKey } from '../identity/ed25519-key-pair.ts'
+import { isSignedBy, peerIdOfKey } from '../identity/ed25519-key-pair.ts'
+import { signedFormat } from '../identity/signed-format.ts'
 import { isValidSessionDescription, sessionDescription } from '../webrtc/compact-sdp.ts'
 import { InvitationError } from './invitation-error.ts'
 
@@ -57,15 +58,10 @@ const invitationOrAnswer = variantOf({
 })
 
 /** The signed content. An answer is bound to one invitation and its sender. */
-const signedInvitationStatement = record({
-  purpose: textOf(32),
-  from: peer,
-  to: nullable(peer),
-  session: uint,
-  room,
-  expiresAtS: uint,
-  endpoint: connectionEndpoint,
-})
+const encodeStatement = signedFormat(
+  'invitation',
+  record({ from: peer, to: nullable(peer), session: uint, room, expiresAtS: uint, endpoint: connectionEndpoint }),
+)
 
 /** What both sides of an invitation know. */
 export interface InvitationTerms {
@@ -94,7 +90,7 @@ export async function encodeInvitation(
   terms: InvitationTerms,
   endpoint: ConnectionEndpoint,
 ): Promise<string> {
-  const signature = await privateKey.sign(encodeStatement(peerIdOfKey(privateKey), null, terms, endpoint))
+  const signature = await privateKey.sign(encodeStatement({ from: peerIdOfKey(privateKey), to: null, ...terms, endpoint }))
   return toInvitationText({ type: 'invitation', key: privateKey.publicKey.raw, ...terms, ...endpoint, signature })
 }
 
@@ -103,7 +99,8 @@ export async function encodeInvitationAnswer(
   to: Invitation,
   endpoint: ConnectionEndpoint,
 ): Promise<string> {
-  const signature = await privateKey.sign(encodeStatement(peerIdOfKey(privateKey), to.from, to.terms, endpoint))
+  const from = peerIdOfKey(privateKey)
+  const signature = await privateKey.sign(encodeStatement({ from, to: to.from, ...to.terms, endpoint }))
   const { session } = to.terms
   return toInvitationText({ type: 'answer', key: privateKey.publicKey.raw, session, ...endpoint, signature })
 }
@@ -122,15 +119,9 @@ export async function decodeInvitationOrAnswer(text: string): Promise<Invitation
     !endpoint.candidates.every(isAddressComplete)
   )
     throw new InvitationError('garbled', `${message.type}: malformed key, description or candidate`)
-  const publicKey = publicKeyFromRaw(key)
-  const from = peerId(peerIdFromPublicKey(publicKey).toString())
-  const isSignedFor = async (to: PeerId | null, terms: InvitationTerms) => {
-    try {
-      return await publicKey.verify(encodeStatement(from, to, terms, endpoint), signature)
-    } catch {
-      return false // The public key is invalid.
-    }
-  }
+  const from = peerId(peerIdFromPublicKey(publicKeyFromRaw(key)).toString())
+  const isSignedFor = (to: PeerId | null, terms: InvitationTerms) =>
+    isSignedBy(from, encodeStatement({ from, to, ...terms, endpoint }), signature)
   if (message.type === 'answer') return { from, session, endpoint, isSignedFor }
   const terms = { session, room: message.room, expiresAtS: message.expiresAtS }
   if (!(await isSignedFor(null, terms))) throw new InvitationError('forged', `invitation: it is not signed by ${from}`)
@@ -159,14 +150,6 @@ function parseInvitationText(text: string): Infer<typeof invitationOrAnswer> {
     throw error instanceof MalformedError ? new InvitationError('garbled', 'invitation: malformed text') : error
   }
 }
-
-const encodeStatement = (
-  from: PeerId,
-  to: PeerId | null,
-  terms: InvitationTerms,
-  endpoint: ConnectionEndpoint,
-): Uint8Array =>
-  encodeWithSchema(signedInvitationStatement, { purpose: 'tabswarm invitation 1', from, to, ...terms, endpoint })
 
 const isAddressComplete = ({ kind, address }: CompactIceCandidate): boolean =>
   address.length === (kind === 'v4' ? 4 : 16)

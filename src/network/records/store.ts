@@ -5,7 +5,7 @@ import { toHex } from '../../engine/core/bytes.ts'
 import { type PeerId, peerId } from '../../engine/core/ids.ts'
 import { bytesOf, type Infer, peer, record, text, textOf, uint } from '../../engine/core/schema.ts'
 import { EventEmitter } from '../async/event-emitter.ts'
-import { encodeWithSchema } from '../encoding/schema-codec.ts'
+import { signedFormat } from '../identity/signed-format.ts'
 import { nameBytesMax } from '../messaging/messages.ts'
 
 export const recordBytesMax = 200_000
@@ -34,7 +34,7 @@ export const signedRecord = record({
 })
 export type SignedRecord = Infer<typeof signedRecord>
 
-const statement = record({ purpose: text, room: text, header: recordHeader })
+const encodeStatement = signedFormat('record', record({ room: text, header: recordHeader }))
 
 export interface RecordSigner {
   sign(statement: Uint8Array): Uint8Array | Promise<Uint8Array>
@@ -171,7 +171,7 @@ export class RecordStore {
   }
 
   #statementOf(header: RecordHeader): Uint8Array {
-    return encodeWithSchema(statement, { purpose: 'tabswarm record 1', room: this.#options.roomId, header })
+    return encodeStatement({ room: this.#options.roomId, header })
   }
 }
 

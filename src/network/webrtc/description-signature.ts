@@ -1,10 +1,9 @@
 // The signature on a session description, which authenticates a WebRTC connection.
 
-import type { PeerId } from '../../engine/core/ids.ts'
-import { enumOf, peer, record, textOf, uint } from '../../engine/core/schema.ts'
-import { encodeWithSchema } from '../encoding/schema-codec.ts'
+import { enumOf, type Infer, peer, record, uint } from '../../engine/core/schema.ts'
 import { isSignedBy } from '../identity/ed25519-key-pair.ts'
-import { type SessionDescription, sessionDescription } from './compact-sdp.ts'
+import { signedFormat } from '../identity/signed-format.ts'
+import { sessionDescription } from './compact-sdp.ts'
 
 /**
  * DTLS proves that the remote side holds the certificate with this fingerprint, and the signature binds the certificate
@@ -12,24 +11,15 @@ import { type SessionDescription, sessionDescription } from './compact-sdp.ts'
  * useless without the certificate's private key.
  */
 const signedStatement = record({
-  purpose: textOf(32),
   role: enumOf('offer', 'answer'),
   from: peer,
   to: peer,
   session: uint,
   description: sessionDescription,
 })
+export type SignedStatement = Infer<typeof signedStatement>
 
-export interface SignedStatement {
-  readonly role: 'offer' | 'answer'
-  readonly from: PeerId
-  readonly to: PeerId
-  readonly session: number
-  readonly description: SessionDescription
-}
-
-export const encodeSignedStatement = (statement: SignedStatement): Uint8Array =>
-  encodeWithSchema(signedStatement, { purpose: 'tabswarm direct connection 1', ...statement })
+export const encodeSignedStatement = signedFormat('direct connection', signedStatement)
 
 export const isSignatureValid = (statement: SignedStatement, signature: Uint8Array): Promise<boolean> =>
   isSignedBy(statement.from, encodeSignedStatement(statement), signature)

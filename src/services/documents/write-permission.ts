@@ -12,7 +12,11 @@ import {
 import { sha256 } from '../../algorithms/crypto/hash.ts'
 import { concatBytes, fromHex, toHex, utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { bytesOf, peer, record } from '../../engine/core/schema.ts'
+import { signedFormat } from '../../network/identity/signed-format.ts'
 import { documentIdBytes, type WriterProof } from './network/messages.ts'
+
+const peerProofMessage = signedFormat('writer proof', record({ document: bytesOf(documentIdBytes), peer }))
 
 /** A writer's secret key and its grant, in hexadecimal. An owner needs no grant. */
 export interface WritePermit {
@@ -83,7 +87,7 @@ export function createWriterProof(
       grant === undefined
         ? sign({ secretKey, message: grantMessage(document, writer) })
         : bytesFromHex('permit.grant', grant, signatureBytes),
-    proof: sign({ secretKey, message: peerProofMessage(document, peer) }),
+    proof: sign({ secretKey, message: peerProofMessage({ document, peer }) }),
   }
   if (mayWrite(identity, peer, writerProof)) return writerProof
   throw new PermissionError('permit.grant: expected one that the owner signed for this key and this document')
@@ -97,15 +101,13 @@ export function mayWrite({ name, owner }: DocumentIdentity, peer: PeerId, writer
   const { writer, grant, proof } = writerProof
   return (
     verifySignature({ publicKey: fromHex(owner), message: grantMessage(document, writer), signature: grant }) &&
-    verifySignature({ publicKey: writer, message: peerProofMessage(document, peer), signature: proof })
+    verifySignature({ publicKey: writer, message: peerProofMessage({ document, peer }), signature: proof })
   )
 }
 
+/** Users save their grants, so these bytes cannot change. */
 const grantMessage = (document: Uint8Array, writer: Uint8Array): Uint8Array =>
   concatBytes(utf8Encode('tabswarm writer 1 '), document, writer)
-
-const peerProofMessage = (document: Uint8Array, peer: PeerId): Uint8Array =>
-  concatBytes(utf8Encode('tabswarm peer 1 '), document, utf8Encode(peer))
 
 function bytesFromHex(field: string, hex: string, bytes: number): Uint8Array {
   if (hex.length === 2 * bytes && /^[0-9a-f]*$/.test(hex)) return fromHex(hex)

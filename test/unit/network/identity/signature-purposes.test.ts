@@ -4,9 +4,10 @@ import { expect, it, vi } from 'vitest'
 import { ByteReader } from '../../../../src/engine/core/byte-reader-writer.ts'
 import { text } from '../../../../src/engine/core/schema.ts'
 import { SeededRandom } from '../../../../src/engine/core/seeded-random.ts'
-import { generateKeyPair, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
+import { generateKeyPair, isSignedBy, peerIdOfKey } from '../../../../src/network/identity/ed25519-key-pair.ts'
 import { encodeInvitation } from '../../../../src/network/invitations/text-format.ts'
 import { signPage } from '../../../../src/network/nostr/page-signature.ts'
+import { RecordStore } from '../../../../src/network/records/store.ts'
 import { sessionDescription } from '../../../../src/network/webrtc/compact-sdp.ts'
 import { encodeSignedStatement } from '../../../../src/network/webrtc/description-signature.ts'
 
@@ -18,7 +19,10 @@ it('the signed bytes begin with their purpose', async () => {
   await signPage({ rendezvousId: '', publicKey: '' }, key)
   await encodeInvitation(key, { session: 1, room: '', expiresAtS: 0 }, { description, candidates: [] })
   await key.sign(encodeSignedStatement({ role: 'offer', from: self, to: self, session: 1, description }))
+  const store = new RecordStore({ self, roomId: 'room', signer: { sign: bytes => key.sign(bytes), verify: isSignedBy } })
+  store.publish({ author: self, topic: 'topic' }, Uint8Array.of(), 1)
+  await store.sign(store.all()[0]!)
 
   const purposes = sign.mock.calls.map(([bytes]) => text.read(new ByteReader(bytes.subarray(), 'statement')))
-  expect(purposes).toEqual(['tabswarm nostr page 1', 'tabswarm invitation 1', 'tabswarm direct connection 1'])
+  expect(purposes).toEqual(['tabswarm nostr page 1', 'tabswarm invitation 1', 'tabswarm direct connection 1', 'tabswarm record 1'])
 })
