@@ -6,7 +6,7 @@ import type { Model } from '../../engine/checkers/models/model.ts'
 import { models } from '../../engine/checkers/models/models.ts'
 import type { Sliced } from '../../engine/checkers/time-slicing.ts'
 import type { Verdict } from '../../engine/checkers/verdict.ts'
-import type { Text } from '../../engine/core/text.ts'
+import { msg, type Text } from '../../engine/core/text.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
 import { historyFromTrace } from '../../engine/trace/operation-history/from-trace.ts'
 import type { OperationHistory } from '../../engine/trace/operation-history/history.ts'
@@ -27,7 +27,7 @@ export type LinearizabilityVerdict =
       /** Indexes of the operations on its key before it, in an order that explains them. */
       readonly linearizedPrefix: readonly number[]
     }
-  | { readonly type: 'unknown'; readonly reason: string }
+  | { readonly type: 'unknown'; readonly reason: string | Text }
 
 type CheckedHistory = Pick<RunHistory, 'operations' | 'events'> & { readonly hasCheckpoints?: boolean }
 
@@ -74,9 +74,10 @@ export class LinearizabilityCheck {
   }
 
   #toVerdict(verdict: Verdict<Counterexample>): LinearizabilityVerdict {
-    if (verdict.type !== 'broken') return verdict
+    if (verdict.type === 'holds') return verdict
+    if (verdict.type === 'unknown') return { type: 'unknown', reason: msg('the check reached its memory limit') }
     // A write from before the recording's window may explain the read.
-    if (this.#lacksEarlierOperations) return { type: 'unknown', reason: 'earlier operations are not in the recording' }
+    if (this.#lacksEarlierOperations) return { type: 'unknown', reason: msg('earlier operations are not in the recording') }
     const indexes = new Map(this.#history!.operations.map((operation, index) => [operation, index]))
     const { prefix, inexplicable } = verdict.evidence
     return {

@@ -33,7 +33,7 @@ const coalesceMs = 20
 const refetchMs = 1000
 const headersPerMessage = 512
 
-const recordsMessage = variantOf({
+export const recordsMessage = variantOf({
   record: { record: signedRecord },
   have: { headers: list(recordHeader, headersPerMessage) },
   want: { names: list(recordName, headersPerMessage) },

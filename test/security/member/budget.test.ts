@@ -3,15 +3,16 @@
 
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { type PeerId, peerId } from '../../../src/engine/core/ids.ts'
-import { uint } from '../../../src/engine/core/schema.ts'
+import { bytesOf, uint } from '../../../src/engine/core/schema.ts'
 import { nextTask } from '../../../src/network/async/sleep.ts'
 import { encodeWithSchema } from '../../../src/network/encoding/schema-codec.ts'
 import { slowestHopTimeoutMs } from '../../../src/network/gossip/broadcast.ts'
 import type { GossipListener } from '../../../src/network/gossip/gossipsub.ts'
 import { pauseMsMax, pauseMsMin } from '../../../src/network/limits/budget.ts'
 import { timeSliceMs } from '../../../src/network/limits/time-slice.ts'
-import { introductionsChannelName, type RoomMessage, roomMessage } from '../../../src/network/messaging/messages.ts'
+import { introductionsChannelName, type RoomMessage, recordsChannelName, roomMessage } from '../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
+import { recordsMessage } from '../../../src/network/records/replication.ts'
 import { defaultLimits, type RoomLimits } from '../../../src/network/room/limits.ts'
 import { Room } from '../../../src/network/room/room.ts'
 import { eventually } from '../../unit/network/eventually.ts'
@@ -218,6 +219,22 @@ describe('with simulated time', () => {
     await send({ type: 'ping', number: 1 })
     expect(pauses.at(-1)).toEqual({ peer: eve, ms: pauseMsMax })
     expect(banned).toEqual([])
+  })
+
+  it('charges records to the member that keeps asking for them', async () => {
+    const { ann, connect, pauses, banned } = await openRoom({ byteBurstMax: 250_000, bytesPerSecondMax: 1000 })
+    ann.records('large', bytesOf(100_000)).publish(new Uint8Array(100_000))
+    const { send } = await connect(eve)
+    const bytes = encodeWithSchema(recordsMessage, { type: 'want', names: [{ author: ann.self, topic: 'large' }] })
+    const fetchRecord = async () => {
+      await send({ type: 'message', channel: recordsChannelName, bytes })
+      await send({ type: 'ping', number: 1 })
+    }
+    await fetchRecord()
+    await fetchRecord()
+    expect(pauses).toEqual([])
+    await fetchRecord()
+    expect([pauses, banned]).toEqual([[{ peer: eve, ms: pauseMsMax }], []])
   })
 
   describe('retained bytes', () => {
