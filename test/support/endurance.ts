@@ -11,6 +11,8 @@ const sampleLabs = ['byzantine-generals', 'crdt', 'kademlia', 'lease-lock', 'pro
 /** Slow tests of the shared lab framework use a sample of the labs. An endurance run uses all of them. */
 export const isInSample = (lab: string): boolean => isEndurance || sampleLabs.includes(lab)
 
-/** The seeds 1 to `count`. Set `TABSWARM_SEEDS` to run a different number. */
-export const historySeeds = (count: number): readonly number[] =>
-  Array.from({ length: Number(process.env.TABSWARM_SEEDS ?? count) }, (_, index) => index + 1)
+/** The seeds 1 to `count`. Set `TABSWARM_SEEDS` to run a different number, and `TABSWARM_FIRST_SEED` to start elsewhere. */
+export function historySeeds(count: number): readonly number[] {
+  const { TABSWARM_SEEDS = count, TABSWARM_FIRST_SEED = 1 } = process.env
+  return Array.from({ length: Number(TABSWARM_SEEDS) }, (_, index) => Number(TABSWARM_FIRST_SEED) + index)
+}

@@ -18,7 +18,7 @@ import type { SharedDocument } from '../../../../src/services/documents/public-t
 import { MemoryDatabase } from '../../../../src/services/documents/storage/in-memory-store.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom } from '../../network/roster/owned-rooms.ts'
-import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
+import { VirtualClock } from '../../network/virtual-clock.ts'
 import { slowClusterStore } from './in-memory-pages.ts'
 import { get, liveRaft, put, violatedSafetyOf } from './live-raft.ts'
 
@@ -38,7 +38,25 @@ const stepCount = 10
 const quietMs = 7000
 const peersMax = 6
 const raft = liveRaft(400)
-const wait = (ms: number) => vi.advanceTimersByTimeAsync(ms)
+
+// Every peer checks the same signatures of the owner, and stretches its key after each reload. These functions are pure, so
+// the peers share their results.
+vi.mock(import('../../../../src/network/roster/owner-key.ts'), async importOriginal => {
+  const original = await importOriginal()
+  const cached = <F extends (...all: any[]) => unknown>(pure: F): F => {
+    const results = new Map<string, unknown>()
+    return ((...all) => {
+      const key = all.join(' ')
+      if (!results.has(key)) results.set(key, pure(...all))
+      return results.get(key)
+    }) as F
+  }
+  const ownerSigner: typeof original.ownerSigner = (...all) => {
+    const { sign, verify } = original.ownerSigner(...all)
+    return { sign: cached(sign), verify: cached(verify) }
+  }
+  return { ...original, ownerKey: cached(original.ownerKey), ownerSigner: cached(ownerSigner) }
+})
 
 /** What survives a reload. */
 interface Peer {
@@ -61,21 +79,21 @@ interface Tab {
 
 /** Returns what went wrong, and the history. `join` is how all peers but the first open the cluster. */
 export async function runChurn(seed: number, join: typeof joinCluster) {
-  vi.useFakeTimers({ now: 1_800_000_000_000 })
+  const clock = new VirtualClock(1_800_000_000_000)
   const bytes = new SeededRandom(-seed >>> 0)
   const randomValues = vi.spyOn(crypto, 'getRandomValues').mockImplementation(array => {
     const view = new Uint8Array(array!.buffer, array!.byteOffset, array!.byteLength)
     view.set(view.map(() => bytes.between(0, 255)))
     return array
   })
-  const churn = new Churn(new SeededRandom(seed), join)
+  const churn = new Churn(clock, new SeededRandom(seed), join)
   try {
     await churn.run()
     const problems = await churn.judge()
     return { problems, story: churn.story.join(', ') }
   } finally {
     await churn.closeAll()
-    vi.clearAllTimers()
+    clock.restore()
     await leaveRooms()
     randomValues.mockRestore()
   }
@@ -91,11 +109,13 @@ class Churn {
   readonly #checkedRuns: LiveRun[] = []
   readonly #tabsByNode = new Map<string, Tab>()
   readonly #room = new OwnedRoom()
+  readonly #clock: VirtualClock
   readonly #random: SeededRandom
   readonly #join: typeof joinCluster
   #counter = 0
 
-  constructor(random: SeededRandom, join: typeof joinCluster) {
+  constructor(clock: VirtualClock, random: SeededRandom, join: typeof joinCluster) {
+    this.#clock = clock
     this.#random = random
     this.#join = join
   }
@@ -114,15 +134,15 @@ class Churn {
     this.#room.network.heal()
     for (const peer of this.#peers) if (peer.tab === null) await this.#open(peer, 0)
     for (const { tab } of this.#peers) this.#setAsleep(tab!, false)
-    await wait(quietMs)
+    await this.#clock.advance(quietMs)
     this.#admitWaiting()
-    await wait(quietMs)
+    await this.#clock.advance(quietMs)
     const members = this.#peers.filter(({ isRemoved }) => !isRemoved)
     const check = (isTrue: boolean, problem: string) => isTrue || this.#problems.add(problem)
     const cluster = members[0]!.tab!.cluster!
-    const values = await advanceTimeUntilSettled(Promise.all(this.writes.map(key => get(cluster, key))))
+    const values = await this.#clock.advanceUntilSettled(Promise.all(this.writes.map(key => get(cluster, key))))
     for (const [index, key] of this.writes.entries()) check(values[index] === 'written', `lost write ${key}`)
-    check(await advanceTimeUntilSettled(put(cluster, 'last', 'written')), 'Raft makes no progress')
+    check(await this.#clock.advanceUntilSettled(put(cluster, 'last', 'written')), 'Raft makes no progress')
     for (const { id, tab } of members) {
       check(tab!.cluster?.manifest.id === cluster.manifest.id && tab!.cluster.hasQuorum, `${id} is not in the run`)
       for (const { key, peer } of this.#savedEdits)
@@ -189,7 +209,7 @@ class Churn {
         tab.document.doc.getMap().set(key, true)
         void tab.document.flush().then(isSaved => isSaved && this.#savedEdits.push({ key, peer }))
       }
-      await wait(this.#random.pick([7, 600, 1200]))
+      await this.#clock.advance(this.#random.pick([7, 600, 1200]))
     }
   }
 
@@ -246,8 +266,8 @@ class Churn {
     // Half of the tabs die without a word.
     if (this.#random.chance(0.5)) tab.link.setConnected(false)
     peer.tab = null
-    await advanceTimeUntilSettled(Promise.all([tab.cluster?.close(), tab.document.close()]))
-    await advanceTimeUntilSettled(tab.room.leave())
+    await this.#clock.advanceUntilSettled(Promise.all([tab.cluster?.close(), tab.document.close()]))
+    await this.#clock.advanceUntilSettled(tab.room.leave())
   }
 
   /** A sleeping laptop has no network, and its nodes take no steps. */
