@@ -111,7 +111,10 @@ export const propertiesUndecidedAfterGap = (reports: readonly PropertyReport[]):
   undecidedBecause(gapReason, reports)
 
 export const propertiesOverMemoryLimit = (reports: readonly PropertyReport[]): string[] =>
-  undecidedBecause(memoryLimitReason, reports.filter(({ type }) => type !== 'reachability'))
+  undecidedBecause(
+    memoryLimitReason,
+    reports.filter(({ type }) => type !== 'reachability'),
+  )
 
 const undecidedBecause = (reason: string, reports: readonly PropertyReport[]): string[] =>
   reports.filter(({ verdict }) => verdict.type === 'unknown' && verdict.reason === reason).map(({ id }) => id)

@@ -77,7 +77,8 @@ export class LinearizabilityCheck {
     if (verdict.type === 'holds') return verdict
     if (verdict.type === 'unknown') return { type: 'unknown', reason: msg('the check reached its memory limit') }
     // A write from before the recording's window may explain the read.
-    if (this.#lacksEarlierOperations) return { type: 'unknown', reason: msg('earlier operations are not in the recording') }
+    if (this.#lacksEarlierOperations)
+      return { type: 'unknown', reason: msg('earlier operations are not in the recording') }
     const indexes = new Map(this.#history!.operations.map((operation, index) => [operation, index]))
     const { prefix, inexplicable } = verdict.evidence
     return {

@@ -1,13 +1,13 @@
 // Lab session: the current position in a run and the tree of its branches, with step, play, rewind and manual actions.
 
 import type { PropertyReport } from '../../engine/checkers/properties/property-monitor.ts'
-import { propertiesOverMemoryLimit } from '../live-property-verdicts.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { PendingEvent } from '../../engine/simulator/pending-events.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
 import type { ManualAction } from '../../engine/trace/manual-actions.ts'
 import type { Lab } from '../define-lab.ts'
 import { keyMomentsOf } from '../key-moments.ts'
+import { propertiesOverMemoryLimit } from '../live-property-verdicts.ts'
 import { readerActionsOf, violationsOf } from '../player-moments.ts'
 import type { ReplayedNode } from '../recording/replayed-node.ts'
 import type { RunHistory } from '../recording/run-history.ts'

@@ -12,5 +12,6 @@ type Purpose = 'direct connection' | 'invitation' | 'nostr page' | 'record' | 'w
 /** Returns a function that turns a statement into the bytes to sign or verify. */
 export function signedFormat<Statement>(purpose: Purpose, schema: Schema<Statement>) {
   const prefixed = record({ purpose: text, statement: schema })
-  return (statement: Statement): Uint8Array => encodeWithSchema(prefixed, { purpose: `tabswarm ${purpose} 1`, statement })
+  return (statement: Statement): Uint8Array =>
+    encodeWithSchema(prefixed, { purpose: `tabswarm ${purpose} 1`, statement })
 }

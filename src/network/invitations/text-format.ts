@@ -90,7 +90,9 @@ export async function encodeInvitation(
   terms: InvitationTerms,
   endpoint: ConnectionEndpoint,
 ): Promise<string> {
-  const signature = await privateKey.sign(encodeStatement({ from: peerIdOfKey(privateKey), to: null, ...terms, endpoint }))
+  const signature = await privateKey.sign(
+    encodeStatement({ from: peerIdOfKey(privateKey), to: null, ...terms, endpoint }),
+  )
   return toInvitationText({ type: 'invitation', key: privateKey.publicKey.raw, ...terms, ...endpoint, signature })
 }
 

@@ -16,7 +16,15 @@ import { reasonBytesMax, truncateText } from '../../network/messaging/messages.t
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { RequestContext } from '../../network/messaging/typed-channel.ts'
 import { isShared } from './conditions.ts'
-import { clusterNodesMax, hostOf, isRestartOf, type ManifestNode, nodesOn, type RunManifest, runIdSchema } from './manifest.ts'
+import {
+  clusterNodesMax,
+  hostOf,
+  isRestartOf,
+  type ManifestNode,
+  nodesOn,
+  type RunManifest,
+  runIdSchema,
+} from './manifest.ts'
 import {
   type ClusterChannel,
   type ClusterRequest,
@@ -266,7 +274,8 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
 
   /** Stops this peer's nodes, which the other peers see as a crash. Joining again restarts them from their disks. */
   async close(): Promise<void> {
-    if (this.#cleanups.length > 0 && this.#reported !== null) this.#statuses.publish({ runId: null, wantsNode: false, nodesKeptDown: [] })
+    if (this.#cleanups.length > 0 && this.#reported !== null)
+      this.#statuses.publish({ runId: null, wantsNode: false, nodesKeptDown: [] })
     this.#stop()
   }
 

@@ -65,7 +65,8 @@ async function open<V extends ProtocolSchema, Node>(
   const kind = isThrowaway ? 'lab' : runId === undefined ? 'cluster' : 'class'
   const memory = memoryStores.get(room) ?? memoryClusterStore()
   memoryStores.set(room, memory)
-  const store = options.store ?? (room.id === '' ? memory : browserClusterStore(`${room.id} ${room.self}`, kind, memory))
+  const store =
+    options.store ?? (room.id === '' ? memory : browserClusterStore(`${room.id} ${room.self}`, kind, memory))
   const cluster = new RoomCluster({ ...options, room, name, store, isThrowaway })
   try {
     await raceWithSignal(signal, Promise.all([start(cluster), cluster.opened]))

@@ -41,7 +41,8 @@ export function requestOutcome<V extends ProtocolSchema>(
 /** Handles a request from another peer. */
 export async function answerRequest(run: Run, node: PeerId, bytes: Uint8Array, signal: AbortSignal) {
   const { schema } = run.options.protocol
-  if (hostOf(run.manifest, node) !== run.options.self) throw new RequestError('refused', `this peer does not run ${node}`)
+  if (hostOf(run.manifest, node) !== run.options.self)
+    throw new RequestError('refused', `this peer does not run ${node}`)
   let request: Request<any>
   try {
     request = decode(schemasOf(schema).request, bytes, 'request')

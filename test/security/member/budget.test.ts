@@ -10,7 +10,12 @@ import { slowestHopTimeoutMs } from '../../../src/network/gossip/broadcast.ts'
 import type { GossipListener } from '../../../src/network/gossip/gossipsub.ts'
 import { pauseMsMax, pauseMsMin } from '../../../src/network/limits/budget.ts'
 import { timeSliceMs } from '../../../src/network/limits/time-slice.ts'
-import { introductionsChannelName, type RoomMessage, recordsChannelName, roomMessage } from '../../../src/network/messaging/messages.ts'
+import {
+  introductionsChannelName,
+  type RoomMessage,
+  recordsChannelName,
+  roomMessage,
+} from '../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
 import { recordsMessage } from '../../../src/network/records/replication.ts'
 import { defaultLimits, type RoomLimits } from '../../../src/network/room/limits.ts'

@@ -57,7 +57,10 @@ it.each([
 it('ignores a manifest that moves a node of a running cluster', async () => {
   const { ann, eve } = await start()
   const { manifest } = ann.cluster
-  const nodes = [...manifest.nodes, { id: peerId('n4'), isBot: true, diskId: 0 }].map(node => ({ ...node, peer: eve.room.self }))
+  const nodes = [...manifest.nodes, { id: peerId('n4'), isBot: true, diskId: 0 }].map(node => ({
+    ...node,
+    peer: eve.room.self,
+  }))
   eve.room.records('run test', runManifest).publish({ ...manifest, nodes })
   await vi.advanceTimersByTimeAsync(2000)
   expect(nodePlacementOf(ann)).toBe('n1@ann n2@bob n3@eve')

@@ -4,7 +4,11 @@
 import { html, nothing, type TemplateResult } from 'lit'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
-import { propertiesOverMemoryLimit, propertiesUndecidedAfterGap, violationsOutsideFaultModel } from '../../../lab/live-property-verdicts.ts'
+import {
+  propertiesOverMemoryLimit,
+  propertiesUndecidedAfterGap,
+  violationsOutsideFaultModel,
+} from '../../../lab/live-property-verdicts.ts'
 import { momentsOf, violationsOf } from '../../../lab/player-moments.ts'
 import type { Run } from '../../../lab/run-interface.ts'
 import { SimulatedRun } from '../../../lab/simulated-run.ts'

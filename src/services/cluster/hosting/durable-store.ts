@@ -39,7 +39,11 @@ export function memoryClusterStore(): ClusterStore {
 }
 
 /** `scope` identifies the room and the peer. Falls back to memory if the browser denies access to IndexedDB. */
-export function browserClusterStore(scope: string, kind: StoredClusterKind = 'cluster', memory = memoryClusterStore()): ClusterStore {
+export function browserClusterStore(
+  scope: string,
+  kind: StoredClusterKind = 'cluster',
+  memory = memoryClusterStore(),
+): ClusterStore {
   const opening = openDatabase()
   return {
     async load(name) {

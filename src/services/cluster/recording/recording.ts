@@ -49,7 +49,11 @@ export class Recording<V extends ProtocolSchema = any, Node = any> implements Cl
   #isStopped = false
 
   /** @internal */
-  constructor(run: Run<V, Node>, isReachable: (peer: PeerId) => boolean, { windowEvents = defaultWindowEvents }: RecordingOptions) {
+  constructor(
+    run: Run<V, Node>,
+    isReachable: (peer: PeerId) => boolean,
+    { windowEvents = defaultWindowEvents }: RecordingOptions,
+  ) {
     this.#run = run
     this.#isReachable = isReachable
     this.#startedMs = this.#lastEntryMs = run.nowMs

@@ -19,10 +19,19 @@ it('the signed bytes begin with their purpose', async () => {
   await signPage({ rendezvousId: '', publicKey: '' }, key)
   await encodeInvitation(key, { session: 1, room: '', expiresAtS: 0 }, { description, candidates: [] })
   await key.sign(encodeSignedStatement({ role: 'offer', from: self, to: self, session: 1, description }))
-  const store = new RecordStore({ self, roomId: 'room', signer: { sign: bytes => key.sign(bytes), verify: isSignedBy } })
+  const store = new RecordStore({
+    self,
+    roomId: 'room',
+    signer: { sign: bytes => key.sign(bytes), verify: isSignedBy },
+  })
   store.publish({ author: self, topic: 'topic' }, Uint8Array.of(), 1)
   await store.sign(store.all()[0]!)
 
   const purposes = sign.mock.calls.map(([bytes]) => text.read(new ByteReader(bytes.subarray(), 'statement')))
-  expect(purposes).toEqual(['tabswarm nostr page 1', 'tabswarm invitation 1', 'tabswarm direct connection 1', 'tabswarm record 1'])
+  expect(purposes).toEqual([
+    'tabswarm nostr page 1',
+    'tabswarm invitation 1',
+    'tabswarm direct connection 1',
+    'tabswarm record 1',
+  ])
 })

@@ -267,7 +267,9 @@ describe('a peer that leaves', () => {
       expect(page.warnings).toEqual([expect.stringMatching(/^n2: its disk was evicted/)])
       expect(await keep(page, n2, 1)).toEqual({ type: 'refused', reason: 'n2 has lost its disk' })
     }
-    expect(recording.events).toContainEqual(expect.objectContaining({ fault: { type: 'crash', node: n2, disk: 'synced' } }))
+    expect(recording.events).toContainEqual(
+      expect.objectContaining({ fault: { type: 'crash', node: n2, disk: 'synced' } }),
+    )
 
     await settle(evicted.room.leave())
     const reloaded = await settle(pages.open('bob', { ...options, store: evicted.store }))
