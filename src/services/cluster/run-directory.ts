@@ -90,12 +90,17 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     if (!isPublished && this.mayStart(this.#options.room.self)) this.records.publish(current)
   }
 
+  /** Throws if the run is not supported. */
+  protocolOf({ protocol, config, initialCount }: RunManifest): Protocol<V, Node> {
+    return this.#buildProtocol(config, initialCount, protocol)
+  }
+
   /** Throws if the run is not supported, and ignores it from then on. */
-  protocolOf({ id, protocol, config, initialCount }: RunManifest): Protocol<V, Node> {
+  checkSupported(manifest: RunManifest): void {
     try {
-      return this.#buildProtocol(config, initialCount, protocol)
+      this.protocolOf(manifest)
     } catch (error) {
-      this.#unsupported.add(id)
+      this.#unsupported.add(manifest.id)
       throw error
     }
   }

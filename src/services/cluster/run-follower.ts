@@ -140,7 +140,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
   }
 
   async #switchTo(manifest: RunManifest): Promise<void> {
-    this.directory.protocolOf(manifest)
+    this.directory.checkSupported(manifest)
     const clock = await this.directory.clockOf(manifest)
     if (this.#isClosed) return
     this.run?.close() // before its disks are deleted
