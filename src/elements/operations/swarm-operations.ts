@@ -18,6 +18,11 @@ const verdictSigns = { holds: '✓', broken: '✗', unknown: '?' } as const
 const orderShownMax = 12
 const pageSize = 25
 
+const undecidedMessages = {
+  memoryLimit: msg('the check reached its memory limit'),
+  missingOperations: msg('earlier operations are not in the recording'),
+}
+
 const statusMessages = {
   answered: msg('answered'),
   refused: msg('refused'),
@@ -105,7 +110,7 @@ export class SwarmOperations extends DiagramElement {
     return html`<div class="verdict ${verdict.type}" part="verdict ${verdict.type}">
       <span class="sign" aria-hidden="true">${verdictSigns[verdict.type]}</span>
       ${verdict.type === 'holds' ? html`<p role="status">${t('{count, plural, one {Linearizable: the answer is correct.} other {Linearizable: one order explains all {count} answers.}}', { count })}</p>` : nothing}
-      ${verdict.type === 'unknown' ? html`<p role="status">${t('Linearizability is undecided: {why}.', { why: verdict.reason })}</p>` : nothing}
+      ${verdict.type === 'unknown' ? html`<p role="status">${t('Linearizability is undecided: {why}.', { why: verdict.cause === 'malformed' ? verdict.reason : t(undecidedMessages[verdict.cause]) })}</p>` : nothing}
       ${verdict.type === 'broken' ? this.#renderEvidence(verdict, operations) : nothing}
     </div>`
   }

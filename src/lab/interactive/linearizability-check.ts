@@ -6,7 +6,7 @@ import type { Model } from '../../engine/checkers/models/model.ts'
 import { models } from '../../engine/checkers/models/models.ts'
 import type { Sliced } from '../../engine/checkers/time-slicing.ts'
 import type { Verdict } from '../../engine/checkers/verdict.ts'
-import { msg, type Text } from '../../engine/core/text.ts'
+import type { Text } from '../../engine/core/text.ts'
 import type { TraceEvent } from '../../engine/trace/event.ts'
 import { historyFromTrace } from '../../engine/trace/operation-history/from-trace.ts'
 import type { OperationHistory } from '../../engine/trace/operation-history/history.ts'
@@ -27,7 +27,8 @@ export type LinearizabilityVerdict =
       /** Indexes of the operations on its key before it, in an order that explains them. */
       readonly linearizedPrefix: readonly number[]
     }
-  | { readonly type: 'unknown'; readonly reason: string | Text }
+  | { readonly type: 'unknown'; readonly cause: 'memoryLimit' | 'missingOperations' }
+  | { readonly type: 'unknown'; readonly cause: 'malformed'; readonly reason: string }
 
 type CheckedHistory = Pick<RunHistory, 'operations' | 'events'> & { readonly hasCheckpoints?: boolean }
 
@@ -63,7 +64,7 @@ export class LinearizabilityCheck {
       if (slice.done === true) this.#verdict = this.#toVerdict(slice.value)
     } catch (error) {
       if (!(error instanceof MalformedHistoryError)) throw error
-      this.#verdict = { type: 'unknown', reason: error.message } // a trace from a file may hold an invalid history
+      this.#verdict = { type: 'unknown', cause: 'malformed', reason: error.message } // a trace from a file may hold an invalid history
     }
     return this.#verdict === null
   }
@@ -75,10 +76,9 @@ export class LinearizabilityCheck {
 
   #toVerdict(verdict: Verdict<Counterexample>): LinearizabilityVerdict {
     if (verdict.type === 'holds') return verdict
-    if (verdict.type === 'unknown') return { type: 'unknown', reason: msg('the check reached its memory limit') }
+    if (verdict.type === 'unknown') return { type: 'unknown', cause: 'memoryLimit' }
     // A write from before the recording's window may explain the read.
-    if (this.#lacksEarlierOperations)
-      return { type: 'unknown', reason: msg('earlier operations are not in the recording') }
+    if (this.#lacksEarlierOperations) return { type: 'unknown', cause: 'missingOperations' }
     const indexes = new Map(this.#history!.operations.map((operation, index) => [operation, index]))
     const { prefix, inexplicable } = verdict.evidence
     return {
