@@ -81,7 +81,7 @@ interface Operations {
 }
 type KademliaContext = CallContext<
   Kademlia,
-  KademliaOptions & { readonly knowsAllMembers: boolean },
+  KademliaOptions & { readonly knowsAllMembers: boolean; readonly contactsPerBucket: number },
   KademliaDecisions,
   Operations
 >
@@ -92,7 +92,7 @@ export const kademlia = defineProtocol({
   schema,
   options,
   decisions: kademliaDecisions,
-  internalOptions: () => ({ knowsAllMembers: false }),
+  internalOptions: ({ bucketSize }) => ({ knowsAllMembers: false, contactsPerBucket: bucketSize }),
   callTimeoutMs: options => options.timeoutMs,
 
   start(ctx: KademliaContext): KademliaNode {
@@ -103,8 +103,7 @@ export const kademlia = defineProtocol({
   },
 
   onReachability(node, peer, isReachable, ctx) {
-    if (isReachable)
-      return recordSeen(node, peer, ctx.options.knowsAllMembers ? Infinity : ctx.options.bucketSize, ctx.decisions)
+    if (isReachable) return recordSeen(node, peer, ctx.options.contactsPerBucket, ctx.decisions)
     const failures = recordTimeout(node, peer, ctx.decisions)
     if (failures > 0 && failures < staleAfterFailures) ping(peer, ctx)
     if (failures !== staleAfterFailures) return

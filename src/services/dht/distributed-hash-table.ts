@@ -5,12 +5,12 @@ import type { PeerId } from '../../engine/core/ids.ts'
 import { bytesOf } from '../../engine/core/schema.ts'
 import { deadline, raceWithSignal } from '../../network/async/deadline.ts'
 import { loadOnce } from '../../network/async/load-once.ts'
-import type { RoomPeer } from '../../network/messaging/room-peer.ts'
 import type { Channel, ChannelOptions } from '../../network/messaging/typed-channel.ts'
+import type { NodeMembership } from '../cluster/hosting/room-node.ts'
 import type { RoomKademlia } from './kademlia.ts'
 
 /** Enough for an encoded value and the IDs of closer peers. */
-const dhtMessageBytesMax = 65_536
+export const dhtMessageBytesMax = 65_536
 /** Allows for three hops that each run into an unresponsive peer. */
 const dhtTimeoutMs = 10_000
 
@@ -24,12 +24,8 @@ export interface DhtOptions {
 }
 
 /** The part of a room that the distributed hash table needs. */
-export interface DhtRoom {
-  readonly self: PeerId
-  readonly peers: ReadonlyMap<PeerId, RoomPeer>
+export interface DhtRoom extends NodeMembership {
   channel(name: string, options: ChannelOptions<never, never, Uint8Array>): DhtChannel
-  on(name: 'peer-join' | 'peer-leave', listener: (peer: RoomPeer) => void): () => void
-  onLeave(handler: () => void): void
 }
 
 export type DhtChannel = Pick<Channel<Uint8Array, Uint8Array>, 'send' | 'onMessage'>

@@ -1,28 +1,31 @@
 // Runs this member's Kademlia node over a room channel. The room already knows its members, so the node does not have to
 // discover them.
 
-import { MemberList } from '../../engine/core/cluster-members.ts'
 import { encode } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
-import type { Message, Request } from '../../engine/core/protocol.ts'
-import type { Outcome } from '../../engine/core/request-outcome.ts'
+import type { Message } from '../../engine/core/protocol.ts'
 import { text } from '../../engine/core/schema.ts'
-import { healthyNetwork, networkLatency } from '../../engine/faults/network-conditions.ts'
-import type { TraceEvent } from '../../engine/trace/event.ts'
+import type { StepTraceEvent } from '../../engine/trace/event.ts'
+import { startTimeout } from '../../network/async/unthrottled-timers.ts'
 import { fromBase64Url, toBase64Url } from '../../network/encoding/base64url.ts'
 import { decodeOrNull } from '../../network/encoding/schema-codec.ts'
-import { randomInteger } from '../../network/identity/random-id.ts'
-import { Throttle } from '../../network/limits/throttle.ts'
 import { kademliaDecisions } from '../../protocols/kademlia/decision-functions.ts'
 import type { KademliaNode } from '../../protocols/kademlia/protocol.ts'
-import { type Contact, closestPeers } from '../../protocols/kademlia/routing-table.ts'
+import { closestPeers } from '../../protocols/kademlia/routing-table.ts'
 import type { Kademlia } from '../../protocols/kademlia/schemas.ts'
 import { idOf } from '../../protocols/shared/distributed-hash-tables/hashed-id.ts'
 import type { ValueVersion } from '../../protocols/shared/distributed-hash-tables/versioned-values.ts'
-import { type ForwardingResult, LiveHostEnvironment } from '../cluster/hosting/host-environment.ts'
-import type { DhtChannel, DhtRoom } from './distributed-hash-table.ts'
+import { type NodeMembership, RoomNode } from '../cluster/hosting/room-node.ts'
+import type { DhtChannel } from './distributed-hash-table.ts'
 import { OpenPut } from './open-put.ts'
-import { callTimeoutMs, messageSchema, replicationFactor, roomProtocol, valueLifetimeMs } from './room-protocol.ts'
+import {
+  callTimeoutMs,
+  defaultTableSettings,
+  messageSchema,
+  roomProtocol,
+  type TableSettings,
+  valueLifetimeMs,
+} from './room-protocol.ts'
 
 export const dhtKeyBytesMax = 128
 export const dhtValueBytesMax = 32_768
@@ -31,46 +34,43 @@ export const dhtValueBytesMax = 32_768
 const clockSkewMsMax = 24 * 3_600_000
 /** Spreads out the lookups when many members join at once. */
 const handOversPerSecondMax = 20
+/** A lookup only finds a newcomer once the other members know about it too. */
+const handOverDelayMs = 400
+
+export interface RoomKademliaOptions {
+  readonly settings?: TableSettings
+  /** Called after each step of the node, for views that trace its lookups. */
+  readonly stepped?: (step: StepTraceEvent<Kademlia>, node: KademliaNode) => void
+}
 
 export class RoomKademlia {
-  readonly #room: DhtRoom
+  readonly #room: NodeMembership
   readonly #channel: DhtChannel
-  readonly #environment: LiveHostEnvironment<Kademlia, KademliaNode>
-  #members = new MemberList([])
-  #contacts: readonly Contact[] = []
-  /** The stored keys that this node has not yet handed over to closer members. */
-  readonly #heldKeys = new Set<string>()
-  readonly #handOvers = new Throttle<'values', true>(1000, () => this.#handOverValues())
+  readonly #settings: TableSettings
+  readonly #node: RoomNode<Kademlia, KademliaNode>
+  /** For each stored key, the members that should already have a copy. */
+  readonly #holders = new Map<string, readonly PeerId[]>()
   readonly #openPuts = new Set<OpenPut>()
+  #cancelHandOver: (() => void) | null = null
 
-  constructor(room: DhtRoom, channel: DhtChannel) {
-    const { self } = room
+  constructor(
+    room: NodeMembership,
+    channel: DhtChannel,
+    { settings = defaultTableSettings, stepped }: RoomKademliaOptions = {},
+  ) {
     this.#room = room
     this.#channel = channel
-    this.#environment = new LiveHostEnvironment(roomProtocol(), immediateDelivery, {
-      nowUs: () => Math.round((performance.timeOrigin + performance.now()) * 1000),
-      seed: randomInteger(32),
-      firstRequestId: 1,
-      members: () => this.#members,
-      appendToLog: event => this.#recordStoredValues(event),
-      forwardMessage: (_, to, message) => this.#send(to, message),
-      saveDisk: () => null,
-      failed: (_, error) => {
-        globalThis.reportError?.(error) // missing in Node 20
-        queueMicrotask(() => this.#start())
+    this.#settings = settings
+    this.#node = new RoomNode(room, {
+      protocol: roomProtocol(settings),
+      send: (to, message) => this.#send(to, message),
+      stepped: (step, node) => {
+        this.#recordStoredValues(step)
+        stepped?.(step, node)
       },
-      callbackFailed: error => globalThis.reportError?.(error),
+      membersChanged: () => this.#membersChanged(),
     })
-    this.#start()
-    const stopListening = [
-      room.on('peer-join', () => this.#membersChanged()),
-      room.on('peer-leave', () => this.#membersChanged()),
-    ]
-    room.onLeave(() => {
-      for (const stop of stopListening) stop()
-      this.#handOvers.clear()
-      this.#environment.removeNode(self)
-    })
+    room.onLeave(() => this.#cancelHandOver?.())
   }
 
   /** Resolves with the other members that confirmed their copy. */
@@ -80,7 +80,7 @@ export class RoomKademlia {
     const copy = { key: checkedKey(key), value: toBase64Url(bytes) }
     const put = new OpenPut(copy)
     this.#openPuts.add(put)
-    await this.#request({ type: 'put', ...copy })
+    await this.#node.request({ type: 'put', ...copy })
     await put.repliesReceived(callTimeoutMs)
     this.#openPuts.delete(put)
     if (put.holders.length === 0 && this.#room.peers.size > 0) throw new Error(`${key}: no peer stored the value`)
@@ -88,7 +88,7 @@ export class RoomKademlia {
   }
 
   async get(key: string): Promise<Uint8Array | null> {
-    const outcome = await this.#request({ type: 'get', key: checkedKey(key) })
+    const outcome = await this.#node.request({ type: 'get', key: checkedKey(key) })
     if (outcome.type !== 'answered') throw new Error(`${key}: ${outcome.reason}`)
     return outcome.response === null ? null : fromBase64Url(outcome.response as string)
   }
@@ -102,49 +102,48 @@ export class RoomKademlia {
     const message = decoded && this.#checkMessage(decoded)
     if (message === null) return // the sender treats it as lost
     if (message.type === 'storeReply') for (const put of this.#openPuts) put.handleReply(from, message)
-    this.#environment.deliverMessage(from, this.#room.self, message, 0)
+    this.#node.receive(from, message)
   }
 
-  /** Starts the node without peers, so that it skips the bootstrap lookup. */
-  #start(): void {
-    this.#members = new MemberList([this.#room.self])
-    this.#heldKeys.clear()
-    this.#environment.startNode(this.#room.self, undefined, null)
-    this.#membersChanged()
-  }
-
-  #request(request: Request<Kademlia>): Promise<Outcome> {
-    return new Promise(resolve => this.#environment.request(this.#room.self, request, resolve, null))
-  }
-
-  #send(to: PeerId, message: Message<Kademlia>): ForwardingResult {
-    if (!this.#room.peers.has(to)) return 'gone'
-    if (message.type === 'store') for (const put of this.#openPuts) put.handleStore(to, message)
+  #send(to: PeerId, message: Message<Kademlia>): void {
+    if (message.type === 'store' && this.#isMember(to)) for (const put of this.#openPuts) put.handleStore(to, message)
     void this.#channel.send(to, encode(messageSchema, message))
-    return 'sent'
+  }
+
+  #isMember(peer: PeerId): boolean {
+    return peer === this.#room.self || this.#room.peers.has(peer)
   }
 
   #membersChanged(): void {
-    this.#members = new MemberList([this.#room.self, ...this.#room.peers.keys()])
-    this.#contacts = this.#members.all.map(peer => ({ peer, id: idOf(peer), failures: 0 }))
-    this.#environment.sendPeersToNodes(0)
-    if (this.#heldKeys.size > 0) this.#handOvers.receive('values', true)
+    // A member that comes back may have reloaded and lost its copies.
+    for (const [key, holders] of this.#holders)
+      this.#holders.set(
+        key,
+        holders.filter(peer => this.#isMember(peer)),
+      )
+    if (this.#holders.size > 0) this.#cancelHandOver ??= startTimeout(handOverDelayMs, () => this.#handOverValues())
   }
 
-  /** Lookups end at the closest members, so a node that is no longer one of them republishes the value early. */
+  /** Lookups end at the closest members, so a value is republished early when those change. */
   #handOverValues(): void {
-    const due = [...this.#heldKeys].filter(key => !this.#closestMembers(key).includes(this.#room.self))
-    for (const key of due.slice(0, handOversPerSecondMax)) {
-      this.#heldKeys.delete(key)
-      this.#environment.hosts.get(this.#room.self)!.receive({ type: 'timer', timer: { type: 'republish', key } }, null)
+    this.#cancelHandOver = null
+    let count = 0
+    for (const [key, holders] of this.#holders) {
+      const closest = this.#closestMembers(key)
+      const isDue = isHandOverDue(this.#room.self, holders, closest)
+      if (isDue && ++count > handOversPerSecondMax) {
+        this.#cancelHandOver = startTimeout(1000, () => this.#handOverValues())
+        return
+      }
+      this.#holders.set(key, closest)
+      if (isDue) this.#node.fireTimer({ type: 'republish', key })
     }
-    if (due.length > handOversPerSecondMax) this.#handOvers.receive('values', true)
   }
 
   /** Returns the message without anything that the node should not believe, or null to drop it. */
   #checkMessage(message: Message<Kademlia>): Message<Kademlia> | null {
     // A lookup would wait for every peer that has left or never existed.
-    const membersIn = (peers: readonly PeerId[]) => peers.filter(peer => this.#members.indexOf(peer) >= 0)
+    const membersIn = (peers: readonly PeerId[]) => peers.filter(peer => this.#isMember(peer))
     switch (message.type) {
       case 'store':
         if (!isAcceptable(message.version)) return null
@@ -162,21 +161,27 @@ export class RoomKademlia {
   }
 
   #closestMembers(key: string): readonly PeerId[] {
-    return closestPeers(this.#contacts, idOf(key), replicationFactor, kademliaDecisions)
+    const contacts = [this.#room.self, ...this.#room.peers.keys()].map(peer => ({ peer, id: idOf(peer), failures: 0 }))
+    return closestPeers(contacts, idOf(key), this.#settings.replicationFactor, kademliaDecisions)
   }
 
-  #recordStoredValues(event: TraceEvent<Kademlia>): void {
-    if (event.type !== 'step') return
-    for (const effect of event.effects) {
+  #recordStoredValues({ input, effects }: StepTraceEvent<Kademlia>): void {
+    if (input.type === 'start') this.#holders.clear()
+    for (const effect of effects) {
       if (effect.type !== 'emit') continue
-      if (effect.event.type === 'expired') this.#heldKeys.delete(effect.event.key)
-      if (effect.event.type === 'stored') this.#heldKeys.add(effect.event.key)
+      const { event } = effect
+      if (event.type === 'expired') this.#holders.delete(event.key)
+      if (event.type === 'stored') this.#holders.set(event.key, [this.#room.self, ...this.#closestMembers(event.key)])
     }
   }
 }
 
-/** The room's connections add their own delays. */
-const immediateDelivery = { ...healthyNetwork, ...networkLatency(0, 0) }
+/** A holder that closer members have displaced passes the value on. If a copy is missing, the closest remaining holder does. */
+function isHandOverDue(self: PeerId, holders: readonly PeerId[], closest: readonly PeerId[]): boolean {
+  if (!closest.includes(self)) return holders.includes(self)
+  const remaining = closest.filter(peer => holders.includes(peer))
+  return remaining.length < closest.length && (remaining[0] ?? self) === self
+}
 
 const isAcceptable = ({ value, sequence }: ValueVersion): boolean =>
   /^[\w-]*$/.test(value) && sequence <= Date.now() + clockSkewMsMax

@@ -1,4 +1,4 @@
-// Adapts the Kademlia protocol to a room: the routing table holds every member, and republishing is paced.
+// Adapts the Kademlia protocol to a room: the routing table is filled from the member list, and republishing is paced.
 
 import { schemasOf } from '../../engine/core/codec.ts'
 import type { Protocol } from '../../engine/core/protocol.ts'
@@ -18,8 +18,32 @@ export const republishRate = { perSecond: 16_000, capacity: 128_000 } as const
 /** Scaling the delay by the number of stored values keeps retries below twenty per second. */
 const retryMsPerValue = 50
 
+export interface TableSettings {
+  readonly replicationFactor: number
+  readonly contactsPerBucket: number
+  /** How many members a lookup queries at a time. */
+  readonly parallelism: number
+  readonly republishMs: number
+}
+
+export const defaultTableSettings: TableSettings = {
+  replicationFactor,
+  // With buckets of eight, the first eight members could hide all later ones in half of the ID space.
+  contactsPerBucket: Infinity,
+  parallelism: 3,
+  republishMs: 300_000,
+}
+
 /** Create one per node, because it holds that node's token bucket. */
-export function roomProtocol(): Protocol<Kademlia, KademliaNode> {
+export function roomProtocol({ replicationFactor, ...settings }: TableSettings): Protocol<Kademlia, KademliaNode> {
+  const inner = kademlia({
+    ...settings,
+    bucketSize: replicationFactor,
+    timeoutMs: callTimeoutMs,
+    refreshMs: 3_600_000,
+    lifetimeMs: valueLifetimeMs,
+    knowsAllMembers: true, // A lookup after a lost contact would find nobody new, and its timeouts would trigger more lookups.
+  })
   const republishLimit = new TokenBucket({ ...republishRate, nowMs: 0 })
   return {
     ...inner,
@@ -32,21 +56,11 @@ export function roomProtocol(): Protocol<Kademlia, KademliaNode> {
     },
     onPeers(node, peers) {
       node.buckets.clear()
-      // With buckets of eight, the first eight members could hide all later ones in half of the id space.
-      for (const peer of peers) recordSeen(node, peer, Infinity, kademliaDecisions)
+      for (const peer of peers) recordSeen(node, peer, settings.contactsPerBucket, kademliaDecisions)
     },
   }
 }
 
-const inner = kademlia({
-  bucketSize: replicationFactor,
-  timeoutMs: callTimeoutMs,
-  refreshMs: 3_600_000,
-  republishMs: 300_000,
-  lifetimeMs: valueLifetimeMs,
-  knowsAllMembers: true, // a lookup after a lost contact would find nobody new, and its timeouts would trigger more lookups
-})
-
-export const messageSchema = schemasOf(inner.schema).message
+export const messageSchema = schemasOf(kademlia().schema).message
 
 const lengthOf = (node: KademliaNode, key: string): number => node.values.get(key)?.value.length ?? 0
