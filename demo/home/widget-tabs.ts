@@ -14,8 +14,8 @@ interface Widget {
 
 /** The key is the widget's `kind`, and its tag is `swarm-KIND`. */
 const widgets: Readonly<Record<string, Widget>> = {
-  // gossip: { title: msg('Gossip'), lab: 'gossip' },
-  // dht: { title: msg('DHT lookup'), lab: 'kademlia' },
+  gossip: { title: msg('Gossip'), lab: 'gossip' },
+  dht: { title: msg('DHT lookup'), lab: 'kademlia' },
   // document: { title: msg('Shared document'), lab: 'crdt' },
   // 'proof-of-work': { title: msg('Proof of work'), lab: 'proof-of-work' },
   // 'proof-of-stake': { title: msg('Proof of stake'), lab: 'proof-of-stake' },

@@ -212,9 +212,10 @@ async function openRoom<Presence>({
     presence: options.presence,
     ice,
     invitations,
-    openGossip: async listener => {
+    openGossip: async (listener, topic) => {
       const { openGossipNetwork } = await import('./gossip/gossipsub.ts')
-      return await openGossipNetwork({ privateKey, topic: rendezvousId, listener })
+      const name = topic === undefined ? rendezvousId : `${rendezvousId} ${topic.name}`
+      return await openGossipNetwork({ privateKey, topic: name, meshDegree: topic?.meshDegree, listener })
     },
     ...(name !== undefined && { name }),
     ...(limits && { limits }),

@@ -1,10 +1,11 @@
 // Gives an element the swarm that its `room` attribute names, and updates the element when that swarm changes.
 
 import type { LitElement, ReactiveController } from 'lit'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import type { LocalizeController } from '../localize-controller.ts'
 import type { PageSwarm } from './page-swarm.ts'
 
-type Host = LitElement & { readonly room: string }
+type Host = LitElement & { readonly room: string; readonly joinedRoom?: RoomWithServices | null }
 
 export class PageSwarmController implements ReactiveController {
   swarm: PageSwarm | null = null
@@ -12,7 +13,7 @@ export class PageSwarmController implements ReactiveController {
   readonly #language: LocalizeController
   readonly #changed: () => void
   #error: unknown = null
-  #room: string | null = null
+  #room: RoomWithServices | string | null = null
   #connection = new AbortController()
 
   /** `changed` runs at once on every change, which matters for work that must not wait for the next render. */
@@ -35,9 +36,10 @@ export class PageSwarmController implements ReactiveController {
   }
 
   hostUpdate(): void {
-    if (!this.#host.isConnected || this.#host.room === this.#room) return
+    const room = this.#host.joinedRoom ?? this.#host.room
+    if (!this.#host.isConnected || room === this.#room) return
     this.hostDisconnected()
-    this.#room = this.#host.room
+    this.#room = room
     this.#connection = new AbortController()
     void this.#acquire(this.#room, this.#connection.signal)
   }
@@ -48,10 +50,16 @@ export class PageSwarmController implements ReactiveController {
     this.#connection.abort()
   }
 
-  async #acquire(room: string, signal: AbortSignal): Promise<void> {
+  async #acquire(room: RoomWithServices | string, signal: AbortSignal): Promise<void> {
     try {
-      const [{ acquirePageSwarm }] = await Promise.all([import('./page-swarm.ts'), this.#language.loaded])
-      const { value: swarm, release } = await acquirePageSwarm(room, this.#language.t)
+      const [{ acquirePageSwarm, acquireSwarmOfRoom }] = await Promise.all([
+        import('./page-swarm.ts'),
+        this.#language.loaded,
+      ])
+      const { t } = this.#language
+      const { value: swarm, release } = await (typeof room === 'string'
+        ? acquirePageSwarm(room, t)
+        : acquireSwarmOfRoom(room, t))
       if (signal.aborted) return release()
       signal.addEventListener('abort', swarm.subscribe(this.#changed))
       signal.addEventListener('abort', release)

@@ -7,6 +7,7 @@ import type { Translator } from '../../locales/translator.ts'
 import { browserLocks } from '../../network/identity/cross-tab-lock.ts'
 import { randomId, randomInteger } from '../../network/identity/random-id.ts'
 import type { Records } from '../../network/records/records.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import { type CountedReference, ReferenceCountedMap } from '../room/reference-counted-rooms.ts'
 import { joinRoomOfElement } from '../room/room-from-attributes.ts'
 import { type LocalPeer, linksOf, type MemberRecord, memberRecord, type SwarmView, viewOfSwarm } from './members.ts'
@@ -29,8 +30,14 @@ const swarms = new ReferenceCountedMap<PageSwarm>(swarm => swarm.close())
 export const acquirePageSwarm = (room: string, t: Translator): Promise<CountedReference<PageSwarm>> =>
   swarms.acquire(room, async () => await new PageSwarm(new SwarmAddress(room), t).start())
 
+/** Shows a room that the page has joined by other means. The page's member is the only local peer. */
+export const acquireSwarmOfRoom = (room: RoomWithServices, t: Translator): Promise<CountedReference<PageSwarm>> =>
+  swarms.acquire(`${room.id} ${room.self}`, async () => new PageSwarm(new SwarmAddress('joined room'), t).borrow(room))
+
 export class PageSwarm {
   readonly address: SwarmAddress
+  /** A borrowed room belongs to the page, which decides who can join it and when to leave. */
+  isBorrowed = false
   view: SwarmView = { members: [], links: [] }
   /** Why the latest attempt to start a peer failed. */
   error: unknown = null
@@ -70,6 +77,13 @@ export class PageSwarm {
     return this
   }
 
+  borrow(room: RoomWithServices): this {
+    this.isBorrowed = true
+    this.#addPeer(room, { number: randomInteger(24), name: room.name }, true)
+    this.#refresh()
+    return this
+  }
+
   /** The peers that have joined so far, the visitor's first. */
   get peers(): readonly LocalPeer[] {
     return [...this.#peers.keys()].sort((a, b) => Number(b.isVisitor) - Number(a.isVisitor) || a.number - b.number)
@@ -81,7 +95,7 @@ export class PageSwarm {
   }
 
   get canAddPeer(): boolean {
-    return this.#saved.length < localPeersMax
+    return !this.isBorrowed && this.#saved.length < localPeersMax
   }
 
   /** Also knows members that have left. */
@@ -180,7 +194,9 @@ export class PageSwarm {
 
   #leaveAll(): void {
     this.#generation++
-    for (const { room } of this.#peers.keys()) void room.leave()
+    for (const { room } of this.#peers.keys())
+      if (!this.isBorrowed) void room.leave()
+      else if (!room.isConnected && !room.signal.aborted) room.reconnect()
     this.#peers.clear()
     this.#refresh()
   }
@@ -202,21 +218,7 @@ export class PageSwarm {
         { identity: isVisitor ? 'swarm' : `swarm ${number}`, storage: hasStorage ? 'browser' : 'memory' },
       )
       if (generation !== this.#generation) return await room.leave()
-      const records = room.records('swarm member', memberRecord)
-      const peer: LocalPeer = {
-        room,
-        id: room.self,
-        name,
-        number,
-        isVisitor,
-        get isOnline() {
-          return room.isConnected
-        },
-      }
-      this.#peers.set(peer, records)
-      this.error = null
-      records.subscribe(this.#scheduleRefresh)
-      room.subscribe(this.#scheduleRefresh)
+      this.#addPeer(room, saved, isVisitor)
       // If the first tab closes, this one takes over, so that the next tab does not look like a new visit.
       if (isVisitor) room.on('peer-leave', () => void this.#tryToBeFirstTab())
     } catch (error) {
@@ -226,6 +228,24 @@ export class PageSwarm {
     }
     this.#refresh()
     this.#notify()
+  }
+
+  #addPeer(room: RoomWithServices, { number, name }: SavedPeer, isVisitor: boolean): void {
+    const records = room.records('swarm member', memberRecord)
+    const peer: LocalPeer = {
+      room,
+      id: room.self,
+      name,
+      number,
+      isVisitor,
+      get isOnline() {
+        return room.isConnected
+      },
+    }
+    this.#peers.set(peer, records)
+    this.error = null
+    records.subscribe(this.#scheduleRefresh)
+    room.subscribe(this.#scheduleRefresh)
   }
 
   readonly #scheduleRefresh = (): void => {

@@ -5,6 +5,7 @@ import { type CSSResultGroup, html, LitElement, nothing, type PropertyDeclaratio
 import { repeat } from 'lit/directives/repeat.js'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Translator } from '../../locales/translator.ts'
+import type { RoomWithServices } from '../../services/join-room.ts'
 import { baseStyles } from '../base-styles.ts'
 import { loadElement } from '../element-loaders.ts'
 import { LocalizeController } from '../localize-controller.ts'
@@ -29,11 +30,14 @@ export abstract class SwarmWidget<Session> extends LitElement {
   static override readonly styles: CSSResultGroup = [baseStyles, widgetStyles]
   static override readonly properties: PropertyDeclarations = {
     room: textAttribute,
+    joinedRoom: { attribute: false },
     noInvite: { type: Boolean, attribute: 'no-invite' },
   }
 
   /** Everyone who opens the page with the same room shares a swarm. By default, the swarm is private to the browser. */
   declare room: string
+  /** A room that the page has already joined, to use instead of the page's swarm. */
+  declare joinedRoom: RoomWithServices | null
   /** Hides the buttons that open another tab and invite a device, for pages that have their own `<swarm-invite>`. */
   declare noInvite: boolean
   /** Identifies the widget to the other members. */
@@ -49,6 +53,7 @@ export abstract class SwarmWidget<Session> extends LitElement {
   constructor() {
     super()
     this.room = ''
+    this.joinedRoom = null
     this.noInvite = false
   }
 
@@ -120,6 +125,11 @@ export abstract class SwarmWidget<Session> extends LitElement {
     else this.#replay.show(steps)
   }
 
+  /** The steps that the replay has not finished yet, starting with the one that is playing. */
+  protected get pendingSteps(): readonly MessageStep[] {
+    return this.#replay.steps.slice(this.#replay.position)
+  }
+
   override connectedCallback(): void {
     super.connectedCallback()
     void loadElement('swarm-invite')
@@ -147,7 +157,7 @@ export abstract class SwarmWidget<Session> extends LitElement {
     return html`<div class="widget" part="widget">
       <div class="top row">
         ${hasSessions ? this.renderControls() : nothing}${this.#renderStatus()}
-        ${this.noInvite ? nothing : html`<swarm-invite .room=${this.room}></swarm-invite>`}
+        ${this.noInvite || this.joinedRoom ? nothing : html`<swarm-invite .room=${this.room}></swarm-invite>`}
       </div>
       ${this.#renderNotices()}
       <div class="columns">
@@ -163,7 +173,7 @@ export abstract class SwarmWidget<Session> extends LitElement {
             peer => peer,
             peer => this.#renderCard(peer),
           )}
-          <button type="button" class="add" ?disabled=${!swarm?.canAddPeer} @click=${() => swarm?.addPeer()}>${t('Add a peer')}</button>
+          <button type="button" class="add" ?hidden=${swarm?.isBorrowed} ?disabled=${!swarm?.canAddPeer} @click=${() => swarm?.addPeer()}>${t('Add a peer')}</button>
         </div>
       </div>
       ${hasSessions ? this.renderDetails() : nothing}
@@ -181,8 +191,9 @@ export abstract class SwarmWidget<Session> extends LitElement {
         count,
       }),
     }
+    const borrowed = t('{count, plural, one {Live: # peer} other {Live: # peers}}', { count })
     const waiting = this.#connection.error === null ? t('Starting peers…') : t('Not connected')
-    return html`<p class="status ${isLive ? 'live' : ''}" part="status"><i class="dot"></i>${isLive ? texts[swarm.address.reach] : waiting}</p>`
+    return html`<p class="status ${isLive ? 'live' : ''}" part="status"><i class="dot"></i>${!isLive ? waiting : swarm.isBorrowed ? borrowed : texts[swarm.address.reach]}</p>`
   }
 
   #renderNotices(): Content {

@@ -14,8 +14,11 @@ import { type BroadcastContent, type BroadcastMessage, decodeBroadcast } from '.
 import { FailureDetector, HeartbeatSchedule } from './failure-detector.ts'
 import type { BroadcastCopies, GossipBatch, GossipListener, GossipNetwork } from './gossipsub.ts'
 
-/** Loads gossipsub and joins the room's topic as this peer. */
-export type OpenGossipNetwork = (listener: GossipListener) => Promise<GossipNetwork>
+/** Loads gossipsub and joins a topic as this peer. The default topic carries the room's broadcasts. */
+export type OpenGossipNetwork = (
+  listener: GossipListener,
+  topic?: { readonly name: string; readonly meshDegree: number },
+) => Promise<GossipNetwork>
 
 /** How often we look for silent peers and check whether a heartbeat is due. */
 export const failureCheckIntervalMs = 250

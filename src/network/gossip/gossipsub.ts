@@ -40,6 +40,8 @@ export interface GossipListener {
   /** Decides whether a verified message is delivered and forwarded. */
   shouldForward(author: PeerId, bytes: Uint8Array): boolean
   received(author: PeerId, bytes: Uint8Array, copies: BroadcastCopies): void
+  /** The mesh or the duplicates of a message may have changed. */
+  changed?(): void
 }
 
 /** The neighbors that sent us one broadcast. */
@@ -68,10 +70,13 @@ export interface GossipNetworkOptions {
   /** Unique per room. */
   readonly topic: string
   readonly listener: GossipListener
+  /** Gossipsub's D, for a topic whose own messages should also follow the mesh. By default, they go to every neighbor. */
+  readonly meshDegree?: number | undefined
 }
 
 /** Four of the eight connections form the mesh. Each message arrives about four times, and a missed one is requested within a second. */
 const mesh = { D: 4, Dlo: 3, Dhi: 5, Dscore: 2, Dout: 1 } as const
+const meshOfDegree = (D: number) => ({ D, Dlo: D, Dhi: 2 * D, Dscore: 0, Dout: 0, floodPublish: false })
 
 /**
  * What may wait for verification from one neighbor. The excess is dropped rather than blamed on the neighbor, which may
@@ -86,6 +91,7 @@ type Gossipsub = GossipSub &
     readonly streamsOutbound: Map<PeerId, { readonly protocol: string; close(): Promise<void> }>
     addPeer(peer: Libp2pPeerId, direction: 'outbound', address: Multiaddr): void
     removePeer(peer: Libp2pPeerId): void
+    graftOnSubscribe(peer: PeerId, topic: string): boolean
     getMeshPeers(topic: string): PeerId[]
     handleReceivedRpc(from: Libp2pPeerId, rpc: RPC): Promise<void>
     sendRpc(to: PeerId, rpc: RPC): boolean
@@ -112,7 +118,7 @@ class GossipsubNetwork implements GossipNetwork {
   readonly #gossipsub: Gossipsub
   #isClosed = false
 
-  constructor({ privateKey, topic, listener }: GossipNetworkOptions) {
+  constructor({ privateKey, topic, listener, meshDegree }: GossipNetworkOptions) {
     this.#self = peerIdOfKey(privateKey)
     // Every message repeats the topic. With a short one, the largest broadcast still fits into one room message.
     this.#topic = toHex(sha256(utf8Encode(topic)).subarray(0, 16))
@@ -124,7 +130,7 @@ class GossipsubNetwork implements GossipNetwork {
       allowPublishToZeroTopicPeers: true,
       allowedTopics: [this.#topic],
       tagMeshPeers: false,
-      ...mesh,
+      ...(meshDegree === undefined ? mesh : meshOfDegree(meshDegree)),
       idontwantMinDataSize: 16_384,
       // The room's budget takes the place of peer scoring.
       scoreParams: { IPColocationFactorWeight: 0, behaviourPenaltyWeight: 0 },
@@ -143,6 +149,8 @@ class GossipsubNetwork implements GossipNetwork {
       connectionManager: { openConnection: () => Promise.reject(new Error('a room chooses its connections')) },
       peerStore: { consumePeerRecord: async () => false },
     } as unknown as GossipSubComponents) as Gossipsub
+    // In a small room, everyone would graft the first subscribers and turn them into hubs. Heartbeats graft at random.
+    if (meshDegree !== undefined) this.#gossipsub.graftOnSubscribe = () => false
   }
 
   async start(): Promise<void> {
@@ -161,6 +169,7 @@ class GossipsubNetwork implements GossipNetwork {
         duplicatesFrom: this.#gossipsub.score.deliveryRecords.ensureRecord(msgId).peers,
       }),
     )
+    this.#gossipsub.addEventListener('gossipsub:heartbeat', () => this.#listener.changed?.())
     await this.#gossipsub.start()
     this.#gossipsub.subscribe(this.#topic)
   }
@@ -227,6 +236,7 @@ class GossipsubNetwork implements GossipNetwork {
       queue.bytes -= rpc.length + arrayOverheadBytes
       const startMs = performance.now()
       await this.#handleRpc(from, id, rpc).catch(() => {}) // It was malformed.
+      this.#listener.changed?.()
       this.#timeSlice.spend(performance.now() - startMs)
       await this.#timeSlice.pause
     }

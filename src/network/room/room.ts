@@ -66,6 +66,8 @@ export class Room<Presence = unknown> {
   readonly ice: IceOptions
   /** The member list and the owner's controls. Null unless the room was joined with an `owner`. */
   readonly roster: Roster | null
+  /** Starts gossipsub on a further topic, signed with this member's key. The caller carries its RPCs. @internal */
+  readonly openGossipsub: OpenGossipNetwork
   readonly #events = new EventEmitter<RoomEvents>()
   /** A page draws them: a member that changes its name thousands of times would block it. */
   readonly #changes = new Throttle<PeerId, RoomPeer>(changeIntervalMs, peer => this.#events.emit('peer-change', peer))
@@ -100,6 +102,7 @@ export class Room<Presence = unknown> {
     this.#adapter = adapter
     this.id = id
     this.ice = ice
+    this.openGossipsub = openGossip ?? (() => Promise.reject(new Error('this room has no key to sign with')))
     this.#presenceSchema = presence ?? json
     this.roster = roster ?? null
     roster?.nameChanged(truncateText(name, nameBytesMax))

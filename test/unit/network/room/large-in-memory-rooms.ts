@@ -87,9 +87,14 @@ export function enterWithKey(
   const room = new Room({
     adapter: place.adapter(self),
     name: 'guest',
-    openGossip: async listener => {
+    openGossip: async (listener, topic) => {
       guest.gossips++
-      return await openGossipNetwork({ privateKey, topic: 'large', listener })
+      return await openGossipNetwork({
+        privateKey,
+        topic: topic?.name ?? 'large',
+        meshDegree: topic?.meshDegree,
+        listener,
+      })
     },
     ...options,
   })

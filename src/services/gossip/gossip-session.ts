@@ -1,0 +1,150 @@
+// One peer's part in `<swarm-gossip>`. It spreads text messages by rumor mongering or by gossipsub, and records every copy
+// that arrives.
+
+import { encode } from '../../engine/core/codec.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import type { Message } from '../../engine/core/protocol.ts'
+import { record, textOf, uintMax } from '../../engine/core/schema.ts'
+import { decodeOrNull } from '../../network/encoding/schema-codec.ts'
+import { randomId } from '../../network/identity/random-id.ts'
+import { truncateText } from '../../network/messaging/messages.ts'
+import type { Room } from '../../network/room/room.ts'
+import type { GossipNode } from '../../protocols/gossip/protocol.ts'
+import type { Gossip } from '../../protocols/gossip/schemas.ts'
+import { RoomNode } from '../cluster/hosting/room-node.ts'
+import { RoomGroup } from '../room-group.ts'
+import { openGossipsubTopic } from './gossipsub-topic.ts'
+import { keptMessagesMax, messageSchema, roomProtocol } from './room-protocol.ts'
+import {
+  copiesMax,
+  type GossipCopy,
+  type GossipSettings,
+  type GossipStatus,
+  gossipStatus,
+  meshPeersMax,
+  messageId,
+  textBytesMax,
+} from './status.ts'
+
+export interface GossipMessage {
+  /** IDs sort from oldest to newest. */
+  readonly id: string
+  readonly text: string
+  readonly copies: readonly GossipCopy[]
+}
+
+const published = record({ id: messageId, text: textOf(textBytesMax) })
+
+export class GossipSession {
+  readonly group: RoomGroup<GossipStatus>
+  /** Why gossipsub is unavailable, for example because its code could not be downloaded. */
+  error: string | null = null
+  readonly #room: Room
+  readonly #node: RoomNode<Gossip, GossipNode>
+  #messages: readonly GossipMessage[] = []
+  #topic: ReturnType<typeof openGossipsubTopic> | null = null
+  #closeTopic = new AbortController()
+
+  constructor(room: Room) {
+    this.#room = room
+    const settings = { version: 0, router: 'rumors', fanout: 2 } as const
+    this.group = new RoomGroup(room, 'tabswarm gossip', gossipStatus, { settings, newest: null, mesh: [] })
+    const channel = this.group.channel('rumors', { message: messageSchema })
+    this.#node = new RoomNode<Gossip, GossipNode>(this.group, {
+      protocol: roomProtocol(() => this.settings.fanout),
+      send: (to, message) => void channel.send(to, message),
+    })
+    channel.onMessage((from, message) => this.#receive(from, message))
+    this.group.on('change', () => this.#adoptNewestSettings())
+    this.group.onLeave(() => this.#closeTopic.abort())
+    this.#adoptNewestSettings()
+  }
+
+  get settings(): GossipSettings {
+    return this.group.status.settings
+  }
+
+  /** The newest message is last. */
+  get messages(): readonly GossipMessage[] {
+    return this.#messages
+  }
+
+  /** Changes the settings of the whole group. */
+  configure(changes: Partial<Omit<GossipSettings, 'version'>>): void {
+    this.#applySettings({ ...this.settings, ...changes, version: timestampAfter(this.settings.version) })
+  }
+
+  /** Applies settings that another peer has chosen, unless this peer has newer ones. */
+  adopt(settings: GossipSettings): void {
+    if (isNewer(settings, this.settings)) this.#applySettings(settings)
+  }
+
+  async send(fullText: string): Promise<void> {
+    const text = truncateText(fullText, textBytesMax)
+    const timestamp = timestampAfter(Number.parseInt(this.#messages.at(-1)?.id ?? '', 10) || 0)
+    const id = `${String(timestamp).padStart(16, '0')} ${randomId()}`
+    const topic = this.#topic
+    this.#recordCopy({ id, text }, null, topic === null ? 'push' : 'gossipsub')
+    if (topic === null) await this.#node.request({ type: 'write', key: id, value: text })
+    else await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)
+  }
+
+  #receive(from: PeerId, message: Message<Gossip>): void {
+    if ('updates' in message)
+      for (const { key, value } of message.updates)
+        this.#recordCopy({ id: key, text: value }, from, message.type === 'rumors' ? 'push' : 'anti-entropy')
+    this.#node.receive(from, message)
+  }
+
+  #recordCopy({ id, text }: Omit<GossipMessage, 'copies'>, from: PeerId | null, via: GossipCopy['via']): void {
+    const known = this.#messages.find(message => message.id === id) ?? { id, text, copies: [] }
+    if (known.copies.length === copiesMax) return
+    const updated = { ...known, copies: [...known.copies, { from, via, atMs: Date.now() }] }
+    this.#messages = [...this.#messages.filter(message => message !== known), updated]
+      .sort((left, right) => (left.id < right.id ? -1 : 1))
+      .slice(-keptMessagesMax)
+    const newest = this.#messages.at(-1)!
+    this.group.updateStatus({ newest: { id: newest.id, copies: newest.copies } })
+  }
+
+  #adoptNewestSettings(): void {
+    const all = [...this.group.statuses.values()].map(({ settings }) => settings)
+    this.adopt(all.reduce((newest, settings) => (isNewer(settings, newest) ? settings : newest)))
+  }
+
+  /** Every version of the settings gets a topic of its own, so that peers never mix old and new meshes. */
+  #applySettings(settings: GossipSettings): void {
+    this.#closeTopic.abort()
+    this.#closeTopic = new AbortController()
+    this.#topic = null
+    this.error = null
+    if (settings.router === 'gossipsub') {
+      this.#topic = openGossipsubTopic(this.#room, this.group, {
+        name: `${settings.version} ${settings.fanout}`,
+        meshDegree: settings.fanout,
+        signal: this.#closeTopic.signal,
+        meshChanged: mesh => this.group.updateStatus({ mesh: mesh.slice(0, meshPeersMax) }),
+        received: (bytes, from) => {
+          const message = decodeOrNull(published, bytes, 'message')
+          if (message !== null) this.#recordCopy(message, from, 'gossipsub')
+        },
+      })
+      this.#topic.catch(this.#fail)
+    }
+    this.group.updateStatus({ settings, mesh: [] })
+  }
+
+  readonly #fail = (error: Error): void => {
+    this.error = error.message
+    this.group.updateStatus({ mesh: [] })
+  }
+}
+
+/** Follows the clock, so that a peer that has just reloaded does not start below its earlier values. */
+const timestampAfter = (latest: number): number => Math.min(Math.max(Date.now(), latest + 1), uintMax)
+
+/** Concurrent changes are ordered by their contents, so that all peers settle on the same one. */
+const isNewer = (left: GossipSettings, right: GossipSettings): boolean =>
+  left.version === right.version
+    ? `${left.router} ${left.fanout}` > `${right.router} ${right.fanout}`
+    : left.version > right.version

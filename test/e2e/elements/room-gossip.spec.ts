@@ -1,0 +1,44 @@
+// On the Rooms page, <swarm-gossip> runs in the room that <swarm-room> has joined.
+
+import { type BrowserContext, expect, type Page, test } from '@playwright/test'
+import { expectAccessible } from './accessibility-checks.ts'
+import { joinRoomsPage } from './join-rooms-page.ts'
+import { type ServedSite, serveSite } from './site-server.ts'
+
+let pages: ServedSite
+test.beforeAll(async () => {
+  pages = await serveSite()
+})
+test.afterAll(() => pages.close())
+
+const joinAs = (context: BrowserContext, name: string): Promise<Page> =>
+  joinRoomsPage(context, { origin: pages.origin, room: 'gossip', name })
+
+test('a message reaches the other member, by keyboard and in three languages', async ({ context }) => {
+  const ann = await joinAs(context, 'Ann')
+  const eve = await joinAs(context, '<img src=x>')
+  for (const page of [ann, eve]) await page.getByText('Watch gossip spread through this room').press('Enter')
+  const gossip = ann.locator('swarm-gossip')
+  await expect(gossip.locator('.member')).toHaveCount(2)
+
+  await eve.getByRole('button', { name: 'Spread' }).press('Enter')
+  await expect(gossip.getByRole('group', { name: 'You' })).toContainText('Hello from <img src=x>! from <img src=x>')
+  expect(await gossip.locator('img').count()).toBe(0)
+
+  const labels = { en: 'Spread', es: 'Difundir', pt: 'Espalhar' }
+  await ann.setViewportSize({ width: 390, height: 800 })
+  await expectAccessible(ann, {
+    part: { fromShadowDom: ['swarm-gossip', '.widget'] },
+    inEachLanguage: async language => {
+      await expect(gossip.locator('form button')).toHaveText(labels[language])
+      expect(await ann.evaluate(() => document.documentElement.scrollWidth)).toBe(390)
+    },
+  })
+
+  // Closing the section stops the widget, but the page stays in the room.
+  await ann.locator('#gossip summary').click()
+  await expect(gossip).toHaveCount(0)
+  await eve.getByRole('textbox', { name: 'Message to everyone' }).fill('Still there?')
+  await eve.getByRole('button', { name: 'Send' }).click()
+  await expect(ann.locator('.talk li')).toContainText('Still there?')
+})
