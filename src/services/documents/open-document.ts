@@ -42,6 +42,8 @@ export interface OpenDocumentOptions {
   readonly owner?: string
   /** Allows this tab to write a document with an owner. */
   readonly permit?: WritePermit
+  /** False sends everything over the room's connections, even to tabs of this browser. Default: true. */
+  readonly tabShortcut?: boolean
 }
 
 /** Documents that are still saving their last edits, by database name. Reopening one has to wait for that. */
@@ -72,7 +74,11 @@ class OpenDocument implements SharedDocument {
   #status: DocumentStatus
   #closing: Promise<void> | null = null
 
-  constructor(room: Room | null, name: string, { owner, permit, storage = 'browser' }: OpenDocumentOptions) {
+  constructor(
+    room: Room | null,
+    name: string,
+    { owner, permit, storage = 'browser', tabShortcut = true }: OpenDocumentOptions,
+  ) {
     this.name = name
     const updates = this.#updates
     const { doc } = this
@@ -87,7 +93,7 @@ class OpenDocument implements SharedDocument {
       onWarning({ is: 'security', peer, message })
       room?.ban(peer, `document ${name}: ${message}`)
     }
-    this.#channel = room && openDocumentChannel(room, documentId, this.#channelListener())
+    this.#channel = room && openDocumentChannel(room, documentId, this.#channelListener(), tabShortcut)
     const channel = this.#channel ?? offlineChannel
     this.#awarenessSync = new AwarenessSync({
       doc,
@@ -97,6 +103,7 @@ class OpenDocument implements SharedDocument {
       onMisbehavingPeer,
     })
     this.#synchronizer = new DocumentSynchronizer({
+      self: this.#self,
       updates,
       channel,
       canWrite: () => this.#canWrite,
@@ -105,6 +112,7 @@ class OpenDocument implements SharedDocument {
       charge: (peer, work) => room!.charge(peer, work),
       onStatusChange,
       onPeerFound: peer => this.#awarenessSync.sendOwnStateTo(peer),
+      onTransfer: transfer => void this.#events.emit('transfer', transfer),
       onProgress: progress => void this.#events.emit('sync-progress', progress),
       onWarning,
       onMisbehavingPeer,

@@ -50,6 +50,13 @@ export interface DocumentEvents {
   'status-change': DocumentStatus
   /** Part of a large download has arrived. */
   'sync-progress': { readonly bytes: number; readonly size: number }
+  /** Edits were sent or received, as an `update` right after they were made, or as a `diff` for a peer that was catching up. */
+  transfer: {
+    readonly from: PeerId
+    readonly to: PeerId
+    readonly kind: 'update' | 'diff'
+    readonly bytes: number
+  }
   warning: DocumentWarning
 }
 

@@ -44,10 +44,15 @@ export type DocumentSender = Pick<DocumentChannel, 'isLinked' | 'multicast' | 'b
 const muxProperty = Symbol.for('tabswarm document mux')
 
 /** Throws if the document is already open in this room, or if too many others are. */
-export function openDocumentChannel(room: Room, id: Uint8Array, listener: DocumentChannelListener): DocumentChannel {
+export function openDocumentChannel(
+  room: Room,
+  id: Uint8Array,
+  listener: DocumentChannelListener,
+  tabShortcut: boolean,
+): DocumentChannel {
   const owner: Room & { [muxProperty]?: DocumentMux } = room
   owner[muxProperty] ??= new DocumentMux(room)
-  return owner[muxProperty].open(id, listener)
+  return owner[muxProperty].open(id, listener, tabShortcut)
 }
 
 class DocumentMux {
@@ -95,13 +100,13 @@ class DocumentMux {
     })
   }
 
-  open(id: Uint8Array, listener: DocumentChannelListener): DocumentChannel {
+  open(id: Uint8Array, listener: DocumentChannelListener, tabShortcut: boolean): DocumentChannel {
     const previous = this.documents.get(toHex(id))
     if (previous?.isClosing === false) throw new Error('document: it is already open in this room')
     previous?.closeNow()
     if (this.documents.size === openDocumentsPerPeerMax)
       throw new RangeError(`document: ${openDocumentsPerPeerMax} are open in this room already`)
-    const channel = new DocumentChannel(this, id, this.#nextAlias++ % 2 ** aliasBits, listener)
+    const channel = new DocumentChannel(this, id, this.#nextAlias++ % 2 ** aliasBits, listener, tabShortcut)
     this.documents.set(toHex(id), channel)
     return channel
   }
@@ -143,23 +148,32 @@ export class DocumentChannel {
   readonly peerAliases = new Map<PeerId, number>()
   isClosing = false
   readonly #mux: DocumentMux
+  readonly #tabs: BroadcastChannelTransport | null
   readonly #address: { readonly document: Uint8Array; readonly alias: number }
   readonly #delayedReplies = new Map<DocumentMessage['type'], DocumentMessage>()
 
-  constructor(mux: DocumentMux, document: Uint8Array, alias: number, listener: DocumentChannelListener) {
+  constructor(
+    mux: DocumentMux,
+    document: Uint8Array,
+    alias: number,
+    listener: DocumentChannelListener,
+    tabShortcut: boolean,
+  ) {
     this.#mux = mux
+    this.#tabs = tabShortcut ? mux.tabs : null
     this.#address = { document, alias }
     this.listener = listener
   }
 
   /** Whether sending to this peer needs no new connection. */
   isLinked(peer: PeerId, peers = this.#mux.room.peers): boolean {
-    return this.#mux.tabs?.has(peer) || (peers.get(peer)?.route ?? viaOtherPeers) !== viaOtherPeers
+    return this.#tabs?.has(peer) || (peers.get(peer)?.route ?? viaOtherPeers) !== viaOtherPeers
   }
 
   /** Sends to these peers. If that takes a broadcast, everyone else receives the message too. */
   multicast(to: readonly PeerId[], message: DocumentMessage): void {
-    const { room, tabs, messages, updates } = this.#mux
+    const { room, messages, updates } = this.#mux
+    const tabs = this.#tabs
     const muxed = { ...this.#address, message }
     tabs?.send(
       to.filter(peer => tabs.has(peer)),
@@ -200,10 +214,9 @@ export class DocumentChannel {
     request: DocumentRequest,
     options: RequestOptions & { readonly timeoutMs: number },
   ): Promise<DocumentResponse> {
-    const { tabs, messages } = this.#mux
     const muxed = { document: this.#address.document, request }
-    if (tabs?.has(to)) return await tabs.request(to, muxed, options.timeoutMs)
-    return await messages.request(to, muxed, options).catch(() => null)
+    if (this.#tabs?.has(to)) return await this.#tabs.request(to, muxed, options.timeoutMs)
+    return await this.#mux.messages.request(to, muxed, options).catch(() => null)
   }
 
   /** Keeps answering requests until `drained` resolves, unless the document is opened again first. */

@@ -31,6 +31,7 @@ const fetchBackoff = { firstMs: 1000, maxMs: 30_000 } as const
 const catchUpTimeoutMs = 60_000
 
 export interface DocumentSynchronizerOptions {
+  readonly self: PeerId
   readonly updates: DocumentUpdates
   readonly channel: DocumentSender
   readonly canWrite: () => boolean
@@ -42,6 +43,7 @@ export interface DocumentSynchronizerOptions {
   readonly onStatusChange: () => void
   /** The peer has just opened the document, or has just found us. */
   readonly onPeerFound: (peer: PeerId) => void
+  readonly onTransfer: (transfer: DocumentEvents['transfer']) => void
   readonly onProgress: (progress: DocumentEvents['sync-progress']) => void
   readonly onWarning: (warning: DocumentWarning) => void
   readonly onMisbehavingPeer: (peer: PeerId, reason: string) => void
@@ -153,13 +155,30 @@ export class DocumentSynchronizer {
     if (message.type === 'heartbeat') this.#handleHeartbeat(from, message)
     else if (message.type === 'closed') this.#removePeer(from)
     else if (message.type !== 'update') return
-    else if (this.#provenWriters.has(from)) this.#incoming.receiveEdit(from, message.bytes)
+    else if (this.#provenWriters.has(from)) this.#receiveUpdate(from, message.bytes)
     else this.#warnOnce({ is: 'reader', peer: from })
   }
 
   handleRequest(from: PeerId, request: DocumentRequest): DocumentResponse | Promise<DocumentResponse> {
     if (request.type === 'catchUp') return this.#fetchMissing(from).then(() => null)
-    return this.#pages.pageFor(from, request.offset, () => this.#encodeDiff(from, request.stateVector))
+    return this.#pages.pageFor(from, request.offset, () => {
+      const diff = this.#encodeDiff(from, request.stateVector)
+      if (diff !== undefined) this.#reportSent(from, 'diff', diff)
+      return diff
+    })
+  }
+
+  #receiveUpdate(from: PeerId, update: Uint8Array): void {
+    this.#incoming.receiveEdit(from, update)
+    this.#reportReceived(from, 'update', update)
+  }
+
+  #reportSent(to: PeerId, kind: 'update' | 'diff', { length }: Uint8Array): void {
+    this.#options.onTransfer({ from: this.#options.self, to, kind, bytes: length })
+  }
+
+  #reportReceived(from: PeerId, kind: 'update' | 'diff', { length }: Uint8Array): void {
+    this.#options.onTransfer({ from, to: this.#options.self, kind, bytes: length })
   }
 
   /** Sends the remaining edits. If peers are still fetching a large one, waits until they have everything up to now. */
@@ -192,8 +211,10 @@ export class DocumentSynchronizer {
   }
 
   #sendUpdate(bytes: Uint8Array): void {
-    if (bytes.length <= updateBytesMax) this.multicast({ type: 'update', bytes })
-    else if (this.peers.size > 0) void this.#askPeersToCatchUp()
+    if (bytes.length <= updateBytesMax) {
+      this.multicast({ type: 'update', bytes })
+      for (const peer of this.peers.keys()) this.#reportSent(peer, 'update', bytes)
+    } else if (this.peers.size > 0) void this.#askPeersToCatchUp()
   }
 
   /** Peers that we have no link to notice the edit in the next heartbeat. */
@@ -336,6 +357,7 @@ export class DocumentSynchronizer {
       if (peer.isWriter) void this.#fetch(peer)
       return
     }
+    if (typeof diff !== 'string') this.#reportReceived(from, 'diff', diff)
     peer.fetchedDigest = digest
     if (result !== 'applied') return this.#reject(from, result)
     peer.hasSynced = true
