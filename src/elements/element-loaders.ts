@@ -28,6 +28,7 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
   'swarm-files': () => import('./files/swarm-files.ts').then(module => module.SwarmFiles),
   'swarm-vote': () => import('./vote/swarm-vote.ts').then(module => module.SwarmVote),
   'swarm-classroom': () => import('./classroom/swarm-classroom.ts').then(module => module.SwarmClassroom),
+  'swarm-document': () => import('./document-widget/swarm-document.ts').then(module => module.SwarmDocument),
   'swarm-editor': () => import('./editor/swarm-editor.ts').then(module => module.SwarmEditor),
   'swarm-board': () => import('./board/swarm-board.ts').then(module => module.SwarmBoard),
 }

@@ -3,6 +3,9 @@
 
 import { ContentString, createID, getItemCleanStart, type Item, type Text, type YTextEvent } from 'yjs'
 
+/** The name of the yjs text that editors show. */
+export const yjsTextName = 'text'
+
 /** Stands for what is no text, such as an embedded image. */
 const objectCharacter = '\ufffc'
 

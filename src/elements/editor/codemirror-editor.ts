@@ -6,22 +6,22 @@ import { EditorView, highlightSpecialChars, type KeyBinding, keymap, placeholder
 import { yUndoManagerKeymap } from 'y-codemirror.next'
 import { type Text, UndoManager } from 'yjs'
 import type { Translator } from '../../locales/translator.ts'
-import type { DocumentHandle } from '../document/connection-controller.ts'
-import { plainTextOf } from '../document/plain-text.ts'
+import type { SharedDocument } from '../../services/documents/public-types.ts'
+import type { Collaborators } from '../document/collaborators.ts'
+import { plainTextOf, yjsTextName } from '../document/plain-text.ts'
 import { type MarkdownFormat, toggleMarkdownFormat } from './markdown-formatting-commands.ts'
 import { markdownHighlighting } from './markdown-highlighting.ts'
 import { markdownSupport } from './markdown-support.ts'
 import { remoteCursors } from './remote-cursors.ts'
 import { yjsBinding } from './yjs-codemirror-binding.ts'
 
-/** Name of the yjs text in the document. */
-export const yjsTextName = 'text'
-
 interface CodeMirrorEditorOptions {
-  readonly handle: DocumentHandle
+  readonly handle: { readonly document: SharedDocument; readonly collaborators: Pick<Collaborators, 'list'> }
   readonly root: ShadowRoot
   readonly t: Translator
   readonly isReadOnly: boolean
+  /** Whether Tab indents instead of moving the focus. If so, the element with the ID `keys` must say how to leave. */
+  readonly doesTabIndent: boolean
   /** Called when the text or the undo stack changes. */
   readonly changed: () => void
 }
@@ -32,13 +32,15 @@ export class CodeMirrorEditor {
   readonly #view: EditorView
   readonly #accessCompartment = new Compartment()
   readonly #changed: () => void
+  readonly #doesTabIndent: boolean
   #t: Translator
 
-  constructor({ handle, root, t, isReadOnly, changed }: CodeMirrorEditorOptions) {
+  constructor({ handle, root, t, isReadOnly, doesTabIndent, changed }: CodeMirrorEditorOptions) {
     const { document, collaborators } = handle
     this.text = document.doc.getText(yjsTextName)
     this.undoManager = new UndoManager(this.text)
     this.#changed = changed
+    this.#doesTabIndent = doesTabIndent
     this.#t = t
     this.#view = new EditorView({
       root,
@@ -49,7 +51,12 @@ export class CodeMirrorEditor {
           EditorView.clipboardInputFilter.of(pasted => pasted.replace(/\r\n?/g, '\n')),
           EditorView.lineWrapping,
           highlightSpecialChars({ render: renderCodePoint }),
-          keymap.of([escapeKeyBinding, ...formatKeyBindings, ...defaultKeymap, indentWithTab]),
+          keymap.of([
+            escapeKeyBinding,
+            ...formatKeyBindings,
+            ...defaultKeymap,
+            ...(doesTabIndent ? [indentWithTab] : []),
+          ]),
           markdownSupport(),
           markdownHighlighting,
           yjsBinding(this.text, this.undoManager),
@@ -60,7 +67,7 @@ export class CodeMirrorEditor {
             collaborators,
             unnamed: () => this.#t('Guest'),
           }),
-          this.#accessCompartment.of(accessExtensions(t, isReadOnly)),
+          this.#accessCompartment.of(accessExtensions(t, isReadOnly, doesTabIndent)),
         ],
       }),
     })
@@ -90,7 +97,9 @@ export class CodeMirrorEditor {
   configure(t: Translator, isReadOnly: boolean): void {
     if (t === this.#t && isReadOnly === this.#view.state.readOnly) return
     this.#t = t
-    this.#view.dispatch({ effects: this.#accessCompartment.reconfigure(accessExtensions(t, isReadOnly)) })
+    this.#view.dispatch({
+      effects: this.#accessCompartment.reconfigure(accessExtensions(t, isReadOnly, this.#doesTabIndent)),
+    })
   }
 
   close(): void {
@@ -101,7 +110,7 @@ export class CodeMirrorEditor {
 }
 
 /** A read-only text stays focusable for keyboard scrolling. */
-const accessExtensions = (t: Translator, isReadOnly: boolean): Extension => [
+const accessExtensions = (t: Translator, isReadOnly: boolean, doesTabIndent: boolean): Extension => [
   EditorState.readOnly.of(isReadOnly),
   EditorView.editable.of(!isReadOnly),
   isReadOnly
@@ -109,7 +118,7 @@ const accessExtensions = (t: Translator, isReadOnly: boolean): Extension => [
     : [placeholder(t('Write here. You can use Markdown.')), keymap.of(yUndoManagerKeymap as KeyBinding[])],
   EditorView.contentAttributes.of({
     'aria-label': t('Text'),
-    ...(isReadOnly ? { tabindex: '0' } : { 'aria-describedby': 'keys' }),
+    ...(isReadOnly ? { tabindex: '0' } : doesTabIndent && { 'aria-describedby': 'keys' }),
   }),
 ]
 

@@ -29,7 +29,7 @@ interface RemoteCursorsOptions {
   readonly text: Text
   readonly name: string
   readonly awareness: Awareness
-  readonly collaborators: Collaborators
+  readonly collaborators: Pick<Collaborators, 'list'>
   readonly unnamed: () => string
 }
 

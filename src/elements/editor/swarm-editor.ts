@@ -68,6 +68,7 @@ export class SwarmEditor extends DocumentElement {
       root: this.renderRoot as ShadowRoot,
       t: this.language.t,
       isReadOnly: this.isReadOnly,
+      doesTabIndent: true,
       changed: () => this.requestUpdate(),
     })
   }
