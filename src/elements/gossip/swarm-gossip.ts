@@ -91,8 +91,12 @@ export class SwarmGossip extends SwarmWidget<GossipSession> {
       void session.send((event.target as HTMLFormElement).querySelector('input')!.value)
       this.#collect() // The message shows at its author without delay.
     }
+    // With the same text every time, a peer that missed a message would look as if it had received it.
+    const number = session.sentCount + 1
+    const suggestion =
+      number === 1 ? t('Hello from {name}!', { name }) : t('Message {number} from {name}', { number, name })
     return html`<form class="row" @submit=${send}>
-        <input aria-label=${t('Message')} required maxlength="60" autocomplete="off" value=${t('Hello from {name}!', { name })}>
+        <input aria-label=${t('Message')} required maxlength="60" autocomplete="off" value=${suggestion}>
         <button class=${isVisitor ? 'primary' : ''}>${t('Spread')}</button>
       </form>
       <p class="received small">${this.#renderReceived(session, id)}</p>
@@ -113,9 +117,7 @@ export class SwarmGossip extends SwarmWidget<GossipSession> {
     const details = [
       from === null ? t('started here') : source,
       last.copies.length > 1 ? this.#duplicatesText(last.copies) : '',
-      shown.length > 1
-        ? t('{count, plural, one {# earlier message} other {# earlier messages}}', { count: shown.length - 1 })
-        : '',
+      shown.length > 1 ? t('{count} older', { count: shown.length - 1 }) : '',
     ]
     return html`<b>${last.text}</b> <span class="quiet">${details.filter(Boolean).join(' · ')}</span>`
   }

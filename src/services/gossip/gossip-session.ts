@@ -39,6 +39,7 @@ export class GossipSession {
   readonly group: RoomGroup<GossipStatus>
   /** Why gossipsub is unavailable, for example because its code could not be downloaded. */
   error: string | null = null
+  sentCount = 0
   readonly #room: Room
   readonly #node: RoomNode<Gossip, GossipNode>
   #messages: readonly GossipMessage[] = []
@@ -84,6 +85,7 @@ export class GossipSession {
     const timestamp = timestampAfter(Number.parseInt(this.#messages.at(-1)?.id ?? '', 10) || 0)
     const id = `${String(timestamp).padStart(16, '0')} ${randomId()}`
     const topic = this.#topic
+    this.sentCount++
     this.#recordCopy({ id, text }, null, topic === null ? 'push' : 'gossipsub')
     if (topic === null) await this.#node.request({ type: 'write', key: id, value: text })
     else await topic.then(network => network.publish(encode(published, { id, text }))).catch(this.#fail)

@@ -17,7 +17,11 @@ const joinAs = (context: BrowserContext, name: string): Promise<Page> =>
 test('a message reaches the other member, by keyboard and in three languages', async ({ context }) => {
   const ann = await joinAs(context, 'Ann')
   const eve = await joinAs(context, '<img src=x>')
-  for (const page of [ann, eve]) await page.getByText('Watch gossip spread through this room').press('Enter')
+  for (const page of [ann, eve]) {
+    const summary = page.getByText('Watch gossip spread through this room')
+    await expect(summary).toBeVisible()
+    await summary.press('Enter')
+  }
   const gossip = ann.locator('swarm-gossip')
   await expect(gossip.locator('.member')).toHaveCount(2)
 
