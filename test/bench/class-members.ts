@@ -4,7 +4,6 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import type { Page } from '@playwright/test'
 import { WebSocket } from 'ws'
-import type { SwarmLab } from '../../src/elements/lab/swarm-lab.ts'
 import { LabClusterConfigReader } from '../../src/elements/live-cluster/cluster-config.ts'
 import { joinRoom } from '../../src/network/join-room.ts'
 import type { WebSocketLike } from '../../src/network/message-ports/web-socket.ts'
@@ -13,21 +12,18 @@ import { classPermissions } from '../../src/services/classroom/class-permissions
 import { ClassSession, classRoomName } from '../../src/services/classroom/class-session.ts'
 import { currentQuestionOf, type Question } from '../../src/services/classroom/lesson.ts'
 import { joinCluster } from '../../src/services/cluster/open-cluster.ts'
-import type { Recording } from '../../src/services/cluster/recording/recording.ts'
 
 export const timeoutMs = 60_000
 const pollMs = 10
-/** A step that is not recorded after this time is missing. */
-const lateMsMax = 5_000
 
 export interface ClassMember {
-  /** Resolves once it takes part in the run that the lecturer has started. */
+  /** Hosts a node of the instructor's run if it is given one, and resolves once it has the run's summary. */
   joinRun(): Promise<void>
+  /** Resolves once its summary has a paused node, or has none, with the time by the clock of the computer. */
+  seePause(isPaused: boolean): Promise<number>
   /** Resolves once it has the question in this phase, with the time by the clock of the computer. */
   see(phase: Question['phase']): Promise<number>
   predict(): Promise<void>
-  /** How many steps it has recorded that nodes took before that time. Waits for a later event first. */
-  countStepsBefore(atMs: number): Promise<number>
 }
 
 export interface ClassAddress {
@@ -37,7 +33,6 @@ export interface ClassAddress {
 }
 
 export function memberInTab(page: Page): ClassMember {
-  const lab = page.locator('swarm-lab')
   const waitFor = async (selector: string): Promise<number> => {
     const isShown = (selector: string) =>
       document.querySelector('swarm-classroom')!.shadowRoot!.querySelector(selector) !== null && Date.now()
@@ -45,21 +40,12 @@ export function memberInTab(page: Page): ClassMember {
   }
   const selectors = { open: '.choices', counted: '.counts', closed: '[part=classroom]:not(:has(.ballot))' }
   return {
-    joinRun: () => until(() => lab.evaluate(({ session }: SwarmLab) => session?.isLive === true)),
+    joinRun: () => page.locator('.run-summary').waitFor(),
+    seePause: isPaused => waitFor(isPaused ? '.run-summary .paused' : '.run-summary:not(:has(.paused))'),
     see: phase => waitFor(selectors[phase]),
     predict: () => page.locator('.choices button').first().press('Enter'),
-    async countStepsBefore(untilMs) {
-      await until(async () => (await latestEventMsIn(page)) > untilMs + lateMsMax)
-      const events = await lab.evaluate(({ session }: SwarmLab) =>
-        session!.history.events.map(event => ({ ...event, input: null, effects: [] })),
-      )
-      return countSteps(events, untilMs)
-    },
   }
 }
-
-export const latestEventMsIn = (page: Page): Promise<number> =>
-  page.locator('swarm-lab').evaluate(({ session }: SwarmLab) => session!.history.events.at(-1)?.atMs ?? 0)
 
 export interface MemberCall {
   readonly id: number
@@ -97,7 +83,7 @@ export async function startMembersProcess(): Promise<MembersProcess> {
         joinRun: () => call(member, 'joinRun'),
         see: phase => call(member, 'see', phase),
         predict: () => call(member, 'predict'),
-        countStepsBefore: untilMs => call(member, 'countStepsBefore', untilMs),
+        seePause: isPaused => call(member, 'seePause', isPaused),
       }
     },
     usage: () => call(0, 'usage'),
@@ -116,7 +102,6 @@ export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): P
   })
   const session = new ClassSession({ room, changed: () => {} })
   await until(() => session.lesson.shown !== null)
-  let recording: Recording<any, any>
   return {
     async joinRun() {
       await until(() => session.lesson.shown?.type === 'live')
@@ -125,25 +110,21 @@ export async function joinInNode({ relayUrl, site, classCode }: ClassAddress): P
       const { protocol } = new LabClusterConfigReader(ping).write(shown.attributes)
       const permissions = classPermissions(() => session.lesson)
       const signal = AbortSignal.timeout(timeoutMs)
-      recording = (
+      if (shown.hosts.includes(room.self))
         await joinCluster(room, { name: 'class', runId: shown.runId, protocol, permissions, signal })
-      ).record()
+      await until(() => session.summary !== null)
+    },
+    async seePause(isPaused) {
+      await until(() => session.summary!.nodes.some(({ status }) => status === 'paused') === isPaused)
+      return Date.now()
     },
     async see(phase) {
       await until(() => (currentQuestionOf(session.lesson)?.phase ?? 'closed') === phase)
       return Date.now()
     },
     predict: async () => session.predict(0),
-    async countStepsBefore(untilMs) {
-      await until(() => (recording.events.at(-1)?.atMs ?? 0) > untilMs + lateMsMax)
-      return countSteps(recording.events, untilMs)
-    },
   }
 }
-
-/** By the clock of the node: a step that is merged late has a later `atMs`. */
-const countSteps = (events: readonly { type: string; atMs: number; clockMs?: number }[], untilMs: number): number =>
-  events.filter(({ type, atMs, clockMs = Math.floor(atMs) }) => type === 'step' && clockMs < untilMs).length
 
 async function until(isTrue: () => boolean | Promise<boolean>): Promise<void> {
   const endMs = performance.now() + timeoutMs

@@ -1,7 +1,7 @@
-// A class of thirty members at the relay's command, on one computer: the lecturer and two students are tabs of the real page, the
-// others peers in Node. Measures how soon students are in, how soon they see what the lecturer does, whether everybody has the whole
-// recording of a run at the end, and the memory of each tab. `npm run bench classroom 10` takes ten minutes instead of one, and
-// `npm run bench classroom 10 8` has eight students in tabs.
+// A class of thirty on one computer, over the real relay. The instructor and two students are tabs of the real page, and the
+// others are peers in Node. Measures how soon students are in, how soon they see a command and a change in the live run, and the
+// memory of each tab. `npm run bench classroom 10` takes ten minutes instead of one, and `npm run bench classroom 10 8` has
+// eight students in tabs.
 
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -14,14 +14,7 @@ import { shortIdOf } from '../../src/network/roster/owner-key.ts'
 import { launchOnLoopback, openPage } from '../e2e/lesson/class-network.ts'
 import { runRelayCommand } from '../e2e/lesson/relay-command.ts'
 import { atMost } from './at-most.ts'
-import {
-  type ClassMember,
-  latestEventMsIn,
-  type MembersProcess,
-  memberInTab,
-  startMembersProcess,
-  timeoutMs,
-} from './class-members.ts'
+import { type ClassMember, type MembersProcess, memberInTab, startMembersProcess, timeoutMs } from './class-members.ts'
 import { progress } from './progress.ts'
 
 const studentCount = 29
@@ -29,11 +22,9 @@ const minutes = Number(process.argv[3] ?? 1)
 const studentTabCount = Number(process.argv[4] ?? 2)
 const nodeStudentCount = studentCount - studentTabCount
 const commandIntervalMs = 2_000
-/** Members send more heartbeats for a while after others have joined, which alone keeps two cores busy. Meanwhile, a lecturer talks. */
-const settlingMs = 30_000
 /** What is promised to a class. */
-const wanted = { joinSeconds: 5, commandSeconds: 1, missingSteps: 0, megabytes: 60 } as const
-/** A small run: every page receives and repeats the steps of all nodes, and here one computer does that for thirty. */
+const wanted = { joinSeconds: 5, commandSeconds: 1, summarySeconds: 2, megabytes: 60 } as const
+/** The other students stay in the audience. */
 const nodeCount = 3
 const pingOptions = { intervalMs: 2000, timeoutMs: 1000 }
 /** The buttons of the lecturer, and the phase of the question after each. */
@@ -74,29 +65,31 @@ async function measureLesson(tabs: readonly Page[], url: string): Promise<boolea
   const { students, joinTimes } = await joinAtOnce(lecturer, studentTabs, inNode)
   const joinProcessorMs = ((await inNode.usage()).processorMs - idle.processorMs) / nodeStudentCount
   console.log(`joining took ${Math.round(joinProcessorMs)} ms of processor time for each member in Node`)
-  progress(`letting the room settle for ${settlingMs / 1000} s`)
-  await delay(settlingMs)
   await press(lecturer, 'Hide the class code')
   await lecturer.getByRole('spinbutton', { name: 'Nodes' }).fill(`${nodeCount}`)
   await press(lecturer, 'Run on the devices of the class')
-  const members = [memberInTab(lecturer), ...students]
-  await Promise.all(members.map(member => member.joinRun()))
+  await Promise.all(students.map(student => student.joinRun()))
+  await lecturer.locator('.seat:has(.nodes)').first().click()
 
   progress(`sending commands for ${minutes} min`)
   const commandTimes: number[] = []
+  const summaryTimes: number[] = []
   const endMs = performance.now() + minutes * 60_000
-  while (performance.now() < endMs) commandTimes.push(...(await askForPredictions(lecturer, students)))
+  while (performance.now() < endMs) {
+    commandTimes.push(...(await askForPredictions(lecturer, students)))
+    summaryTimes.push(...(await pauseNode(lecturer, students)))
+  }
 
-  progress('comparing recordings and measuring memory')
-  const untilMs = await latestEventMsIn(lecturer)
-  const counts = await Promise.all(members.map(member => member.countStepsBefore(untilMs)))
+  progress('measuring memory')
   const megabytes = await Promise.all(tabs.map(megabytesOf))
   const nodeMegabytes = (await inNode.usage()).megabytes / nodeStudentCount
-  console.log(`${commandTimes.length / studentCount} commands, ${Math.max(...counts)} recorded steps`)
+  console.log(
+    `${commandTimes.length / studentCount} commands, ${summaryTimes.length / studentCount} changes in the run`,
+  )
   return [
     atMost('students are in, s (95 %)', percentile95(joinTimes) / 1000, wanted.joinSeconds),
     atMost('students see a command, s (95 %)', percentile95(commandTimes) / 1000, wanted.commandSeconds),
-    atMost('steps that a recording lacks', Math.max(...counts) - Math.min(...counts), wanted.missingSteps),
+    atMost('students see a change in the run, s (95 %)', percentile95(summaryTimes) / 1000, wanted.summarySeconds),
     ...megabytes.map((used, index) =>
       atMost(`heap of the tab of ${index === 0 ? 'the lecturer' : `student ${index}`}, MB`, used, wanted.megabytes),
     ),
@@ -141,6 +134,17 @@ async function askForPredictions(lecturer: Page, students: readonly ClassMember[
       await lecturer.getByText(`${studentCount} of ${studentCount} have predicted.`).waitFor()
     }
     await delay(commandIntervalMs)
+  }
+  return times
+}
+
+/** Pauses and resumes the node on the selected seat. Returns the time from each click until each student's summary shows it. */
+async function pauseNode(lecturer: Page, students: readonly ClassMember[]): Promise<readonly number[]> {
+  const times: number[] = []
+  for (const isPaused of [true, false]) {
+    const clicking = press(lecturer, isPaused ? 'Close the lid' : 'Open the lid')
+    const [clickedMs, ...seenMs] = await Promise.all([clicking, ...students.map(one => one.seePause(isPaused))])
+    times.push(...seenMs.map(ms => ms - clickedMs))
   }
   return times
 }

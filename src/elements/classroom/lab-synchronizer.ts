@@ -1,23 +1,29 @@
-// Keeps the labs of a class together: that of the lecturer is published as a part of the lesson, and those of the students follow it,
-// in the simulator or on the devices of the class.
+// Keeps a class on the same run. The instructor's lab is published as part of the lesson, and students' labs simulate it
+// too. During a live run, students see the instructor's summary instead, and join the cluster only if they take part.
 
 import type { LitElement } from 'lit'
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Lab } from '../../lab/define-lab.ts'
 import type { LabSession } from '../../lab/interactive/session.ts'
-import { startTimeout } from '../../network/async/unthrottled-timers.ts'
+import type { LabTexts } from '../../lab/texts.ts'
+import type { Translator } from '../../locales/translator.ts'
+import { startInterval, startTimeout } from '../../network/async/unthrottled-timers.ts'
 import { randomId } from '../../network/identity/random-id.ts'
 import { Throttle } from '../../network/limits/throttle.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { ClassSession } from '../../services/classroom/class-session.ts'
 import { mayUseLab, type ShownRun } from '../../services/classroom/lesson.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
-import { openFromAttributes } from '../lab/session/open-from-attributes.ts'
+import { openFromAttributes, requireLab } from '../lab/session/open-from-attributes.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
-import { ClassCluster, type ClassClusterOptions } from './class-cluster.ts'
+import { ClassCluster, type ClassClusterOptions, chooseHosts } from './class-cluster.ts'
 import { followClassRun, followSimulatedRun, goToFirstKeyMoment, isNews, shownRunOf } from './shown-run.ts'
+import { summarizeRun } from './summarize-run.ts'
 
 /** Between two changes of the lesson, while the lecturer drags the track of the player. */
 const publishIntervalMs = 100
+/** How often the instructor's page summarizes a live run, and a student's page redraws its own node. */
+const refreshIntervalMs = 500
 /** After this time, a page looks again for a run that it has not found. */
 const retryMs = 5_000
 /** Limits the error texts of other members. */
@@ -27,13 +33,17 @@ export interface LabSynchronizerOptions {
   readonly host: LitElement
   readonly room: Room
   readonly session: ClassSession
+  /** For the labels of the summary's diagram. `labTexts` are those of `liveLab`. */
+  readonly texts: () => { readonly labTexts: LabTexts | null; readonly t: Translator }
   readonly showError: (key: 'runNotFound' | 'runNotOpened' | 'onlyLecturer' | 'runProblem' | null) => void
 }
 
 export class LabSynchronizer {
   readonly #options: LabSynchronizerOptions
   readonly #published: Throttle<'shown', ShownRun>
+  readonly #stopRefreshing = startInterval(refreshIntervalMs, () => this.#refresh())
   #lab: SwarmLab | null = null
+  #liveLab: Lab | undefined
   /** What the lab shows, as far as it concerns the lesson. */
   #shown: ShownRun | null = null
   #run: ClassCluster | null = null
@@ -43,7 +53,8 @@ export class LabSynchronizer {
   #isClosed = false
   /** Of the latest attempt to follow the lesson. */
   #following = new AbortController()
-  #mayUseLab = false
+  /** When any of this changes, the page follows the lesson from scratch. */
+  #part = ''
 
   constructor(options: LabSynchronizerOptions) {
     this.#options = options
@@ -53,6 +64,19 @@ export class LabSynchronizer {
   /** The run on the devices of the class, if there is one. */
   get run(): ClassCluster | null {
     return this.#run
+  }
+
+  /** The lab of the latest live run, which the audience needs for its translations. */
+  get liveLab(): Lab | undefined {
+    return this.#liveLab
+  }
+
+  /** Whether the page shows the summary of a live run in place of the lab. */
+  get showsSummary(): boolean {
+    const { room, session } = this.#options
+    const { isLecturer, lesson } = session
+    if (isLecturer || lesson.shown?.type !== 'live') return false
+    return !mayUseLab(lesson, room.self) || this.#run?.runId !== lesson.shown.runId
   }
 
   /** That of the latest run on the devices, also after its end; without one, what the lab shows. */
@@ -71,8 +95,7 @@ export class LabSynchronizer {
 
   /** Meanwhile the lab still shows a simulation, which would be taken for the run of the class. */
   get isJoiningRun(): boolean {
-    const { isLecturer, lesson } = this.#options.session
-    return lesson.shown?.type === 'live' && this.#run === null && (this.#isBusy || !isLecturer)
+    return this.#options.session.lesson.shown?.type === 'live' && this.#run === null && this.#isBusy
   }
 
   /** By a student who has opened another run. */
@@ -81,40 +104,58 @@ export class LabSynchronizer {
     this.#options.host.requestUpdate()
   }
 
-  /** Called after each update of the page. */
+  /** Called after each update of the page. A student's page has no lab while it shows the summary. */
   update(lab: SwarmLab | null): void {
-    if (lab === null) return
-    const { isLecturer, lesson } = this.#options.session
-    if (lab !== this.#lab && isLecturer) this.#watch(lab)
+    const { room, session } = this.#options
+    const { isLecturer, isLeading, lesson } = session
+    if (isLecturer && lab === null) return
+    if (isLecturer && lab !== this.#lab) this.#watch(lab!)
     this.#lab = lab
-    // A student who has explored the lab returns to what the lecturer shows.
-    const mayUse = mayUseLab(lesson, this.#options.room.self)
-    if (!isLecturer && this.#mayUseLab && !mayUse) this.#shown = null
-    this.#mayUseLab = mayUse
-    if (runIdOf(lesson.shown) !== runIdOf(this.#shown)) this.#following.abort()
-    // The lecturer follows only once: the lesson of the page before this one.
-    if (!isLecturer || this.#shown === null) void this.#follow(lab)
-    if (isLecturer && this.#run?.applyLesson(lesson) === false) this.#options.session.change({ sides: [] })
+    const runId = runIdOf(lesson.shown)
+    const part = JSON.stringify(
+      isLecturer ? isLeading : [lab === null, mayUseLab(lesson, room.self), runId && this.#takesPart(runId)],
+    )
+    if (part !== this.#part) this.#shown = null
+    this.#part = part
+    if (runId !== runIdOf(this.#shown)) this.#following.abort()
+    // An instructor's tab follows only once, to pick up the lesson from the tab that led before it.
+    if (!isLecturer || this.#shown === null) void this.#follow()
+    if (isLecturer) this.#applyLesson()
   }
 
-  /** By the lecturer: runs what the lab shows on these students' devices. */
+  #applyLesson(): void {
+    const { session } = this.#options
+    const [run, { shown }] = [this.#run, session.lesson]
+    if (run?.applyLesson(session.lesson) === false) session.change({ sides: [] })
+    // After a reload, the lesson and the run come back from the hosts, so they must stay peers until both are here.
+    if (shown?.type === 'simulated') session.assignPeers(() => false)
+    else if (run?.runId === runIdOf(shown)) session.assignPeers(student => run.isHost(student))
+  }
+
+  /** By the instructor: runs what the lab shows on the devices of the first of these students. */
   async startRun(students: readonly PeerId[], nodes: number | null): Promise<void> {
-    const lab = this.#lab
-    const header = lab?.session?.run.header
-    if (lab == null || header === undefined) return
+    const { session } = this.#options
+    const [lab, simulated] = [this.#lab, this.#lab?.session]
+    if (lab === null || simulated == null) return
     const { protocol, mutant, options } = lab
-    const attributes = { protocol, scenario: header.scenario, mutant, nodes: nodes?.toString() ?? null, options }
-    const shown = { type: 'live', runId: randomId(), attributes, atMs: null } as const
-    // Students get ready only once the lesson names the run, so it is announced before it is created.
-    const prepare = () => {
-      this.#published.clear()
-      this.#shown = shown
-      this.#options.session.change({ shown, sides: [] })
-      return this.#closeRun()
-    }
+    const { scenario } = simulated.run.header
+    const attributes = { protocol, scenario, mutant, nodes: nodes?.toString() ?? null, options }
     this.#following = new AbortController()
     const { signal } = this.#following
-    await this.#attempt(() => this.#openRun(lab, { ...shown, signal, students, prepare }))
+    await this.#attempt(async () => {
+      const hosts = chooseHosts(simulated.lab, attributes, students)
+      const shown = { type: 'live', runId: randomId(), attributes, hosts, atMs: null } as const
+      // Students get ready only once the lesson names the run, so it is announced before it is created.
+      const prepare = () => {
+        this.#published.clear()
+        this.#shown = shown
+        session.change({ shown, sides: [] })
+        session.assignPeers(student => hosts.includes(student))
+        return this.#closeRun()
+      }
+      await this.#openRun({ ...shown, signal, isNew: true, prepare })
+      await showRun(lab, this.#run!)
+    })
     lab.playback.play()
   }
 
@@ -128,6 +169,7 @@ export class LabSynchronizer {
 
   async close(): Promise<void> {
     this.#isClosed = true
+    this.#stopRefreshing()
     this.#published.clear()
     this.#following.abort()
     await this.#run?.close()
@@ -162,7 +204,24 @@ export class LabSynchronizer {
     this.#options.session.change({ sides: [] })
   }
 
-  async #follow(lab: SwarmLab): Promise<void> {
+  #refresh(): void {
+    const { host, session, texts } = this.#options
+    const [run, lab, { labTexts, t }] = [this.#run, this.#lab, texts()]
+    if (run === null) return
+    if (this.showsSummary) return host.requestUpdate()
+    if (!session.isLeading || this.#isBusy || labTexts === null || lab?.session !== run.session) return
+    if (run.session.history.length > 0)
+      session.publishSummary(() => summarizeRun(run, { labTexts, t, isPaused: !lab.playback.isPlaying }))
+  }
+
+  /** A host stays in the run whatever its standing, which is in flux while the instructor recovers the class. */
+  #takesPart(runId: string | null): boolean {
+    const { room, session } = this.#options
+    const isHosting = this.#run?.runId === runId && this.#run.isHost(room.self)
+    return isHosting || session.roster.standing === 'member'
+  }
+
+  async #follow(): Promise<void> {
     const { shown } = this.#options.session.lesson
     if (this.#isClosed || this.#isBusy || shown === null || JSON.stringify(shown) === JSON.stringify(this.#shown))
       return
@@ -170,7 +229,7 @@ export class LabSynchronizer {
     this.#following = new AbortController()
     const { signal } = this.#following
     const isDone = await this.#attempt(() =>
-      this.#show(lab, shown, signal).catch(error => {
+      this.#show(shown, signal).catch(error => {
         if (error !== signal.reason) throw error // otherwise the lesson no longer names that run
       }),
     )
@@ -179,38 +238,41 @@ export class LabSynchronizer {
         if (this.#shown === shown) this.#shown = null
         this.#options.host.requestUpdate()
       })
-    else void this.#follow(lab) // it may have changed meanwhile
+    else void this.#follow() // it may have changed meanwhile
   }
 
-  async #show(lab: SwarmLab, shown: ShownRun, signal: AbortSignal): Promise<void> {
+  async #show(shown: ShownRun, signal: AbortSignal): Promise<void> {
+    const { host, session } = this.#options
     if (shown.type === 'simulated') {
       await this.#closeRun()
-      return await followSimulatedRun(lab, shown, this.#options.session.isLecturer)
+      if (this.#lab !== null) await followSimulatedRun(this.#lab, shown, session.isLecturer)
+      return
     }
-    if (this.#run?.runId !== shown.runId)
-      await this.#openRun(lab, { ...shown, signal, prepare: () => this.#closeRun() })
-    else if (lab.session !== this.#run.session) await showRun(lab, this.#run)
+    this.#liveLab = await requireLab(shown.attributes.protocol)
+    host.requestUpdate()
+    if (!this.#takesPart(shown.runId)) return await this.#closeRun()
+    if (this.#run?.runId !== shown.runId) await this.#openRun({ ...shown, signal, prepare: () => this.#closeRun() })
+    const [run, lab] = [this.#run!, this.#lab]
+    if (lab === null) return run.stopRecording()
+    if (lab.session !== run.session) await showRun(lab, run)
     followClassRun(lab, shown.atMs)
   }
 
-  async #openRun(
-    lab: SwarmLab,
-    about: Pick<ClassClusterOptions, 'runId' | 'attributes' | 'students' | 'prepare' | 'signal'>,
-  ): Promise<void> {
+  async #openRun(about: Omit<ClassClusterOptions, 'room' | 'session' | 'onError' | 'onChange'>): Promise<void> {
     const { host, room, session } = this.#options
     const run = await ClassCluster.open({
       ...about,
       room,
-      isLecturer: session.isLecturer,
+      session,
       onError: why => this.#showRunProblem(why),
-      lesson: () => session.lesson,
       onChange: () => host.requestUpdate(),
     })
     this.#run = run
-    if (session.isLecturer) this.#previousRecording = this.#recording
-    this.#recording = run.session
+    this.#liveLab = run.lab
     host.requestUpdate()
-    await showRun(lab, run)
+    if (!session.isLecturer) return
+    this.#previousRecording = this.#recording
+    this.#recording = run.session
   }
 
   /** All runs of a class share one cluster name, so a run must be closed before the next one opens. */

@@ -58,6 +58,7 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
         <button type="button" part="button" @click=${leave}>${t('Leave the class')}</button>
       </details>
     </header>
+    ${session.isLeading ? nothing : renderTakeOver(options)}
     ${isLobbyOpen ? renderLobby(options.keyHash, t) : nothing}
     <div class="lesson">
       <div class="controls">${renderControls(options)}</div>
@@ -65,7 +66,7 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
         ${options.lab} ${renderRunWallet(options.labSynchronizer.run, options.room, session.lesson, t)}</div>
       <div class="class">
         <section aria-labelledby="seats"><h3 id="seats">${t('Seats')}</h3>${renderSeats(options)}
-          ${renderAdmission(session.roster, t)}</section>
+          ${renderAdmission(session, t)}</section>
         <section aria-labelledby="prediction"><h3 id="prediction">${t('Prediction')}</h3>
           ${renderPredictions(session, students, t)}</section>
         ${renderSaving({ classCode, session, seats: attendance.all, recordings: options.labSynchronizer, t })}
@@ -73,16 +74,20 @@ export function renderLecturerView(options: LecturerViewOptions): TemplateResult
     </div>`
 }
 
+const renderTakeOver = ({ session, t }: LecturerViewOptions): TemplateResult =>
+  html`<div class="news row"><p role="status">${t('Another tab or device is leading this class, and the students are connected to it.')}</p>
+    <button type="button" @click=${() => session.roster.takeOver()}>${t('Lead from this tab')}</button></div>`
+
 function renderControls(options: LecturerViewOptions): TemplateResult {
   const { labChoice, t, language, error, lab, labElement, chooseLab, namedLab } = options
   return html`${namedLab === null ? nothing : html`<button type="button" class="primary" @click=${namedLab.open}>${t('Show “{labTitle}” to the class', { labTitle: namedLab.title })}</button>`}
     <div class="row">
       ${labChoice.render(labElement()?.protocol ?? '', language, t, chooseLab)}
-      ${lab === nothing ? nothing : [renderRunForm(options), renderPermission(options)]}
+      ${lab === nothing ? nothing : [options.session.isLeading ? renderRunForm(options) : nothing, renderPermission(options)]}
     </div>
     ${error === null ? nothing : html`<p class="error" role="alert">${error}</p>`}
     ${lab === nothing ? nothing : html`<p class="quiet small" role="status">${statusOf(options)}</p>`}
-    ${renderNextRunOffer(options)}`
+    ${options.session.isLeading ? renderNextRunOffer(options) : nothing}`
 }
 
 const renderPermission = ({ session, t }: LecturerViewOptions): TemplateResult =>

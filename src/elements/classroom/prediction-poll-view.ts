@@ -103,7 +103,8 @@ export function renderBallot(session: ClassSession, t: Translator): TemplateResu
             html`<button type="button" aria-pressed=${index === own} @click=${() => session.predict(index)}>${option}</button>`,
         )}</div>`
     }
-    <p role="status">${own === null ? nothing : phase === 'counted' ? t('You predicted: {option}.', { option: options[own] ?? '' }) : t('You predict: {option}. You can change it until the predictions are shown.', { option: options[own] ?? '' })}</p>
+    <p role="status">${own === null ? nothing : phase === 'counted' ? t('You predicted: {option}.', { option: options[own] ?? '' }) : t('You predict: {option}. You can change it until the predictions are shown.', { option: options[own] ?? '' })}
+      ${phase === 'open' && session.isPredictionPending && session.lecturer === null ? t('It will be sent when the instructor is back.') : nothing}</p>
   </section>`
 }
 

@@ -160,7 +160,7 @@ function renderDetails({ student, name, leftMs }: Seat, options: SeatMapOptions)
   const { lesson, run, roles, t, roster } = options
   if (roster.removed.includes(student))
     return html`<div class="details" role="group" aria-label=${name}><strong>${name}</strong>
-      <button type="button" @click=${() => roster.admit(student)}>${t('Admit again')}</button></div>`
+      <button type="button" @click=${() => roster.admit(student, { isAudience: true })}>${t('Admit again')}</button></div>`
   const nodes = run?.nodesOf(student).map(node => nodeLabel(node, t)) ?? []
   const isAsleep = run?.isAsleep(student) === true
   const current = roleOf(lesson, student)

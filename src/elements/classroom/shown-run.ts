@@ -20,8 +20,8 @@ export function shownRunOf(
 ): ShownRun | null {
   if (session === null) return null
   if (classRun !== null && session === classRun.session) {
-    const { runId, attributes } = classRun
-    return { type: 'live', runId, attributes, atMs: isPlaying ? null : Math.round(session.atMs) }
+    const { runId, attributes, hosts } = classRun
+    return { type: 'live', runId, attributes, hosts, atMs: isPlaying ? null : Math.round(session.atMs) }
   }
   if (!(session.run instanceof SimulatedRun)) return null
   const link = serializeShareLink(session.run, session.position)

@@ -1,4 +1,4 @@
-// What a student sees: name and connection in words, the question of the lecturer, and a lab that follows the lesson.
+// What a student sees: their name and connection, the instructor's question, and the lab or the summary of a live run.
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
@@ -28,6 +28,8 @@ export interface StudentViewOptions {
   readonly t: Translator
   readonly error: string | null
   readonly lab: TemplateResult | typeof nothing
+  /** Replaces the lab during a live run, unless the student may use the lab. */
+  readonly summary: TemplateResult | typeof nothing
   /** What the lab shows, which may be a run of the student's own. */
   readonly shown: LabSession | null
   readonly returnToClass: () => void
@@ -49,10 +51,10 @@ const refusalMessages: Partial<Record<Standing, ReturnType<typeof msg>>> = {
 }
 
 export function renderStudentView(options: StudentViewOptions): TemplateResult {
-  const { room, session, run, t, error, lab, shown, returnToClass, setName, leave } = options
+  const { room, session, run, t, error, lab, summary, shown, returnToClass, setName, leave } = options
   const refusal = refusalMessages[session.roster.standing ?? 'member']
   const role = roleOf(session.lesson, room.self)
-  const nodes = run?.nodesOf(room.self) ?? []
+  const effectiveRoles = session.summary?.studentRoles ?? rolesIn(shown)
   const header = html`<header class="bar">
       <label>${t('Your name')}
         <input name="name" maxlength=${nameLengthMax} autocomplete="nickname" .value=${room.name}
@@ -62,26 +64,35 @@ export function renderStudentView(options: StudentViewOptions): TemplateResult {
   if (refusal !== undefined) return html`${header}<p class="news" role="alert">${t(refusal)}</p>`
   return html`${header}
     <p role="status">${connectionText(options)}</p>
-    ${role === null || !rolesIn(shown).includes(role) ? nothing : html`<p class="news">${t(roleHintMessages[role])}</p>`}
-    ${run === null ? nothing : html`<p class="quiet">${nodes.length === 0 ? t('This device has no node in the current run.') : t('This device runs {nodes}. Keep the page open.', { nodes: nodes.map(node => nodeLabel(node, t)).join(', ') })}</p>`}
+    ${role === null || !effectiveRoles.includes(role) ? nothing : html`<p class="news">${t(roleHintMessages[role])}</p>`}
+    ${renderOwnNodes(options)}
     <p class="news" role="status">${runStateText(options)}</p>
     ${error === null ? nothing : html`<p class="error" role="alert">${error}</p>`}
-    ${run === null || shown === run.session ? nothing : html`<p class="news row">${t('This is a simulation of your own.')} <button type="button" @click=${returnToClass}>${t('Back to the run of the class')}</button></p>`}
+    ${run === null || lab === nothing || shown === null || shown.isLive ? nothing : html`<p class="news row">${t('This is a simulation of your own.')} <button type="button" @click=${returnToClass}>${t('Back to the run of the class')}</button></p>`}
     <div class="followed">
       ${renderBallot(session, t)}
-      ${session.lesson.lecturers.length > 0 && session.lesson.shown === null ? html`<p class="lead">${t('You are in. The lecturer has not chosen a lab yet.')}</p>` : nothing}
-      ${lab}
+      ${session.lesson.revision > 0 && session.lesson.shown === null ? html`<p class="lead">${t('You are in. The lecturer has not chosen a lab yet.')}</p>` : nothing}
+      ${lab}${summary}
     </div>
     ${lab === nothing || mayUseLab(session.lesson, room.self) ? nothing : html`<p class="quiet small">${t('The lecturer controls this lab.')}</p>`}
     ${renderRunWallet(run, room, session.lesson, t)}`
 }
 
-/** What the lecturer has done to the run on the devices, as far as it concerns this student. */
-function runStateText({ room, session: { lesson }, run, t }: StudentViewOptions): string | typeof nothing {
-  if (run === null) return lesson.shown?.type === 'live' ? t('Joining the run of the class…') : nothing
-  if (!run.cluster.hasQuorum) return lostQuorumText(run.cluster, t)
+function renderOwnNodes({ room, session: { summary }, run, t }: StudentViewOptions): TemplateResult | typeof nothing {
+  if (run === null && summary === null) return nothing
+  const nodes = run?.nodesOf(room.self) ?? summary!.nodes.filter(({ peer }) => peer === room.self)
+  const labels = nodes.map(node => nodeLabel(node, t)).join(', ')
+  return html`<p class="quiet">${nodes.length === 0 ? t('This device has no node in the current run.') : t('This device runs {nodes}. Keep the page open.', { nodes: labels })}</p>`
+}
+
+/** The state of the live run, as far as it concerns this student. */
+function runStateText({ room, session: { lesson, summary }, run, t }: StudentViewOptions): string | typeof nothing {
+  if (lesson.shown?.type !== 'live') return nothing
+  const known = run?.cluster ?? summary
+  if (known === null) return t('Joining the run of the class…')
+  if (!known.hasQuorum) return lostQuorumText(known, t)
   if (isRecordingPaused(lesson)) return t('The lecturer has paused the recording. The run goes on.')
-  if (run.isAsleep(room.self)) return t('The nodes of this device sleep, as if its lid were closed.')
+  if (run?.ownNode?.status === 'paused') return t('The nodes of this device sleep, as if its lid were closed.')
   const side = sideOf(lesson, room.self)
   return side === null ? nothing : t('The network of the class is cut in two. You are on side {name}.', { name: side })
 }
@@ -97,6 +108,8 @@ function connectionText({ classCode, room, session, t }: StudentViewOptions): st
       code: formatCode(classCode),
     })
   return room.peers.size === 0
-    ? t('Nobody else is found. Is this device on the same network as the class?')
+    ? t(
+        'Not connected to the instructor. This page will reconnect automatically. If the class has continued without you, check your network.',
+      )
     : t('You are connected with the class. The lecturer is away; the lesson goes on.')
 }

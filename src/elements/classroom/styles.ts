@@ -13,7 +13,7 @@ export const classroomStyles = css`
   .error { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-3); overflow-wrap: anywhere; }
   .news { border-inline-start: 4px solid var(--ink); padding-inline-start: var(--space-3); font-weight: 600; }
   .bar, .row { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); }
-  .bar, .error.row, .next-run.row { align-items: center; }
+  .bar, .news.row, .error.row, .next-run.row { align-items: center; }
   .bar label { flex: 1 1 9rem; max-inline-size: 16rem; }
   .leave { max-inline-size: 26rem; }
   .bar > :last-child { margin-inline-start: auto; }
@@ -75,6 +75,17 @@ export const classroomStyles = css`
   .line line { stroke: var(--ink); stroke-width: 3; stroke-dasharray: 8 6; }
   .details { display: flex; flex-wrap: wrap; align-items: end; gap: var(--space-2) var(--space-3); padding: var(--space-3); border-radius: var(--radius-surface); background: var(--raised); }
 
+  .run-summary { --diagram-height: clamp(18rem, 100svh - 26rem, 32rem); }
+  .run-summary h2 { font-size: var(--large); letter-spacing: normal; }
+  .own-node { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--space-3); padding: var(--space-2) var(--space-3); border-radius: var(--radius-surface); background: var(--raised); }
+  .run-summary table { border-collapse: collapse; inline-size: 100%; max-inline-size: 40rem; font-size: var(--small); }
+  .run-summary :is(th, td) { padding: var(--space-1) var(--space-2); border-block-end: 1px solid var(--line); text-align: start; }
+  .run-summary .who { overflow-wrap: anywhere; }
+  .run-summary thead { color: var(--quiet); }
+  .run-summary .own { background: var(--raised); }
+  .run-summary :is(.paused, .down) { font-weight: 700; }
+  .verdicts li { display: grid; grid-template-columns: 1.5rem minmax(0, 1fr); padding-block: var(--space-1); }
+
   .ballot { padding: var(--space-3); border: 2px solid var(--ink); border-radius: var(--radius-surface); }
   .ballot h3, .question { font-size: var(--large); font-weight: 600; line-height: 1.3; overflow-wrap: anywhere; }
   .options { font-size: var(--large); list-style: disc inside; overflow-wrap: anywhere; }
@@ -97,7 +108,7 @@ export const classroomStyles = css`
     /* The lab begins at the top, so that a projector of 720 lines shows its caption and its player. */
     .lesson { grid-template: 'shown controls' auto 'shown class' 1fr / minmax(0, 5fr) minmax(0, 3fr); }
     .lesson:not(:has(swarm-lab)) { grid-template-areas: 'controls class' 'shown class'; }
-    .followed:has(.ballot + swarm-lab:not([beside])) { grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); align-items: start; gap: var(--space-5); }
+    .followed:has(.ballot + :is(swarm-lab:not([beside]), .run-summary)) { grid-template-columns: minmax(0, 1fr) minmax(0, 2fr); align-items: start; gap: var(--space-5); }
   }
   /* Compared runs stand side by side only in a lab of 60rem. */
   @container (64rem <= width < 100rem) {

@@ -13,6 +13,7 @@ import { saveDisplayName, savedDisplayName, setDisplayNameOfPage } from '../docu
 import { loadElement } from '../element-loaders.ts'
 import { defaultRun } from '../lab/scenario-choice.ts'
 import type { SwarmLab } from '../lab/swarm-lab.ts'
+import { LabTextsController } from '../lab-view/texts-controller.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
 import { joinErrorText } from '../room/join-error.ts'
@@ -27,6 +28,7 @@ import { LabChoice } from './lab-choice.ts'
 import { LabSynchronizer } from './lab-synchronizer.ts'
 import { renderLecturerView } from './lecturer-view.ts'
 import { LinkedRun } from './linked-run.ts'
+import { renderRunSummary } from './run-summary-view.ts'
 import { SeatMap } from './seat-map.ts'
 import { protocolOf } from './shown-run.ts'
 import { renderEntrance } from './start-or-join-view.ts'
@@ -120,6 +122,10 @@ export class SwarmClassroom extends LitElement {
   declare private isLobbyOpen: boolean
   declare private errorText: (() => string) | null
   readonly #language = new LocalizeController(this)
+  readonly #labTexts = new LabTextsController(this, () => ({
+    lab: this.joined?.lab.liveLab,
+    language: this.#language.code,
+  }))
   readonly #connectionNotice = new ConnectionNotice(this, () => this.joined?.room)
   readonly #seatMap = new SeatMap(this)
   readonly #labChoice = new LabChoice(this)
@@ -191,11 +197,12 @@ export class SwarmClassroom extends LitElement {
     const records = loadRecords(classCode)
     const { predictions, storedLesson } = records
     const changed = () => this.requestUpdate()
-    const session = new ClassSession({ room, predictions, storedLesson, changed })
+    const session = new ClassSession({ room, predictions, storedLesson, savePredictions: this.#storeRecords, changed })
     const lab = new LabSynchronizer({
       host: this,
       room,
       session,
+      texts: () => ({ labTexts: this.#labTexts.texts, t: this.#language.t }),
       showError: key => (this.errorText = key === null ? null : () => this.#language.t(errorMessages[key])),
     })
     return { classCode, keyHash, recoveryCode, room, session, lab, records }
@@ -246,8 +253,9 @@ export class SwarmClassroom extends LitElement {
     if (this.joined === null) return
     const { records, session, room, lab } = this.joined
     const { lecturers, shown } = session.lesson
-    if (session.isLecturer) records.attendance.update(room.peers, lecturers, Date.now())
-    if (shown !== null) this.#firstLab ??= { protocol: protocolOf(shown) }
+    if (session.isLecturer) records.attendance.update(session.present, lecturers, Date.now())
+    if (lab.showsSummary) this.#firstLab = null
+    else if (shown !== null) this.#firstLab ??= { protocol: protocolOf(shown) }
     lab.run?.allowMining(mayMine(session.lesson, room))
   }
 
@@ -275,7 +283,7 @@ export class SwarmClassroom extends LitElement {
         this.#isNamedLabOffered = false
         this.isLobbyOpen = true
         // A recovered class keeps its admission mode, so only a new one is opened.
-        void this.#lead(ownerKey().recoveryCode).then(() => this.joined?.session.roster.setAdmission('open'))
+        void this.#lead(ownerKey().recoveryCode).then(() => this.joined?.session.setAdmission('open'))
       },
       join: classCode => void this.#join(classCode, null),
       recover: recoveryCode => void this.#lead(recoveryCode),
@@ -283,7 +291,19 @@ export class SwarmClassroom extends LitElement {
     })
   }
 
-  #renderStudent({ classCode, room, session, lab }: JoinedClass): TemplateResult {
+  #renderSummary({
+    room,
+    session: { summary },
+    lab: { liveLab: lab, run },
+  }: JoinedClass): TemplateResult | typeof nothing {
+    const labTexts = this.#labTexts.texts
+    if (summary === null || lab === undefined || labTexts === null) return nothing
+    const ownNode = run?.runId === summary.runId ? run.ownNode : null
+    return renderRunSummary({ summary, ownNode, self: room.self, lab, labTexts, t: this.#language.t })
+  }
+
+  #renderStudent(joined: JoinedClass): TemplateResult {
+    const { classCode, room, session, lab } = joined
     return renderStudentView({
       classCode,
       room,
@@ -294,6 +314,7 @@ export class SwarmClassroom extends LitElement {
       returnToClass: () => lab.returnToLesson(),
       t: this.#language.t,
       lab: this.#renderLab(mayUseLab(session.lesson, room.self)),
+      summary: lab.showsSummary ? this.#renderSummary(joined) : nothing,
       setName: name => {
         saveDisplayName(name)
         room.setName(name)

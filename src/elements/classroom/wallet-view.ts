@@ -13,7 +13,7 @@ export function renderRunWallet(
   { lecturers }: Lesson,
   t: Translator,
 ): TemplateResult | typeof nothing {
-  const wallet = run?.session.lab.onRealPeers?.wallet
+  const wallet = run?.lab.onRealPeers?.wallet
   if (run === null || wallet === undefined) return nothing
   void loadElement('swarm-wallet')
   const { cluster } = run

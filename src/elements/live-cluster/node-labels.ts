@@ -6,7 +6,10 @@ import type { RoomCluster } from '../../services/cluster/cluster.ts'
 export const nodeLabel = ({ id, isBot }: Pick<RoomCluster['nodes'][number], 'id' | 'isBot'>, t: Translator): string =>
   isBot ? t('{node} (bot)', { node: id }) : id
 
-export function lostQuorumText({ nodes }: Pick<RoomCluster, 'nodes'>, t: Translator): string {
+export function lostQuorumText(
+  { nodes }: { readonly nodes: readonly { readonly isReachable: boolean }[] },
+  t: Translator,
+): string {
   const reachable = nodes.filter(node => node.isReachable).length
   return t('The run has lost its quorum: {reachable} of {total} nodes are reachable.', {
     reachable,

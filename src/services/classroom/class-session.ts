@@ -1,15 +1,17 @@
-// One member's view of a class. The instructor owns the room and publishes the lesson as a record. Students send their
-// predictions to the instructor alone.
+// One member's view of a class. The instructor owns the room, and publishes the lesson and the run summary as records.
+// Students join as its audience, with one link each, and are peers only while they take part in a run.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import { empty, type Infer, record, textOf, uint } from '../../engine/core/schema.ts'
-import { startInterval } from '../../network/async/unthrottled-timers.ts'
+import { deepEqual } from '../../engine/core/state-value.ts'
+import { startInterval, startTimeout } from '../../network/async/unthrottled-timers.ts'
+import { encodeWithSchema } from '../../network/encoding/schema-codec.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Channel } from '../../network/messaging/typed-channel.ts'
-import type { Room } from '../../network/room/room.ts'
+import type { Room, RoomPeer } from '../../network/room/room.ts'
 import type { OwnerRecord } from '../../network/roster/owner-record.ts'
 import type { Roster } from '../../network/roster/roster.ts'
-import { ownerRole } from '../../network/roster/roster-state.ts'
+import { type Admission, ownerRole } from '../../network/roster/roster-state.ts'
 import {
   contentOf,
   currentQuestionOf,
@@ -17,14 +19,21 @@ import {
   type Lesson,
   type LessonContent,
   lessonContent,
+  mayUseLab,
   type StudentRole,
   studentRoles,
 } from './lesson.ts'
+import { type RunSummary, runSummary } from './run-summary.ts'
 
 /** Classes are told apart by their owners, so they can all use the same room name. */
 export const classRoomName = 'class'
-/** A prediction is sent again at this interval until the instructor has it. */
+/** A prediction is sent again at this interval until the instructor has saved it. */
 export const resendIntervalMs = 3000
+/** Every student gets a copy of each summary, so a larger class gets fewer updates. */
+export const summaryBytesPerSecond = 250_000
+
+/** How long a student that moves into or out of the audience may take to rejoin the room. */
+const rejoinMs = 5000
 
 const prediction = record({ question: textOf(16), option: uint })
 type Prediction = Infer<typeof prediction>
@@ -36,7 +45,9 @@ export interface ClassSessionOptions {
   readonly predictions?: Map<string, Map<PeerId, number>>
   /** The instructor's lesson from before a reload. */
   readonly storedLesson?: LessonContent & Pick<Lesson, 'revision'>
-  /** Called when the lesson, the predictions or the members change. */
+  /** Saves `predictions`. The instructor's page calls it before it acknowledges one. */
+  readonly savePredictions?: () => void
+  /** Called when the lesson, the summary, the predictions or the members change. */
   readonly changed: () => void
 }
 
@@ -44,20 +55,27 @@ export class ClassSession {
   readonly roster: Roster
   readonly #room: Room
   readonly #changed: () => void
+  readonly #savePredictions: (() => void) | undefined
   readonly #record: OwnerRecord<LessonContent>
+  readonly #summary: OwnerRecord<RunSummary>
   readonly #predictions: Map<string, Map<PeerId, number>>
   readonly #channel: Channel<Prediction, undefined, never>
   readonly #stopFunctions: (() => void)[]
+  readonly #rejoining = new Map<PeerId, RoomPeer>()
   #lesson: Lesson | null = null
+  #nextSummaryMs = 0
   #own: (Prediction & { receiver: PeerId | null }) | null = null
 
-  constructor({ room, predictions = new Map(), storedLesson = emptyLesson, changed }: ClassSessionOptions) {
+  constructor(options: ClassSessionOptions) {
+    const { room, predictions = new Map(), storedLesson = emptyLesson, savePredictions, changed } = options
     if (room.roster === null) throw new TypeError('A class needs a room with an owner.')
     this.roster = room.roster
     this.#room = room
     this.#changed = changed
     this.#predictions = predictions
+    this.#savePredictions = savePredictions
     this.#record = this.roster.record('lesson', lessonContent)
+    this.#summary = this.roster.record('run summary', runSummary)
     this.#channel = room.channel('predictions', { request: prediction, response: empty })
     // The stored run may have ended, so it is left out. Publishing one revision lower lets the copy of a student who is
     // still there bring it back, while anything older loses.
@@ -73,8 +91,10 @@ export class ClassSession {
     this.#stopFunctions = [
       this.#record.subscribe(lessonChanged),
       this.roster.subscribe(lessonChanged),
+      this.#summary.subscribe(changed),
       room.subscribe(changed),
       this.#channel.onRequest((received, { from }) => this.#receivePrediction(from, received)),
+      room.on('peer-join', ({ id }) => this.#rejoining.delete(id)),
       // The instructor may have reopened the class in a tab that has the same ID but none of the predictions.
       room.on('peer-join', ({ id }) => {
         if (this.#own?.receiver === id) this.#own.receiver = null
@@ -87,10 +107,20 @@ export class ClassSession {
     return this.roster.isOwner
   }
 
+  /** Whether this is the instructor's tab that the students are connected to. The instructor may have others. */
+  get isLeading(): boolean {
+    return this.isLecturer && this.roster.owner === this.#room.self
+  }
+
   get lesson(): Lesson {
-    const { members, owner } = this.roster
-    const ownerTabs = members.flatMap(({ id, role }) => (role === ownerRole ? [id] : []))
-    this.#lesson ??= {
+    if (this.#lesson !== null) return this.#lesson
+    const { roster } = this
+    const { owner } = roster
+    const { self } = this.#room
+    const ownerTabs = roster.members.flatMap(({ id, role }) => (role === ownerRole ? [id] : []))
+    // A student that has returned to the audience still holds a roster, but it is no longer updated.
+    const members = roster.standing === 'member' ? roster.members : [{ id: self, role: roster.roleOf(self) }]
+    this.#lesson = {
       ...(this.#record.value ?? emptyLesson),
       revision: this.#record.version,
       lecturers: [...new Set(owner === null ? ownerTabs : [...ownerTabs, owner])],
@@ -119,6 +149,61 @@ export class ClassSession {
     this.#record.publish(contentOf({ ...this.lesson, ...change }))
   }
 
+  /** Decides what happens to new students. Those who get in join the audience. */
+  setAdmission(admission: Admission): void {
+    this.roster.setAdmission(admission, { newcomersAreAudience: true })
+  }
+
+  admit(student: PeerId): void {
+    this.roster.admit(student, { isAudience: true })
+  }
+
+  /**
+   * Makes peers of the students who take part in the current run, and returns all others to the audience. Besides the
+   * hosts of nodes, those are the students who may use the lab, because they send requests and faults to the nodes.
+   * It does nothing unless this tab is leading, and is cheap enough to call after every change.
+   */
+  assignPeers(isHost: (student: PeerId) => boolean): void {
+    if (!this.isLeading) return
+    const { lesson } = this
+    const isLive = lesson.shown?.type === 'live'
+    const before = this.#room.peers
+    this.roster.setAudience(student => !(isLive && (isHost(student) || mayUseLab(lesson, student))))
+    const after = this.#room.peers
+    for (const [id, peer] of before) {
+      if (after.has(id)) continue
+      this.#rejoining.set(id, peer)
+      startTimeout(rejoinMs, () => this.#rejoining.get(id) === peer && this.#rejoining.delete(id) && this.#changed())
+    }
+  }
+
+  /** Like `room.peers`, which drops a student for one round trip when it moves into or out of the audience. */
+  get present(): ReadonlyMap<PeerId, RoomPeer> {
+    return new Map([...this.#rejoining, ...this.#room.peers])
+  }
+
+  /** The latest summary of the run that the lesson names. It outlasts the link to the instructor. */
+  get summary(): RunSummary | null {
+    const [{ shown }, summary] = [this.lesson, this.#summary.value]
+    return shown?.type === 'live' && summary?.runId === shown.runId ? summary : null
+  }
+
+  /** Call this periodically. It skips a summary that has not changed, or that would exceed the bandwidth limit. */
+  publishSummary(summarize: () => RunSummary): void {
+    const nowMs = performance.now()
+    if (!this.isLeading || nowMs < this.#nextSummaryMs) return
+    const summary = summarize()
+    if (deepEqual(summary, this.#summary.value)) return
+    this.#summary.publish(summary)
+    const bytes = encodeWithSchema(runSummary, summary).length * this.#room.peers.size
+    this.#nextSummaryMs = nowMs + (1000 * bytes) / summaryBytesPerSecond
+  }
+
+  /** Whether this student has a prediction that no instructor has acknowledged yet. */
+  get isPredictionPending(): boolean {
+    return this.ownPrediction !== null && this.#own?.receiver === null
+  }
+
   /** The option that this student has chosen for the current question. */
   get ownPrediction(): number | null {
     return this.#own?.question === currentQuestionOf(this.lesson)?.id ? (this.#own?.option ?? null) : null
@@ -140,7 +225,9 @@ export class ClassSession {
     const current = currentQuestionOf(this.lesson)
     const isExpected = this.isLecturer && current?.id === question && current.phase === 'open'
     if (!isExpected || option >= current.options.length) throw new RequestError('refused', 'the question is not open')
+    if (this.#predictions.get(question)?.get(from) === option) return
     this.#predictions.set(question, (this.#predictions.get(question) ?? new Map()).set(from, option))
+    this.#savePredictions?.()
     this.#changed()
   }
 
@@ -151,6 +238,7 @@ export class ClassSession {
     try {
       await this.#channel.request(lecturer, { question: own.question, option: own.option })
       own.receiver = lecturer
+      this.#changed()
     } catch {
       // The next interval tries again.
     }

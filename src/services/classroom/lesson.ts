@@ -1,5 +1,5 @@
-// The lesson: what everyone in a class is shown. It is a record signed by the instructor, so any member can pass it on
-// to a newcomer and it outlives the instructor's tab.
+// The lesson: what everyone in a class is shown. It is a record signed by the instructor, so students keep it while the
+// instructor is away and can hand it back afterward.
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import {
@@ -40,8 +40,8 @@ export type RunAttributes = Infer<typeof runAttributes>
 const shownRun = variantOf({
   /** A share link, from which each page simulates the same run, and the lab's attribute that names runs to compare it with. */
   simulated: { link: textOf(linkBytesMax), beside: nullable(textOf(besideBytesMax)), isPlaying: bool, isAtEnd: bool },
-  /** A cluster on the devices of the class, at a time of its recording, or now. */
-  live: { runId: textOf(32), attributes: runAttributes, atMs: nullable(uint) },
+  /** A cluster on the students' devices, live or paused at `atMs`. `hosts` are the students chosen to run its first nodes. */
+  live: { runId: textOf(32), attributes: runAttributes, hosts: list(peer, listedMax), atMs: nullable(uint) },
 })
 export type ShownRun = Infer<typeof shownRun>
 
@@ -80,6 +80,7 @@ export interface Lesson extends LessonContent {
   readonly revision: number
   /** Every tab that the instructor has used for this class. */
   readonly lecturers: readonly PeerId[]
+  /** A student in the audience knows only its own role. */
   readonly roles: readonly { readonly student: PeerId; readonly role: StudentRole }[]
 }
 

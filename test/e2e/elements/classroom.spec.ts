@@ -41,6 +41,9 @@ const shownBy = (page: Page) =>
     backend: lab.session?.run.backend,
   }))
 
+/** Changes whenever the student's own node sends or receives a message. */
+const ownNodeOn = (page: Page) => page.locator('.own-node').textContent()
+
 test('students follow the lecturer, predict and host a run, which outlives the page of the lecturer', async ({
   context,
 }) => {
@@ -90,15 +93,18 @@ test('students follow the lecturer, predict and host a run, which outlives the p
   expect((await recording).suggestedFilename()).toMatch(/^class-\w+-raft\.jsonl$/)
 
   await lecturer.getByRole('button', { name: 'Run on the devices of the class' }).press('Enter')
-  await expect.poll(async () => (await shownBy(ben)).backend).toBe('tabs')
   for (const page of [ann, ben]) await expect(page.getByText('This device runs')).toBeVisible()
+  await expect(ben.getByRole('table', { name: 'Nodes' })).toContainText('Ann')
+  await expect(ben.getByText('No property is violated')).toBeVisible()
+  await expect(ben.locator('swarm-lab')).toHaveCount(0)
   await expect(lecturer.locator('.seat', { hasText: '(leader)' })).toHaveCount(1)
   await lecturer.getByRole('button', { name: 'Cut left from right' }).press('Enter')
   await expect(lecturer.locator('.seat', { hasText: 'side A' })).toHaveCount(1)
   await expect(lecturer.locator('.seat', { hasText: 'side B' })).toHaveCount(1)
   await expect(ann.getByText('You are on side')).toBeVisible()
-  await expect(ann.locator('.player li.fault').last()).toContainText('partitioned')
+  await expect(ann.getByText('The network is partitioned:')).toBeVisible()
   await lecturer.getByLabel('Students may use the lab themselves').check()
+  await expect.poll(async () => (await shownBy(ann)).backend).toBe('tabs')
   await ann.getByRole('button', { name: 'Break something' }).press('Enter')
   await expect(ann.locator('form.request')).toBeVisible()
   await expect(lecturer.getByRole('button', { name: 'Reconnect the network' }).first()).toBeVisible()
@@ -171,6 +177,24 @@ test('a removed student stays out, and the lecturer decides about newcomers', as
   await expectAccessible(lecturer)
 })
 
+test('the audience follows the instructor to a second tab and back', async ({ context }) => {
+  const { lecturer: first, student } = await startClass(context)
+  await expect(first.locator('.seat.here')).toHaveCount(1)
+  await first.getByLabel('New students').selectOption('Cannot join')
+  await first.getByText('Recovery code', { exact: true }).click()
+  const second = await open(context)
+  await second.locator('summary').click()
+  await second.getByLabel('Recovery code').fill((await first.locator('.recovery code').textContent())!)
+  await second.getByLabel('Recovery code').press('Enter')
+  await expect(second.locator('.seat.here')).toHaveCount(1)
+  await first.getByRole('button', { name: 'Lead from this tab' }).press('Enter')
+  await expect(second.getByText('Another tab or device is leading')).toBeVisible()
+  await first.getByLabel('Question').fill('Still there?')
+  await first.getByLabel('Question').press('Enter')
+  await student.locator('.choices').getByRole('button', { name: 'Yes' }).press('Enter')
+  await expect(first.getByText('1 of 1 ')).toBeVisible()
+})
+
 test('a share link from a class shows its run to somebody who is in none', async ({ context }) => {
   const lecturer = await open(context, '?protocol=ping')
   await lecturer.getByRole('button', { name: 'Start a class' }).press('Enter')
@@ -226,7 +250,6 @@ test('the tab of a lecturer keeps its class and records over a visit to another 
 
 test('a restart needs a confirmation, and the recording before it can still be saved', async ({ context }) => {
   const { lecturer, student } = await startClass(context, '?protocol=ping')
-  const nodeCount = () => student.locator('swarm-lab').evaluate((lab: SwarmLab) => lab.session?.members.length)
   const nodes = lecturer.locator('#run').getByLabel('Nodes')
   await expect(lecturer.locator('swarm-lab .player')).toBeVisible()
   await expect(lecturer.locator('.seat.here')).toHaveCount(1) // A latecomer would get no node.
@@ -240,7 +263,7 @@ test('a restart needs a confirmation, and the recording before it can still be s
 
   await nodes.fill('4')
   await lecturer.getByRole('button', { name: 'Restart for the whole class' }).press('Enter')
-  await expect.poll(nodeCount).toBe(4)
+  await expect(student.getByRole('table', { name: 'Nodes' }).getByRole('rowheader')).toHaveCount(4)
   await expect(lecturer.getByText('Restart the run')).toBeFocused()
   await expect(nodes).toBeHidden()
   for (const [name, count] of Object.entries({ 'Previous recording': 2, Recording: 4 })) {
@@ -260,6 +283,8 @@ test('a latecomer gets a node in the next run, and a run without a quorum offers
 
   const latecomer = await open(context, new URL(student.url()).search)
   await expect(nodesOf(latecomer)).toHaveText('This device has no node in the current run.')
+  await expect(latecomer.getByRole('cell', { name: 'leader' }).first()).toBeVisible()
+  await expect(latecomer.locator('swarm-diagram .node').first()).toBeVisible()
   await expect(lecturer.getByText('1 student has no node in this run.')).toBeVisible()
   await lecturer.getByRole('button', { name: 'Start the next run with everyone' }).press('Enter')
   await expect(nodesOf(latecomer)).toContainText('This device runs n2.')
@@ -291,9 +316,9 @@ test('a link in the URL changes the lesson only after a click of the lecturer', 
     await navigate()
     await expect(offer).toBeVisible()
     await expect.poll(async () => (await shownBy(lecturer)).backend).toBe('tabs')
-    const { position = 0 } = await shownBy(student)
-    await expect.poll(async () => (await shownBy(student)).position).toBeGreaterThan(position)
-    for (const page of [lecturer, student]) expect((await shownBy(page)).backend).toBe('tabs')
+    const before = await ownNodeOn(student)
+    await expect.poll(() => ownNodeOn(student)).not.toBe(before)
+    expect((await shownBy(lecturer)).backend).toBe('tabs')
   }
   await acceptOffer()
 })

@@ -81,6 +81,7 @@ async function predict(): Promise<void> {
 async function runOnDevices(): Promise<void> {
   await press(lecturer, 'Run on the devices of the class')
   for (const page of students) await expect(page.getByText(/^This device runs n\d\. /)).toBeVisible()
+  for (const page of students) await expect(page.getByRole('cell', { name: 'leader' }).first()).toBeVisible()
   await seatOf('Ann').click()
   await lecturer.getByLabel('Role').selectOption('Client')
   await expect(students[0]!.getByText('You are a client')).toBeVisible()
@@ -92,7 +93,7 @@ async function disconnectStudent(): Promise<void> {
   const [node] = /^n\d+/.exec((await seatOf('Eva').locator('.nodes').textContent())!)!
   unplug()
   await expect(seatOf('Eva')).toContainText('has left')
-  if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Nobody else is found')
+  if (network.hasNamespaces) await expect(connectionOf(eva)).toContainText('Not connected to the instructor')
   await sellSeat(students[0]!, 'Zoe')
   expect(await nodesThatStore('Zoe', lecturer)).not.toContain(node)
   await request('Will the server catch up?', '')
@@ -100,7 +101,8 @@ async function disconnectStudent(): Promise<void> {
   await expect(connectionOf(eva)).toContainText('You are connected with the lecturer')
   for (const page of students) await choose(page, 'Yes')
   await showPredictions()
-  for (const page of [lecturer, eva]) await expect.poll(() => nodesThatStore('Zoe', page)).toContain(node)
+  await expect.poll(() => nodesThatStore('Zoe', lecturer)).toContain(node)
+  await expect(eva.getByRole('row', { name: 'Eva (you)' })).toContainText('running')
   await markOutcome('Yes')
 }
 
@@ -158,7 +160,8 @@ async function assignMiner(): Promise<void> {
   await expect.poll(() => miningWorkersOf(miner)).toBeGreaterThan(0)
   await expect(other.locator('swarm-wallet table')).toBeVisible()
   await expect(stopButton(other)).toHaveCount(0)
-  expect(miningWorkersOf(other)).toBe(0)
+  // Its node may have started a worker just before the page applied the roles.
+  await expect.poll(() => miningWorkersOf(other)).toBe(0)
   await lecturer.getByLabel('Role').selectOption('Student')
   await expect.poll(() => miningWorkersOf(other)).toBeGreaterThan(0)
 }
@@ -168,7 +171,8 @@ const miningWorkersOf = (page: Page): number =>
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).press('Enter')
 const choose = (page: Page, name: string) => page.locator('.choices').getByRole('button', { name }).press('Enter')
-const seatOf = (name: string) => lecturer.locator('.seat', { hasText: name })
+/** By the exact name, which a generated name or a peer ID could otherwise contain. */
+const seatOf = (name: string) => lecturer.locator('.seat', { has: lecturer.getByText(name, { exact: true }) })
 const connectionOf = (page: Page) => page.getByRole('status').first()
 
 async function request(question: string, options: string): Promise<void> {

@@ -2,7 +2,9 @@
 
 import { afterEach, expect, it, vi } from 'vitest'
 import type { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
+import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
 import type { Lesson } from '../../../../src/services/classroom/lesson.ts'
+import { clusterRequest, clusterResponse } from '../../../../src/services/cluster/messages.ts'
 import { pageMiner } from '../../../../src/services/mining/page-miner.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
 import { ann, bob, InMemoryClass } from './in-memory-class.ts'
@@ -39,6 +41,22 @@ it('gives each student a node and the instructor none, and makes a latecomer a c
   }
   expect(latecomer.session.history.length).toBeGreaterThan(4)
   expect(theClass.errors).toEqual([])
+})
+
+it('does not report a host ready before it has met the other hosts, whose messages would be lost', async () => {
+  theClass = new InMemoryClass('ping')
+  await requireLab('ping')
+  vi.useFakeTimers()
+  const instructor = theClass.pages.join('lecturer')
+  const channel = instructor.channel('cluster class', { request: clusterRequest, response: clusterResponse })
+  const isAnnAnswering = async () => {
+    await vi.advanceTimersByTimeAsync(1000)
+    return advanceTimeUntilSettled(channel.request(ann, { type: 'time' }).then(Boolean, () => false))
+  }
+  theClass.open(theClass.pages.join(ann)).catch(() => {}) // The run never starts.
+  expect(await isAnnAnswering()).toBe(false)
+  theClass.pages.join(bob)
+  expect(await isAnnAnswering()).toBe(true)
 })
 
 it('makes the node of a traitor honest again if she loses the role while she is away', async () => {

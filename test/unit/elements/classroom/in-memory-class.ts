@@ -3,7 +3,7 @@
 import { vi } from 'vitest'
 import { ClassCluster } from '../../../../src/elements/classroom/class-cluster.ts'
 import { requireLab } from '../../../../src/elements/lab/session/open-from-attributes.ts'
-import { type PeerId, peerId } from '../../../../src/engine/core/ids.ts'
+import { peerId } from '../../../../src/engine/core/ids.ts'
 import type { Room } from '../../../../src/network/room/room.ts'
 import { emptyLesson, type Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
@@ -28,7 +28,7 @@ export class InMemoryClass {
     await requireLab(this.#protocol)
     vi.useFakeTimers()
     const opening = Promise.all([
-      this.open(this.pages.join(lecturer), [ann, bob]),
+      this.open(this.pages.join(lecturer)),
       this.open(this.pages.join(ann)),
       this.open(this.pages.join(bob)),
     ])
@@ -37,19 +37,30 @@ export class InMemoryClass {
     return { ofLecturer, ofAnn, ofBob }
   }
 
-  open(room: Room, students?: readonly PeerId[]): Promise<ClassCluster> {
-    return ClassCluster.open({
+  /** Every page records, as it does when students may use the lab. */
+  async open(room: Room): Promise<ClassCluster> {
+    const isLecturer = room.self === lecturer
+    const lesson = () => this.lesson
+    const run = await ClassCluster.open({
       room,
+      session: {
+        isLecturer,
+        summary: null,
+        get lesson() {
+          return lesson()
+        },
+      },
       runId,
       attributes: { protocol: this.#protocol, scenario: null, mutant: null, nodes: '4', options: null },
-      isLecturer: room.self === lecturer,
-      ...(students === undefined ? {} : { students }),
+      hosts: [ann, bob],
+      isNew: isLecturer,
       prepare: async () => {},
-      lesson: () => this.lesson,
       onChange: () => {},
       onError: details => void this.errors.push(details),
       signal: new AbortController().signal,
     })
+    void run.session
+    return run
   }
 
   async close(): Promise<void> {

@@ -7,12 +7,15 @@ import {
   ClassSession,
   type ClassSessionOptions,
   resendIntervalMs,
+  summaryBytesPerSecond,
 } from '../../../../src/services/classroom/class-session.ts'
 import type { Question } from '../../../../src/services/classroom/lesson.ts'
 import { leaveRooms } from '../../network/room/in-memory-rooms.ts'
 import { key, OwnedRoom, settle } from '../../network/roster/owned-rooms.ts'
 
 const shown = { type: 'simulated', link: 'v=1&protocol=raft', beside: null, isPlaying: false, isAtEnd: false } as const
+const attributes = { protocol: 'raft', scenario: null, mutant: null, nodes: null, options: null }
+const live = { type: 'live', runId: 'run', attributes, hosts: [], atMs: null } as const
 const question: Question = {
   id: 'q1',
   text: 'Who leads?',
@@ -30,21 +33,43 @@ beforeEach(() => {
 afterEach(leaveRooms)
 
 async function join(name: string, owner?: OwnerKey, options: Partial<ClassSessionOptions> = {}) {
+  const isNewClass = place.savedRosters.size === 0
   const room = await place.join(name, owner)
   const session = new ClassSession({ room, changed: () => {}, ...options })
+  if (isNewClass) session.setAdmission('open')
   room.onLeave(() => session.close())
   await settle()
   return Object.assign(session, { self: room.self, leave: () => room.leave() })
 }
 
-it('shows the lesson to a student who joins after the instructor has left', async () => {
+it('tells a student the lesson and its own role, and nothing about other students', async () => {
+  const [instructor, ann, bob] = [await join('instructor', key), await join('ann'), await join('bob')]
+  instructor.change({ shown })
+  instructor.roster.setRole(ann.self, 'miner')
+  await settle()
+  expect([ann.roster.standing, ann.lecturer, ann.lesson.shown]).toEqual(['audience', 'instructor', shown])
+  expect([ann.lesson.roles, bob.lesson.roles]).toEqual([[{ student: 'ann', role: 'miner' }], []])
+})
+
+it('keeps the lesson while the instructor is away, and lets a latecomer in once the instructor is back', async () => {
   const [instructor, ann] = [await join('instructor', key), await join('ann')]
   instructor.change({ shown })
   await settle()
-  expect([ann.lecturer, ann.lesson.shown]).toEqual(['instructor', shown])
   await instructor.leave()
   const bob = await join('bob')
-  expect([bob.lecturer, bob.lesson.shown]).toEqual([null, shown])
+  expect([ann.lecturer, ann.lesson.shown, bob.lesson.shown]).toEqual([null, shown, null])
+  await join('instructor', key)
+  expect([bob.lecturer, bob.lesson.shown]).toEqual(['instructor', shown])
+})
+
+it('counts a student as present while it moves out of the audience, but not if it never rejoins', async () => {
+  const [instructor, , bob] = [await join('instructor', key), await join('ann'), await join('bob')]
+  instructor.change({ shown: live })
+  instructor.assignPeers(() => true)
+  place.network.partition([bob.self])
+  expect([...instructor.present.keys()]).toEqual(['ann', 'bob'])
+  await vi.advanceTimersByTimeAsync(6000)
+  expect([...instructor.present.keys()]).toEqual(['ann'])
 })
 
 it('does not let a student change the lesson', async () => {
@@ -61,7 +86,7 @@ it('continues with the same lesson and roles on another laptop', async () => {
   await instructor.leave()
   const laptop = await join('laptop', key)
   expect(ann.lecturer).toBe('laptop')
-  expect(laptop.lesson).toEqual(ann.lesson)
+  expect(ann.lesson).toEqual({ ...laptop.lesson, lecturers: ['laptop'] })
   expect(laptop.lesson).toMatchObject({ shown, mayExplore: true, roles: [{ student: 'ann', role: 'miner' }] })
   expect(laptop.lesson.lecturers).toEqual(['instructor', 'laptop'])
 })
@@ -107,6 +132,39 @@ it('sends predictions only to the instructor, and accepts changes until they are
   ann.predict(1) // Ann has not heard of the count yet.
   await settle()
   expect(instructor.predictions.get(ann.self)).toBe(0)
+})
+
+it('resends a prediction until the instructor has saved it', async () => {
+  const savePredictions = vi.fn()
+  const [instructor, ann] = [await join('instructor', key, { savePredictions }), await join('ann')]
+  instructor.change({ questions: [question] })
+  await settle()
+  place.network.partition([ann.self])
+  ann.predict(1)
+  await vi.advanceTimersByTimeAsync(3 * resendIntervalMs)
+  expect([ann.isPredictionPending, savePredictions.mock.calls.length]).toEqual([true, 0])
+  place.network.heal()
+  await vi.advanceTimersByTimeAsync(3 * resendIntervalMs)
+  expect([ann.isPredictionPending, savePredictions.mock.calls.length]).toEqual([false, 1])
+  expect(Object.fromEntries(instructor.predictions)).toEqual({ ann: 1 })
+})
+
+it('publishes a summary only when it has changed, and within the bandwidth limit', async () => {
+  const [instructor, ann] = [await join('instructor', key), await join('ann')]
+  instructor.change({ shown: live })
+  const empty = { nodes: [], hasQuorum: true, partitions: [], properties: [], studentRoles: [], language: 'en' }
+  const publish = (letter: string) =>
+    instructor.publishSummary(() => ({ ...empty, runId: 'run', diagram: letter.repeat(summaryBytesPerSecond / 10) }))
+  for (const letter of 'ab') publish(letter)
+  await settle()
+  const received = ann.summary
+  expect(received!.diagram[0]).toBe('a')
+  publish('a')
+  await settle()
+  expect(ann.summary).toBe(received)
+  publish('b')
+  await settle()
+  expect(ann.summary!.diagram[0]).toBe('b')
 })
 
 it('sends a prediction again when the instructor reopens the class under the same ID', async () => {

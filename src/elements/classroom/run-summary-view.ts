@@ -1,0 +1,84 @@
+// What a student sees of a run: the diagram, nodes and property verdicts from the instructor's summary.
+
+import { html, nothing, type TemplateResult } from 'lit'
+import { guard } from 'lit/directives/guard.js'
+import { parseDiagram } from '../../diagrams/parse-diagram.ts'
+import type { PeerId } from '../../engine/core/ids.ts'
+import { msg } from '../../engine/core/text.ts'
+import type { Lab } from '../../lab/define-lab.ts'
+import { displayNamesOf } from '../../lab/display-names.ts'
+import { LocalizedFormatter } from '../../lab/localized-formatter.ts'
+import type { LabTexts } from '../../lab/texts.ts'
+import type { Translator } from '../../locales/translator.ts'
+import type { RunSummary, SummaryNode } from '../../services/classroom/run-summary.ts'
+import { loadElement } from '../element-loaders.ts'
+import { nodeLabel } from '../live-cluster/node-labels.ts'
+import type { OwnNode } from './class-cluster.ts'
+
+export interface RunSummaryViewOptions {
+  readonly summary: RunSummary
+  /** Read from this device, so it stays current while the instructor is away. */
+  readonly ownNode: OwnNode | null
+  readonly self: PeerId
+  readonly lab: Lab
+  readonly labTexts: LabTexts
+  readonly t: Translator
+}
+
+const statusMessages = {
+  up: msg('running', {}, 'node status'),
+  paused: msg('paused', {}, 'node status'),
+  down: msg('crashed'),
+}
+const verdictSigns = { holds: '✓', broken: '✗', unknown: '?' }
+const verdictMessages = { holds: msg('holds so far'), broken: msg('violated'), unknown: msg('not decided yet') }
+
+export function renderRunSummary(options: RunSummaryViewOptions): TemplateResult {
+  const { summary, ownNode, lab, labTexts, t } = options
+  void loadElement('swarm-diagram')
+  const formatter = new LocalizedFormatter(displayNamesOf(lab), labTexts.t)
+  const groups = summary.partitions.map(group => group.join(', ')).join(' | ')
+  return html`<section class="run-summary" aria-labelledby="run-title">
+    <h2 id="run-title">${labTexts.title}</h2>
+    ${ownNode === null ? nothing : renderOwnNode(ownNode, formatter, t)}
+    <swarm-diagram lang=${summary.language} .t=${t} .selected=${ownNode?.id ?? null}
+      .diagram=${guard([summary.diagram], () => parseDiagram(summary.diagram))}></swarm-diagram>
+    ${groups === '' ? nothing : html`<p>${t('The network is partitioned: {groups}', { groups })}</p>`}
+    ${renderNodes(options, formatter)}
+    ${summary.properties.length === 0 ? nothing : renderProperties(options)}
+  </section>`
+}
+
+function renderOwnNode(node: OwnNode, formatter: LocalizedFormatter, t: Translator): TemplateResult {
+  const { id, status, role, sent, received } = node
+  const words = [...(role === null ? [] : [formatter.role(role)]), t(statusMessages[status])]
+  return html`<p class="own-node"><strong>${t('Your node: {node}', { node: id })}</strong> <span>${words.join(', ')}</span>
+    <span class="quiet small">${t('Messages: {sent} sent, {received} received', { sent, received })}</span></p>`
+}
+
+function renderNodes({ summary, self, t }: RunSummaryViewOptions, formatter: LocalizedFormatter): TemplateResult {
+  const hasRoles = summary.nodes.some(({ role }) => role !== null)
+  const row = (node: SummaryNode) => html`<tr class=${node.peer === self ? 'own' : nothing}>
+    <th scope="row">${nodeLabel(node, t)}</th>
+    <td class="who">${node.name || t('Instructor')}${node.peer === self ? ` (${t('you')})` : nothing}</td>
+    ${hasRoles ? html`<td>${node.role === null ? nothing : formatter.role(node.role)}</td>` : nothing}
+    <td class=${node.status}>${node.isReachable ? t(statusMessages[node.status]) : t('unreachable', {}, 'node status')}</td></tr>`
+  return html`<table aria-label=${t('Nodes')}>
+    <thead><tr><th scope="col">${t('Node')}</th><th scope="col">${t('Run by')}</th>
+      ${hasRoles ? html`<th scope="col">${t('Role')}</th>` : nothing}<th scope="col">${t('Status')}</th></tr></thead>
+    <tbody>${summary.nodes.map(row)}</tbody>
+  </table>`
+}
+
+function renderProperties({ summary: { properties }, labTexts, t }: RunSummaryViewOptions): TemplateResult {
+  const violated = properties.filter(({ verdict }) => verdict === 'broken')
+  const count = violated.length
+  const descriptions = new Map(Object.entries(labTexts.properties))
+  return html`<details class="verdicts">
+    <summary class=${count === 0 ? nothing : 'error'}>${count === 0 ? t('No property is violated') : t('{count, plural, one {1 property is violated} other {{count} properties are violated}}', { count })}</summary>
+    <ul>${[...violated, ...properties.filter(property => !violated.includes(property))].map(
+      ({ id, verdict }) => html`<li><span aria-hidden="true">${verdictSigns[verdict]}</span>
+        <span><strong>${id}</strong> ${descriptions.get(id)} <span class="quiet small">${t(verdictMessages[verdict])}</span></span></li>`,
+    )}</ul>
+  </details>`
+}
