@@ -204,9 +204,9 @@ async function openRoom<Presence>({
   )
   const signer = { sign: (statement: Uint8Array) => privateKey.sign(statement), verify: isSignedBy }
   const opened = new Room({
-    ...((await ownership?.open({ adapter, roomId: rendezvousId, signer })) ?? {
+    ...((await ownership?.open({ adapter, roomId, signer })) ?? {
       adapter,
-      recordStore: new RecordStore({ self, roomId: rendezvousId, signer }),
+      recordStore: new RecordStore({ self, roomId, signer }),
     }),
     id: roomId,
     presence: options.presence,
@@ -214,7 +214,7 @@ async function openRoom<Presence>({
     invitations,
     openGossip: async (listener, topic) => {
       const { openGossipNetwork } = await import('./gossip/gossipsub.ts')
-      const name = topic === undefined ? rendezvousId : `${rendezvousId} ${topic.name}`
+      const name = topic === undefined ? roomId : `${roomId} ${topic.name}`
       return await openGossipNetwork({ privateKey, topic: name, meshDegree: topic?.meshDegree, listener })
     },
     ...(name !== undefined && { name }),

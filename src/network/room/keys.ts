@@ -9,7 +9,7 @@ export interface RoomKeys {
    * is one.
    */
   readonly rendezvousId: string
-  /** Names the room's data in this browser. Rooms with different passwords have different data. */
+  /** Names the room's data in this browser, and is covered by its members' signatures. It depends on the password. */
   readonly roomId: string
   /** The stretched password; null in a room without one. */
   readonly passwordKey: Uint8Array | null
