@@ -102,7 +102,7 @@ export class RecordReplication {
     if (link === null) return
     switch (message.type) {
       case 'record':
-        if (this.#store.mayExchange(from, message.record)) void this.#verify(link, message.record)
+        if (this.#store.mayExchange(from, message.record)) void this.#verify(from, link, message.record)
         return
       case 'have':
         return this.#fetchMissing(
@@ -121,9 +121,9 @@ export class RecordReplication {
   }
 
   /** Verifies one record per link at a time. Anti-entropy fetches again whatever overflows the queue. */
-  async #verify({ toVerify }: Link, record: SignedRecord): Promise<void> {
+  async #verify(from: PeerId, { toVerify }: Link, record: SignedRecord): Promise<void> {
     if (costOf(toVerify) > absentBytesMax / 4 || toVerify.push(record) > 1) return
-    for (; toVerify.length > 0; toVerify.shift()) await this.#store.receive(toVerify[0]!)
+    for (; toVerify.length > 0; toVerify.shift()) await this.#room.charge(from, () => this.#store.receive(toVerify[0]!))
   }
 
   #fetchMissing(from: PeerId, headers: readonly RecordHeader[]): void {

@@ -18,6 +18,7 @@ import {
 } from '../../../src/network/messaging/messages.ts'
 import { InMemoryNetwork } from '../../../src/network/network-adapters/in-memory.ts'
 import { recordsMessage } from '../../../src/network/records/replication.ts'
+import { type RecordSigner, RecordStore } from '../../../src/network/records/store.ts'
 import { defaultLimits, type RoomLimits } from '../../../src/network/room/limits.ts'
 import { Room } from '../../../src/network/room/room.ts'
 import { eventually } from '../../unit/network/eventually.ts'
@@ -46,7 +47,7 @@ describe('with simulated time', () => {
   afterEach(() => void vi.useRealTimers())
 
   /** Ann's room, and raw connections to it. Her adapter records pauses, and leaves it to the test to honor them. */
-  async function openRoom(limits: Partial<RoomLimits> = {}) {
+  async function openRoom(limits: Partial<RoomLimits> = {}, signer?: RecordSigner) {
     const network = new InMemoryNetwork()
     const inner = network.adapter(peerId('ann'))
     const pauses: { peer: PeerId; ms: number }[] = []
@@ -55,6 +56,7 @@ describe('with simulated time', () => {
     const ann = new Room({
       limits,
       openGossip,
+      recordStore: new RecordStore({ self: inner.self, roomId: '', signer }),
       adapter: {
         ...inner,
         unconnectedPeers: () => [peerId('far away')],
@@ -199,6 +201,22 @@ describe('with simulated time', () => {
       expect(done).toEqual([0, 1, 2, 3, 4, bob])
       await Promise.all(flood)
       expect(done.filter(name => name !== bob)).toEqual(times(100, number => number))
+    })
+
+    it('includes the signature checks of records that had to wait in a queue', async () => {
+      const verify = vi.fn(() => {
+        vi.advanceTimersByTime(1)
+        return false
+      })
+      const limits = { processingBurstMsMax: 10, processingMsPerSecondMax: 10 }
+      const { connect, pauses } = await openRoom(limits, { sign: () => new Uint8Array(), verify })
+      const { send } = await connect(eve)
+      const record = { author: bob, topic: 'forged', version: 1, value: new Uint8Array(), signature: new Uint8Array() }
+      const bytes = encodeWithSchema(recordsMessage, { type: 'record', record })
+      await send(...times(20, (): RoomMessage => ({ type: 'message', channel: recordsChannelName, bytes })))
+      expect(verify).toHaveBeenCalledTimes(20)
+      await send(message())
+      expect(pauses.at(-1)).toEqual({ peer: eve, ms: expect.closeTo(1000, -2) })
     })
 
     it('includes encoding a response after an await', async () => {
