@@ -121,13 +121,19 @@ export class AdmissionGate {
     }
   }
 
+  /** The tab that acts for the owner. A tab that the owner has removed needs the key to claim that again. */
+  get owner(): PeerId | undefined {
+    const { value: id, version } = this.ownerTab
+    return version <= this.list.version && this.list.value?.removed.includes(id!) ? undefined : id
+  }
+
   /** Null until this peer has heard from the owner or a member. */
   get ownVerdict(): Verdict | null {
     return this.#toldVerdict ?? this.verdictOn(this.self)
   }
 
   verdictOn(id: PeerId): Verdict | null {
-    if (id === this.ownerTab.value) return { standing: 'member', role: ownerRole }
+    if (id === this.owner) return { standing: 'member', role: ownerRole }
     return this.list.value === undefined ? null : verdictOn(id, this.list.value)
   }
 
@@ -169,20 +175,20 @@ export class AdmissionGate {
   }
 
   #accepts(id: PeerId): boolean {
-    if (id === this.ownerTab.value) return true
+    if (id === this.owner) return true
     const standing = this.verdictOn(id)?.standing
     if (standing === 'audience') return this.#isOwnerTab
     return standing === 'member' && this.ownVerdict?.standing === 'member'
   }
 
   get #isOwnerTab(): boolean {
-    return this.ownerTab.value === this.self
+    return this.owner === this.self
   }
 
   /** The owner connects to every newcomer, so nobody else has to dial a peer that is not a full member. */
   #dialRule(id: PeerId): DialRule {
     if (this.ownVerdict?.standing === 'removed') return 'never'
-    if (id === this.ownerTab.value) return 'always'
+    if (id === this.owner) return 'always'
     if (this.#isOwnerTab) return this.verdictOn(id)?.standing === 'removed' ? 'never' : 'always'
     const isLookingForRoster = this.ownVerdict === null && this.#hasWaitedForOwner
     return isLookingForRoster || this.#accepts(id) ? 'topology' : 'never'
@@ -208,7 +214,7 @@ export class AdmissionGate {
   /** The audience has no roster to compare with, so a removed member could pass off an old one as the latest. */
   #takesRecord(from: PeerId, { author, topic }: RecordName): boolean {
     const isAudience = this.ownVerdict?.standing === 'audience'
-    return author === ownerAuthor && (topic !== rosterTopic || !isAudience || from === this.ownerTab.value)
+    return author === ownerAuthor && (topic !== rosterTopic || !isAudience || from === this.owner)
   }
 
   #receive(from: PeerId, bytes: Uint8Array): void {
@@ -234,7 +240,7 @@ export class AdmissionGate {
     if (this.#cipher !== null) {
       const roster = backup.version > this.list.version ? this.#cipher.decrypt(backup) : null
       if (roster !== null) void this.#store.receive(roster)
-    } else if (from === this.ownerTab.value && backup.version >= (this.#backup?.version ?? 0)) {
+    } else if (from === this.owner && backup.version >= (this.#backup?.version ?? 0)) {
       this.#backup = backup
       this.#links.get(from)?.sentVersions.set(backupTopic, backup.version)
     }
@@ -249,7 +255,7 @@ export class AdmissionGate {
   /** Brings every link in line with the roster. Calling it again changes nothing. */
   #update(): void {
     if (this.#listener === null) return
-    const told = this.#links.get(this.ownerTab.value!)?.received?.verdict ?? null
+    const told = this.#links.get(this.owner!)?.received?.verdict ?? null
     const standingBefore = this.ownVerdict?.standing
     if (told !== null && !this.isOwner) this.#toldVerdict = told
     let needsSecondPass = this.ownVerdict?.standing !== standingBefore
@@ -277,7 +283,7 @@ export class AdmissionGate {
     }
     const greeting: Greeting = {
       accepts,
-      name: id === this.ownerTab.value ? this.#name : '',
+      name: id === this.owner ? this.#name : '',
       verdict: this.#isOwnerTab ? this.verdictOn(id) : null,
     }
     const [sent, json] = [link.sent, JSON.stringify(greeting)]
@@ -288,7 +294,7 @@ export class AdmissionGate {
   }
 
   #sendBackups(): void {
-    const [owner, backup] = [this.ownerTab.value!, this.#backup]
+    const [owner, backup] = [this.owner!, this.#backup]
     if (backup !== null && this.#links.get(owner)?.markSent(backupTopic, backup.version))
       this.#send(owner, { type: 'backup', backup })
     const stored = this.#store.get({ author: ownerAuthor, topic: rosterTopic })

@@ -9,12 +9,12 @@ import { AdmissionGate } from './admission-gate.ts'
 import { type OwnerKey, ownerKey, ownerSigner, parseOwnerId, shortIdOf } from './owner-key.ts'
 import { Roster } from './roster.ts'
 import { BackupCipher } from './roster-backup.ts'
-import { rosterTopic } from './roster-state.ts'
+import { ownerTabTopic, rosterTopic } from './roster-state.ts'
 
-/** Keeps the signed roster across reloads. Without it, a removed peer could hand a reloaded member an older one. */
+/** Keeps one of the owner's signed records across reloads. Without it, a removed peer could hand a reloaded member an older one. */
 export interface RosterStorage {
   load(): string | null
-  save(roster: string): void
+  save(record: string): void
 }
 
 interface OwnershipOptions {
@@ -30,7 +30,7 @@ export interface Ownership {
   open(options: OwnershipOptions): Promise<Required<Pick<RoomOptions, 'adapter' | 'recordStore' | 'roster'>>>
 }
 
-export function parseOwner(owner: OwnerKey | string, storageOf?: (roomId: string) => RosterStorage): Ownership {
+export function parseOwner(owner: OwnerKey | string, storageOf?: (key: string) => RosterStorage): Ownership {
   const key = typeof owner === 'string' ? null : ownerKey(String(owner?.recoveryCode))
   const id = key?.id ?? parseOwnerId(String(owner))
   if (id === null)
@@ -40,28 +40,32 @@ export function parseOwner(owner: OwnerKey | string, storageOf?: (roomId: string
     async open({ adapter, roomId, signer }) {
       const signers = { signer, ownerSigner: ownerSigner(id, key?.recoveryCode ?? null) }
       const recordStore = new RecordStore({ self: adapter.self, roomId, ...signers })
-      if (storageOf !== undefined) await persistRoster(recordStore, storageOf(roomId))
+      if (storageOf !== undefined) {
+        await persist(recordStore, rosterTopic, storageOf(roomId))
+        await persist(recordStore, ownerTabTopic, storageOf(`${roomId} owner`))
+      }
       const gate = new AdmissionGate(adapter, recordStore, key && new BackupCipher(key.recoveryCode))
       return { adapter: gate.adapter, recordStore, roster: new Roster(gate, recordStore) }
     },
   }
 }
 
-async function persistRoster(store: RecordStore, storage: RosterStorage): Promise<void> {
+async function persist(store: RecordStore, topic: string, storage: RosterStorage): Promise<void> {
   const hex = storage.load() ?? ''
-  const saved = /^([0-9a-f]{2})+$/.test(hex) ? decodeOrNull(signedRecord, fromHex(hex), 'roster') : null
+  const saved = /^([0-9a-f]{2})+$/.test(hex) ? decodeOrNull(signedRecord, fromHex(hex), topic) : null
   if (saved !== null) await store.receive(saved)
   store.subscribe(async name => {
-    if (name.author !== ownerAuthor || name.topic !== rosterTopic) return
+    if (name.author !== ownerAuthor || name.topic !== topic) return
     storage.save(toHex(encodeWithSchema(signedRecord, await store.sign(store.get(name)!))))
   })
 }
 
 const storageKey = 'tabswarm rosters'
-const savedRoomsMax = 16
+/** Two for each room. */
+const savedRecordsMax = 32
 
-/** Keeps the rosters of the most recent rooms in `localStorage`, and does nothing where that is blocked or full. */
-export function browserRosterStorage(roomId: string): RosterStorage {
+/** Keeps the records of the most recent rooms in `localStorage`, and does nothing where that is blocked or full. */
+export function browserRosterStorage(key: string): RosterStorage {
   const loadAll = (): Map<string, string> => {
     try {
       return new Map(JSON.parse(localStorage.getItem(storageKey) ?? '[]'))
@@ -70,11 +74,11 @@ export function browserRosterStorage(roomId: string): RosterStorage {
     }
   }
   return {
-    load: () => loadAll().get(roomId) ?? null,
-    save(roster) {
-      const others = [...loadAll()].filter(([id]) => id !== roomId)
+    load: () => loadAll().get(key) ?? null,
+    save(record) {
+      const others = [...loadAll()].filter(([other]) => other !== key)
       try {
-        localStorage.setItem(storageKey, JSON.stringify([...others, [roomId, roster]].slice(-savedRoomsMax)))
+        localStorage.setItem(storageKey, JSON.stringify([...others, [key, record]].slice(-savedRecordsMax)))
       } catch {
         // The roster still binds this page until it is closed.
       }

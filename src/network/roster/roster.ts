@@ -63,7 +63,7 @@ export class Roster {
 
   /** The peer that last acted for the owner. It may have left, so check `room.peers`. */
   get owner(): PeerId | null {
-    return this.#gate.ownerTab.value ?? null
+    return this.#gate.owner ?? null
   }
 
   /** This peer's place in the room; null until it has heard from the owner or a member. */

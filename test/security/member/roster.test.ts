@@ -79,6 +79,48 @@ it('a removed member cannot replay the old roster to a member that reloads while
   expect([eve.roster.standing, peersOf(reloaded)]).toEqual(['member', []])
 })
 
+/** A tab with the identity of the owner's first tab and its records from that time, but without the owner's key. */
+function returnAsFormerOwner(records: ReadonlyMap<string, string>) {
+  room.savedRosters.set('host', records)
+  return room.join('host')
+}
+
+it.each([false, true])(
+  'a removed tab cannot replay its old claim to be the owner after a reload (in the audience: %s)',
+  async isAudience => {
+    const [host, ann] = await room.start('ann')
+    host.roster.admit(ann.self, { isAudience })
+    await settle()
+    const oldRecords = room.savedRosters.get('host')!
+    await host.leave()
+    const laptop = await room.join('laptop', key)
+    await vi.advanceTimersByTimeAsync(2000)
+    laptop.roster.remove(host.self)
+    await settle()
+    await Promise.all([laptop.leave(), ann.leave()])
+    await returnAsFormerOwner(oldRecords)
+    const reloaded = await room.join('ann')
+    await vi.advanceTimersByTimeAsync(2000)
+    expect([reloaded.roster.owner, peersOf(reloaded)]).toEqual(['laptop', []])
+  },
+)
+
+it('a removed tab stays out even if it was the last one to act for the owner', async () => {
+  const laptop = await room.join('laptop', key)
+  const [host, ann] = await room.start('ann')
+  host.roster.takeOver()
+  await settle()
+  const oldRecords = room.savedRosters.get('host')!
+  await host.leave()
+  await settle()
+  laptop.roster.remove(host.self)
+  await settle()
+  await laptop.leave()
+  await returnAsFormerOwner(oldRecords)
+  await vi.advanceTimersByTimeAsync(2000)
+  expect([ann.roster.roleOf(host.self), peersOf(ann)]).toEqual([null, []])
+})
+
 it('an owner that has lost the roster does not reopen the room', async () => {
   const [host] = await room.start()
   await host.leave()

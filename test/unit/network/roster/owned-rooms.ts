@@ -15,15 +15,15 @@ export const settle = () => vi.advanceTimersByTimeAsync(500)
 export class OwnedRoom {
   readonly network = new InMemoryNetwork()
   #isCreated = false
-  readonly savedRosters = new Map<string, string>()
+  readonly savedRosters = new Map<string, ReadonlyMap<string, string>>()
 
   async join(name: string, owner: OwnerKey | string = key.id, options: Partial<RoomOptions> = {}) {
-    const storage = {
-      load: () => this.savedRosters.get(name) ?? null,
-      save: (roster: string) => void this.savedRosters.set(name, roster),
-    }
+    const storageOf = (key: string) => ({
+      load: () => this.savedRosters.get(name)?.get(key) ?? null,
+      save: (record: string) => void this.savedRosters.set(name, new Map(this.savedRosters.get(name)).set(key, record)),
+    })
     const adapter = options.adapter ?? this.network.adapter(peerId(name))
-    const owned = await parseOwner(owner, () => storage).open({ adapter, roomId: 'room' })
+    const owned = await parseOwner(owner, storageOf).open({ adapter, roomId: 'room' })
     if (owner === key && !this.#isCreated) owned.roster.setAdmission('open')
     this.#isCreated ||= owner === key
     return Object.assign(join(this.network, peerId(name), { name, ...options, ...owned }), { roster: owned.roster })
