@@ -297,7 +297,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
 
   async #answer(request: ClusterRequest, { from, signal }: RequestContext): Promise<ClusterResponse> {
     const { directory, run } = this.#follower
-    if (request.type === 'time') return { type: 'time', nowUs: directory.clock.nowUs }
+    if (request.type === 'time') {
+      const clock = request.runId === run?.manifest.id ? run.options.clock : directory.preparedClocks.get(request.runId)
+      if (clock === undefined) throw new RequestError('refused', 'this peer is not in that run')
+      return { type: 'time', nowUs: clock.nowUs }
+    }
     if (request.type === 'prepare') {
       const diskId = await directory.prepare(from, request)
       return { type: 'prepared', wantsNode: !this.#options.isClient, diskId }

@@ -52,7 +52,7 @@ export const clusterMessage = variantOf({
 export const clusterRequest = variantOf({
   /** Asks the receiver to get ready for a new run, or to refuse. */
   prepare: { config: configSchema, nodeCount: intBetween(1, clusterNodesMax), protocol: textOf(128), runId },
-  time: {},
+  time: { runId },
   /** Asks the manifest's author to add a node on the sender: its own, or a bot for a `join` fault. */
   join: { runId, diskId: uint, bot: nullable(peer) },
   request: { runId, node: peer, bytes: bytesOf(messageBytesMax) },

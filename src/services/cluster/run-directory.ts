@@ -4,6 +4,7 @@ import { memberIds, type PeerId } from '../../engine/core/ids.ts'
 import type { Protocol, ProtocolSchema } from '../../engine/core/protocol.ts'
 import { sleep, waitAtMost } from '../../network/async/sleep.ts'
 import { randomId } from '../../network/identity/random-id.ts'
+import { setAsLatest } from '../../network/limits/least-recently-used.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import { SynchronizedClock, synchronizeClock } from './clock.ts'
 import {
@@ -20,7 +21,7 @@ import {
 } from './manifest.ts'
 import type { ClusterChannel, ClusterRequest } from './messages.ts'
 import { ClusterError, type ClusterOptions, type ClusterRoom, type RunSettings } from './options.ts'
-import type { RunStore } from './saved-run.ts'
+import { type RunStore, reservationsMax } from './saved-run.ts'
 
 /** Time for a manifest to reach every peer and its disk, so that all nodes can start at the same instant. */
 export const startDelayMs = 300
@@ -38,14 +39,13 @@ export interface RunDirectoryOptions<V extends ProtocolSchema, Node> extends Clu
 }
 
 export class RunDirectory<V extends ProtocolSchema, Node> {
-  /** The clock of the run that this peer follows. A run that it starts uses the same clock. */
-  clock = new SynchronizedClock()
+  /** By ID: the clocks of the runs that this peer has proposed or prepared for. */
+  readonly preparedClocks = new Map<string, SynchronizedClock>()
   readonly records
   readonly #options: RunDirectoryOptions<V, Node>
   readonly #store: RunStore
   /** Runs whose protocol or configuration this peer does not support. */
   readonly #unsupported = new Set<string>()
-  #prepared: { readonly runId: string; readonly clock: SynchronizedClock } | null = null
 
   constructor(options: RunDirectoryOptions<V, Node>, store: RunStore) {
     this.#options = options
@@ -107,10 +107,10 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
 
   /** Synchronizes with a peer that knows the run's time. If none answers, the wall clock has to do. */
   async clockOf({ id, author, nodes, startMs }: RunManifest): Promise<SynchronizedClock> {
-    if (this.#prepared?.runId === id) return this.#prepared.clock
+    if (this.preparedClocks.has(id)) return this.preparedClocks.get(id)!
     const { peers } = this.#options.room
     const sources = [...new Set([author, ...nodes.map(({ peer }) => peer)])].filter(peer => peers.has(peer))
-    const clock = Promise.any(sources.slice(0, 3).map(peer => this.#synchronizeWith(peer)))
+    const clock = Promise.any(sources.slice(0, 3).map(peer => this.#synchronizeWith(peer, id)))
     return await clock.catch(() => new SynchronizedClock(Math.max(Date.now(), startMs)))
   }
 
@@ -119,8 +119,8 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     if (!this.mayStart(from) || runId !== (this.#options.runId ?? runId))
       throw new RequestError('refused', 'this peer does not follow that run')
     this.#buildProtocol(config, nodeCount, protocol)
-    const [clock, diskId] = await Promise.all([this.#synchronizeWith(from), this.#store.reserve(runId)])
-    this.#prepared = { runId, clock }
+    const [clock, diskId] = await Promise.all([this.#synchronizeWith(from, runId), this.#store.reserve(runId)])
+    setAsLatest(this.preparedClocks, runId, clock, reservationsMax)
     return diskId
   }
 
@@ -129,7 +129,9 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     const { room, runId = randomId(), isClient } = this.#options
     const { config = '', acceptsJoins = false, participants = [room.self, ...room.peers.keys()] } = settings
     if (!this.mayStart(room.self)) throw new ClusterError('This peer does not have permission to start a run.')
-    const { clock } = this
+    // Each run gets a new clock, because that of the previous run may have come from a peer that lied.
+    const clock = new SynchronizedClock()
+    setAsLatest(this.preparedClocks, runId, clock, reservationsMax)
     const nodeCount = nodeIdsFor(settings, participants.length).length
     const protocol = this.#buildProtocol(config, nodeCount).name
     const [ready, diskId] = await Promise.all([
@@ -141,7 +143,6 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     const hosts = [...new Set(participants)].flatMap(peer => offers.find(offer => offer.peer === peer) ?? [])
     const nodes = assignNodes(nodeIdsFor(settings, hosts.length), hosts, own)
     this.#buildProtocol(config, nodes.length)
-    this.#prepared = { runId, clock }
     return {
       id: runId,
       firstRunId: previous?.firstRunId ?? runId,
@@ -182,9 +183,9 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
     throw new ClusterError(`The cluster "${name}" runs ${expectedName}, not ${protocol.name}. Use a different name.`)
   }
 
-  #synchronizeWith(peer: PeerId): Promise<SynchronizedClock> {
+  #synchronizeWith(peer: PeerId, runId: string): Promise<SynchronizedClock> {
     return synchronizeClock(async () => {
-      const response = await this.#options.channel.request(peer, { type: 'time' }, { timeoutMs: clockTimeoutMs })
+      const response = await this.#options.channel.request(peer, { type: 'time', runId }, { timeoutMs: clockTimeoutMs })
       if (response.type !== 'time') throw new RequestError('unknown', `${peer} did not answer with its time`)
       return response.nowUs
     })

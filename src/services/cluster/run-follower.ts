@@ -155,7 +155,6 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     const { room, channel, isInRoom, onEvent, warn } = this.#options
     const protocol = this.directory.protocolOf(manifest)
     const store = this.#store
-    this.directory.clock = clock
     this.run = new Run(
       { self: room.self, manifest, protocol, clock, channel, store, diskId, isInRoom, onEvent, warn },
       saved?.disks ?? new Map(),

@@ -14,7 +14,7 @@ import { type RunManifest, runIdSchema, runManifest } from './manifest.ts'
 const runHeader = record({ manifest: runManifest, clockOffsetMs: int, diskId: uint })
 type RunHeader = Infer<typeof runHeader>
 
-const reservationsMax = 8
+export const reservationsMax = 8
 /** The disk IDs that this peer has offered for runs that it has not begun. */
 const reservations = list(record({ runId: runIdSchema, diskId: uint }), reservationsMax)
 

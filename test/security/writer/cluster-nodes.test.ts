@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest'
 import { encode, schemasOf } from '../../../src/engine/core/codec.ts'
 import { memberIds, type PeerId, peerId } from '../../../src/engine/core/ids.ts'
 import { digest } from '../../../src/engine/core/state-digest.ts'
-import { runManifest } from '../../../src/services/cluster/manifest.ts'
+import { runManifest, wallTimeMsMax } from '../../../src/services/cluster/manifest.ts'
 import { clusterMessage, clusterRequest, clusterResponse } from '../../../src/services/cluster/messages.ts'
 import { effectsProtocol, effectsSchema } from '../../unit/engine/host/effects-on-request-protocol.ts'
 import { advanceTimeUntilSettled as settle } from '../../unit/network/simulated-time.ts'
@@ -64,4 +64,15 @@ it('ignores a manifest that moves a node of a running cluster', async () => {
   eve.room.records('run test', runManifest).publish({ ...manifest, nodes })
   await vi.advanceTimersByTimeAsync(2000)
   expect(nodePlacementOf(ann)).toBe('n1@ann n2@bob n3@eve')
+})
+
+it('a false time does not carry over into the next run', async () => {
+  const { ann, bob, eve, channel } = await start()
+  await settle(Promise.all([ann.room.leave(), bob.room.leave(), eve.cluster.close()]))
+  channel.onRequest(() => ({ type: 'time', nowUs: wallTimeMsMax * 1000 }))
+  const { cluster } = await settle(pages.open('cyd', { name: 'test', protocol: effectsProtocol }))
+  expect(cluster.nowMs).toBeGreaterThan(10 ** 12)
+  await settle(eve.room.leave())
+  await settle(cluster.restart())
+  expect(Math.abs(cluster.manifest.startMs - Date.now())).toBeLessThan(1000)
 })
