@@ -19,10 +19,10 @@ export class EventEmitter<Names> {
   /** Returns whether the event had a listener. */
   emit<Name extends keyof Names>(name: Name, event: Names[Name]): boolean {
     const listeners = this.#listeners.get(name)
-    if (listeners === undefined) return false
+    if (!listeners?.size) return false
     // An earlier listener can remove a later one.
     for (const listener of [...listeners]) if (listeners.has(listener)) callIsolated(listener, event as never)
-    return listeners.size > 0
+    return true
   }
 
   clear(): void {

@@ -97,7 +97,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     this.self = room.self
     this.#options = options
     this.#roomPeers = new Set(room.peers.keys())
-    this.#statuses = room.records(`run status ${name}`, statusRecord)
+    this.#statuses = room.records(`tabswarm status ${name}`, statusRecord)
     this.#channel = room.channel(`cluster ${name}`, {
       request: clusterRequest,
       response: clusterResponse,

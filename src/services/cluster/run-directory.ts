@@ -50,7 +50,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
   constructor(options: RunDirectoryOptions<V, Node>, store: RunStore) {
     this.#options = options
     this.#store = store
-    this.records = options.room.records(`run ${options.name}`, runManifest)
+    this.records = options.room.records(`tabswarm run ${options.name}`, runManifest)
   }
 
   /** The published manifests that this peer could follow, in order of precedence. */

@@ -63,7 +63,7 @@ export class RunFollower<V extends ProtocolSchema, Node> {
     this.#options = options
     this.#store = new RunStore(options.store, options.name)
     this.directory = new RunDirectory(options, this.#store)
-    this.#conditions = options.room.records(`faults ${options.name}`, conditionsRecord)
+    this.#conditions = options.room.records(`tabswarm faults ${options.name}`, conditionsRecord)
     this.#unsubscribe = [
       this.directory.records.subscribe(() => void this.refresh()),
       this.#conditions.subscribe(() => void this.refresh()),

@@ -69,7 +69,7 @@ it('a student without a node can send requests only as a client', async () => {
 it('a student cannot replace the run or take a node by publishing a manifest, even for a newcomer', async () => {
   const { manifest } = honest[0]!.cluster
   const nodes = manifest.nodes.map(node => ({ ...node, peer: eve }))
-  room.records('run class', runManifest).publish({ ...manifest, generation: 1, nodes })
+  room.records('tabswarm run class', runManifest).publish({ ...manifest, generation: 1, nodes })
   await vi.advanceTimersByTimeAsync(2000)
   const newcomer = await settled(theClass.open(theClass.pages.join('cleo')))
   for (const { cluster } of [...honest, newcomer]) expect(cluster.manifest).toEqual(manifest)

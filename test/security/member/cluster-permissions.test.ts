@@ -26,7 +26,7 @@ it('a member cannot restart the run, add nodes to it, or show a newcomer another
   const { manifest } = ann.cluster
   await expect(bob.cluster.restart()).rejects.toThrow('permission')
   const nodes = [...manifest.nodes, { id: peerId('n3'), peer: eve.room.self, isBot: false, diskId: 0 }]
-  eve.room.records('run test', runManifest).publish({ ...manifest, nodes })
+  eve.room.records('tabswarm run test', runManifest).publish({ ...manifest, nodes })
   await vi.advanceTimersByTimeAsync(3000)
   await settle(eve.cluster.restart())
   const cyd = await settle(pages.open('cyd', options))
@@ -65,9 +65,9 @@ it('a member cannot freeze the faults or the run with the largest possible count
   const network = [{ type: 'cut', from: null, to: null } as const]
   const conditions = { version: uintMax, author: eve.room.self, network, removed: [] }
   eve.room
-    .records('faults test', record({ runId: runIdSchema, conditions: runConditions }))
+    .records('tabswarm faults test', record({ runId: runIdSchema, conditions: runConditions }))
     .publish({ runId: manifest.id, conditions })
-  eve.room.records('run test', runManifest).publish({ ...manifest, id: 'frozen', generation: uintMax })
+  eve.room.records('tabswarm run test', runManifest).publish({ ...manifest, id: 'frozen', generation: uintMax })
   await vi.advanceTimersByTimeAsync(2000)
   ann.cluster.injectFault({ type: 'heal' })
   await settle(ann.cluster.request(n1, { type: 'keep', amount: 1 }))

@@ -61,7 +61,7 @@ it('ignores a manifest that moves a node of a running cluster', async () => {
     ...node,
     peer: eve.room.self,
   }))
-  eve.room.records('run test', runManifest).publish({ ...manifest, nodes })
+  eve.room.records('tabswarm run test', runManifest).publish({ ...manifest, nodes })
   await vi.advanceTimersByTimeAsync(2000)
   expect(nodePlacementOf(ann)).toBe('n1@ann n2@bob n3@eve')
 })

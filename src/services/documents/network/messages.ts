@@ -16,8 +16,9 @@ import { payloadBytesMax } from '../../../network/messaging/messages.ts'
 import { diffPageBytesMax, stateVectorBytesMax } from '../limits.ts'
 
 /** Channel names are one letter long because every message contains one. */
-export const documentsChannelName = 'd'
-export const compactUpdatesChannelName = 'e'
+/** Every keystroke carries one of these names, so they are one byte long. No application would choose them. */
+export const documentsChannelName = '\x01'
+export const compactUpdatesChannelName = '\x02'
 
 /** The largest update that fits in one message. Peers fetch a larger one. */
 export const updateBytesMax = payloadBytesMax - 1024
