@@ -200,7 +200,6 @@ async function openRoom<Presence>({
       node,
       onConnectError: (peer, error) => room?.reportConnectionProblem(peer, error.message, error.failure),
     }),
-    () => closingRooms.set(identityScope(keys, options), adapter.closed),
   )
   const signer = { sign: (statement: Uint8Array) => privateKey.sign(statement), verify: isSignedBy }
   const opened = new Room({
@@ -224,6 +223,7 @@ async function openRoom<Presence>({
   meeting?.start(opened)
   leaveOnPageHide(opened, adapter, identity)
   reconnectWhenOnline(opened, adapter)
+  opened.signal.addEventListener('abort', () => closingRooms.set(identityScope(keys, options), adapter.closed))
   // Not in a handler of `onLeave`: those of the application run before, and may take long.
   void adapter.closed.then(() => {
     closingRooms.delete(identityScope(keys, options))

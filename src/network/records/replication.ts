@@ -6,15 +6,18 @@ import { utf8Encode } from '../../engine/core/bytes.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, textOf, variantOf } from '../../engine/core/schema.ts'
 import { startInterval, startTimeout } from '../async/unthrottled-timers.ts'
+import { encodeWithSchema } from '../encoding/schema-codec.ts'
 import { randomElement } from '../identity/random-id.ts'
 import { recordsChannelName } from '../messaging/messages.ts'
 import type { Channel } from '../messaging/typed-channel.ts'
 import { viaOtherPeers } from '../network-adapters/network-adapter.ts'
+import type { LastMessage } from '../room/membership.ts'
 import type { Room } from '../room/room.ts'
 import {
   absentBytesMax,
   costOf,
   hashOf,
+  ownerAuthor,
   type RecordChange,
   type RecordHeader,
   type RecordName,
@@ -48,6 +51,8 @@ class Link {
   readonly toPush = new Map<string, RecordName>()
   readonly toAnnounce = new Map<string, RecordName>()
   readonly toVerify: SignedRecord[] = []
+  /** The record that has left its queue and is being signed or sent. */
+  pushing: StoredRecord | null = null
   isSending = false
 }
 
@@ -77,10 +82,20 @@ export class RecordReplication {
     })
   }
 
-  close(): void {
+  /** Returns the messages with this peer's unsent records, which may take a moment to sign. */
+  close(): Promise<LastMessage>[] {
     this.#stopReconciling()
     this.#cancelFlush?.()
+    const unsent = [...this.#links].flatMap(([to, { pushing, toPush }]) =>
+      [...(pushing ? [pushing] : []), ...this.#take(to, toPush, Infinity)]
+        .filter(({ author }) => author === this.#room.self || author === ownerAuthor)
+        .map(async stored => {
+          const bytes = encodeWithSchema(recordsMessage, { type: 'record', record: await this.#store.sign(stored) })
+          return { to, message: { type: 'message', channel: recordsChannelName, bytes } as const }
+        }),
+    )
     this.#links.clear()
+    return unsent
   }
 
   /** Null unless the peer is connected. A link that has just opened learns everything we hold. */
@@ -164,9 +179,11 @@ export class RecordReplication {
     link.isSending = true
     while (this.#links.get(peer) === link && link.toPush.size + link.toAnnounce.size > 0) {
       for (const stored of this.#take(peer, link.toPush, 1)) {
+        link.pushing = stored
         const record = await this.#store.sign(stored)
         // A peer can ask for the same records again and again, so they count as replies to it.
         await this.#room.charge(peer, () => this.#channel.send(peer, { type: 'record', record }))
+        link.pushing = null
       }
       const headers = this.#take(peer, link.toAnnounce, headersPerMessage).map(headerOf)
       if (headers.length > 0) await this.#channel.send(peer, { type: 'have', headers })

@@ -4,7 +4,7 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Schema } from '../../engine/core/schema.ts'
 import { startInterval } from '../async/unthrottled-timers.ts'
-import { decodeOrNull } from '../encoding/schema-codec.ts'
+import { decodeOrNull, encodeWithSchema } from '../encoding/schema-codec.ts'
 import { Broadcaster, type OpenGossipNetwork } from '../gossip/broadcast.ts'
 import { type BroadcastContent, type BroadcastMessage, isBroadcastMessage } from '../gossip/broadcast-message.ts'
 import type { BroadcastCopies } from '../gossip/gossipsub.ts'
@@ -49,6 +49,11 @@ export interface RoomMembershipOptions {
   readonly streamOpened: (from: PeerId, stream: IncomingStream) => void
 }
 
+export interface LastMessage {
+  readonly to: PeerId
+  readonly message: RoomMessage
+}
+
 export class RoomMembership {
   readonly #options: RoomMembershipOptions
   readonly #adapter: RoomNetworkAdapter
@@ -60,6 +65,7 @@ export class RoomMembership {
   readonly #stopPings: () => void
   #peers: ReadonlyMap<PeerId, RoomPeer> = new Map()
   #profile: MemberProfile
+  #isClosed = false
   #pingedMs = Number.NEGATIVE_INFINITY
 
   constructor(options: RoomMembershipOptions) {
@@ -125,16 +131,22 @@ export class RoomMembership {
     this.#adapter.ban?.(peer)
   }
 
-  close(reason: string): Promise<void> {
+  /** Takes effect at once, except that the adapter stays open until the last messages have been handed to it. */
+  async close(reason: string, lastMessages: readonly Promise<LastMessage>[]): Promise<void> {
+    this.#isClosed = true
     this.#stopPings()
     for (const member of this.#members.values()) member.close(reason)
     this.#members.clear()
     const closed = this.#broadcaster.close() // This comes first, because it flushes pending gossip.
+    for (const last of lastMessages.length > 0 ? await Promise.allSettled(lastMessages) : [])
+      if (last.status === 'fulfilled')
+        void this.#adapter.send(last.value.to, encodeWithSchema(roomMessage, last.value.message))
     this.#closeAdapter()
-    return closed
+    await closed
   }
 
   #connectionsChanged(connected: readonly PeerId[]): void {
+    if (this.#isClosed) return
     this.#broadcaster.setUnconnectedPeers(this.#adapter.unconnectedPeers?.() ?? [], connected)
     for (const [id, member] of [...this.#members])
       if (member.isConnected && !connected.includes(id)) this.#memberDisconnected(id, member)
@@ -186,7 +198,7 @@ export class RoomMembership {
   }
 
   #receive(from: PeerId, bytes: Uint8Array): void {
-    if (this.#bannedPeers.has(from)) return // The message arrived before the connection closed.
+    if (this.#isClosed || this.#bannedPeers.has(from)) return // The message arrived before the connection closed.
     const member = this.#members.get(from) ?? this.#addMember(from)
     if (!member.isConnected) member.connected() // Its first message can precede the adapter's notification.
     const { account } = member

@@ -284,9 +284,8 @@ export class Room<Presence = unknown> {
   }
 
   async #leave(): Promise<void> {
-    const closed = this.#membership.close('this peer left the room')
+    const closed = this.#membership.close('this peer left the room', this.#replication.close())
     this.#left.abort()
-    this.#replication.close()
     this.#changes.clear()
     this.#events.clear()
     await closed

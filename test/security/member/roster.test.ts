@@ -67,6 +67,14 @@ it('a removed member is dropped by everyone, and cannot return under its own or 
   expect([host, ann].map(peersOf)).toEqual([['ann'], ['host']])
 })
 
+it('a removal reaches the members even if the owner leaves at once', async () => {
+  const [host, ann, eve] = await room.start('ann', 'eve')
+  host.roster.remove(eve.self)
+  await host.leave()
+  await settle()
+  expect([ann.roster.removed, peersOf(ann)]).toEqual([['eve'], []])
+})
+
 it('a removed member cannot replay the old roster to a member that reloads while the owner is away', async () => {
   const [host, ann, eve] = await room.start('ann', 'eve')
   room.network.partition([eve.self]) // Eve keeps the roster that lists her.

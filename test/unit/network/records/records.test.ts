@@ -47,6 +47,22 @@ it('reaches a newcomer after its author has left, through a member that never op
   expect(newcomer.records.get(ann)).toBe('hello')
 })
 
+it.each([
+  ['is still queued', 0],
+  ['is being signed', 30],
+])('sends a record that %s when its author leaves', async (_, waitMs) => {
+  const sign = () => new Promise<Uint8Array>(resolve => setTimeout(resolve, 50, new Uint8Array()))
+  const recordStore = new RecordStore({ self: ann, roomId: '', signer: { sign, verify: () => true } })
+  const [author, { records }] = [join(network, ann, { recordStore }), motto(bob)]
+  await settle()
+  author.records('motto', text).publish('goodbye')
+  if (waitMs > 0) await vi.advanceTimersByTimeAsync(waitMs)
+  void author.leave()
+  expect([author.signal.aborted, author.peers.size]).toEqual([true, 0])
+  await settle()
+  expect(records.get(ann)).toBe('goodbye')
+})
+
 it('spreads hop by hop along a chain of links', async () => {
   const chain = [ann, bob, cleo, dan]
   const peers = chain.map((id, index) => {

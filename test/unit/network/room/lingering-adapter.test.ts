@@ -5,12 +5,13 @@ import { peerId } from '../../../../src/engine/core/ids.ts'
 import { InMemoryNetwork } from '../../../../src/network/network-adapters/in-memory.ts'
 import { lingeringAdapter, lingerTimeoutMs } from '../../../../src/network/room/lingering-adapter.ts'
 import { Room } from '../../../../src/network/room/room.ts'
+import { key, OwnedRoom } from '../roster/owned-rooms.ts'
 
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 function join(network: InMemoryNetwork, name: string) {
-  const adapter = lingeringAdapter(network.adapter(peerId(name)), () => {})
+  const adapter = lingeringAdapter(network.adapter(peerId(name)))
   const member = { room: new Room({ adapter }), isClosed: false }
   void adapter.closed.then(() => (member.isClosed = true))
   return member
@@ -41,6 +42,23 @@ describe('a room that is left', () => {
     for (const { room } of [ann, bob]) void room.leave()
     await vi.advanceTimersByTimeAsync(10)
     expect([ann.isClosed, bob.isClosed]).toEqual([true, true])
+  })
+  it('does not wait for a peer that has not been admitted', async () => {
+    const room = new OwnedRoom()
+    const adapterOf = (name: string) => lingeringAdapter(room.network.adapter(peerId(name)))
+    const adapter = adapterOf('host')
+    const host = await room.join('host', key, { adapter })
+    host.roster.setAdmission('ask')
+    await room.join('stranger', key.id, { adapter: adapterOf('stranger') })
+    await vi.advanceTimersByTimeAsync(500)
+    expect(host.roster.waiting).toHaveLength(1)
+    const closed = vi.fn()
+    void host
+      .leave()
+      .then(() => adapter.closed)
+      .then(closed)
+    await vi.advanceTimersByTimeAsync(10)
+    expect(closed).toHaveBeenCalled()
   })
   it('waits two seconds at most, and neither sends nor receives messages meanwhile', async () => {
     const { ann, bob } = await roomWithSilentPeer()

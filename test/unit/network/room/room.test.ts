@@ -300,6 +300,17 @@ describe('streams', () => {
     await eventually(() => other.peers.size).toBe(0)
     expect(await new Response(await arrived).text()).toBe('hello')
   })
+  it('reach a listener that unsubscribes when it is called', async () => {
+    const [room, other] = await joinPair()
+    const arrived = new Promise<ReadableStream>(resolve => {
+      const unsubscribe = other.on('stream', ({ readable }) => {
+        unsubscribe()
+        resolve(readable)
+      })
+    })
+    await new Blob(['hello']).stream().pipeTo(room.stream(other.self, { name: 'greeting' }))
+    expect(await new Response(await arrived).text()).toBe('hello')
+  })
   it('fail at once if the other page does not accept any', async () => {
     const [room] = await joinPair()
     await expect(room.stream(bob, { name: 'file' }).getWriter().closed).rejects.toThrow('nobody accepts streams')
