@@ -26,7 +26,7 @@ import { deriveRoomKeys, type RoomKeys } from './room/keys.ts'
 import type { RoomLimits } from './room/limits.ts'
 import { lingeringAdapter } from './room/lingering-adapter.ts'
 import { Room } from './room/room.ts'
-import { baseUrlOfPage, siteOfPage } from './room/site.ts'
+import { baseUrlOfPage, relayMetaName, siteOfPage } from './room/site.ts'
 import type { OwnerKey } from './roster/owner-key.ts'
 import type { Ownership } from './roster/ownership.ts'
 import type { SignalingAdapter } from './webrtc/dialer.ts'
@@ -37,10 +37,6 @@ import {
 } from './webrtc/prepared-peer-connection.ts'
 
 export const roomNameLengthMax = 256
-/**
- * A relay adds its address to the head of the pages that it serves: `<meta name="tabswarm-relay" content="./relay">`.
- */
-export const relayMetaName = 'tabswarm-relay'
 
 /** They tell a browser its public address. */
 const publicStunServers: readonly RTCIceServer[] = [

@@ -7,8 +7,7 @@ import { join, posix, relative, sep } from 'node:path'
 import type { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import sirv from 'sirv'
-import { relayMetaName } from '../network/join-room.ts'
-import { siteMetaName } from '../network/room/site.ts'
+import { relayMetaName, siteMetaName } from '../network/room/site.ts'
 
 export type PageHandler = (request: IncomingMessage, response: ServerResponse) => void
 

@@ -53,6 +53,6 @@ export async function joinRoomOfElement(
 
 /** Whether the room looks for peers outside of this browser. */
 export async function usesServers({ relays, meet }: Pick<RoomAttributes, 'relays' | 'meet'>): Promise<boolean> {
-  const { relayMetaName } = await import('../../network/join-room.ts')
+  const { relayMetaName } = await import('../../network/room/site.ts')
   return meet === 'anywhere' || relays !== null || document.querySelector(`meta[name="${relayMetaName}"]`) !== null
 }

@@ -2,6 +2,8 @@
 
 /** `<meta name="tabswarm-site" content="...">` names a site that has several addresses, such as a relay. */
 export const siteMetaName = 'tabswarm-site'
+/** A relay adds its address to the pages that it serves: `<meta name="tabswarm-relay" content="./relay">`. */
+export const relayMetaName = 'tabswarm-relay'
 
 /** By default the origin and folder of the page; empty outside of a browser. */
 export function siteOfPage(): string {
