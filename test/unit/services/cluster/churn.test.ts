@@ -6,8 +6,10 @@
 import { expect, it } from 'vitest'
 import { joinCluster, joinOrCreateCluster } from '../../../../src/services/cluster/open-cluster.ts'
 import { historySeeds, isEndurance } from '../../../support/endurance.ts'
-import { longSimulation } from '../../network/simulated-time.ts'
 import { runChurn } from './churn.ts'
+
+/** Generous, because a seed that times out keeps running, and takes the clock away from the next one. */
+const longSimulation = { timeout: 900_000 }
 
 it.each(historySeeds(isEndurance ? 1000 : 4))('survives the churn of seed %i', longSimulation, async seed => {
   const { problems, story } = await runChurn(seed, joinCluster)
