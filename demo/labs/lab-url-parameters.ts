@@ -2,16 +2,16 @@
 
 /** Those that a class takes over from a lab. */
 export const runAttributes = ['protocol', 'scenario', 'seed', 'nodes', 'mutant', 'options', 'beside'] as const
-/** Not `relays`: the author of a link could make the page contact any server. */
-const labAttributes = [...runAttributes, 'room'] as const
 
-/** `lab` is an alias of `protocol`. */
+/** `lab` is an alias of `protocol`. A link cannot set `relays`, or its author could make the page contact any server. */
 export function setLabFromUrl(lab: HTMLElement): void {
   const { searchParams } = new URL(location.href)
-  for (const name of labAttributes) {
+  for (const name of runAttributes) {
     const value = searchParams.get(name)
     if (value !== null) lab.setAttribute(name, value)
   }
+  // With `run-on`, the lab finds the room in the URL by itself.
+  if (searchParams.has('room') && !searchParams.has('run-on')) lab.setAttribute('room', searchParams.get('room')!)
   const moment = searchParams.get('moment')
   if (moment !== null)
     lab.addEventListener('swarm-run', ({ detail }) => void detail.session.goToKeyMoment(moment), { once: true })

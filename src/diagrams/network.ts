@@ -3,7 +3,7 @@
 import { css, html, nothing, type TemplateResult } from 'lit'
 import { classMap } from 'lit/directives/class-map.js'
 import type { NetworkPart } from './model/parts.ts'
-import { renderNode } from './node.ts'
+import { renderNode, renderOwner } from './node.ts'
 import { renderPartition } from './partition.ts'
 import { type RenderContext, reconnectText } from './render-context.ts'
 import { styled } from './style-map.ts'
@@ -48,16 +48,18 @@ export function renderNetwork(part: NetworkPart, context: RenderContext): Templa
     ${part.icons?.map(context.renderPlacedIcon)}
     <ul>${nodes.map(
       node =>
-        html`<li ${styled({ '--x': `${node.x}%`, '--y': `${node.y}%` })}>${renderNode(node, context)}${renderCaption(node)}</li>`,
+        html`<li ${styled({ '--x': `${node.x}%`, '--y': `${node.y}%` })}>${renderNode(node, context)}${renderCaption(node, context)}</li>`,
     )}</ul>
   </div>`
 }
 
 /** A caption that begins with the name has it in bold. */
-function renderCaption({ id, caption, detail, isCaptionAbove }: PlacedNode): TemplateResult | typeof nothing {
-  if (!caption && !detail) return nothing
+function renderCaption(node: PlacedNode, context: RenderContext): TemplateResult | typeof nothing {
+  const { id, caption, detail, isCaptionAbove } = node
+  const owner = renderOwner(node, context)
+  if (!caption && !detail && owner === nothing) return nothing
   const text = caption?.startsWith(`${id} `) ? html`<b>${id}</b>${caption.slice(id.length)}` : caption
-  return html`<span class=${isCaptionAbove ? 'caption above' : 'caption'} aria-hidden="true"><span data-obstacle>${text}${
+  return html`<span class=${isCaptionAbove ? 'caption above' : 'caption'} aria-hidden="true"><span data-obstacle>${owner}${text}${
     detail ? html`<small>${detail}</small>` : nothing
   }</span></span>`
 }

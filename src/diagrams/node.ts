@@ -57,12 +57,17 @@ const badgeMessages = {
 }
 
 /** Its name and state in words: "n1, leads, 2 of 5". */
-export function describeNode({ id, role, caption, detail, badge, isChanged }: DiagramNode, t: Translator): string {
+export function describeNode(
+  { id, role, caption, detail, badge, isChanged }: DiagramNode,
+  t: Translator,
+  owner?: string,
+): string {
   const state = [
     caption ?? t(roleMessages[role ?? 'member']),
     detail,
     badge && t(badgeMessages[badge]),
     isChanged && t('changed'),
+    owner,
   ]
   return [...new Set([id, ...state])].filter(Boolean).join(', ')
 }
@@ -71,7 +76,13 @@ export function describeNode({ id, role, caption, detail, badge, isChanged }: Di
 export const fillOf = ({ fill, badge, hue }: DiagramNode): NonNullable<DiagramNode['fill']> =>
   fill ?? (badge === 'crashed' ? 'absent' : hue ? 'full' : 'empty')
 
-export function renderNode(node: DiagramNode, { selected, isStatic, t, renderIcon }: RenderContext): TemplateResult {
+export function renderOwner({ id }: DiagramNode, { labels }: RenderContext): TemplateResult | typeof nothing {
+  const owner = labels.owners?.get(id)
+  return owner === undefined ? nothing : html`<span class="owner" aria-hidden="true">${owner}</span>`
+}
+
+export function renderNode(node: DiagramNode, context: RenderContext): TemplateResult {
+  const { selected, isStatic, t, labels, renderIcon } = context
   const { id, label = id, icon, iconRotation, role = 'member', hue, badge, isChanged } = node
   const outline = outlines[role]
   const isSelected = id === selected
@@ -86,7 +97,7 @@ export function renderNode(node: DiagramNode, { selected, isStatic, t, renderIco
     ${icon ? renderIcon(icon, iconRotation) : html`<b ${styled({ '--fit': String(scale) })}>${text}</b>`}`
   if (isStatic) return html`<span class=${classes} data-node=${id} data-hue=${hue ?? 'none'}>${inside}</span>`
   return html`<button type="button" class=${classes} data-node=${id} data-hue=${hue ?? 'none'}
-    aria-label=${describeNode(node, t)} aria-pressed=${isSelected}>${inside}</button>`
+    aria-label=${describeNode(node, t, labels.owners?.get(id))} aria-pressed=${isSelected}>${inside}</button>`
 }
 
 const isNode = (header: DiagramNode | readonly DiagramNode[]): header is DiagramNode => 'id' in header
@@ -95,11 +106,12 @@ const isNode = (header: DiagramNode | readonly DiagramNode[]): header is Diagram
 export function renderHeader(header: DiagramHeader, context: RenderContext): TemplateResult {
   if (typeof header === 'string') return html`<span class="header"><span class="words">${header}</span></span>`
   const nodes = isNode(header) ? [header] : header
-  const hasWords = nodes.some(({ caption, detail }) => caption || detail)
+  const hasWords = nodes.some(({ id, caption, detail }) => caption || detail || context.labels.owners?.has(id))
   return html`<span class="header">${nodes.map(node => renderNode(node, context))}${
     hasWords
       ? html`<span class="words beside" aria-hidden="true" data-obstacle>${nodes.map(
-          ({ caption, detail }) => html`${caption}${detail ? html`<small>${detail}</small>` : nothing}`,
+          node =>
+            html`${renderOwner(node, context)}${node.caption}${node.detail ? html`<small>${node.detail}</small>` : nothing}`,
         )}</span>`
       : nothing
   }</span>`
@@ -149,6 +161,8 @@ export const nodeStyles = css`
     .node .body { stroke-width: 7; }
   }
   .header { display: inline-flex; align-items: center; gap: var(--space-2); text-align: start; }
+  .owner { display: block; max-inline-size: 11em; overflow: hidden; font-size: var(--small); font-weight: 700; line-height: 1.2; text-overflow: ellipsis; }
+  li > .owner { position: absolute; inset: 100% auto auto 50%; translate: -50%; inline-size: max-content; pointer-events: none; }
   .words { line-height: 1.2; }
   .words small { display: block; font-size: var(--small); color: var(--quiet); }
 `

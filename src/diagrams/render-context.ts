@@ -14,6 +14,8 @@ export interface DiagramLabels {
   readonly nodes?: string
   /** Replaces "Messages" for screen readers. */
   readonly messages?: string
+  /** Who runs each node, by node ID. */
+  readonly owners?: ReadonlyMap<string, string>
 }
 
 export interface RenderOptions {

@@ -3,7 +3,7 @@
 import { css, html, nothing, svg, type TemplateResult } from 'lit'
 import type { Point } from './edge-routing.ts'
 import type { RingPart } from './model/parts.ts'
-import { fitLabel, renderNode } from './node.ts'
+import { fitLabel, renderNode, renderOwner } from './node.ts'
 import type { RenderContext } from './render-context.ts'
 import { labelledRanges, type RingRange, rangesOf } from './ring-ranges.ts'
 import { styled } from './style-map.ts'
@@ -49,7 +49,9 @@ export function renderRing({ size, nodes, keys = [], metric }: RingPart, context
     )}
     ${metric ? html`<p class="center"><b>${metric.value}</b><span>${metric.text}</span></p>` : nothing}
     <ul>${ranges.map(({ node }) =>
-      node.isVirtual ? nothing : html`<li ${place(pointOnRing(node.position, size))}>${renderNode(node, context)}</li>`,
+      node.isVirtual
+        ? nothing
+        : html`<li ${place(pointOnRing(node.position, size))}>${renderNode(node, context)}${renderOwner(node, context)}</li>`,
     )}</ul>
   </div>`
 }

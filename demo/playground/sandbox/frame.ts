@@ -40,6 +40,7 @@ async function showLab(code: string, link: string, result: SandboxReport): Promi
   try {
     await loadElement('swarm-lab')
     const lab = document.createElement('swarm-lab') as SwarmLab
+    lab.runOn = 'off' // The sandbox cannot reach other peers.
     lab.lab = evaluateLab(code, meter)
     location.replace(`#${link}`)
     document.body.replaceChildren(lab)

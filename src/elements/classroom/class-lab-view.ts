@@ -24,7 +24,7 @@ export function renderClassLab(
   { isLecturer, isFree, isHidden, changed }: ClassLabOptions,
 ): TemplateResult {
   const { protocol, scenario, seed, nodes, mutant, options, beside } = firstLab
-  return html`<swarm-lab class=${isHidden ? 'joining' : nothing} loading="eager" protocol=${protocol} scenario=${scenario || nothing}
+  return html`<swarm-lab class=${isHidden ? 'joining' : nothing} loading="eager" run-on="off" protocol=${protocol} scenario=${scenario || nothing}
     seed=${seed || nothing} nodes=${nodes || nothing} mutant=${mutant || nothing} options=${options || nothing} beside=${beside || nothing}
     ?compact=${!isFree} .isFollowing=${!isFree} keys=${isFree ? nothing : 'off'} links=${isLecturer ? 'off' : nothing}
     @swarm-run=${changed}></swarm-lab>`

@@ -40,7 +40,10 @@ export interface RunCaptions {
   summary(session: LabSession): string
   /** On the line between two partitions; undefined where the reader cannot join them. */
   reconnect(session: LabSession): string | undefined
-  ofFault(fault: Fault): string
+  /** In a live run, a crash or a pause may mean that a participant has left. */
+  ofFault(fault: Fault, hostOf?: LabSession['hostOf']): string
+  /** What a live run says until something happens. */
+  ofIdleLiveRun(session: LabSession, labTexts: LabTexts): string
   /** After an action of the reader, who may wonder about a fault that they did not cause. */
   ofScenarioFault(fault: Fault): string
   ofActions(actions: readonly ManualAction<any>[]): string
@@ -65,6 +68,7 @@ export function captionOf(session: LabSession, texts: CaptionTexts): Caption {
   const event = position <= describedLength ? null : latestEventAfter(last?.position ?? 0, session, texts)
   if (event !== null) return event
   if (last !== undefined) return { ...textsOfMoment(last, session, texts), isCurrent: last.position === position }
+  if (session.isLive) return { text: texts.runCaptions?.ofIdleLiveRun(session, texts.labTexts) ?? '', isCurrent: true }
   // The description would tell the end of a story that has not begun.
   const isDescribed = run.backend === 'simulated' && describedLength === 0
   return { text: (isDescribed && texts.labTexts.scenarios[scenario?.name ?? '']) || '', isCurrent: true }
@@ -77,7 +81,7 @@ const violationAt = ({ run, history, position, atMs }: LabSession): RunMoment | 
 /** `title`: for the player. */
 export function textsOfMoment(
   moment: TrackMoment,
-  { run }: Pick<LabSession, 'run'>,
+  { run, hostOf }: Pick<LabSession, 'run'> & Partial<Pick<LabSession, 'hostOf'>>,
   texts: CaptionTexts,
 ): Omit<Caption, 'isCurrent'> & { readonly title: string } {
   const { labTexts, t, runCaptions } = texts
@@ -94,7 +98,9 @@ export function textsOfMoment(
     case 'action':
     case 'fault': {
       const text =
-        (moment.type === 'action' ? runCaptions?.ofActions(moment.actions) : runCaptions?.ofFault(moment.fault)) ?? ''
+        (moment.type === 'action'
+          ? runCaptions?.ofActions(moment.actions)
+          : runCaptions?.ofFault(moment.fault, hostOf)) ?? ''
       return { title: text.replace(/[{}]|\.$/g, ''), text }
     }
     case 'overruled':
@@ -117,7 +123,8 @@ function withParticipants(text: string, event: TraceEvent): string {
   return text.replace(/\{(node|from)\}/g, (placeholder, name: string) => `{${names[name] ?? placeholder}}`)
 }
 
-function latestEventAfter(start: number, { history, position, run }: LabSession, texts: CaptionTexts): Caption | null {
+function latestEventAfter(start: number, session: LabSession, texts: CaptionTexts): Caption | null {
+  const { history, position, run } = session
   const { keyEventIndices, events } = history
   const isScenarioChanged = run.backend === 'simulated' && run.actions.length > 0 && run.header.faultSchedule === null
   for (let key = keyEventIndices.length - 1; keyEventIndices[key]! >= start; key--) {
@@ -165,6 +172,16 @@ function textOfEvent(
 
 export const mentionedIn = ({ text, isCurrent }: Caption): ReadonlySet<string> =>
   new Set(isCurrent ? Array.from(text.matchAll(/\{([^{}]+)\}/g), ([, name]) => name!) : [])
+
+/** Follows the ID of a participant's own node with their name: "n2 (Bob)". */
+export const withOwners = (text: string, { members, hostOf }: LabSession, t: Translator): string =>
+  text.replace(/\{([^{}]+)\}/g, (marked, name: string) => {
+    const node = members.find(member => member === name)
+    const host = node && hostOf(node)
+    return !host || host.isBot || host.presence !== 'present'
+      ? marked
+      : `${marked} (${host.isYou ? t('you') : host.name})`
+  })
 
 /** For `renderInlineMarkup`: a node has the mark of its hue, and anything else is plain text in the reader's language. */
 export const withHues = (text: string, nodes: readonly DiagramNode[], labTexts: LabTexts): string =>

@@ -9,9 +9,18 @@ import type { LabSession } from '../../lab/interactive/session.ts'
 import { momentsOf } from '../../lab/player-moments.ts'
 import { selectionOf } from '../lab-view/selection.ts'
 import { MessageArrivalTimes } from '../network/state/message-arrival-times.ts'
-import { type Caption, type CaptionTexts, captionOf, mentionedIn, textsOfMoment, withHues } from './caption.ts'
+import {
+  type Caption,
+  type CaptionTexts,
+  captionOf,
+  mentionedIn,
+  textsOfMoment,
+  withHues,
+  withOwners,
+} from './caption.ts'
 import { clusterMomentOf } from './diagram/cluster-moment.ts'
 import { drawLiveMoment, drawMoment } from './diagram/draw-moment.ts'
+import { ownerLabelsOf } from './node-owners.ts'
 import type { PlaybackController } from './playback/controller.ts'
 import { renderPlayer, secondsText } from './playback/play-button-and-track.ts'
 import type { LabAttributes } from './session/experiment-from-attributes.ts'
@@ -53,7 +62,8 @@ export class LabOverview {
     const moment = clusterMomentOf({ session, labTexts, language, selected, mentioned, arrivalTimes })
     const draw = session.run.backend === 'simulated' ? drawMoment : drawLiveMoment
     const { nodes, diagram } = draw(moment, session.lab.diagram, t)
-    return html`<swarm-diagram part="diagram" .diagram=${diagram} .selected=${selected} .t=${t} .labels=${{ reconnect: texts.runCaptions?.reconnect(session) }}
+    const owners = ownerLabelsOf(session, t)
+    return html`<swarm-diagram part="diagram" .diagram=${diagram} .selected=${selected} .t=${t} .labels=${{ reconnect: texts.runCaptions?.reconnect(session), owners }}
         @swarm-node=${(event: NodeSelected) => selectNode(session, event, openNodeMenu)}
         @swarm-option=${({ detail: { name, value, isFinal } }: OptionChanged) => {
           // A live run is restarted for all participants, so not while the pointer moves.
@@ -64,7 +74,7 @@ export class LabOverview {
           ${texts.runCaptions?.renderActions(options)}
         </p>
         <div class="sentences">
-          <p aria-live=${playback.isPlaying ? 'off' : 'polite'}>${renderInlineMarkup(withHues(caption.text, nodes, labTexts))}${renderEvidence(caption.evidence)}</p>
+          <p aria-live=${playback.isPlaying ? 'off' : 'polite'}>${renderInlineMarkup(withHues(withOwners(caption.text, session, t), nodes, labTexts))}${renderEvidence(caption.evidence)}</p>
           ${momentsOf(session.run).map(moment => renderReservedSpace(textsOfMoment(moment, session, texts)))}
         </div>
       </div>`

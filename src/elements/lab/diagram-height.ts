@@ -8,7 +8,6 @@ export class DiagramHeight {
     if (diagram.offsetWidth !== this.#width) diagram.style.minBlockSize = ''
     this.#width = diagram.offsetWidth
     diagram.style.minBlockSize = `${diagram.offsetHeight}px`
-    diagram.parentElement?.style.setProperty('--diagram-block-size', `${diagram.offsetHeight}px`)
   })
 
   /** Starts anew with each session. */

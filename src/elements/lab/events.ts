@@ -41,20 +41,12 @@ export class LiveSessionOpenedEvent extends CustomEvent<OpenedSession> {
   }
 }
 
-/** The lab has left the cluster; its recorded run remains. */
-export class LiveSessionClosedEvent extends CustomEvent<null> {
-  constructor() {
-    super('swarm-live-left', { detail: null, ...bubblingAndComposed })
-  }
-}
-
 /** @public The generated types of `tabswarm/elements` import this. */
 export interface LabEventMap {
   'swarm-run': RunChangedEvent
   readonly 'swarm-error': CustomEvent<{ readonly message: string }>
   'swarm-property': PropertyBrokenEvent
   'swarm-live': LiveSessionOpenedEvent
-  'swarm-live-left': LiveSessionClosedEvent
 }
 
 declare global {

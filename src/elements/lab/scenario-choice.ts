@@ -1,4 +1,4 @@
-// The choice of a scenario, beside the title of a lab, and the backend unless it is the simulator.
+// The bar above the diagram says whether the run is simulated or live. A simulation also offers its scenarios there.
 
 import { html, nothing, type TemplateResult } from 'lit'
 import { msg } from '../../engine/core/text.ts'
@@ -17,26 +17,30 @@ export const defaultRun: LabAttributes = {
 }
 
 const backendMessages = {
-  simulated: msg('simulated'),
-  tabs: msg('tabs of this browser'),
-  laptops: msg('several devices'),
-  recorded: msg('recording'),
+  simulated: msg('Simulation'),
+  tabs: msg('Live in browser tabs'),
+  laptops: msg('Live on several devices'),
+  recorded: msg('Recording'),
 }
 
+export function renderBackendBadge({ run }: LabSession, t: Translator): TemplateResult {
+  const backend = run.isEnded ? 'recorded' : run.backend
+  return html`<span class="badge ${backend}" part="backend">${t(backendMessages[backend])}</span>`
+}
+
+/** Real peers do not follow a scenario's script, so its name would mislead. */
 export function renderScenarioChoice(
   { lab, run }: LabSession,
   labTexts: LabTexts,
   t: Translator,
   choose: (change: LabAttributes) => void,
-): TemplateResult {
+): TemplateResult | typeof nothing {
+  if (run.backend !== 'simulated') return nothing
   const current = keyMomentsOf(run).scenario?.name
-  const backend = run.isEnded ? 'recorded' : run.backend
-  return html`<select class="quiet-button scenario" aria-label=${t('Scenario')}
-      @change=${(event: Event) => choose({ ...defaultRun, scenario: (event.target as HTMLSelectElement).value })}>
-      ${lab.scenarios.map(
-        ({ name }) =>
-          html`<option value=${name} .selected=${name === current}>${labTexts.scenarioTitles[name]}</option>`,
-      )}
-    </select>
-    ${backend === 'simulated' ? nothing : html`<span class="badge" part="backend">${t(backendMessages[backend])}</span>`}`
+  return html`<select class="scenario" aria-label=${t('Scenario')}
+    @change=${(event: Event) => choose({ ...defaultRun, scenario: (event.target as HTMLSelectElement).value })}>
+    ${lab.scenarios.map(
+      ({ name }) => html`<option value=${name} .selected=${name === current}>${labTexts.scenarioTitles[name]}</option>`,
+    )}
+  </select>`
 }

@@ -1,19 +1,40 @@
-// Styles of <swarm-lab>: diagram, caption and player below each other, at every width.
+// These styles lay out <swarm-lab>. The stage holds the diagram, caption, player and actions. The side column stands next
+// to it if there is room, and below it otherwise.
 
 import { css } from 'lit'
 
-/** Header, diagram, caption, player and the line below it fit into one screen. */
+/** The header and the stage fit on one screen. */
 export const labStyles = css`
   :host { max-inline-size: 100%; background: var(--ground); font: 400 var(--text) / 1.5 var(--font); }
   .lab {
-    --diagram-height: clamp(18rem, 100svh - 26rem, 40rem);
+    --diagram-height: clamp(18rem, 100svh - 30rem, 40rem);
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-3);
   }
   .lab:focus-visible { outline: 3px solid var(--accent); outline-offset: var(--space-2); }
   .bar { display: flex; flex-wrap: wrap; align-items: center; gap: var(--space-1) var(--space-4); }
-  h2 { font-size: var(--large); line-height: 1.25; letter-spacing: -0.02em; overflow-wrap: anywhere; }
+  header.bar { column-gap: var(--space-2); }
+  header > button, .placeholder { padding: 0 var(--space-3); border: 1px solid var(--field); font-weight: 600; }
+  .placeholder { visibility: hidden; }
+  .description { flex-basis: 100%; min-block-size: 1lh; color: var(--quiet); }
+  .run-on { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--space-2); font-size: var(--small); color: var(--quiet); }
+  .run-on > div { display: flex; padding: 3px; border-radius: var(--radius-surface); background: var(--raised); }
+  .run-on button { padding: 0 calc(1.5 * var(--space-2)); border-color: transparent; border-radius: calc(var(--radius-surface) - 3px); background: none; font-weight: 600; }
+  .run-on button[aria-pressed='true'], .run-on button[aria-pressed='true']:hover { background: var(--ink); color: var(--ground); }
+  .columns, .stage, .side { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
+  .stage { --inset: var(--space-3); align-content: space-between; padding-inline: var(--inset); border: 1px solid var(--line); border-radius: var(--radius-surface); }
+  .settings, .try-it { margin-inline: calc(-1 * var(--inset)); padding: var(--space-1) var(--space-3); background: var(--raised); }
+  .settings { min-block-size: 2.75rem; column-gap: var(--space-3); border-radius: var(--radius-surface) var(--radius-surface) 0 0; }
+  .try-it { order: 2; display: grid; grid-template-columns: minmax(0, 1fr); align-content: center; min-block-size: 3.25rem; border-radius: 0 0 var(--radius-surface) var(--radius-surface); }
+  .stage:where(:has(.badge:is(.tabs, .laptops))) { border-color: var(--green); box-shadow: 0 0 0 1px var(--green); }
+  .side:not(:has(*)) { display: none; }
+  @container (inline-size >= 68rem) {
+    :host(:not([compact], :fullscreen)) .columns:not(:has(.compared)) { grid-template-columns: minmax(0, 1fr) 24rem; }
+    /* The side column scrolls by itself, so that nothing in it can push the diagram out of view. */
+    :host(:not([compact], :fullscreen)) .columns:not(:has(.compared)) .side { display: flex; flex-direction: column; contain: size; min-block-size: 30rem; overflow-y: auto; }
+  }
+  h2 { flex: 1 1 auto; font-size: var(--title); line-height: 1.25; letter-spacing: -0.02em; overflow-wrap: anywhere; }
   .quiet-button {
     min-block-size: 2.75rem;
     padding: 0;
@@ -23,14 +44,15 @@ export const labStyles = css`
     cursor: pointer;
   }
   .quiet-button:hover:not(:disabled, [aria-disabled='true']) { background: none; color: var(--ink); text-decoration: underline; text-underline-offset: 0.25em; }
-  .scenario { field-sizing: content; max-inline-size: 100%; }
+  .scenario { field-sizing: content; max-inline-size: 100%; min-block-size: 2.25rem; padding: 0 var(--space-2); border: 1px solid var(--line); border-radius: var(--radius-cell); background: var(--ground); cursor: pointer; }
   .scenario option { background: var(--ground); color: var(--ink); }
-  .badge { color: var(--quiet); font-size: var(--small); }
+  .badge { font-size: var(--small); font-weight: 700; }
+  .badge:is(.tabs, .laptops)::before { content: ''; display: inline-block; inline-size: 0.75em; block-size: 0.75em; margin-inline-end: var(--space-2); border-radius: 50%; background: var(--green); }
   .error { border-inline-start: 4px solid var(--vermillion); padding-inline-start: var(--space-3); overflow-wrap: anywhere; }
   .caption { font-size: var(--large); line-height: 1.4; text-wrap: pretty; }
   .about { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 var(--space-3); color: var(--quiet); font-size: var(--small); }
   .about time { font-variant-numeric: tabular-nums; }
-  .sentences { display: grid; max-inline-size: 34em; min-block-size: 2lh; }
+  .sentences { display: grid; max-inline-size: 40em; min-block-size: 2lh; }
   .sentences > p { grid-area: 1 / 1; }
   .reserved { visibility: hidden; }
   .sentences small { display: block; color: var(--quiet); font-size: var(--small); }
@@ -125,10 +147,17 @@ export const labStyles = css`
   .player-track .now button { color: var(--ink); font-weight: 700; }
   .player-track time { display: block; min-block-size: 1lh; color: var(--quiet); font-weight: 400; font-variant-numeric: tabular-nums; }
   .below { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-4); min-block-size: 2.75rem; }
-  :host([compact]) :is(header, slot, .below) { display: none; }
+  :host([compact]) :is(header, slot, .settings, .try-it, .below) { display: none; }
+  :host(:is([compact], :fullscreen)) .stage { padding: 0; border: 0; box-shadow: none; }
   :host([compact]) .caption { font-size: var(--text); }
   @container (inline-size < 32rem) {
     .lab { --diagram-height: clamp(16rem, 50svh - 8rem, 24rem); }
+    h2 { flex-basis: 100%; font-size: var(--large); }
+    .run-on { flex: 1; }
+    .run-on > span { position: absolute; clip-path: inset(50%); }
+    .run-on button { padding: 0 var(--space-2); }
+    header > button, .placeholder { padding: 0 var(--space-2); font-size: var(--small); }
+    .stage { --inset: 0px; border: 0; box-shadow: none; } /* The diagram needs the whole width. */
     .caption { font-size: var(--text); }
     .player-track ol:has(:nth-child(5)) li:not(.now) > button { block-size: 0; opacity: 0; overflow: clip; }
     .player-track ol:has(:nth-child(5)) .now > button { justify-content: center; white-space: nowrap; }

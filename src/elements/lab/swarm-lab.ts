@@ -22,8 +22,10 @@ import { Lazy, nextPaint } from '../lazy-loading.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { LabOverview } from './diagram-and-player.ts'
 import { LabErrorEvent, RunChangedEvent } from './events.ts'
+import { type LivePlace, liveLinkInUrl, livePlaceOf } from './live-link.ts'
 import { PlaybackController } from './playback/controller.ts'
-import { renderScenarioChoice } from './scenario-choice.ts'
+import { renderRunOnSwitch } from './run-on-switch.ts'
+import { renderBackendBadge, renderScenarioChoice } from './scenario-choice.ts'
 import type { LabAttributes } from './session/experiment-from-attributes.ts'
 import { type OpenedSession, openFromAttributes } from './session/open-from-attributes.ts'
 import { labStyles } from './styles.ts'
@@ -37,7 +39,6 @@ import { UrlHashController } from './url-hash-controller.ts'
  * @fires {CustomEvent} swarm-error - Something failed; `message` says why.
  * @fires {CustomEvent} swarm-property - A property is violated at the current position.
  * @fires {CustomEvent} swarm-live - The lab joined a live cluster.
- * @fires {CustomEvent} swarm-live-left - The lab left the live cluster.
  * @slot - Additional content, such as views of the run.
  * @csspart action
  * @csspart backend
@@ -52,8 +53,10 @@ import { UrlHashController } from './url-hash-controller.ts'
  * @csspart lab
  * @csspart player
  * @csspart qr
+ * @csspart run-on
  * @csspart setup
  * @csspart share
+ * @csspart stage
  * @csspart transport
  */
 export class SwarmLab extends LitElement {
@@ -66,7 +69,9 @@ export class SwarmLab extends LitElement {
     mutant: { type: String, reflect: true },
     hasRandomFaults: { type: Boolean, attribute: 'random-faults', reflect: true },
     options: { type: String, reflect: true },
+    runOn: { type: String, attribute: 'run-on', reflect: true },
     room: { type: String, reflect: true },
+    password: { type: String },
     relays: { type: String },
     meet: { type: String },
     heading: { type: String },
@@ -92,8 +97,12 @@ export class SwarmLab extends LitElement {
   declare hasRandomFaults: boolean
   /** Protocol options as a JSON object. */
   declare options: string | null
-  /** Room whose peers can run the lab; without one, the lab only simulates. */
+  /** `tabs` or `devices` runs the lab live, and `off` hides the "Run on" switch. By default the lab starts in the simulator. */
+  declare runOn: string | null
+  /** The room in which "Other devices" meet. By default the lab creates one. */
   declare room: string | null
+  /** The password of that room, if it has one. */
+  declare password: string | null
   /** Relay addresses, separated by spaces; by default the relay that serves the page. */
   declare relays: string | null
   /** `anywhere`: finds peers on other networks, through public servers of third parties. */
@@ -149,7 +158,7 @@ export class SwarmLab extends LitElement {
     super()
     this.protocol = ''
     this.scenario = this.seed = this.nodes = this.mutant = this.options = null
-    this.heading = this.room = this.relays = this.meet = this.keys = this.beside = null
+    this.heading = this.runOn = this.room = this.password = this.relays = this.meet = this.keys = this.beside = null
     this.hasRandomFaults = this.compact = false
     this.lab = this.session = this.error = null
   }
@@ -165,6 +174,9 @@ export class SwarmLab extends LitElement {
       this.protocol = this.lab.name
       this.#shownKey = '' // the same name may stand for another lab now
     }
+    if (changed.has('protocol') && this.#hasSwitch && this.getAttribute('links') !== 'off')
+      this.runOn ??= liveLinkInUrl(this.protocol)?.place ?? null
+    if (changed.has('runOn')) this.#returnToSimulation()
     if (changed.has('beside') && this.beside !== null) void this.#comparison.load().then(() => this.requestUpdate())
     if (!this.#intersection.isVisible && this.getAttribute('loading') !== 'eager') return
     void loadElement('swarm-diagram') // in parallel with the lab
@@ -181,6 +193,19 @@ export class SwarmLab extends LitElement {
       this.#shownKey = attributesKey
       void this.#openFromAttributes(attributesKey)
     }
+  }
+
+  get #hasSwitch(): boolean {
+    return this.runOn !== 'off' && !this.compact
+  }
+
+  #runOn(place: LivePlace | null): void {
+    this.runOn = place
+    if (place === null) this.#returnToSimulation() // The lab may be showing a recording from a file.
+  }
+
+  #returnToSimulation(): void {
+    if (this.session !== null && this.session.run.backend !== 'simulated') this.#changeAttributes({}, null)
   }
 
   get #attributesKey(): string {
@@ -278,8 +303,9 @@ export class SwarmLab extends LitElement {
     return html`<div class="lab" part="lab" role="group" tabindex="-1" aria-label=${t('Lab: {title}', { title })}>
       <header class="bar" part="header">
         <h2>${title}</h2>
-        ${session === null || labTexts === null ? nothing : renderScenarioChoice(session, labTexts, t, change => this.#changeRun(session, change))}
-        ${session && this.#panels.value?.renderChangedOptions(session)}
+        ${this.#hasSwitch ? renderRunOnSwitch(livePlaceOf(this.runOn), t, place => this.#runOn(place)) : nothing}
+        ${this.#panels.value?.renderSectionButton('share') ?? html`<span class="placeholder" aria-hidden="true">${t('Share')}</span>`}
+        <p class="description">${labTexts?.description}</p>
       </header>
       <slot></slot>
       ${this.error === null ? nothing : html`<p class="error" part="error" role="alert">${t('This run could not be opened')}. ${this.error}</p>`}
@@ -300,10 +326,19 @@ export class SwarmLab extends LitElement {
 
   #renderRun(session: LabSession, t: Translator): TemplateResult {
     const labTexts = this.#labTexts.texts ?? englishLabTexts(session.lab)
-    const { room, relays, meet } = this
+    const { room, password, relays, meet, compact } = this
     const panels = this.#panels.value
     const run = { session, labTexts, t }
-    const shown = { ...run, attributes: this.#attributes, challenge: this.#challenge, room, relays, meet }
+    const shown = {
+      ...run,
+      attributes: this.#attributes,
+      challenge: this.#challenge,
+      place: livePlaceOf(this.runOn),
+      room,
+      password,
+      relays,
+      meet,
+    }
     const overview: Parameters<LabOverview['render']>[0] = {
       session,
       texts: { labTexts, t, runCaptions: panels?.runCaptions ?? null },
@@ -317,8 +352,18 @@ export class SwarmLab extends LitElement {
       openScenario: change => this.#changeRun(session, change),
     }
     const comparison = this.beside === null ? null : this.#comparison.value
-    return html`${panels?.renderBackend(shown)} ${comparison?.renderTitle(overview)}
-      ${this.#overview.render(overview)} ${comparison?.render(overview, this.#attributes)}
-      <div class="below">${this.compact ? nothing : panels?.render(shown)}</div>`
+    return html`<div class="columns">
+        <div class="stage" part="stage">
+          <div class="bar settings">
+            ${renderBackendBadge(session, t)}
+            ${renderScenarioChoice(session, labTexts, t, change => this.#changeRun(session, change))}
+            ${panels?.renderChangedOptions(session)}
+          </div>
+          ${comparison?.renderTitle(overview)} ${this.#overview.render(overview)} ${comparison?.render(overview, this.#attributes)}
+          <div class="try-it">${compact ? nothing : panels?.renderTryIt(shown)}</div>
+        </div>
+        <div class="side">${panels?.renderLiveCluster(shown)} ${compact ? nothing : panels?.renderSide(shown)}</div>
+      </div>
+      <div class="below">${compact ? nothing : panels?.render(shown)}</div>`
   }
 }

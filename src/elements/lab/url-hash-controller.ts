@@ -2,6 +2,7 @@
 // hash names the lab, so that several labs on a page have separate links. A lab with `links="off"` ignores them.
 
 import type { LitElement, ReactiveController } from 'lit'
+import { withLiveLink } from './live-link.ts'
 
 export const shareLinkPrefix = '#swarm-lab='
 
@@ -49,7 +50,7 @@ export class UrlHashController implements ReactiveController {
   }
 
   urlWithShareLink(link: string): string {
-    return `${location.href.replace(/#.*$/s, '')}${shareLinkPrefix}${this.#labKey}&${link}`
+    return `${withLiveLink(location.href, null).href.replace(/#.*$/s, '')}${shareLinkPrefix}${this.#labKey}&${link}`
   }
 
   get #link(): LabLink | null {

@@ -2,10 +2,10 @@
 
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Lab } from '../../lab/define-lab.ts'
-import { LabSession } from '../../lab/interactive/session.ts'
+import { LabSession, type NodeHost } from '../../lab/interactive/session.ts'
 import { LiveRun } from '../../lab/live-run.ts'
 import type { Room } from '../../network/room/room.ts'
-import type { RoomCluster } from '../../services/cluster/cluster.ts'
+import type { ClusterNode, RoomCluster } from '../../services/cluster/cluster.ts'
 import { joinOrCreateCluster } from '../../services/cluster/open-cluster.ts'
 import type { ClusterOptions, RunSettings } from '../../services/cluster/options.ts'
 import type { Recording } from '../../services/cluster/recording/recording.ts'
@@ -28,6 +28,8 @@ export interface LiveLabSessionOptions {
   readonly openCluster?: (options: ClusterOptions<any, any> & RunSettings) => Promise<RoomCluster>
   /** By default the page records from the start. Otherwise it begins when `session`, `recording` or `current` is read. */
   readonly recordsOnDemand?: boolean
+  /** Names a participant, even one who has left. Without it, the diagram shows only node IDs. */
+  readonly nameOf?: (peer: PeerId) => string
   /** Another run has replaced the current one. */
   readonly onRun?: (opened: OpenedSession) => void
   /** The participants, their nodes or the quorum changed. */
@@ -213,6 +215,15 @@ export class LiveLabSession {
     this.#options.onChange()
   }
 
+  #hostOf(node: ClusterNode | undefined): NodeHost | null {
+    const { nameOf } = this.#options
+    if (node === undefined || nameOf === undefined) return null
+    const { peer, isBot, isReachable } = node
+    const hasClosed = this.cluster.hasLeft(peer) || this.#sameBrowserPeers.has(peer)
+    const presence = isReachable ? 'present' : hasClosed ? 'closed' : 'unreachable'
+    return { name: nameOf(peer), isYou: peer === this.cluster.self, isBot, presence }
+  }
+
   #record(): RecordedSession {
     const { cluster } = this
     const { scenario, mutant, options, attributes } = this.#config
@@ -227,7 +238,15 @@ export class LiveLabSession {
       onSlide: count => session.slide(count),
       onPropertyError: error => this.#options.onError(error.message),
     })
-    const session: LabSession = new LabSession(run, () => cluster.ownNode)
+    // The cluster moves on to its next run, so a run that has ended keeps its last list of nodes.
+    let { nodes } = cluster
+    const stopFollowing = cluster.on('change', () => {
+      if (run.isEnded) return stopFollowing()
+      nodes = cluster.nodes
+      session.notifyListeners()
+    })
+    const hostOf = (id: PeerId) => this.#hostOf(nodes.find(node => node.id === id))
+    const session: LabSession = new LabSession(run, () => cluster.ownNode, hostOf)
     let isRedrawPending = false
     recording.watch(() => {
       if (isRedrawPending) return

@@ -1,31 +1,48 @@
-// The <swarm-live-cluster> element.
+// The <swarm-live-cluster> element connects a lab to a room and lists the participants.
 
-import { html, LitElement, nothing, type PropertyValues, type TemplateResult } from 'lit'
+import { html, LitElement, nothing, type TemplateResult } from 'lit'
 import type { PeerId } from '../../engine/core/ids.ts'
+import { bool } from '../../engine/core/schema.ts'
 import { msg } from '../../engine/core/text.ts'
+import type { LabSession } from '../../lab/interactive/session.ts'
 import type { Translator } from '../../locales/translator.ts'
-import type { Room } from '../../network/room/room.ts'
+import { randomId } from '../../network/identity/random-id.ts'
 import { baseStyles } from '../base-styles.ts'
 import { loadElement } from '../element-loaders.ts'
-import { LiveSessionClosedEvent, LiveSessionOpenedEvent } from '../lab/events.ts'
-import { loadLab } from '../lab/protocol-loaders.ts'
+import { LiveSessionOpenedEvent } from '../lab/events.ts'
+import { type LiveLink, type LivePlace, liveLinkInUrl, withLiveLink } from '../lab/live-link.ts'
+import { absenceText } from '../lab/node-owners.ts'
 import type { LabAttributes } from '../lab/session/experiment-from-attributes.ts'
-import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
+import { type OpenedSession, requireLab } from '../lab/session/open-from-attributes.ts'
 import { LocalizeController } from '../localize-controller.ts'
 import { ConnectionNotice } from '../room/connection-notice.ts'
+import { joinErrorText, RoomSettingError } from '../room/join-error.ts'
+import { parseRelaysAttribute } from '../room/relay-attribute-parser.ts'
+import { joinRoomOfElement } from '../room/room-from-attributes.ts'
+import { parseRoomLink } from '../room/room-link.ts'
+import { sharedPageUrl } from '../room/shared-page-url.ts'
+import { pageHasRelay, renderInvitation, renderPublicServerConsent } from '../swarm/invite-panel.ts'
+import { load, save } from '../swarm/web-storage.ts'
 import type { LiveLabSession } from './live-lab-session.ts'
 import { lostQuorumText, nodeLabel } from './node-labels.ts'
-import { backendStyles } from './styles.ts'
+import { nameLengthMax, ParticipantNames } from './participant-names.ts'
+import { liveClusterStyles } from './styles.ts'
+import { announceTabsRoom, findTabsRoom } from './tabs-room.ts'
 import { liveNodesMax, TooManyNodesError } from './too-many-nodes-error.ts'
 
 type ClusterOperation = 'join' | 'restart'
 
-type LiveSessionState = 'outside' | 'opening' | 'inside' | 'over'
+/** `password` and `consent` wait for the user before anything is contacted. */
+type JoinState = 'password' | 'consent' | 'joining' | 'joined' | 'failed'
+
+interface Joined {
+  readonly live: LiveLabSession
+  readonly names: ParticipantNames
+  readonly link: LiveLink
+}
 
 const tooManyNodeMessages = {
-  join: msg(
-    'Could not join the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes, then leave the room and join it again.',
-  ),
+  join: msg('Could not join the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes and try again.'),
   restart: msg('Could not restart the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes.'),
 }
 
@@ -38,78 +55,91 @@ const failedMessages = {
   ),
 }
 
+const runFailedMessage = msg(
+  'A part of the run has failed, so what is shown may be incomplete. The console of the browser has the details.',
+)
+
 /**
- * Runs a lab on the peers of a room and shows who hosts each node. The network code loads when the user joins.
+ * Runs a lab on the peers of a room for as long as it is on the page, shows who hosts each node, and invites others.
  *
  * @tag swarm-live-cluster
- * @fires {CustomEvent} swarm-live - The lab joined a live cluster.
- * @fires {CustomEvent} swarm-live-left - The lab left the live cluster.
- * @fires {CustomEvent} swarm-joined - The room was joined.
- * @fires {CustomEvent} swarm-leaving - The user is leaving. Pass a promise to `waitUntil` to finish work first.
- * @fires {CustomEvent} swarm-left - The room was left.
+ * @fires {CustomEvent} swarm-live - The lab joined a live run.
  * @csspart live-cluster
+ * @csspart qr
  */
 export class SwarmLiveCluster extends LitElement {
-  static override readonly styles = [baseStyles, backendStyles]
+  static override readonly styles = [baseStyles, liveClusterStyles]
   static override readonly properties = {
     protocol: { type: String },
+    runOn: { type: String, attribute: 'run-on' },
     room: { type: String },
     name: { type: String },
     password: { type: String },
     relays: { type: String },
     meet: { type: String },
+    links: { type: String },
     labAttributes: { attribute: false },
-    sessionState: { state: true },
+    shownSession: { attribute: false },
+    joinState: { state: true },
     isConfirmingRestart: { state: true },
     error: { state: true },
   }
 
   /** The name of the lab to run. */
   declare protocol: string
-  /** The name of the room to join. */
+  /** `tabs` stays inside this browser, and `devices` also uses the relays. */
+  declare runOn: LivePlace
+  /** The room in which devices meet. Defaults to the one in the page's URL, or a new one. */
   declare room: string
-  /** The user's display name. */
+  /** The user's display name. Defaults to a generated one. */
   declare name: string
   /** The room's password, if it has one. */
   declare password: string
   /** Space-separated relay addresses. Defaults to the relay that serves the page. */
   declare relays: string
-  /** Set to `anywhere` to find peers on other networks through public third-party servers. */
+  /** Set to `anywhere` to find devices through public third-party servers, once the user agrees. */
   declare meet: string
+  /** Set to `off` to keep the room out of the page's URL. */
+  declare links: string
   /** The setup of the runs that this page starts. */
   declare labAttributes: LabAttributes
-  declare private sessionState: LiveSessionState
+  /** What the lab is showing, which may be an earlier run or a simulation. */
+  declare shownSession: LabSession | null
+  declare private joinState: JoinState
   declare private error: ((t: Translator) => string) | null
   declare private isConfirmingRestart: boolean
   readonly #language = new LocalizeController(this)
-  readonly #connectionNotice = new ConnectionNotice(this, () => this.#liveSession?.room)
-  #liveSession: LiveLabSession | null = null
-  /** Null outside of a room. A cluster that finishes opening in any other room is discarded. */
-  #joinedRoom: Room | null = null
+  readonly #connectionNotice = new ConnectionNotice(this, () => this.#joined?.live.room)
+  #joined: Joined | null = null
+  #roomName: string | null = null
+  #hasConsent = false
+  /** Joining again waits for this, in order to get the same identity. */
+  #leaving: Promise<unknown> = Promise.resolve()
+  /** Aborting it leaves the room, or cancels joining it. */
+  #membership = new AbortController()
   #onRestartCancelled: (() => void) | null = null
 
   constructor() {
     super()
-    this.protocol = this.room = this.name = this.password = this.relays = this.meet = ''
+    this.protocol = this.room = this.name = this.password = this.relays = this.meet = this.links = ''
+    this.runOn = 'tabs'
     this.labAttributes = {}
-    this.sessionState = 'outside'
-    this.error = null
+    this.shownSession = this.error = null
+    this.joinState = 'joining'
     this.isConfirmingRestart = false
-    this.addEventListener('swarm-joined', event => void this.#open(event.detail.room))
-    this.addEventListener('swarm-leaving', ({ detail }) => {
-      if (this.#liveSession !== null) detail.waitUntil(this.#liveSession.close()) // so that the others see a crash
-    })
-    this.addEventListener('swarm-left', () => this.#leave())
   }
 
   override connectedCallback(): void {
     super.connectedCallback()
-    void loadElement('swarm-room')
+    // Properties that were set before the element was defined are applied only by its first update.
+    void this.updateComplete.then(() => (this.isConnected ? this.#join() : undefined))
   }
 
   override disconnectedCallback(): void {
     super.disconnectedCallback()
-    this.#leave() // the room element inside leaves the room itself
+    this.#leave()
+    // The element that replaces this one may have written its own link already.
+    if (liveLinkInUrl(this.protocol)?.room === this.#roomName) this.#writeUrl(null)
   }
 
   /**
@@ -118,7 +148,7 @@ export class SwarmLiveCluster extends LitElement {
    */
   async requestRestart(onCancelled: () => void): Promise<void> {
     this.#onRestartCancelled = onCancelled
-    if (this.#liveSession?.cluster.otherParticipants.length === 0) return await this.#restartCluster()
+    if (this.#joined?.live.cluster.otherParticipants.length === 0) return await this.#restartCluster()
     this.isConfirmingRestart = true
     await this.updateComplete
     this.renderRoot.querySelector<HTMLElement>('.confirmation')?.focus()
@@ -130,7 +160,7 @@ export class SwarmLiveCluster extends LitElement {
     this.isConfirmingRestart = false
     const hasRestarted = await this.#attempt(
       'restart',
-      async () => await this.#liveSession?.restart(this.labAttributes),
+      async () => await this.#joined?.live.restart(this.labAttributes),
     )
     if (!hasRestarted) onCancelled?.()
   }
@@ -152,61 +182,116 @@ export class SwarmLiveCluster extends LitElement {
     this.dispatchEvent(new LiveSessionOpenedEvent(opened))
   }
 
-  async #open(room: Room): Promise<void> {
-    this.#joinedRoom = room
-    this.sessionState = 'opening'
-    await this.#attempt('join', async () => {
-      const [lab, { LiveLabSession }] = await Promise.all([loadLab(this.protocol), import('./live-lab-session.ts')])
-      if (this.#joinedRoom !== room) return
-      if (lab === null) throw new Error(`protocol: no lab is called ${this.protocol.slice(0, 40)}`)
-      const session = await LiveLabSession.open({
-        lab,
-        room,
-        attributes: this.labAttributes,
-        onRun: opened => {
-          this.error = null
-          this.#show(opened)
-        },
-        onChange: () => this.requestUpdate(),
-        onError: why =>
-          this.#showError(
-            t =>
-              t(
-                'A part of the run has failed, so what is shown may be incomplete. The console of the browser has the details.',
-              ),
-            why,
-          ),
-      })
-      if (this.#joinedRoom !== room) return await session.close()
-      this.#liveSession = session
-      this.sessionState = 'inside'
-      this.#show(session.current)
+  async #join(): Promise<void> {
+    this.#leave()
+    const { signal } = this.#membership
+    const { protocol, runOn: place } = this
+    const inUrl = liveLinkInUrl(protocol)
+    const linked = inUrl?.place === place ? inUrl : null
+    this.#roomName ??=
+      place === 'tabs' ? (linked?.room ?? (await findTabsRoom(protocol))) : this.room || (linked?.room ?? randomId())
+    if (signal.aborted) return
+    const room = this.#roomName
+    const hasConsent = load('sessionStorage', this.#consentKey, bool) === true || this.#hasConsent
+    const meetsAnywhere = place === 'devices' && (hasConsent || this.meet === 'anywhere' || !!linked?.meetsAnywhere)
+    const link = { protocol, place, room, meetsAnywhere }
+    this.#writeUrl(link)
+    const invitation = parseRoomLink(location.href)
+    if (place === 'devices' && invitation.hasPassword && invitation.name === room && this.password === '')
+      return void (this.joinState = 'password')
+    if (meetsAnywhere && !hasConsent) return void (this.joinState = 'consent')
+    if (place === 'tabs') announceTabsRoom(protocol, room, signal)
+    this.joinState = 'joining'
+    const hasJoined = await this.#attempt('join', () => this.#open(link, signal))
+    if (signal.aborted) return
+    if (!hasJoined) this.#leave()
+    this.joinState = hasJoined ? 'joined' : 'failed'
+  }
+
+  async #open(link: LiveLink, signal: AbortSignal): Promise<void> {
+    const [lab, { LiveLabSession }] = await Promise.all([requireLab(link.protocol), import('./live-lab-session.ts')])
+    // A link joins without a click, even in a hidden frame, and must not start mining.
+    if (lab.onRealPeers?.wallet !== undefined && navigator.userActivation?.hasBeenActive === false)
+      (await import('../../services/mining/page-miner.ts')).pageMiner.stop('user')
+    await this.#leaving
+    signal.throwIfAborted()
+    const room = await joinRoomOfElement({
+      room: link.room,
+      name: '',
+      password: this.password,
+      relays: link.place === 'tabs' ? [] : parseRelaysAttribute(this.relays),
+      meet: link.meetsAnywhere ? 'anywhere' : '',
     })
-    if (this.#joinedRoom === room && this.#liveSession === null) this.sessionState = 'outside'
+    if (signal.aborted) return await room.leave()
+    let live: LiveLabSession | undefined
+    // The cluster closes first, so that the others see a crash rather than silence.
+    signal.addEventListener('abort', () => {
+ this.#leaving = Promise.allSettled([live?.close()]).then(() => room.leave())
+})
+    const names = new ParticipantNames(room, this.#language, this.name)
+    live = await LiveLabSession.open({
+      lab,
+      room,
+      attributes: this.labAttributes,
+      nameOf: peer => names.nameOf(peer),
+      onRun: opened => {
+        this.error = null
+        this.#show(opened)
+      },
+      onChange: () => this.requestUpdate(),
+      onError: details => this.#showError(t => t(runFailedMessage), details),
+    })
+    if (signal.aborted) return await live.close()
+    room.on('peer-change', () => this.#redraw())
+    this.#joined = { live, names, link }
+    this.#show(live.current)
+  }
+
+  #redraw(): void {
+    this.requestUpdate()
+    this.#joined?.live.session.notifyListeners()
   }
 
   #leave(): void {
-    this.#joinedRoom = null
-    if (this.sessionState === 'opening') this.sessionState = 'outside'
-    if (this.#liveSession === null) return
-    this.#liveSession = null
+    this.#membership.abort()
+    this.#membership = new AbortController()
+    this.#joined = null
     this.#cancelRestart()
-    this.sessionState = 'over'
-    this.dispatchEvent(new LiveSessionClosedEvent())
+  }
+
+  #writeUrl(link: LiveLink | null): void {
+    if (this.links !== 'off' && location.protocol.startsWith('http'))
+      history.replaceState(history.state, '', withLiveLink(location.href, link))
+  }
+
+  /** The answer is kept for this tab and this room, so that a reload does not ask again. */
+  get #consentKey(): string {
+    return `tabswarm public servers for ${this.#roomName}`
+  }
+
+  readonly #usePublicServers = async (): Promise<void> => {
+    const wasAlone = this.#joined?.live.cluster.otherParticipants.length === 0
+    this.#hasConsent = true
+    save('sessionStorage', this.#consentKey, true)
+    await this.#join()
+    // Rejoining leaves a gap in the recording, which a new run avoids.
+    if (wasAlone && this.#joined?.live.cluster.otherParticipants.length === 0) await this.#restartCluster()
   }
 
   async #attempt(operation: ClusterOperation, run: () => Promise<void>): Promise<boolean> {
-    const room = this.#joinedRoom
+    const { signal } = this.#membership
     this.error = null
     try {
       await run()
       return true
     } catch (error) {
-      if (this.#joinedRoom !== room) return false // cancelled by leaving
-      const sentence = (t: Translator) =>
-        error instanceof TooManyNodesError
+      if (signal.aborted) return false
+      const sentence = (t: Translator) => {
+        if (error instanceof RoomSettingError) return `${t('Could not join')}: ${joinErrorText(error, t)}`
+        return error instanceof TooManyNodesError
           ? t(tooManyNodeMessages[operation], { nodesMax: liveNodesMax })
           : t(failedMessages[operation])
+      }
       this.#showError(sentence, (error as Error).message)
       return false
     }
@@ -218,38 +303,64 @@ export class SwarmLiveCluster extends LitElement {
     this.error = sentence
   }
 
-  protected override updated(changed: PropertyValues): void {
-    if (changed.has('sessionState') && this.sessionState === 'inside')
-      this.renderRoot.querySelector('details')?.removeAttribute('open')
-  }
-
   protected override render(): TemplateResult {
     const { t } = this.#language
-    const { sessionState, error } = this
-    const live = this.#liveSession
-    return html`<section class="live-cluster" part="live-cluster" aria-label=${t('Run on real peers')}>
-      <h3>${t('Run on real peers')}</h3>
-      ${live === null ? html`<p class="quiet">${sessionState === 'over' ? t('You have left the cluster. Its recording stays here, and can be run again in the simulator under “Share”.') : t('Join this room to run the protocol in several browsers. Each participant runs one node, and every page shows the whole cluster. Participants can see each other’s network address.')}</p>` : this.#renderLive(live, t)}
-      ${sessionState === 'opening' ? html`<p role="status">${t('Joining the cluster…')}</p>` : nothing}
+    const { error } = this
+    return html`<section class="live-cluster" part="live-cluster" aria-labelledby="title">
+      <h3 id="title">${t('Participants')}</h3>
       ${error === null ? nothing : html`<p class="error" role="alert">${t('An error occurred')}. ${error(t)}</p>`}
-      <details class=${sessionState === 'outside' || sessionState === 'over' ? 'door' : ''} open>
-        <summary>${t('Room and invitation')}</summary>
-        <swarm-room .room=${this.room} .name=${this.name} .password=${this.password} .relays=${this.relays} .meet=${this.meet}></swarm-room>
-      </details>
+      ${this.#joined === null ? this.#renderJoining(t) : this.#renderLive(this.#joined, t)}
       ${this.#connectionNotice.render()}
     </section>`
   }
 
-  #renderLive(live: LiveLabSession, t: Translator): TemplateResult {
+  #renderJoining(t: Translator): TemplateResult {
+    if (this.joinState === 'consent') return renderPublicServerConsent(this.#usePublicServers, t)
+    if (this.joinState === 'failed')
+      return html`<p><button type="button" @click=${() => void this.#join()}>${t('Try again')}</button></p>`
+    if (this.joinState !== 'password') return html`<p role="status">${t('Joining the cluster…')}</p>`
+    const submit = (event: SubmitEvent) => {
+      event.preventDefault()
+      this.password = String(new FormData(event.target as HTMLFormElement).get('password')).trim()
+      void this.#join()
+    }
+    return html`<form class="row" @submit=${submit}>
+      <label class="row">${t('Password')}<input name="password" type="password" autocomplete="off" required></label>
+      <button class="primary">${t('Join')}</button>
+    </form>`
+  }
+
+  #renderInvitation({ live, link }: Joined, t: Translator): TemplateResult {
+    if (link.place === 'tabs')
+      return html`<p class="quiet">${t('This run is private to this browser. Each tab runs a node, and closing the tab crashes it.')}</p>`
+    const isReachable = link.meetsAnywhere || this.relays !== '' || pageHasRelay()
+    return html`<details ?open=${live.cluster.otherParticipants.length === 0}>
+      <summary>${t('Invite a device')}</summary>
+      ${isReachable ? renderInvitation(withLiveLink(this.#pageUrlForDevices(), link).href, t) : renderPublicServerConsent(this.#usePublicServers, t)}
+      <p class="quiet">${t('Participants can see each other’s IP addresses.')}</p>
+    </details>`
+  }
+
+  #pageUrlForDevices(): URL {
+    const url = sharedPageUrl()
+    url.search = location.search
+    return url
+  }
+
+  #renderLive(joined: Joined, t: Translator): TemplateResult {
+    const { live, names, link } = joined
     const { cluster, current, previous } = live
     const everyone = [cluster.self, ...cluster.otherParticipants]
-    return html`<p role="status">${t('{participants, plural, one {You are the only participant} other {{participants} participants}}', { participants: everyone.length })}</p>
-      ${this.#renderWallet(live, t) ?? this.#renderHosts(live, t)}
-      <div role="status">${this.#renderNotice(live, t)}</div>
-      <p class="quiet">${t('Press play to follow the live run. You can look at earlier events while it continues.')}</p>
+    const rename = ({ target }: Event) => {
+      names.rename((target as HTMLInputElement).value)
+      this.#redraw()
+    }
+    return html`<p class="unseen" role="status">${t('{participants, plural, one {You are the only participant} other {{participants} participants}}', { participants: everyone.length })}</p>
+      ${this.#renderWallet(joined, t) ?? this.#renderHosts(joined, t)}
+      <div role="status">${this.#renderNotice(joined, t)}</div>
+      ${this.#renderInvitation(joined, t)}
       <p class="row">
-        ${this.#renderShow(current, t('Show the live run'))}
-        ${previous === null ? nothing : this.#renderShow(previous, t('Show the previous run'))}
+        <button type="button" class="primary" @click=${() => void open(withLiveLink(location.href, link), '_blank', 'noopener')}>${t('Open another tab')}</button>
         <button type="button" class="restart" aria-expanded=${this.isConfirmingRestart}
           @click=${() => this.#toggleConfirmation()}>${t('Restart for everyone…')}</button></p>
       ${
@@ -258,12 +369,16 @@ export class SwarmLiveCluster extends LitElement {
             <button type="button" class="primary" @click=${() => void this.#restartCluster()}>${t('{participants, plural, one {Restart} other {Restart for all {participants} participants}}', { participants: everyone.length })}</button>
             <button type="button" @click=${() => this.#toggleConfirmation()}>${t('Cancel')}</button></p>`
           : nothing
-      }`
+      }
+      <div class="row">
+        <label class="row">${t('Your name')}<input name="name" maxlength=${nameLengthMax} autocomplete="nickname" .value=${live.room.name} @change=${rename}></label>
+        ${this.shownSession !== current.session ? this.#renderShow(current, t('Show the live run')) : previous && this.#renderShow(previous, t('Show the previous run'))}
+      </div>`
   }
 
   /** Says why the run cannot continue, why this page has no node, or why the run was replaced. */
-  #renderNotice(live: LiveLabSession, t: Translator): TemplateResult | typeof nothing {
-    const { cluster, room } = live
+  #renderNotice({ live, names }: Joined, t: Translator): TemplateResult | typeof nothing {
+    const { cluster } = live
     const startNextRun = () => void this.#attempt('restart', () => live.restart())
     const notice = (text: string, action?: string) =>
       html`<p class="row notice">${text}
@@ -275,26 +390,31 @@ export class SwarmLiveCluster extends LitElement {
     const { author } = cluster.manifest
     return live.previous === null || author === cluster.self
       ? nothing
-      : notice(t('The lab switched to a run that {name} started.', { name: participantNameOf(author, room, t) }))
+      : notice(t('The lab switched to a run that {name} started.', { name: names.nameOf(author) }))
   }
 
-  #renderHosts({ cluster, room }: LiveLabSession, t: Translator): TemplateResult {
-    const labelsOf = (nodes: typeof cluster.nodes) => nodes.map(node => nodeLabel(node, t))
-    const nodesOf = (peer: PeerId) => labelsOf(cluster.nodes.filter(node => node.peer === peer && node.isReachable))
-    const away = labelsOf(cluster.nodes.filter(node => !node.isReachable))
-    return html`<ul class="hosts" aria-label=${t('Nodes by participant')}>
-      ${[cluster.self, ...cluster.otherParticipants].map(peer => this.#renderHost(participantNameOf(peer, room, t), nodesOf(peer), t))}
-      ${away.length === 0 ? nothing : this.#renderHost(t('Unreachable'), away, t)}
-    </ul>`
+  #renderHosts(joined: Joined, t: Translator): TemplateResult {
+    const { cluster, session } = joined.live
+    const peers = new Set([cluster.self, ...cluster.otherParticipants, ...cluster.nodes.map(node => node.peer)])
+    const renderHost = (peer: PeerId) => {
+      const nodes = cluster.nodes.filter(node => node.peer === peer)
+      const host = nodes[0] && session.hostOf(nodes[0].id)
+      const absence = host && absenceText(host, t)
+      return html`<li class=${absence ? 'absent' : ''}><span class="who">${absence ?? listedNameOf(peer, joined, t)}</span>
+        ${nodes.length === 0 ? html`<span class="quiet">${t('client')}</span>` : nodes.map(node => html`<span class="node">${nodeLabel(node, t)}</span>`)}
+      </li>`
+    }
+    return html`<ul class="hosts" aria-label=${t('Nodes by participant')}>${[...peers].map(renderHost)}</ul>`
   }
 
   /** Shows the participants, too. Null for labs without money. */
-  #renderWallet({ cluster, room, session }: LiveLabSession, t: Translator): TemplateResult | null {
+  #renderWallet(joined: Joined, t: Translator): TemplateResult | null {
+    const { cluster, session } = joined.live
     const wallet = session.lab.onRealPeers?.wallet
     if (wallet === undefined) return null
     void loadElement('swarm-wallet')
     const names = new Map(
-      cluster.nodes.filter(node => node.isReachable).map(({ id, peer }) => [id, participantNameOf(peer, room, t)]),
+      cluster.nodes.filter(node => node.isReachable).map(({ id, peer }) => [id, listedNameOf(peer, joined, t)]),
     )
     return html`<swarm-wallet .cluster=${cluster} .wallet=${wallet} .names=${names}></swarm-wallet>`
   }
@@ -302,18 +422,10 @@ export class SwarmLiveCluster extends LitElement {
   #renderShow(opened: OpenedSession, label: string): TemplateResult {
     return html`<button type="button" @click=${() => this.#show(opened)}>${label}</button>`
   }
-
-  #renderHost(name: string, nodes: readonly string[], t: Translator): TemplateResult {
-    return html`<li><span class="who">${name}</span>
-      ${nodes.length === 0 ? html`<span class="quiet">${t('client')}</span>` : nodes.map(node => html`<span class="node">${node}</span>`)}
-    </li>`
-  }
 }
 
 /** Limits the error texts of other peers. */
 const errorLengthMax = 300
 
-function participantNameOf(peer: PeerId, room: Room, t: Translator): string {
-  if (peer === room.self) return room.name === '' ? t('you') : `${room.name} (${t('you')})`
-  return room.peers.get(peer)?.name.trim() || `${t('Guest')} ${peer.slice(-4)}`
-}
+const listedNameOf = (peer: PeerId, { live, names }: Joined, t: Translator): string =>
+  peer === live.cluster.self ? `${names.nameOf(peer)} (${t('you')})` : names.nameOf(peer)

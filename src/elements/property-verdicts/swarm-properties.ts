@@ -44,9 +44,8 @@ export class SwarmProperties extends LabViewElement {
         display: grid;
         grid-template-columns: 1.6rem 1fr;
         gap: 0 var(--space-2);
-        padding: var(--space-2);
-        border: 1px solid var(--line);
-        border-radius: var(--radius-surface);
+        padding-block: var(--space-1);
+        font-size: var(--small);
         overflow-wrap: anywhere;
       }
       .sign {
@@ -60,7 +59,7 @@ export class SwarmProperties extends LabViewElement {
         line-height: 1;
       }
       .holds .sign { background: var(--blue); color: #fff; }
-      .broken { border-color: var(--vermillion); border-inline-start-width: 5px; }
+      .broken { order: -1; }
       .broken .sign { border-color: var(--vermillion); border-radius: var(--radius-cell); }
       .unknown .sign { border-style: dashed; border-color: var(--field); }
       .id { display: block; font-weight: 700; }

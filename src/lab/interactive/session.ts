@@ -24,6 +24,16 @@ export interface RunBranch {
   readonly run: Run
 }
 
+/** The participant whose tab runs a node of a live run. */
+export interface NodeHost {
+  readonly name: string
+  readonly isYou: boolean
+  /** The node only fills up the cluster, and does not stand for its host. */
+  readonly isBot: boolean
+  /** A device that has gone silent is `unreachable`, since it may only be partitioned. */
+  readonly presence: 'present' | 'closed' | 'unreachable'
+}
+
 /** Beyond this, the oldest branch that is not in use is dropped. */
 export const branchesMax = 24
 
@@ -40,9 +50,12 @@ export class LabSession {
 
   /** The node of the reader's own computer in a live cluster, or null. */
   readonly ownNode: () => PeerId | null
+  /** Returns null in a simulation, and wherever the participants are anonymous. */
+  readonly hostOf: (node: PeerId) => NodeHost | null
 
-  constructor(run: Run, ownNode: () => PeerId | null = () => null) {
+  constructor(run: Run, ownNode: LabSession['ownNode'] = () => null, hostOf: LabSession['hostOf'] = () => null) {
     this.ownNode = ownNode
+    this.hostOf = hostOf
     this.#branch = { id: 0, parent: null, branchedAt: 0, firstAction: null, run }
     this.#branches = [this.#branch]
     if (!run.isEnded) this.#startAllNodes(run)

@@ -201,6 +201,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return nodes.filter(({ isReachable }) => isReachable).length >= needed
   }
 
+  /** Whether the peer has announced that it closed the cluster, as opposed to going silent. */
+  hasLeft(peer: PeerId): boolean {
+    return this.#statuses.get(peer)?.runId === null
+  }
+
   /** The state of a node that this peer runs, unless it is down. Use `record()` to see the others. */
   node(id: PeerId): Node | undefined {
     return this.#run.environment.hosts.get(id)?.node

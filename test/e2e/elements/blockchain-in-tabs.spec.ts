@@ -5,6 +5,7 @@ import { type BrowserContext, expect, type Page, test } from '@playwright/test'
 import type { SwarmWallet } from '../../../src/elements/wallet/swarm-wallet.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
+import { enterName, runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } }) // or the pages draw sixty times a second while blocks come
@@ -23,10 +24,12 @@ async function joinAs(name: string, context: BrowserContext): Promise<Page> {
   const page = await openWindow(context)
   // On a battery, miners leave most of the processor to the pages.
   await page.addInitScript(() => Object.assign(navigator, { getBattery: async () => ({ charging: false }) }))
-  const parameters = new URLSearchParams({ protocol: 'proof-of-work', room: 'miners', options })
+  const parameters = new URLSearchParams({ protocol: 'proof-of-work', options })
   await page.goto(`${site.origin}demo/lab.html?${parameters}`)
-  await page.locator('swarm-room input[name=name]').fill(name)
-  await page.locator('swarm-room button.join').click()
+  // The room is named, so that it outlasts the browser. It is joined by a click, because a link never starts mining.
+  await page.locator('swarm-lab').evaluate(lab => lab.setAttribute('room', 'miners'))
+  await runOn(page, 'Other devices')
+  await enterName(page, name)
   await expect(page.locator('swarm-wallet table')).toBeVisible({ timeout: 60_000 })
   return page
 }

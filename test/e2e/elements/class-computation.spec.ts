@@ -2,6 +2,7 @@
 
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test'
 import { openWindow } from '../open-window.ts'
+import { enterName } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 test.describe.configure({ timeout: 180_000 })
@@ -69,8 +70,7 @@ async function joinAll(protocol: string, context: BrowserContext): Promise<reado
   const join = async (name: string): Promise<Page> => {
     const page = await openWindow(context)
     await page.goto(`${site.origin}demo/lab.html?protocol=${protocol}&room=class`)
-    await page.locator('swarm-room input[name=name]').fill(name)
-    await page.locator('swarm-room button.join').click()
+    await enterName(page, name)
     await expect(page.locator('swarm-live-cluster .hosts li').first()).toContainText(/\(you\)\s*n\d/)
     return page
   }

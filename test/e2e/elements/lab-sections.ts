@@ -38,3 +38,13 @@ export async function openLabAtEnd(page: Page, url: string): Promise<void> {
   await expect.poll(isWhole, { timeout: 60_000 }).toBe(true) // until then it is another run with each frame
   await page.setViewportSize({ width: 1280, height: 4_000 })
 }
+
+export const runOn = (page: Page, place: 'Simulator' | 'Browser tabs' | 'Other devices'): Promise<void> =>
+  page.getByRole('group', { name: 'Run on' }).getByRole('button', { name: place }).click()
+
+/** Waits until the page has joined a live run, and replaces its generated name. */
+export async function enterName(page: Page, name: string): Promise<void> {
+  const field = page.locator('swarm-live-cluster input[name=name]')
+  await field.fill(name)
+  await field.press('Enter')
+}

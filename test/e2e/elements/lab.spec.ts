@@ -254,7 +254,7 @@ test('a mutant leads to the property that it breaks, the page hears of it, and t
   await expect(lab.locator('.play')).toBeFocused()
 })
 
-test('a laptop is added at the diagram, and the player can be used while the diagram is pinned', async ({ page }) => {
+test('a laptop is added at the diagram, and the player can be used while faults are open', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 800 })
   await openLab(page, 'protocol=sharding')
   const lab = page.locator('swarm-lab')

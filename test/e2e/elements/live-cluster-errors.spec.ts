@@ -4,6 +4,7 @@ import { expect, type Locator, test } from '@playwright/test'
 import type { LabAttributes } from '../../../src/elements/lab/session/experiment-from-attributes.ts'
 import type { SwarmLiveCluster } from '../../../src/elements/live-cluster/swarm-live-cluster.ts'
 import { portuguese, spanish } from '../../support/translators.ts'
+import { runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 let site: ServedSite
@@ -25,18 +26,15 @@ test('a failure to join or restart is a translated sentence, and its details are
   const cluster = page.locator('swarm-live-cluster')
   const expectError = (text: string) =>
     expect(cluster.locator('.error')).toHaveText(`${spanish('An error occurred')}. ${text}`)
-  await cluster.locator('input[name=name]').fill('Ann')
-  await cluster.locator('button.join').click()
   await expectError(
     spanish(
-      'Could not join the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes, then leave the room and join it again.',
+      'Could not join the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes and try again.',
       { nodesMax: 128 },
     ),
   )
 
   await page.locator('swarm-lab').evaluate(lab => lab.setAttribute('nodes', '2'))
-  await cluster.getByRole('button', { name: 'Salir' }).click()
-  await cluster.locator('button.join').click()
+  await cluster.getByRole('button', { name: spanish('Try again') }).click()
   await expect(cluster.locator('.hosts .node')).toHaveCount(2)
 
   await restartWith(cluster, { nodes: '129' })
@@ -64,7 +62,6 @@ test('an error disappears when another participant starts a new run', async ({ c
     const page = await context.newPage()
     await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=new-run&nodes=2&lang=es`)
     const cluster = page.locator('swarm-live-cluster')
-    await cluster.locator('button.join').click()
     await expect(cluster.locator('.hosts .node')).toHaveCount(2)
     return cluster
   }
@@ -78,35 +75,35 @@ test('an error disappears when another participant starts a new run', async ({ c
   await expect(first.locator('.error')).toBeHidden()
 })
 
-test('leaving a room while its cluster is opening is no error, and the next attempt succeeds', async ({ page }) => {
-  await page.goto(`${site.origin}demo/lab.html?protocol=ping&room=leaving&nodes=2&lang=es`)
-  const cluster = page.locator('swarm-live-cluster')
-  await cluster.locator('swarm-room').evaluate((element: HTMLElement) => {
-    const leaveWhenClusterOpens = ({ detail: { room } }: HTMLElementEventMap['swarm-joined']) => {
-      const openChannel = room.channel.bind(room)
-      room.channel = ((...parameters: Parameters<typeof openChannel>) => {
-        element.shadowRoot!.querySelector<HTMLElement>('header button')!.click()
-        return openChannel(...parameters)
-      }) as typeof openChannel
-      room.onLeave(() => element.classList.add('left'))
+test('returning to the simulator while joining is not an error, and the next attempt succeeds', async ({ page }) => {
+  await page.goto(`${site.origin}demo/lab.html?protocol=ping&nodes=2`)
+  // The cluster opens its disk after the room is joined, and before it has a run.
+  await page.locator('swarm-lab').evaluate(lab => {
+    const { open } = IDBFactory.prototype
+    IDBFactory.prototype.open = function (name, version) {
+      if (name !== 'tabswarm') {
+        IDBFactory.prototype.open = open
+        lab.removeAttribute('run-on')
+        lab.classList.add('left')
+      }
+      return open.call(this, name, version)
     }
-    element.addEventListener('swarm-joined', leaveWhenClusterOpens, { once: true })
   })
-  await cluster.locator('button.join').click()
-  await expect(cluster.locator('swarm-room')).toHaveClass('left')
-  await expect(cluster.getByText(spanish('Joining the cluster…'))).toBeHidden()
-  await expect(cluster.getByRole('alert')).toHaveCount(0)
-  await expect(
-    cluster.getByText(
-      spanish(
-        'Join this room to run the protocol in several browsers. Each participant runs one node, and every page shows the whole cluster. Participants can see each other’s network address.',
-      ),
-    ),
-  ).toBeVisible()
+  await runOn(page, 'Browser tabs')
+  await expect(page.locator('swarm-lab')).toHaveClass('left')
+  await expect(page.locator('swarm-live-cluster')).toHaveCount(0)
+  await expect(page.locator('[part=backend]')).toHaveText('Simulation')
 
-  await cluster.locator('button.join').click()
-  await expect(cluster.locator('.hosts .node')).toHaveCount(2)
-  await expect(cluster.getByRole('alert')).toHaveCount(0)
+  await runOn(page, 'Browser tabs')
+  await expect(page.locator('.hosts .node')).toHaveCount(2)
+  await expect(page.getByRole('alert')).toHaveCount(0)
+})
+
+test('a link to a protected room asks for its password', async ({ page }) => {
+  await page.goto(`${site.origin}demo/lab.html?protocol=ping&nodes=2&room=locked&protected=1`)
+  await page.getByLabel('Password').fill('secret')
+  await page.getByRole('button', { name: 'Join', exact: true }).click()
+  await expect(page.locator('.hosts .node')).toHaveCount(2)
 })
 
 test('a failure to open the run of a class is a translated sentence', async ({ page }) => {

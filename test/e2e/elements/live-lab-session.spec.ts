@@ -7,7 +7,7 @@ import type { PeerId } from '../../../src/engine/core/ids.ts'
 import { type Relay, startRelay } from '../../../src/server/server.ts'
 import { openWindow } from '../open-window.ts'
 import { expectAccessible } from './accessibility-checks.ts'
-import { openSection } from './lab-sections.ts'
+import { enterName, openSection, runOn } from './lab-sections.ts'
 import { type ServedSite, serveSite } from './site-server.ts'
 
 let pages: ServedSite
@@ -16,18 +16,17 @@ test.beforeAll(async () => {
 })
 test.afterAll(() => pages.close())
 
-async function openLab(context: BrowserContext, room: string, more = '', origin = pages.origin): Promise<Page> {
+async function openLab(context: BrowserContext, query: string, origin = pages.origin): Promise<Page> {
   const page = await openWindow(context)
-  await page.goto(`${origin}demo/lab.html?protocol=raft&room=${room}${more}`)
-  await expect(page.locator('swarm-lab .player')).toBeVisible()
-  await expect(page.locator('swarm-room button.join')).toBeVisible()
+  await page.goto(`${origin}demo/lab.html?${query}`)
   return page
 }
 
-async function join(page: Page, name: string, wait?: { readonly timeout: number }): Promise<void> {
-  await page.locator('swarm-room input[name=name]').fill(name)
-  await page.locator('swarm-room button.join').click()
-  await expect(page.locator('swarm-live-cluster .hosts')).toBeVisible(wait)
+/** Follows a link to a Raft run in this browser's tabs. */
+async function joinAs(name: string, context: BrowserContext, more = ''): Promise<Page> {
+  const page = await openLab(context, `protocol=raft&run-on=tabs&room=test${more}`)
+  await enterName(page, name)
+  return page
 }
 
 /** Each participant and its nodes, with bots abbreviated: `Ann (you) n1 n3*`. */
@@ -54,19 +53,21 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
   context,
 }) => {
   const errors: string[] = []
-  const [ann, bob] = [await openLab(context, 'live'), await openLab(context, 'live')]
+  const [ann, bob] = [await openLab(context, 'protocol=raft'), await openLab(context, 'protocol=raft')]
   for (const page of [ann, bob]) {
     page.on('console', message => message.type() === 'error' && errors.push(message.text()))
     page.on('pageerror', error => errors.push(error.message))
   }
-  await expect(ann.locator('.badge[part=backend]')).toHaveCount(0)
-  await join(ann, 'Ann')
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
+  await runOn(ann, 'Browser tabs')
+  await enterName(ann, 'Ann')
   await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2* n3* n4* n5*'])
-  await join(bob, 'Bob')
+  await runOn(bob, 'Browser tabs')
+  await enterName(bob, 'Bob')
   await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
   for (const page of [ann, bob]) {
-    await expect(page.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
+    await expect(page.locator('.badge[part=backend]')).toHaveText('Live in browser tabs')
     await expect(noticeOf(page)).toHaveText('Another tab joined, so the lab started a new run that includes it.')
   }
 
@@ -92,14 +93,15 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
 
   await openSection(ann, 'Share')
   await ann.locator('button', { hasText: 'Run again in the simulator' }).click()
-  await expect(ann.locator('.badge[part=backend]')).toHaveCount(0)
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
   await ann.locator('swarm-live-cluster button', { hasText: 'Show the live run' }).click()
-  await expect(ann.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('Live in browser tabs')
 
-  await ann.locator('swarm-live-cluster summary').click()
-  await ann.locator('swarm-room button', { hasText: 'Leave' }).click()
-  await expect(ann.locator('.badge[part=backend]')).toHaveText('recording')
-  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Unreachable n1 n3* n5*'])
+  await expect(ann).toHaveURL(/run-on=tabs&room=\w+/)
+  await runOn(ann, 'Simulator')
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('Simulation')
+  await expect(ann).not.toHaveURL(/room=/)
+  await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann’s tab closed n1 n3* n5*'])
   await expect(noticeOf(bob)).toContainText('The run has lost its quorum: 2 of 5 nodes are reachable.')
   await bob.getByRole('button', { name: 'Restart with those who are here' }).press('Enter')
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n1 n2* n3* n4* n5*'])
@@ -108,15 +110,13 @@ test('tabs become the nodes; a fault of one strikes on all; what was recorded go
 })
 
 test('a closed tab is a crash', async ({ context }) => {
-  const [ann, bob] = [await openLab(context, 'crash', '&nodes=3'), await openLab(context, 'crash', '&nodes=3')]
-  await join(ann, 'Ann')
-  await join(bob, 'Bob')
+  const [ann, bob] = [await joinAs('Ann', context, '&nodes=3'), await joinAs('Bob', context, '&nodes=3')]
   await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Bob n2'])
   const hasStarted = ({ session }: SwarmLab) =>
     session!.history.nodeAt(session!.members[1]!, session!.history.length).node !== undefined
   await expect.poll(() => ann.locator('swarm-lab').evaluate(hasStarted)).toBe(true)
   await bob.close({ runBeforeUnload: true })
-  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Unreachable n2'])
+  await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3*', 'Bob’s tab closed n2'])
   await expect.poll(() => statusOf(ann, 'n2')).toBe('down')
 })
 
@@ -126,7 +126,7 @@ test('loyal Byzantine generals in two tabs are not reported as broken, even if m
   const open = async (name: string) => {
     const page = await openWindow(context)
     await page.goto(`${pages.origin}demo/lab.html?protocol=byzantine-generals&scenario=loyal&room=generals`)
-    await join(page, name)
+    await enterName(page, name)
     return page
   }
   const decidedCountOf = (page: Page) =>
@@ -155,22 +155,16 @@ test('loyal Byzantine generals in two tabs are not reported as broken, even if m
 test('a restart is for everyone, with another set-up, and each page keeps the recording of the previous run', async ({
   context,
 }) => {
-  const [ann, bob] = [await openLab(context, 'anew'), await openLab(context, 'anew')]
-  await join(ann, 'Ann')
-  await join(bob, 'Bob')
+  const [ann, bob] = [await joinAs('Ann', context), await joinAs('Bob', context)]
   await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
   await openSection(bob, 'Break something')
   const nodes = bob.locator('.setup label', { hasText: 'Nodes' }).locator('input')
-  const scenario = bob.locator('select.scenario')
-  const firstScenario = await scenario.inputValue()
-  await scenario.selectOption('split-vote')
   await nodes.fill('4')
   await nodes.blur()
   await expect(bob.locator('swarm-live-cluster .confirmation')).toBeFocused()
   await expect(bob.locator('swarm-lab')).not.toHaveAttribute('nodes')
   await bob.getByRole('button', { name: 'Cancel' }).click()
   await expect(nodes).toHaveValue('5')
-  await expect(scenario).toHaveValue(firstScenario)
 
   await nodes.fill('3')
   await nodes.dispatchEvent('change')
@@ -186,10 +180,10 @@ test('a restart is for everyone, with another set-up, and each page keeps the re
 
   await ann.bringToFront()
   await ann.getByRole('button', { name: 'Show the previous run' }).click()
-  await expect(ann.locator('.badge[part=backend]')).toHaveText('recording')
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('Recording')
   await ann.getByRole('button', { name: 'Restart for everyone…' }).click()
   await ann.getByRole('button', { name: 'Restart for all 2 participants' }).click()
-  await expect(ann.locator('.badge[part=backend]')).toHaveText('tabs of this browser')
+  await expect(ann.locator('.badge[part=backend]')).toHaveText('Live in browser tabs')
 })
 
 test('a broken property is shown, but after a gap in the recording the lab says that it is undecided', async ({
@@ -202,10 +196,10 @@ test('a broken property is shown, but after a gap in the recording the lab says 
       return lab.shadowRoot!.querySelector('p.verdict, button.verdict')?.textContent
     })
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&mutant=forgetsItsRound&room=gap`)
-  await join(page, 'Ann')
+  await enterName(page, 'Ann')
   await expect.poll(verdictAfterRestartOfNode).toBe('1 property is violated')
   await page.reload() // its nodes continue from their disks, without the earlier events
-  await join(page, 'Ann')
+  await expect(page.getByLabel('Your name')).toHaveValue('Ann')
   await expect.poll(verdictAfterRestartOfNode).toBe('Undecided: the recording has a gap')
   await expect(page.locator('.broken-properties')).toContainText(
     'A round number that a peer has received is never reused',
@@ -213,9 +207,7 @@ test('a broken property is shown, but after a gap in the recording the lab says 
 })
 
 test('all options that were changed before the confirmation apply, but no cancelled ones', async ({ context }) => {
-  const [ann, bob] = [await openLab(context, 'options'), await openLab(context, 'options')]
-  await join(ann, 'Ann')
-  await join(bob, 'Bob')
+  const [ann, bob] = [await joinAs('Ann', context), await joinAs('Bob', context)]
   await openSection(bob, 'Break something')
   const toggleOption = async (index: number) => {
     await bob.locator('form.setup details').evaluate(details => details.setAttribute('open', ''))
@@ -240,7 +232,7 @@ test('all options that were changed before the confirmation apply, but no cancel
 
 test('a problem of the cluster is shown as a translated sentence, without its technical text', async ({ page }) => {
   await page.goto(`${pages.origin}demo/lab.html?protocol=ping&room=problem&lang=es`)
-  await join(page, 'Ann')
+  await enterName(page, 'Ann')
   await page.locator('swarm-lab').evaluate((lab: SwarmLab) => {
     IDBDatabase.prototype.transaction = () => {
       throw new Error('the disk has failed')
@@ -295,10 +287,11 @@ test('five overloaded tabs show no violation of correct Raft, and none of its no
   context.on('weberror', error => errors.push(error.error().message))
   context.on('console', message => void (message.type() === 'warning' && warnings.push(message.text())))
   const tabs: Page[] = []
-  for (const _ of blocksMs) tabs.push(await openLab(context, 'overloaded', '&scenario=handover')) // it has clients
+  for (const _ of blocksMs) tabs.push(await openLab(context, 'protocol=raft&scenario=handover')) // it has clients
   const stopFunctions: (() => Promise<void>)[] = []
   for (const [index, tab] of tabs.entries()) {
-    await join(tab, `Tab ${index}`, patiently) // restarts the run with tabs that are already overloaded
+    await runOn(tab, 'Browser tabs') // restarts the run with tabs that are already overloaded
+    await enterName(tab, `Tab ${index}`)
     stopFunctions.push(await overload(tab, blocksMs[index]!))
   }
   await tabs[0]!.waitForTimeout(loadMs)
@@ -336,34 +329,43 @@ test.describe('on laptops', () => {
 
   test('a latecomer on another device is a client until the next run, and a reload restarts its nodes', async () => {
     const origin = `http://127.0.0.1:${relay.port}/`
-    const open = async (browser: Browser) => await openLab(await browser.newContext(), 'class', '', origin)
-    const [ann, bob] = [await open(browsers[0]!), await open(browsers[1]!)]
-    await join(ann, 'Ann')
-    await join(bob, 'Bob')
+    const ann = await openLab(await browsers[0]!.newContext(), 'protocol=raft', origin)
+    await runOn(ann, 'Other devices')
+    await enterName(ann, 'Ann')
+    await expect(ann.getByRole('img', { name: 'QR code' })).toBeVisible()
+    const bob = await browsers[1]!.newPage()
+    await bob.goto(await ann.getByLabel('Invitation link').inputValue())
+    await enterName(bob, 'Bob')
     await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n2* n3* n4* n5*', 'Bob client'])
     await bob.getByRole('button', { name: 'Start the next run with everyone' }).press('Enter')
     await expect(noticeOf(ann)).toHaveText('The lab switched to a run that Bob started.')
     await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
     await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
-    for (const page of [ann, bob]) await expect(page.locator('.badge[part=backend]')).toHaveText('several devices')
+    for (const page of [ann, bob]) await expect(page.locator('.badge[part=backend]')).toHaveText('Live on several devices')
     await bob.reload()
-    await expect(bob.locator('swarm-room button.join')).toBeVisible()
-    await join(bob, 'Bob')
     await expect.poll(() => hostsOf(bob), { timeout: 15_000 }).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
     await expect.poll(() => hostsOf(ann), { timeout: 15_000 }).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
     await expect.poll(() => statusOf(ann, 'n2')).toBe('up')
   })
+
+  test('"Browser tabs" does not contact the relay that serves the page', async ({ page }) => {
+    const sockets: string[] = []
+    page.on('websocket', socket => sockets.push(socket.url()))
+    await page.goto(`http://127.0.0.1:${relay.port}/demo/lab.html?protocol=ping`)
+    await runOn(page, 'Browser tabs')
+    await enterName(page, 'Ann')
+    expect(sockets).toEqual([])
+  })
 })
 
-test('the join form and the live cluster are accessible, also translated, light and dark, and fit every width', async ({
+test('a live lab is accessible in every language and color scheme, and fits every width', async ({
   context,
 }) => {
-  const page = await openLab(context, 'axe')
+  const page = await openLab(context, 'protocol=raft&room=axe')
   await page.emulateMedia({ reducedMotion: 'reduce' })
-  await expectAccessible(page)
-  await join(page, '<img src=x onerror=alert(1)>')
+  await enterName(page, '<img src=x onerror=x>')
   await expect(page.locator('swarm-live-cluster .who')).toContainText('<img src=x')
-  const title = { en: 'Run on real peers', es: 'Ejecutar en pares reales', pt: 'Executar em pares reais' }
+  const title = { en: 'Participants', es: 'Participantes', pt: 'Participantes' }
   await expectAccessible(page, {
     async inEachLanguage(language) {
       await expect(page.getByRole('heading', { name: title[language] })).toBeVisible()

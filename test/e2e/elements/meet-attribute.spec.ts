@@ -3,6 +3,7 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Browser, expect, type Page, test } from '@playwright/test'
+import { runOn } from './lab-sections.ts'
 import { english } from '../../../src/locales/translator.ts'
 import { spanish } from '../../support/translators.ts'
 import { startNostrRelay, type TestNostrRelay } from '../../unit/network/nostr/nostr-relay.ts'
@@ -75,8 +76,8 @@ test('each element says once that it contacts third parties, and why a device is
       spanish('Public servers help to find people on other networks. They see your IP address, but not what you send.'),
     ),
   ).toHaveCount(1)
-  await ann.getByLabel('Password').fill('secret')
-  await ann.locator('swarm-room button.join').click()
+  await runOn(ann, 'Other devices')
+  await ann.getByRole('button', { name: 'Use public servers' }).click()
   await visit(browser, `<swarm-board room="cs101" meet="anywhere" document="plan" password="other"></swarm-board>`)
   await expect(shown(ann, spanish('Someone uses another password for this room. Compare your passwords.'))).toHaveCount(
     1,
@@ -84,17 +85,24 @@ test('each element says once that it contacts third parties, and why a device is
   await ann.getByRole('button', { name: 'Take part' }).click() // shares the room of the board, after its failure
   await ann.getByRole('button', { name: 'Start a class' }).click()
   await expect(ann.locator('swarm-live-cluster .hosts')).toBeVisible()
-  for (const isRoomOpen of [false, true]) {
-    await expect(ann.locator('swarm-room')).toBeVisible({ visible: isRoomOpen })
-    await expect(
-      shown(
-        ann,
-        'Public servers help to find people on other networks. They see your IP address, but not what you send.',
-      ),
-    ).toHaveCount(3)
-    await expect(shown(ann, 'Someone uses another password for this room. Compare your passwords.')).toHaveCount(2)
-    await ann.locator('swarm-live-cluster summary').click()
+  await expect(
+    shown(ann, 'Public servers help to find people on other networks. They see your IP address, but not what you send.'),
+  ).toHaveCount(3)
+  await expect(shown(ann, 'Someone uses another password for this room. Compare your passwords.')).toHaveCount(2)
+})
+
+test('a lab contacts public servers only after each device has agreed', async ({ browser }) => {
+  const lab = '<swarm-lab protocol="ping" room="cs101"></swarm-lab>'
+  const [ann, bob] = [await visit(browser, lab), await visit(browser, lab)]
+  for (const page of [ann, bob]) {
+    await runOn(page, 'Other devices')
+    await expect(page.locator('.hosts li')).toHaveCount(1)
   }
+  expect([...socketHosts]).toEqual([])
+  for (const page of [ann, bob]) await page.getByRole('button', { name: 'Use public servers' }).click()
+  await expect(ann.locator('.hosts li')).toHaveCount(2)
+  await expect(ann.getByLabel('Invitation link')).toHaveValue(/run-on=devices&room=cs101&meet=anywhere/)
+  expect([...socketHosts]).toEqual([new URL(relay.url).host])
 })
 
 test('with an invalid option or attribute an element names it, and contacts no server', async ({ browser }) => {

@@ -130,12 +130,12 @@ const comparisonStyles = css`
   .lab:has(.compared) .sections .verdict.holds { display: none; }
   .compared-title { font-size: var(--large); }
   .compared-verdicts { display: grid; gap: var(--space-2); align-content: start; }
-  .lab > :is(.player, .below) { order: 1; }
+  .stage > .player { order: 1; }
   @container (inline-size >= 60rem) {
-    .lab:has(.compared) { grid-template-columns: repeat(2, minmax(0, 1fr)); grid-auto-flow: dense; gap: var(--space-3) var(--space-5); }
-    .lab:has(.column-3) { grid-template-columns: repeat(3, minmax(0, 1fr)); }
-    .lab:has(.compared) > * { grid-column: 1 / -1; }
-    .lab:has(.compared) > :is(swarm-diagram, .caption, .compared-title, .compared-verdicts) { grid-column: 1; }
+    .stage:has(.compared) { grid-template-columns: repeat(2, minmax(0, 1fr)); grid-auto-flow: dense; gap: var(--space-3) var(--space-5); }
+    .stage:has(.column-3) { grid-template-columns: repeat(3, minmax(0, 1fr)); }
+    .stage:has(.compared) > * { grid-column: 1 / -1; }
+    .stage:has(.compared) > :is(swarm-diagram, .caption, .compared-title, .compared-verdicts) { grid-column: 1; }
     .column-2 > * { grid-column: 2; }
     .column-3 > * { grid-column: 3; }
   }

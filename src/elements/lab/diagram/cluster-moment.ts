@@ -12,6 +12,7 @@ import { declaredName, displayName, type LabTexts } from '../../../lab/texts.ts'
 import { connectedGroupsOf, partitionGroupsOf } from '../../network/state/active-partitions.ts'
 import type { MessageArrivalTimes } from '../../network/state/message-arrival-times.ts'
 import { networkTrafficAt } from '../../network/state/network-traffic.ts'
+import { nodeStatusOf } from '../node-owners.ts'
 import { genericDiagram } from './draw-moment.ts'
 
 /** In a larger cluster, the last state of each crashed node and single cut links would take too long to find. */
@@ -87,7 +88,7 @@ function nodeMomentOf(session: LabSession, id: PeerId): NodeMoment {
   const { node, isHonest } = replayed
   const isRestarting =
     currentEvent?.type === 'fault' && currentEvent.fault.type === 'restart' && currentEvent.fault.node === id
-  const status = isRestarting ? 'up' : replayed.status
+  const status = isRestarting ? 'up' : nodeStatusOf(session, id)
   const isCrowd = session.members.length > searchedNodesMax
   return { id, status, isHonest, state: node ?? (isCrowd ? undefined : lastStateOf(session, id)), previousState }
 }

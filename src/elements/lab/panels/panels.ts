@@ -1,5 +1,5 @@
-// Everything below the player of a lab: the verdict, and four sections that open on demand. Loaded after the first paint;
-// changes to the lab itself go through `PanelActions`.
+// The panels are everything around a lab's diagram and player: the actions, the side column, the verdict and the sections
+// that open on demand. They load after the first paint, and change the lab itself through `PanelActions`.
 
 import { html, type LitElement, nothing, type TemplateResult } from 'lit'
 import { keyed } from 'lit/directives/keyed.js'
@@ -12,6 +12,7 @@ import { mayCrashNodes } from '../../../lab/permitted-faults.ts'
 import type { LabTexts } from '../../../lab/texts.ts'
 import type { Translator } from '../../../locales/translator.ts'
 import { loadElement } from '../../element-loaders.ts'
+import { requestFormsOf } from '../../faults/send-request.ts'
 import { FormatterController } from '../../lab-view/formatter-controller.ts'
 import { selectionOf } from '../../lab-view/selection.ts'
 import { adoptStyles, Lazy } from '../../lazy-loading.ts'
@@ -20,6 +21,7 @@ import { LocalizeController } from '../../localize-controller.ts'
 import type { ContextMenu } from '../../network/interaction/context-menu.ts'
 import type { RunCaptions } from '../caption.ts'
 import { DiagramHeight } from '../diagram-height.ts'
+import type { LivePlace } from '../live-link.ts'
 import { runPlaybackCommand } from '../playback/commands.ts'
 import { renderControlBar } from '../playback/control-bar.ts'
 import type { PlaybackController } from '../playback/controller.ts'
@@ -40,7 +42,7 @@ import { renderPredictionQuiz } from './prediction-quiz.ts'
 import { reconnectNetwork } from './reconnect-network.ts'
 import { createRunCaptions } from './run-captions.ts'
 import { renderExperimentForm } from './run-settings-form.ts'
-import { renderRequestForm, type SectionName, sectionNames, showSection, viewsOf } from './sections.ts'
+import { renderRequestForm, type SectionName, showSection, viewsOf } from './sections.ts'
 import { panelsStyles } from './styles.ts'
 import { renderBrokenProperties, renderFullRecording, renderUndecidedProperties, renderVerdict } from './verdict.ts'
 
@@ -124,7 +126,7 @@ export class LabPanels {
       void loadElement('swarm-network')
       void this.#share.load().then(() => this.#host.requestUpdate())
     }
-    await showSection(this.#host, viewsOf(section, this.#host.session!))
+    await showSection(this.#host, section, viewsOf(section, this.#host.session!))
     this.#loadingSections.delete(section)
     this.#host.requestUpdate()
   }
@@ -167,34 +169,65 @@ export class LabPanels {
     return renderChangedOptions(session, this.#language.t, this.#formatter.formatter)
   }
 
-  /** The controls for running on real peers; nothing for a lab without a room. */
-  renderBackend({ session, attributes, room, relays, meet }: ShownLab): TemplateResult | typeof nothing {
-    if (room === null) return nothing
+  /** Removing the element leaves the room, and a new key joins another one. */
+  renderLiveCluster({ session, attributes, place, room, password, relays, meet }: ShownLab): unknown {
+    if (place === null) return nothing
     void loadElement('swarm-live-cluster')
-    return html`<swarm-live-cluster .protocol=${session.lab.name} .room=${room} .relays=${relays ?? ''} .meet=${meet ?? ''} .labAttributes=${this.#pendingSetUp.appliedTo(attributes)}></swarm-live-cluster>`
+    const { name } = session.lab
+    return keyed(
+      JSON.stringify([name, place, room]),
+      html`<swarm-live-cluster .protocol=${name} .runOn=${place} .room=${room ?? ''} .password=${password ?? ''} .relays=${relays ?? ''} .meet=${meet ?? ''}
+        .links=${this.#host.getAttribute('links') ?? ''} .labAttributes=${this.#pendingSetUp.appliedTo(attributes)} .shownSession=${session}></swarm-live-cluster>`,
+    )
+  }
+
+  renderSectionButton(name: SectionName, className = ''): TemplateResult {
+    return html`<button type="button" class=${className} id="section-${name}" aria-expanded=${this.#openSections.has(name)}
+      @click=${() => this.#toggle(name)}>${this.#language.t(sectionMessages[name])}</button>`
+  }
+
+  /** The bar at the foot of the stage. */
+  renderTryIt({ session, place }: ShownLab): TemplateResult {
+    const { t } = this.#language
+    const isLiveHere = place !== null && session.isLive
+    const hasForm = session.lab.hasVisibleRequestForm || (isLiveHere && Object.keys(requestFormsOf(session)).length > 0)
+    return html`<div class="bar">
+        <b>${t('Try it')}</b>
+        ${renderFaultSwitch(session, t, change => this.changeAttributes(session, change, null))}
+        ${this.renderSectionButton('break')}
+      </div>
+      ${hasForm && !this.#openSections.has('break') ? renderRequestForm(session) : nothing}`
+  }
+
+  /** Faults open next to the diagram, so that their effect is visible. */
+  renderSide(shown: ShownLab): TemplateResult {
+    const { session, t } = shown
+    void loadElement('swarm-properties')
+    return html`${this.#openSections.has('break') ? this.#renderOpenSection('break', shown) : nothing}
+      <div class="property-list" role="group" tabindex="0" aria-label=${t('Properties')}><swarm-properties .session=${session}></swarm-properties></div>`
   }
 
   render(shown: ShownLab): TemplateResult {
     const { session, labTexts, challenge } = shown
     const { t, code } = this.#language
-    return html`${renderFullRecording(session, t, code)}${renderFaultSwitch(session, t, change => this.changeAttributes(session, change, null))}
+    return html`${renderFullRecording(session, t, code)}
       ${renderCurrentChallenge({ session, labTexts, t, current: challenge, language: code })}
-      ${this.#openSections.has('break') ? nothing : renderRequestForm(session)}<div class="bar sections">
+      <div class="bar sections">
         ${renderVerdict(session, t, command => this.runCommand(command, session))}
-        ${sectionNames.map(
-          name => html`<button type="button" class="quiet-button" id="section-${name}"
-            aria-expanded=${this.#openSections.has(name)} @click=${() => this.#toggle(name)}>${t(sectionMessages[name])}</button>`,
-        )}
+        ${this.renderSectionButton('inside', 'quiet-button')} ${this.renderSectionButton('messages', 'quiet-button')}
       </div>
       ${[...this.#openSections]
+        .filter(name => name !== 'break')
         .reverse()
-        .map(
-          name =>
-            html`<section class="opened" aria-label=${t(sectionMessages[name])} aria-busy=${this.#loadingSections.has(name)}>${this.#renderSection(name, shown)}</section>`,
-        )}
+        .map(name => this.#renderOpenSection(name, shown))}
       ${renderBrokenProperties(session, labTexts)}${renderUndecidedProperties(session, labTexts, t)}
       ${this.#contextMenu.value?.render(session)}
       ${renderKeyboardShortcutsDialog({ t, areEnabled: this.#host.keys !== 'off', setEnabled: areEnabled => void (this.#host.keys = areEnabled ? null : 'off') })}`
+  }
+
+  #renderOpenSection(name: SectionName, shown: ShownLab): TemplateResult {
+    return html`<section class="opened" id="opened-${name}" tabindex=${name === 'share' ? -1 : nothing} aria-label=${shown.t(sectionMessages[name])}
+      aria-busy=${this.#loadingSections.has(name)}>${this.#renderSection(name, shown)}</section>`
   }
 
   #renderSection(section: SectionName, shown: ShownLab): TemplateResult {
@@ -298,8 +331,11 @@ interface ShownLab {
   readonly t: Translator
   readonly attributes: LabAttributes
   readonly challenge: Challenge | null
-  /** Name of the room whose peers can run the lab, and its relays. */
+  /** Null while the lab only simulates. */
+  readonly place: LivePlace | null
+  /** The room that the page has chosen for other devices, and its relays. */
   readonly room: string | null
+  readonly password: string | null
   readonly relays: string | null
   readonly meet: string | null
 }

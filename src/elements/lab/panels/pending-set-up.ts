@@ -34,8 +34,6 @@ export class PendingSetUp {
     this.#change = {}
     if (this.#host.session !== null) discardOptionChanges(this.#host.session)
     this.formKey++
-    const scenarioChoice = this.#host.renderRoot.querySelector<HTMLSelectElement>('select.scenario')
-    if (scenarioChoice !== null) scenarioChoice.value = this.#host.session?.run.header.scenario ?? ''
     this.#host.requestUpdate()
   }
 }

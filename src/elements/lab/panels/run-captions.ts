@@ -13,6 +13,7 @@ import { displayName, type LabTexts, translatedEvidence } from '../../../lab/tex
 import type { Translator } from '../../../locales/translator.ts'
 import { faultSentence } from '../../event-log/trace-event-sentences.ts'
 import type { Caption, RunCaptions } from '../caption.ts'
+import { absenceText } from '../node-owners.ts'
 import { renderCaptionActions } from './caption-actions.ts'
 import { lecturerActions } from './lecturer-actions.ts'
 
@@ -45,7 +46,16 @@ export const createRunCaptions = ({ language, lab }: CaptionSources): RunCaption
   },
   reconnect: ({ run }) =>
     lab.isFollowing || !mayDisturbNetwork(run) ? undefined : language.t('Reconnect the network'),
-  ofFault: fault => faultSentence(fault, language.t),
+  ofFault(fault, hostOf) {
+    const { t } = language
+    if (fault.type !== 'crash' && fault.type !== 'pause') return faultSentence(fault, t)
+    const host = hostOf?.(fault.node)
+    const absence = host && absenceText(host, t)
+    return absence
+      ? t('{absence}, so {node} is down.', { absence, node: highlighted(fault.node) })
+      : faultSentence(fault, t)
+  },
+  ofIdleLiveRun: () => language.t('The nodes are running live. Their events will be described here.'),
   ofScenarioFault: fault => `${faultSentence(fault, language.t)} ${language.t('That is part of the scenario.')}`,
   ofActions: actions =>
     lab.isFollowing || lecturerActions.has(actions[0]!)

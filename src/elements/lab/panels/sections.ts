@@ -1,6 +1,6 @@
-// What opens below the player, in four sections. A new view is one line here.
+// A lab has four sections that open on demand. A new view is one line here.
 
-import { html, type LitElement, nothing, type TemplateResult } from 'lit'
+import { html, type LitElement, type TemplateResult } from 'lit'
 import { isMotionReduced } from '../../../diagrams/message-layer.ts'
 import type { LabSession } from '../../../lab/interactive/session.ts'
 import { keyMomentsOf } from '../../../lab/key-moments.ts'
@@ -9,7 +9,6 @@ import { loadElement } from '../../element-loaders.ts'
 import { nextPaint } from '../../lazy-loading.ts'
 
 export type SectionName = 'break' | 'inside' | 'messages' | 'share'
-export const sectionNames: readonly SectionName[] = ['break', 'inside', 'messages', 'share']
 
 interface LabView {
   readonly element: string
@@ -40,7 +39,6 @@ const views: Readonly<Record<SectionName, readonly LabView[]>> = {
   ],
   inside: [
     { element: 'swarm-state', render: session => html`<swarm-state .session=${session}></swarm-state>` },
-    { element: 'swarm-properties', render: session => html`<swarm-properties .session=${session}></swarm-properties>` },
     {
       element: 'swarm-operations',
       render: session => html`<swarm-operations .session=${session}></swarm-operations>`,
@@ -71,8 +69,7 @@ const views: Readonly<Record<SectionName, readonly LabView[]>> = {
 export const viewsOf = (section: SectionName, session: LabSession): readonly LabView[] =>
   views[section].filter(({ isAvailable }) => isAvailable?.(session) ?? true)
 
-export function renderRequestForm(session: LabSession): TemplateResult | typeof nothing {
-  if (!session.lab.hasVisibleRequestForm) return nothing
+export function renderRequestForm(session: LabSession): TemplateResult {
   void loadElement('swarm-faults')
   return html`<swarm-faults .session=${session} .isRequestForm=${true} @swarm-cluster-action=${showDiagram}></swarm-faults>`
 }
@@ -81,7 +78,7 @@ export function renderRequestForm(session: LabSession): TemplateResult | typeof 
 let latestView: LitElement | Event
 
 /** Scrolls to a section that has opened, where it is below the window, once its views are loaded. */
-export async function showSection(lab: LitElement, opened: readonly LabView[]): Promise<void> {
+export async function showSection(lab: LitElement, section: SectionName, opened: readonly LabView[]): Promise<void> {
   latestView = lab
   // A button that moved away from under the pointer would not be clicked.
   const stayInPlace = (event: Event) => (latestView = event)
@@ -89,7 +86,10 @@ export async function showSection(lab: LitElement, opened: readonly LabView[]): 
   await Promise.all(opened.map(({ element }) => loadElement(element)))
   await nextPaint()
   lab.removeEventListener('pointerdown', stayInPlace)
-  if (latestView === lab) scrollTo(lab.renderRoot.querySelector('.opened'))
+  if (latestView !== lab) return
+  const element = lab.renderRoot.querySelector<HTMLElement>(`#opened-${section}`)
+  scrollTo(element)
+  if (section === 'share') element?.focus({ preventScroll: true }) // Its button is far away, in the header.
 }
 
 /** The effect of an action is seen there, and told below it. */

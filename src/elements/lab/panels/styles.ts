@@ -2,8 +2,6 @@
 
 import { css } from 'lit'
 
-const pinned = css`:host(:not(:fullscreen)) .lab:has(#section-break[aria-expanded='true']):not(:has(.compared))`
-
 export const panelsStyles = css`
   /* In a simulation it never wraps, so that the diagram stays in place while a reader changes an option in it. */
   .changed-options { flex: 1 1 0; min-inline-size: 0; overflow: hidden; white-space: nowrap; text-overflow: ellipsis; font-size: var(--small); font-weight: 700; }
@@ -25,7 +23,7 @@ export const panelsStyles = css`
   /* On a wall everything grows, and only diagram, caption and player are left. */
   :host(:fullscreen) { --swarm-scale: 1.25; overflow: auto; padding: 2vh 4vw; background: var(--ground); }
   :host(:fullscreen) .lab { --diagram-height: calc(100svh - 15rem * var(--scale)); align-content: center; min-block-size: 96vh; }
-  :host(:fullscreen) :is(header, slot, .node-hint, .below > :not(.menu)) { display: none; }
+  :host(:fullscreen) :is(header, slot, .settings, .try-it, .side, .node-hint, .below > :not(.menu)) { display: none; }
   :host(:fullscreen) .below { display: contents; }
   :host(:fullscreen) .caption { font-size: var(--text); }
   :host(:fullscreen) .sentences { max-inline-size: none; }
@@ -61,16 +59,21 @@ export const panelsStyles = css`
     align-items: start;
     scroll-margin-block: 17rem var(--space-3); /* with the caption and the player above it */
   }
-  /* Who breaks something sees and reads what it does, and can play on: the player slides up beside the caption, to leave
-     room below. A small window has no room for all this, nor have runs beside each other. */
-  @media (min-width: 60rem) and (min-height: 45rem) {
-    ${pinned} { display: flex; flex-direction: column; }
-    ${pinned} > :is(swarm-diagram, .caption, .player) { position: sticky; inset-block-start: 0; z-index: 3; background: var(--ground); }
-    ${pinned} > :is(.caption, .player) { inset-block-start: var(--diagram-block-size); z-index: 2; box-shadow: 0 var(--space-2) var(--ground); }
-    ${pinned} > .caption { padding-inline-end: 43%; }
-    ${pinned} > .player { align-self: end; inline-size: 42%; container-type: inline-size; }
-    ${pinned} .opened { scroll-margin-block-start: min(var(--diagram-block-size) + 13rem, 100vh - 10rem); } /* the verdict, too, if it fits */
+  .try-it .bar { gap: var(--space-1) var(--space-2); }
+  .try-it .bar > b { margin-inline-end: var(--space-1); font-size: var(--small); }
+  .try-it button { border-color: var(--field); font-size: calc(0.875 * var(--text)); font-weight: 600; }
+  .try-it swarm-faults { margin-block: var(--space-2); }
+  .side > * { flex: none; }
+  .side .opened { grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
+  .property-list { flex: 1 1 0; min-block-size: 12rem; max-block-size: 16rem; overflow-y: auto; padding: var(--space-3); border: 1px solid var(--line); border-radius: var(--radius-surface); outline-offset: -3px; }
+  .property-list ::part(summary) { display: none; } /* The verdict below the stage says the same. */
+  @container (inline-size >= 68rem) {
+    .columns:not(:has(.compared)) .property-list { max-block-size: none; }
+    .columns:not(:has(.compared)) .side .opened { scroll-margin-block: 0; }
+    .columns:not(:has(.compared)) .side .surface { padding: var(--space-3); }
+    .columns:has(.compared) .side .opened { grid-template-columns: repeat(2, minmax(0, 1fr)); }
   }
+  .opened:focus-visible { outline: none; }
   .surface { min-inline-size: 0; padding: var(--space-4); border-radius: var(--radius-surface); background: var(--raised); }
   @container (inline-size < 30rem) {
     .surface { padding: var(--space-3) var(--space-2); }
@@ -166,7 +169,7 @@ export const panelsStyles = css`
     .share .link { grid-template-columns: minmax(0, 1fr) auto; }
   }
   @container (min-width: 60rem) {
-    .opened { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); }
+    .below .opened { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); }
     .steps, .swarm-timeline, .swarm-manual-delivery, .swarm-mining, .swarm-double-spend { grid-column: 1 / -1; }
   }
 `

@@ -1,0 +1,38 @@
+// A live run is named in the page's URL, so that a reload, another tab or another device can join it:
+// `?protocol=raft&run-on=tabs&room=5f3a`.
+
+/** A `tabs` room contacts no server, so it is private to this browser. */
+export type LivePlace = 'tabs' | 'devices'
+
+export interface LiveLink {
+  readonly protocol: string
+  readonly place: LivePlace
+  readonly room: string
+  /** The room meets through public servers. Whoever follows the link is still asked first. */
+  readonly meetsAnywhere: boolean
+}
+
+export const livePlaceOf = (text: string | null): LivePlace | null =>
+  text === 'tabs' || text === 'devices' ? text : null
+
+/** Returns null unless the page's URL names a live run of this lab. */
+export function liveLinkInUrl(protocol: string): LiveLink | null {
+  const parameters = new URLSearchParams(location.search)
+  const [place, room] = [livePlaceOf(parameters.get('run-on')), parameters.get('room')]
+  if (place === null || !room || parameters.get('protocol') !== protocol) return null
+  return { protocol, place, room, meetsAnywhere: parameters.get('meet') === 'anywhere' }
+}
+
+/** Pass null to remove the link. */
+export function withLiveLink(pageUrl: string | URL, link: LiveLink | null): URL {
+  const url = new URL(pageUrl)
+  const { searchParams } = url
+  if (searchParams.has('run-on')) for (const name of ['run-on', 'room', 'meet']) searchParams.delete(name)
+  if (link === null) return url
+  searchParams.set('protocol', link.protocol)
+  searchParams.set('run-on', link.place)
+  searchParams.set('room', link.room)
+  if (link.meetsAnywhere) searchParams.set('meet', 'anywhere')
+  url.hash = '' // A share link would open a simulation instead.
+  return url
+}

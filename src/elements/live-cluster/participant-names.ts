@@ -1,0 +1,39 @@
+// The names of a live lab's participants. This tab's name survives a reload, and the others' outlast their tabs.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import { textOf } from '../../engine/core/schema.ts'
+import type { Translator } from '../../locales/translator.ts'
+import type { Room } from '../../network/room/room.ts'
+import { randomPeerName } from '../swarm/peer-names.ts'
+import { load, save } from '../swarm/web-storage.ts'
+
+export const nameLengthMax = 24
+
+export class ParticipantNames {
+  readonly #room: Room
+  readonly #language: { readonly t: Translator }
+  readonly #known = new Map<PeerId, string>()
+  /** A duplicated tab inherits the session storage but not the identity, and so gets a name of its own. */
+  readonly #storageKey: string
+
+  constructor(room: Room, language: { readonly t: Translator }, defaultName: string) {
+    this.#room = room
+    this.#language = language
+    this.#storageKey = `tabswarm name of ${room.self}`
+    const saved = load('sessionStorage', this.#storageKey, textOf(4 * nameLengthMax))
+    this.rename(saved ?? defaultName)
+  }
+
+  rename(name: string): void {
+    this.#room.setName(name.trim().slice(0, nameLengthMax) || this.#room.name || randomPeerName(this.#language.t))
+    save('sessionStorage', this.#storageKey, this.#room.name)
+  }
+
+  /** Drops braces, which would be markup in a caption. */
+  nameOf(peer: PeerId): string {
+    const current = peer === this.#room.self ? this.#room.name : this.#room.peers.get(peer)?.name
+    const name = current?.replace(/[{}]/g, '').trim().slice(0, nameLengthMax)
+    if (name) this.#known.set(peer, name)
+    return this.#known.get(peer) ?? `${this.#language.t('Guest')} ${peer.slice(-4)}`
+  }
+}

@@ -1,0 +1,53 @@
+// A student takes the Raft lab live over three tabs and closes the leader's tab.
+
+import { expect, type Page } from '@playwright/test'
+import { enterName, runOn } from '../elements/lab-sections.ts'
+import { test } from './visitor.ts'
+
+const participantsOn = (page: Page) => page.getByRole('list', { name: 'Nodes by participant' }).getByRole('listitem')
+
+/** The node that the diagram shows as the only leader. */
+async function leaderOn(page: Page): Promise<string | null> {
+  const leaders = await page
+    .locator('swarm-diagram .node.leader')
+    .evaluateAll(nodes => [...new Set(nodes.map(node => node.getAttribute('data-node')))])
+  return leaders.length === 1 ? leaders[0]! : null
+}
+
+test('run Raft in three tabs, close the leader’s tab and see a new leader', async ({ newTab, context }) => {
+  const first = await newTab()
+  const link = first.locator('.card[data-lab="raft"]').getByRole('link')
+  await link.press('Enter') // A click could miss, because the page above the gallery grows as it loads.
+  await expect(first).toHaveURL(/lab\.html/)
+  await expect(first.locator('[part=backend]')).toHaveText('Simulation')
+  await runOn(first, 'Browser tabs')
+  await enterName(first, 'Ann')
+  await expect(first.locator('[part=backend]')).toHaveText('Live in browser tabs')
+  await expect(first.getByRole('combobox', { name: 'Scenario' })).toHaveCount(0)
+
+  const tabs = new Map([['Ann', first]])
+  for (const name of ['Bob', 'Cleo']) {
+    await first.bringToFront()
+    const opening = context.waitForEvent('page')
+    await first.getByRole('button', { name: 'Open another tab' }).click()
+    const tab = await opening
+    await enterName(tab, name)
+    await expect(participantsOn(tab).first()).toContainText(/\(you\)\s*n\d/)
+    tabs.set(name, tab)
+  }
+  const last = tabs.get('Cleo')!
+  await expect(participantsOn(last).filter({ hasText: /^(Ann|Bob|Cleo).*n\d/s })).toHaveCount(3)
+  await expect(last.locator('swarm-diagram').getByText('You', { exact: true })).toBeVisible()
+
+  let leader: string | null = null
+  await expect.poll(async () => (leader = await leaderOn(last))).not.toBeNull()
+  const host = (await participantsOn(last).filter({ hasText: leader! }).innerText()).match(/^\w+/)![0]
+  const survivor = host === 'Cleo' ? first : last
+  const hostedNodes = (await participantsOn(survivor).filter({ hasText: host }).innerText()).match(/n\d/g)!
+  await tabs.get(host)!.close({ runBeforeUnload: true })
+
+  await survivor.bringToFront()
+  await expect(survivor.locator('swarm-diagram').getByText(`${host}’s tab closed`).first()).toBeVisible()
+  await expect.poll(async () => [null, ...hostedNodes].includes(await leaderOn(survivor))).toBe(false)
+  await expect(survivor.locator('.verdict.broken')).toHaveCount(0)
+})
