@@ -168,6 +168,7 @@ export type { Challenge } from './lab/interactive/challenge.ts'
 export { type LastReceived, observeLastReceived, withLastReceived } from './lab/last-received.ts'
 export { ringLayout } from './lab/layout/ring-or-sunflower.ts'
 export { pointOnUnitCircle } from './lab/layout/unit-circle.ts'
+export type { MainAction } from './lab/main-action.ts'
 export type { NodeView, NodeViewContext } from './lab/node-view.ts'
 export {
   type ClusterMoment,

@@ -5,7 +5,8 @@ import { applyPageLanguage, loadPageTranslator } from '../shared/page-language.t
 import { showWidgetTabs } from './widget-tabs.ts'
 
 // Invitation links name a room and belong to the rooms page.
-if (new URL(location.href).searchParams.has('room')) location.replace(`./demo/room.html${location.search}`)
+const { searchParams } = new URL(location.href)
+if (searchParams.has('room') && !searchParams.has('run-on')) location.replace(`./demo/room.html${location.search}`)
 
 applyPageLanguage()
 const t = await loadPageTranslator()

@@ -10,10 +10,12 @@ import type { Adversaries, AdversarySetting } from '../engine/faults/adversary.t
 import type { Fault } from '../engine/faults/fault.ts'
 import { defaultFaultSchedule, type FaultSchedule } from '../engine/faults/fault-schedule.ts'
 import type { ExplorationBounds } from '../engine/simulator/exploration/bounds.ts'
+import type { Workload } from '../engine/trace/workload.ts'
 import type { Language } from '../locales/languages.ts'
 import type { Catalog } from '../locales/translator.ts'
 import type { DisplayNames } from './display-names.ts'
 import type { Challenge } from './interactive/challenge.ts'
+import type { MainAction } from './main-action.ts'
 import type { NodeView } from './node-view.ts'
 import type { PaperReproduction } from './paper-reproduction.ts'
 import type { ProtocolDiagram } from './protocol-diagram.ts'
@@ -89,6 +91,10 @@ export interface Lab<V extends ProtocolSchema = any, Node = any, Options = any, 
   /** The properties by topic, for a long list of mutants. The formatter has a display name for `propertyGroup.NAME`. */
   readonly propertyGroups?: { readonly [name: string]: readonly Property<V, Node, Options>[] }
   readonly mutants: readonly Mutant<Options, Decisions>[]
+  /** One to three buttons below the diagram, in both simulated and live runs. The first is the one to try first. */
+  readonly mainActions?: readonly MainAction<Node>[]
+  /** The protocol runs once and is then finished, so the lab offers "Run again". */
+  readonly isOneShot?: true
   /** What a reader can ask a node; by default all requests of the protocol. */
   readonly requestForms?: RequestForms
   /** The form for requests is in view from the start: to ask something is how a reader tries this protocol. */
@@ -127,8 +133,10 @@ interface RealPeersSettings<Options = any> {
   readonly options?: Partial<Options>
   /** Every participant gets a node, even a latecomer, and the scenario's number of nodes does not apply. */
   readonly hasNodePerParticipant?: boolean
-  /** With `hasNodePerParticipant`, the fewest nodes that a run starts with. Defaults to one. */
+  /** The fewest nodes that a run starts with. Defaults to the scenario's number, or one with `hasNodePerParticipant`. */
   readonly initialNodes?: number
+  /** Light background traffic for scenarios that have no clients of their own. Participants can turn it off. */
+  readonly workload?: Workload
   /** How many nodes must be reachable for the run to make progress. Defaults to a majority, or one with `hasNodePerParticipant`. */
   quorum?(nodeCount: number): number
   /**

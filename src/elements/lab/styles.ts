@@ -20,7 +20,7 @@ export const labStyles = css`
   .description { flex-basis: 100%; min-block-size: 1lh; color: var(--quiet); }
   .run-on { display: flex; flex-wrap: wrap; align-items: center; gap: 0 var(--space-2); font-size: var(--small); color: var(--quiet); }
   .run-on > div { display: flex; padding: 3px; border-radius: var(--radius-surface); background: var(--raised); }
-  .run-on button { padding: 0 calc(1.5 * var(--space-2)); border-color: transparent; border-radius: calc(var(--radius-surface) - 3px); background: none; font-weight: 600; }
+  .run-on button { padding: 0 calc(1.5 * var(--space-2)); border-color: transparent; border-radius: var(--radius-surface); background: none; font-weight: 600; }
   .run-on button[aria-pressed='true'], .run-on button[aria-pressed='true']:hover { background: var(--ink); color: var(--ground); }
   .columns, .stage, .side { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }
   .stage { --inset: var(--space-3); align-content: space-between; padding-inline: var(--inset); border: 1px solid var(--line); border-radius: var(--radius-surface); }
@@ -34,7 +34,7 @@ export const labStyles = css`
     /* The side column scrolls by itself, so that nothing in it can push the diagram out of view. */
     :host(:not([compact], :fullscreen)) .columns:not(:has(.compared)) .side { display: flex; flex-direction: column; contain: size; min-block-size: 30rem; overflow-y: auto; }
   }
-  h2 { flex: 1 1 auto; font-size: var(--title); line-height: 1.25; letter-spacing: -0.02em; overflow-wrap: anywhere; }
+  h2 { flex: 1 1 16rem; font-size: var(--title); line-height: 1.25; letter-spacing: -0.02em; overflow-wrap: anywhere; }
   .quiet-button {
     min-block-size: 2.75rem;
     padding: 0;

@@ -174,8 +174,7 @@ export class SwarmLab extends LitElement {
       this.protocol = this.lab.name
       this.#shownKey = '' // the same name may stand for another lab now
     }
-    if (changed.has('protocol') && this.#hasSwitch && this.getAttribute('links') !== 'off')
-      this.runOn ??= liveLinkInUrl(this.protocol)?.place ?? null
+    if (changed.has('protocol')) this.#followLiveLink()
     if (changed.has('runOn')) this.#returnToSimulation()
     if (changed.has('beside') && this.beside !== null) void this.#comparison.load().then(() => this.requestUpdate())
     if (!this.#intersection.isVisible && this.getAttribute('loading') !== 'eager') return
@@ -197,6 +196,13 @@ export class SwarmLab extends LitElement {
 
   get #hasSwitch(): boolean {
     return this.runOn !== 'off' && !this.compact
+  }
+
+  #followLiveLink(): void {
+    const link = this.#hasSwitch && this.getAttribute('links') !== 'off' ? liveLinkInUrl(this.protocol) : null
+    if (link === null || this.runOn !== null) return
+    this.runOn = link.place
+    this.scrollIntoView({ block: 'nearest' }) // A lab loads only once it is in view.
   }
 
   #runOn(place: LivePlace | null): void {

@@ -1,6 +1,7 @@
 // The setup of a live run as text: the scenario, mutant, node count and options that its creator chose. It arrives from
 // other peers, so every field is validated.
 
+import type { PeerId } from '../../engine/core/ids.ts'
 import type { Protocol } from '../../engine/core/protocol.ts'
 import type { WireValue } from '../../engine/core/wire-value.ts'
 import { type Lab, worstFaultScheduleOf } from '../../lab/define-lab.ts'
@@ -31,7 +32,12 @@ export interface LabClusterConfig {
   readonly acceptsJoins: boolean
   /** The lab started this run by itself, to give a new tab a node. */
   readonly isAutomatic: boolean
+  /** This node lies from its first step. A fault that another peer injects could arrive too late for that. */
+  readonly traitor: PeerId | null
 }
+
+/** What sets one run apart from others with the same attributes. */
+export type RunVariation = Partial<Pick<LabClusterConfig, 'isAutomatic' | 'traitor'>>
 
 export const nodeCountFor = ({ nodesMin, nodesMax }: LabClusterConfig, participantCount: number): number =>
   Math.max(nodesMin, Math.min(participantCount, nodesMax))
@@ -46,8 +52,8 @@ export class LabClusterConfigReader {
   }
 
   /** Throws `InvalidAttributeError`. */
-  write({ scenario, mutant, nodes, options }: LabAttributes, isAutomatic = false): LabClusterConfig {
-    return this.read(JSON.stringify({ protocol: this.#lab.name, scenario, mutant, nodes, options, isAutomatic }))
+  write({ scenario, mutant, nodes, options }: LabAttributes, variation: RunVariation = {}): LabClusterConfig {
+    return this.read(JSON.stringify({ protocol: this.#lab.name, scenario, mutant, nodes, options, ...variation }))
   }
 
   /** Throws `InvalidAttributeError`, naming the field. */
@@ -67,8 +73,8 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
     throw new InvalidAttributeError(name, 'expected text')
   }
   const [scenario, mutant, options] = [field('scenario'), field('mutant'), field('options')]
-  const { hasNodePerParticipant = false, initialNodes = 1 } = lab.onRealPeers ?? {}
-  const nodes = field('nodes') || (hasNodePerParticipant ? `${initialNodes}` : null)
+  const { hasNodePerParticipant = false, initialNodes = hasNodePerParticipant ? 1 : null } = lab.onRealPeers ?? {}
+  const nodes = field('nodes') || (initialNodes === null ? null : `${initialNodes}`)
   const chosen = experimentFromAttributes(lab, { scenario, mutant, nodes, options })
   const experiment = {
     ...chosen,
@@ -91,6 +97,7 @@ function parseClusterConfig(lab: Lab, text: string): LabClusterConfig {
     nodesMax: hasNodePerParticipant ? liveNodesMax : grownCount,
     acceptsJoins: hasNodePerParticipant || (!field('nodes') && Boolean(worstFaultScheduleOf(lab).weights.join)),
     isAutomatic: record.isAutomatic === true,
+    traitor: field('traitor') as PeerId | null, // It is only ever compared with the IDs of nodes.
   }
 }
 

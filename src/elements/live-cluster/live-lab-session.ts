@@ -1,6 +1,7 @@
 // Runs a lab on the peers of a room: opens their cluster, records its current run, and presents that as a lab session.
 
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Workload } from '../../engine/trace/workload.ts'
 import type { Lab } from '../../lab/define-lab.ts'
 import { LabSession, type NodeHost } from '../../lab/interactive/session.ts'
 import { LiveRun } from '../../lab/live-run.ts'
@@ -9,10 +10,12 @@ import type { ClusterNode, RoomCluster } from '../../services/cluster/cluster.ts
 import { joinOrCreateCluster } from '../../services/cluster/open-cluster.ts'
 import type { ClusterOptions, RunSettings } from '../../services/cluster/options.ts'
 import type { Recording } from '../../services/cluster/recording/recording.ts'
+import { traitorFaults } from '../faults/node-fault-actions.ts'
 import type { LabAttributes } from '../lab/session/experiment-from-attributes.ts'
 import type { OpenedSession } from '../lab/session/open-from-attributes.ts'
-import { type LabClusterConfig, LabClusterConfigReader, nodeCountFor } from './cluster-config.ts'
+import { type LabClusterConfig, LabClusterConfigReader, nodeCountFor, type RunVariation } from './cluster-config.ts'
 import { SameBrowserPeers } from './same-browser-peers.ts'
+import { WorkloadSwitch } from './workload-switch.ts'
 
 /** Limits redraws while playback is not following the run. */
 const redrawIntervalMs = 250
@@ -46,6 +49,9 @@ interface RecordedSession extends OpenedSession {
 export class LiveLabSession {
   readonly cluster: RoomCluster
   readonly room: Room
+  /** Null in a class, where students may not change the run. */
+  readonly workloadSwitch: WorkloadSwitch | null
+  readonly #stopWatchingSwitch: (() => void) | undefined
   readonly #options: LiveLabSessionOptions
   readonly #configReader: LabClusterConfigReader
   readonly #removeLeaveHandler: () => void
@@ -64,7 +70,12 @@ export class LiveLabSession {
     this.#configReader = configReader
     this.#sameBrowserPeers = new SameBrowserPeers(cluster.self, () => this.#update())
     if (!options.recordsOnDemand) this.#recorded = this.#record()
+    this.workloadSwitch = options.openCluster === undefined ? new WorkloadSwitch(options.room, options.lab.name) : null
+    this.#stopWatchingSwitch = this.workloadSwitch?.subscribe(() => this.#update())
     cluster.on('run', () => this.#switchRun())
+    cluster.watch(event => {
+      if (event.type === 'step' && event.input.type === 'start') queueMicrotask(() => this.#turnTraitor(event.node))
+    })
     cluster.on('change', () => this.#update())
     cluster.on('warning', ({ subject, reason }) => options.onError(`${subject}: ${reason}`))
     this.#removeLeaveHandler = options.room.onLeave(() => this.#close())
@@ -119,6 +130,12 @@ export class LiveLabSession {
     return this.#config.isAutomatic
   }
 
+  /** The clients that run in the background, unless they are turned off. */
+  get workload(): Workload | undefined {
+    const light = this.workloadSwitch === null ? undefined : this.#options.lab.onRealPeers?.workload
+    return this.#config.scenario.workload ?? light
+  }
+
   /** This page has no node, and would get one in the next run. */
   get needsNextRun(): boolean {
     const { manifest, ownNode, otherParticipants } = this.cluster
@@ -128,9 +145,9 @@ export class LiveLabSession {
   }
 
   /** Starts the next run for everyone who is here now. Throws `InvalidAttributeError`. */
-  async restart(attributes = this.#current.attributes, isAutomatic = false): Promise<void> {
+  async restart(attributes = this.#current.attributes, variation: RunVariation = {}): Promise<void> {
     const { self, otherParticipants } = this.cluster
-    const settings = runSettingsOf(this.#configReader.write(attributes, isAutomatic))
+    const settings = runSettingsOf(this.#configReader.write(attributes, variation))
     // Current hosts go first, so that they keep their node names.
     const participants = [...new Set([...this.#hosts, self, ...otherParticipants])]
     this.#isRestarting = true
@@ -181,18 +198,26 @@ export class LiveLabSession {
     if (!everyone.every(peer => peer === self || this.#sameBrowserPeers.has(peer))) return
     if (!nodes.every(node => node.isReachable)) return // A closed tab is a crash to watch, not a reason to restart.
     this.#automaticRunCount++
-    this.restart(this.#current.attributes, true).catch((error: Error) => {
+    this.restart(this.#current.attributes, { isAutomatic: true }).catch((error: Error) => {
       if (!this.#isClosed) this.#options.onError(error.message)
     })
   }
 
   /** The scenario's clients run on the page of the first reachable node, so they outlive the page that started the run. */
   #placeWorkload(): void {
-    const { workload } = this.#config.scenario
-    const isHere = this.cluster.nodes.find(node => node.isReachable)?.peer === this.cluster.self
+    const { workload } = this
+    const isHere =
+      this.workloadSwitch?.isOn !== false &&
+      this.cluster.nodes.find(node => node.isReachable)?.peer === this.cluster.self
     if (workload === undefined || isHere === (this.#stopWorkload !== null)) return
     this.#stopWorkload?.()
     this.#stopWorkload = isHere ? this.cluster.startLoad(workload) : null
+  }
+
+  /** Called whenever one of this page's nodes has started. */
+  #turnTraitor(node: PeerId): void {
+    if (node !== this.#config.traitor) return
+    for (const fault of traitorFaults(this.session, node)) this.cluster.injectFault(fault)
   }
 
   #switchRun(): void {
@@ -210,6 +235,7 @@ export class LiveLabSession {
     if (this.#isClosed) return
     this.#isClosed = true
     this.#sameBrowserPeers.close()
+    this.#stopWatchingSwitch?.()
     if (this.#recorded !== null) void endRun(this.#recorded)
     this.#recorded?.session.notifyListeners()
     this.#options.onChange()

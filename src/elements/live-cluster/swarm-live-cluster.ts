@@ -154,6 +154,16 @@ export class SwarmLiveCluster extends LitElement {
     this.renderRoot.querySelector<HTMLElement>('.confirmation')?.focus()
   }
 
+  /** The name that the other participants see. It is empty until the room is joined. */
+  get userName(): string {
+    return this.#joined?.live.room.name ?? ''
+  }
+
+  /** Starts the next run of a one-shot protocol without asking, since a finished run has nothing to lose. */
+  async runAgain(traitor: PeerId | null): Promise<void> {
+    await this.#attempt('restart', async () => await this.#joined?.live.restart(undefined, { traitor }))
+  }
+
   async #restartCluster(): Promise<void> {
     const onCancelled = this.#onRestartCancelled
     this.#onRestartCancelled = null
@@ -226,8 +236,8 @@ export class SwarmLiveCluster extends LitElement {
     let live: LiveLabSession | undefined
     // The cluster closes first, so that the others see a crash rather than silence.
     signal.addEventListener('abort', () => {
- this.#leaving = Promise.allSettled([live?.close()]).then(() => room.leave())
-})
+      this.#leaving = Promise.allSettled([live?.close()]).then(() => room.leave())
+    })
     const names = new ParticipantNames(room, this.#language, this.name)
     live = await LiveLabSession.open({
       lab,
@@ -358,7 +368,7 @@ export class SwarmLiveCluster extends LitElement {
     return html`<p class="unseen" role="status">${t('{participants, plural, one {You are the only participant} other {{participants} participants}}', { participants: everyone.length })}</p>
       ${this.#renderWallet(joined, t) ?? this.#renderHosts(joined, t)}
       <div role="status">${this.#renderNotice(joined, t)}</div>
-      ${this.#renderInvitation(joined, t)}
+      ${this.#renderWorkloadSwitch(live, t)} ${this.#renderInvitation(joined, t)}
       <p class="row">
         <button type="button" class="primary" @click=${() => void open(withLiveLink(location.href, link), '_blank', 'noopener')}>${t('Open another tab')}</button>
         <button type="button" class="restart" aria-expanded=${this.isConfirmingRestart}
@@ -374,6 +384,12 @@ export class SwarmLiveCluster extends LitElement {
         <label class="row">${t('Your name')}<input name="name" maxlength=${nameLengthMax} autocomplete="nickname" .value=${live.room.name} @change=${rename}></label>
         ${this.shownSession !== current.session ? this.#renderShow(current, t('Show the live run')) : previous && this.#renderShow(previous, t('Show the previous run'))}
       </div>`
+  }
+
+  #renderWorkloadSwitch({ workload, workloadSwitch }: LiveLabSession, t: Translator): TemplateResult | typeof nothing {
+    if (workload === undefined || workloadSwitch === null) return nothing
+    return html`<label class="row"><input type="checkbox" .checked=${workloadSwitch.isOn}
+      @change=${({ target }: Event) => workloadSwitch.set((target as HTMLInputElement).checked)}>${t('Background requests')}</label>`
   }
 
   /** Says why the run cannot continue, why this page has no node, or why the run was replaced. */

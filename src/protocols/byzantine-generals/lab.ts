@@ -1,6 +1,6 @@
 // The lab on the Byzantine generals.
 
-import { defineLab, type Mutant } from '../../protocol.ts'
+import { defineLab, type Mutant, msg } from '../../protocol.ts'
 import type { GeneralDecisions } from './decision-functions.ts'
 import { diagram, names } from './diagram.ts'
 import { properties, synchronousRounds } from './properties.ts'
@@ -57,6 +57,11 @@ export default defineLab({
   names,
   properties,
   mutants,
+  mainActions: [
+    { label: msg('Make a lieutenant a traitor'), target: ({ role }) => role === 'lieutenant', fault: 'traitor' },
+    { label: msg('Make the commander a traitor'), target: ({ role }) => role === 'commander', fault: 'traitor' },
+  ],
+  isOneShot: true,
   // The paper assumes that messages are delivered (A1) in bounded time (A3), and that generals do not crash. Each traitor
   // changes its behaviour several times within the rounds.
   faultSchedule: {
@@ -69,7 +74,7 @@ export default defineLab({
     byzantineNodesMax: 1,
     byzantineActions: signedByzantineActions(options.defaultOptions.commander),
   },
-  onRealPeers: { options: { roundMs: 1_000 }, assumptions: [synchronousRounds] },
+  onRealPeers: { options: { roundMs: 1_000 }, initialNodes: 4, assumptions: [synchronousRounds] },
   variedOptions: { algorithm: ['oral', 'signed'], order: ['attack', 'retreat'] },
   explorationBounds: {
     ignoresInsertionOrder: true,

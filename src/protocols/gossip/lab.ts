@@ -108,9 +108,14 @@ export default defineLab({
   names,
   properties,
   mutants,
+  mainActions: [
+    { label: msg('Start a rumor'), request: 'write', values: () => ({ key: 'exam', value: 'moved to Friday' }) },
+    { label: msg('Crash a node'), fault: 'crash' },
+    { label: msg('Restart a node'), fault: 'restart' },
+  ],
   requestForms,
   /** A class can watch each round. With rounds of 100 ms, thirty nodes fill the recording in six minutes. */
-  onRealPeers: { options: { cycleMs: 1_000 } },
+  onRealPeers: { options: { cycleMs: 1_000 }, initialNodes: 8 },
   faultSchedule: churnFaultSchedule,
   variedOptions: { variant: ['push-pull-feedback-counter', 'push-blind-coin', 'pull-feedback-coin'] },
   displayNames: {

@@ -5,6 +5,8 @@ import {
   defaultFaultSchedule,
   defineLab,
   formsOfRequests,
+  type MainAction,
+  msg,
   type PeerId,
   type RequestForms,
 } from '../../protocol.ts'
@@ -16,7 +18,9 @@ import { properties, propertyGroups } from './properties.ts'
 import { raft } from './protocol.ts'
 import { scenarios } from './scenarios.ts'
 import { noSession, type Raft, schema } from './schemas.ts'
+import { lastIndex } from './server/log.ts'
 import type { RaftNode } from './server/node-state.ts'
+import { lightWorkload } from './workload.ts'
 
 const challenges: readonly Challenge[] = [
   {
@@ -61,6 +65,21 @@ const requestForms: RequestForms = {
   transferLeadership: { ...transferLeadership!, leaderKnownTo },
 }
 
+/** A deposed leader may not know it yet, so the highest term wins. */
+const leader = ({ role, term }: RaftNode) => role.type === 'leader' && term
+
+const mainActions: readonly MainAction<RaftNode>[] = [
+  {
+    label: msg('Sell a seat'),
+    target: leader,
+    request: 'sellSeat',
+    // Numbering seats by log index finds a free one. They wrap around before the store is full.
+    values: ({ node, user }) => ({ seat: `${(lastIndex(node.log) % 400) + 1}`, buyer: user }),
+  },
+  { label: msg('Crash the leader'), target: leader, fault: 'crash' },
+  { label: msg('Restart a node'), fault: 'restart' },
+]
+
 export default defineLab({
   title: 'Raft: many servers, one log',
   description: 'A cluster replicates a log of commands, despite crashes, lost messages and membership changes.',
@@ -83,11 +102,13 @@ export default defineLab({
   propertyGroups,
   mutants,
   challenges,
+  mainActions,
   requestForms,
   alternatives: { protocols: ['zab', 'paxos'], scenario: 'leader-faints' },
   // The defaults of etcd: a class on Wi-Fi elects no leaders by accident, and its recording lasts longer.
   onRealPeers: {
     options: { heartbeatIntervalMs: 100, electionTimeoutMs: [1_000, 2_000] },
+    workload: lightWorkload,
   },
   // No node joins or leaves: a server that leaves and joins again has lost its disk, which Raft does not tolerate.
   faultSchedule: {

@@ -1,6 +1,7 @@
 // Simulated clients of a replicated key-value store. Each client opens a session, executes one operation at a time, and
 // retries a command with the same sequence number on other servers until it knows the outcome (§8; thesis §6.3).
 
+import { people } from '../shared/replicated-logs/theatre-seats.ts'
 import type { KeyValueResponse } from '../../algorithms.ts'
 import type { ClientOperation, Outcome, PeerId, Random, Request, Workload, WorkloadRun } from '../../protocol.ts'
 import {
@@ -124,6 +125,18 @@ export const keyValueWorkload = (
     return { type: 'unknown', reason: outcome.reason }
   },
 })
+
+/** Gives a seat to somebody every few seconds, which is slow enough to follow in a live run. */
+export const lightWorkload: Workload<Raft, RaftClient> = {
+  ...keyValueWorkload(1),
+  thinkTimeMs: [3_000, 5_000],
+  attemptTimeoutMs: 2_000,
+  nextOperation(client, random) {
+    client.sequenceNumber++
+    client.unknownOutcomes = 0
+    return { f: 'put', key: drawKey(random), value: random.pick(people) }
+  },
+}
 
 function drawClusterChange({ members, nowMs, endMs }: WorkloadRun, random: Random): ExtraRequest | null {
   const leftMs = endMs - nowMs - lastChangeBeforeEndMs

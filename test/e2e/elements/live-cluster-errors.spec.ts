@@ -27,10 +27,9 @@ test('a failure to join or restart is a translated sentence, and its details are
   const expectError = (text: string) =>
     expect(cluster.locator('.error')).toHaveText(`${spanish('An error occurred')}. ${text}`)
   await expectError(
-    spanish(
-      'Could not join the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes and try again.',
-      { nodesMax: 128 },
-    ),
+    spanish('Could not join the cluster: real peers run at most {nodesMax} nodes. Choose fewer nodes and try again.', {
+      nodesMax: 128,
+    }),
   )
 
   await page.locator('swarm-lab').evaluate(lab => lab.setAttribute('nodes', '2'))

@@ -207,7 +207,8 @@ test('a broken property is shown, but after a gap in the recording the lab says 
 })
 
 test('all options that were changed before the confirmation apply, but no cancelled ones', async ({ context }) => {
-  const [ann, bob] = [await joinAs('Ann', context), await joinAs('Bob', context)]
+  await joinAs('Ann', context)
+  const bob = await joinAs('Bob', context)
   await openSection(bob, 'Break something')
   const toggleOption = async (index: number) => {
     await bob.locator('form.setup details').evaluate(details => details.setAttribute('open', ''))
@@ -341,7 +342,8 @@ test.describe('on laptops', () => {
     await expect(noticeOf(ann)).toHaveText('The lab switched to a run that Bob started.')
     await expect.poll(() => hostsOf(ann)).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
     await expect.poll(() => hostsOf(bob)).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
-    for (const page of [ann, bob]) await expect(page.locator('.badge[part=backend]')).toHaveText('Live on several devices')
+    for (const page of [ann, bob])
+      await expect(page.locator('.badge[part=backend]')).toHaveText('Live on several devices')
     await bob.reload()
     await expect.poll(() => hostsOf(bob), { timeout: 15_000 }).toEqual(['Bob (you) n2 n4*', 'Ann n1 n3* n5*'])
     await expect.poll(() => hostsOf(ann), { timeout: 15_000 }).toEqual(['Ann (you) n1 n3* n5*', 'Bob n2 n4*'])
@@ -358,9 +360,7 @@ test.describe('on laptops', () => {
   })
 })
 
-test('a live lab is accessible in every language and color scheme, and fits every width', async ({
-  context,
-}) => {
+test('a live lab is accessible in every language and color scheme, and fits every width', async ({ context }) => {
   const page = await openLab(context, 'protocol=raft&room=axe')
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await enterName(page, '<img src=x onerror=x>')

@@ -3,12 +3,12 @@
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { type Browser, expect, type Page, test } from '@playwright/test'
-import { runOn } from './lab-sections.ts'
 import { english } from '../../../src/locales/translator.ts'
 import { spanish } from '../../support/translators.ts'
 import { startNostrRelay, type TestNostrRelay } from '../../unit/network/nostr/nostr-relay.ts'
 import { builtSiteFolder } from '../build-pages.ts'
 import { serveTestPages, type TestPageServer } from '../network/test-page-server.ts'
+import { runOn } from './lab-sections.ts'
 
 let site: TestPageServer
 let relay: TestNostrRelay
@@ -86,7 +86,10 @@ test('each element says once that it contacts third parties, and why a device is
   await ann.getByRole('button', { name: 'Start a class' }).click()
   await expect(ann.locator('swarm-live-cluster .hosts')).toBeVisible()
   await expect(
-    shown(ann, 'Public servers help to find people on other networks. They see your IP address, but not what you send.'),
+    shown(
+      ann,
+      'Public servers help to find people on other networks. They see your IP address, but not what you send.',
+    ),
   ).toHaveCount(3)
   await expect(shown(ann, 'Someone uses another password for this room. Compare your passwords.')).toHaveCount(2)
 })
@@ -101,7 +104,7 @@ test('a lab contacts public servers only after each device has agreed', async ({
   expect([...socketHosts]).toEqual([])
   for (const page of [ann, bob]) await page.getByRole('button', { name: 'Use public servers' }).click()
   await expect(ann.locator('.hosts li')).toHaveCount(2)
-  await expect(ann.getByLabel('Invitation link')).toHaveValue(/run-on=devices&room=cs101&meet=anywhere/)
+  await expect(ann.getByLabel('Invitation link')).toHaveValue(/run-on=anywhere&room=cs101/)
   expect([...socketHosts]).toEqual([new URL(relay.url).host])
 })
 

@@ -37,6 +37,7 @@ import { renderChangedOptions } from './changed-options.ts'
 import { type ComparingHost, followDefaultComparison } from './default-comparison.ts'
 import { renderFaultSwitch } from './fault-switch.ts'
 import { renderKeyboardShortcutsDialog } from './keyboard-shortcuts-dialog.ts'
+import { MainActionButtons } from './main-action-buttons.ts'
 import { PendingSetUp } from './pending-set-up.ts'
 import { renderPredictionQuiz } from './prediction-quiz.ts'
 import { reconnectNetwork } from './reconnect-network.ts'
@@ -80,6 +81,7 @@ export class LabPanels {
   readonly #diagramHeight = new DiagramHeight()
   readonly #brokenPropertyEvents: BrokenPropertyEvents
   readonly #pendingSetUp: PendingSetUp
+  readonly #mainActions: MainActionButtons
   readonly #openSections = new Set<SectionName>() // the latest one stands first, next to its button
   readonly #loadingSections = new Set<SectionName>()
   #quiz: PredictionQuiz | null = null
@@ -96,6 +98,7 @@ export class LabPanels {
     this.runCaptions = createRunCaptions({ language: this.#language, lab: host })
     this.#brokenPropertyEvents = new BrokenPropertyEvents(host)
     this.#pendingSetUp = new PendingSetUp(host)
+    this.#mainActions = new MainActionButtons(playback, () => this.#liveCluster)
     host.addController(new ActionFocusController(host))
     adoptStyles(host, panelsStyles)
     followDefaultComparison(host)
@@ -186,16 +189,20 @@ export class LabPanels {
       @click=${() => this.#toggle(name)}>${this.#language.t(sectionMessages[name])}</button>`
   }
 
-  /** The bar at the foot of the stage. */
+  /** The bar at the foot of the stage. A live lab without main actions offers the generic request form instead. */
   renderTryIt({ session, place }: ShownLab): TemplateResult {
     const { t } = this.#language
     const isLiveHere = place !== null && session.isLive
-    const hasForm = session.lab.hasVisibleRequestForm || (isLiveHere && Object.keys(requestFormsOf(session)).length > 0)
+    const { mainActions, hasVisibleRequestForm = isLiveHere && Object.keys(requestFormsOf(session)).length > 0 } =
+      session.lab
+    const hasForm = mainActions === undefined && hasVisibleRequestForm
+    const context = { session, t, formatter: this.#formatter.formatter }
     return html`<div class="bar">
-        <b>${t('Try it')}</b>
+        <b>${t('Try it')}</b> ${this.#mainActions.render(context)}
         ${renderFaultSwitch(session, t, change => this.changeAttributes(session, change, null))}
         ${this.renderSectionButton('break')}
       </div>
+      ${this.#mainActions.renderOutcome(context)}
       ${hasForm && !this.#openSections.has('break') ? renderRequestForm(session) : nothing}`
   }
 
@@ -279,7 +286,7 @@ export class LabPanels {
 
   /** In a live run, a change of the set-up needs a restart for all participants. */
   changeAttributes(session: LabSession, change: LabAttributes, challenge: Challenge | null): void {
-    const backendElement = this.#query('swarm-live-cluster') as SwarmLiveCluster | null
+    const backendElement = this.#liveCluster
     const kept = challenge !== null && isChangeAllowed(challenge, change) ? challenge : null
     if (!session.isLive || backendElement === null) return this.#actions.changeAttributes(change, kept)
     void this.#pendingSetUp.propose(change, backendElement)
@@ -316,6 +323,10 @@ export class LabPanels {
         void openSession(this.#sessionOpeners.load().then(({ openResimulated }) => openResimulated(session.run))),
     })}</div>
       ${hasNetwork ? nothing : html`<div class="surface"><swarm-network .session=${session}></swarm-network></div>`}`
+  }
+
+  get #liveCluster(): SwarmLiveCluster | null {
+    return this.#query('swarm-live-cluster') as SwarmLiveCluster | null
   }
 
   #query(selector: string): HTMLElement | null {

@@ -55,7 +55,14 @@ export const createRunCaptions = ({ language, lab }: CaptionSources): RunCaption
       ? t('{absence}, so {node} is down.', { absence, node: highlighted(fault.node) })
       : faultSentence(fault, t)
   },
-  ofIdleLiveRun: () => language.t('The nodes are running live. Their events will be described here.'),
+  ofIdleLiveRun({ lab: { mainActions, isOneShot } }, labTexts) {
+    const action = isOneShot || lab.isFollowing ? undefined : mainActions?.[0]
+    return action === undefined
+      ? language.t('The nodes are running live. Their events will be described here.')
+      : language.t('The nodes are running live. Choose “{action}” to give them something to do.', {
+          action: labTexts.t(action.label),
+        })
+  },
   ofScenarioFault: fault => `${faultSentence(fault, language.t)} ${language.t('That is part of the scenario.')}`,
   ofActions: actions =>
     lab.isFollowing || lecturerActions.has(actions[0]!)

@@ -61,7 +61,10 @@ export const panelsStyles = css`
   }
   .try-it .bar { gap: var(--space-1) var(--space-2); }
   .try-it .bar > b { margin-inline-end: var(--space-1); font-size: var(--small); }
-  .try-it button { border-color: var(--field); font-size: calc(0.875 * var(--text)); font-weight: 600; }
+  .try-it button { padding-inline: calc(1.25 * var(--space-2)); border-color: var(--field); font-size: calc(0.875 * var(--text)); font-weight: 600; }
+  .main-actions { display: contents; }
+  .main-actions button:first-child, .main-actions button:first-child:hover { border-color: transparent; background: var(--accent); color: var(--on-accent); }
+  .action-outcome { font-size: var(--small); overflow-wrap: anywhere; }
   .try-it swarm-faults { margin-block: var(--space-2); }
   .side > * { flex: none; }
   .side .opened { grid-template-columns: minmax(0, 1fr); gap: var(--space-3); }

@@ -6,7 +6,7 @@ import type { KeyValueCommand } from '../../../algorithms.ts'
 export const buySeat = (seat: string, buyer: string) =>
   ({ type: 'cas', key: `seat ${seat}`, expected: '', next: buyer }) as const
 
-const people = ['Ana', 'Ben', 'Cleo', 'Dan', 'Emil', 'Finn', 'Gina', 'Hugo', 'Ida', 'Jan', 'Kim', 'Lea']
+export const people = ['Ana', 'Ben', 'Cleo', 'Dan', 'Emil', 'Finn', 'Gina', 'Hugo', 'Ida', 'Jan', 'Kim', 'Lea']
 
 /** Null if the command only reads; '' if the seat becomes free. */
 export function buyerIn(command: KeyValueCommand): string | null {
@@ -17,7 +17,8 @@ export function buyerIn(command: KeyValueCommand): string | null {
 /** Who has a seat with this value. */
 export function buyerOf(value: string): string {
   // The 36th operation of the simulated client `c1` writes `c1.36;`, and each client stands for a person.
-  const client = value.match(/c(\d+)\.\d+;$/)?.[1]
+  // On real peers, that client has a name like `b31b-1`.
+  const client = value.match(/[c-](\d+)\.\d+;$/)?.[1]
   return client === undefined ? value : people[(Number(client) - 1) % people.length]!
 }
 
