@@ -262,13 +262,14 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     return new Recording(this.#run, peer => this.#isReachable(peer), options)
   }
 
-  /** Replaces the run on every peer with a new one, which has empty disks and is sized to the peers that are present. */
+  /** Replaces the run on every peer with a new one, which has empty disks. Unless its size was fixed, it fits the peers that are present. */
   async restart(settings: RunSettings = {}): Promise<void> {
     if (this.#options.runId !== undefined)
       throw new ClusterError('A cluster with a runId cannot restart. Close it, and create one with a new runId.')
-    const { config, acceptsJoins } = this.manifest
+    const { config, acceptsJoins, isSizeFixed } = this.manifest
     const { participants: _, ...initial } = this.#options
-    await this.#startRun({ ...initial, config, acceptsJoins, ...settings }, this.manifest)
+    const size = isSizeFixed ? { nodes: this.initialMembers } : {}
+    await this.#startRun({ ...initial, config, acceptsJoins, ...size, ...settings }, this.manifest)
   }
 
   /** Starts the first run, unless this peer finds one before it is ready to. @internal */

@@ -35,6 +35,8 @@ export const runManifest = record({
   protocol: textOf(128),
   config: configSchema,
   acceptsJoins: bool,
+  /** The initial nodes were chosen regardless of the participants, so a restart keeps them. */
+  isSizeFixed: bool,
   /** The nodes after these were added later. */
   initialCount: intBetween(1, clusterNodesMax),
   nodes: list(manifestNode, clusterNodesMax),

@@ -152,6 +152,7 @@ export class RunDirectory<V extends ProtocolSchema, Node> {
       protocol,
       config,
       acceptsJoins,
+      isSizeFixed: settings.nodes !== undefined && typeof settings.nodes !== 'function',
       initialCount: nodes.length,
       nodes,
     }

@@ -165,6 +165,13 @@ describe('a latecomer', () => {
     expect(await keep(ann, n2, 1)).toEqual(answered(1))
   })
 
+  it('keeps the number of nodes that the creator chose when it restarts the run', async () => {
+    await start('ann', { nodes: 5 })
+    const bob = await settle(pages.open('bob', options))
+    await settle(bob.cluster.restart())
+    expect(nodePlacementOf(bob)).toBe('n1@bob n2@ann n3@bob(bot) n4@ann(bot) n5@bob(bot)')
+  })
+
   it('gets a new node if the run accepts joins, even when several arrive together', async () => {
     const [ann] = await start('ann', { nodes: 1, acceptsJoins: true })
     const late = await settle(Promise.all(['bob', 'cyd'].map(name => pages.open(name, options))))
