@@ -1,9 +1,9 @@
 // Simulated clients of a replicated key-value store. Each client opens a session, executes one operation at a time, and
 // retries a command with the same sequence number on other servers until it knows the outcome (§8; thesis §6.3).
 
-import { people } from '../shared/replicated-logs/theatre-seats.ts'
 import type { KeyValueResponse } from '../../algorithms.ts'
 import type { ClientOperation, Outcome, PeerId, Random, Request, Workload, WorkloadRun } from '../../protocol.ts'
+import { people } from '../shared/replicated-logs/theatre-seats.ts'
 import {
   commandOf,
   drawKey,

@@ -52,7 +52,7 @@ test('on a phone, an action in a section below shows its effect in the diagram',
   await page.setViewportSize({ width: 390, height: 800 })
   await openLab(page, 'protocol=proof-of-work')
   const lab = page.locator('swarm-lab')
-  const diagram = lab.locator('[part=diagram]')
+  const diagram = lab.locator('swarm-diagram')
   const slowFiles: Route[] = []
   await page.route(/double-spend/, route => void slowFiles.push(route))
   await sectionButton(lab, 'Break something').click()
@@ -448,6 +448,7 @@ test.describe('accessible', () => {
       await page.emulateMedia({ colorScheme })
       for (const path of ['', 'demo/lab.html', 'demo/embedding.html', 'demo/embed.html']) {
         await page.goto(`${pages.origin}${path}?lang=${language}`)
+        if (path === '') await page.locator('swarm-lab').scrollIntoViewIfNeeded()
         if (!path.includes('embedding')) await expect(page.locator('swarm-lab .sections').first()).toBeVisible()
         expect(await findAccessibilityViolations(page), path).toEqual([])
       }

@@ -1,6 +1,6 @@
 // Performs every main action of every lab in the simulator, at the moment at which the lab opens.
 
-import { describe, expect, it } from 'vitest'
+import { assert, describe, expect, it } from 'vitest'
 import { statusOf } from '../../../../../src/elements/faults/send-request.ts'
 import { performMainAction } from '../../../../../src/elements/lab/panels/perform-main-action.ts'
 import { labNames } from '../../../../../src/elements/lab/protocol-loaders.ts'
@@ -26,10 +26,11 @@ describe.each(labs)('$name', ({ name, mainActions = [] }) => {
       expect(statusOf(result, session)).toMatchObject({ type: 'answered' })
       return
     }
-    const { fault } = session.run.actions.at(-1)!.action as { fault: { node: never } }
+    const performed = session.run.actions.at(-1)!.action
+    assert('fault' in action && performed.type === 'fault' && 'node' in performed.fault)
     session.play(1)
     const expected = { crash: { status: 'down' }, restart: { status: 'up' }, traitor: { isHonest: false } }
-    expect(session.replayedNode(fault.node)).toMatchObject(expected[(action as { fault: 'crash' }).fault])
+    expect(session.replayedNode(performed.fault.node)).toMatchObject(expected[action.fault])
   })
 })
 
