@@ -63,7 +63,7 @@ export interface ClusterNode extends Omit<ManifestNode, 'diskId'> {
 export interface RoomClusterEvents {
   /** Another run has replaced the current one. */
   run: RunManifest
-  /** The nodes, their reachability or the participants have changed. */
+  /** The nodes, their reachability, the participants or the network faults have changed. */
   change: undefined
   /** Somebody started an unrelated run under the same name. Both continue, each with its own data. */
   conflict: RunManifest
@@ -204,6 +204,11 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
   /** Whether the peer has announced that it closed the cluster, as opposed to going silent. */
   hasLeft(peer: PeerId): boolean {
     return this.#statuses.get(peer)?.runId === null
+  }
+
+  /** The network faults that any peer has injected since the last `heal`. */
+  get networkFaults(): readonly Fault[] {
+    return this.#run.conditions.network
   }
 
   /** The state of a node that this peer runs, unless it is down. Use `record()` to see the others. */
@@ -354,7 +359,7 @@ export class RoomCluster<V extends ProtocolSchema = any, Node = any> {
     // Publishing calls this method again.
     if (!deepEqual(status, this.#publishedStatus)) return this.#statuses.publish((this.#publishedStatus = status))
     const previous = this.#reported
-    const state = JSON.stringify([this.nodes, this.otherParticipants, this.waitingPeers])
+    const state = JSON.stringify([this.nodes, this.otherParticipants, this.waitingPeers, this.networkFaults])
     this.#reported = { runId: manifest.id, state }
     if (previous?.runId !== manifest.id) {
       this.#askForOwnNode()
