@@ -194,6 +194,17 @@ export const fullNodeHandlers: HandlersOfRole<ProofOfWork, FullNode, NodeContext
       foundBlock(node, { ...block, header: ctx.options.nonces.run(block) }, ctx)
       ctx.respond(requestId, undefined)
     },
+
+    submitNonce(node, { time, nonce }, requestId, ctx) {
+      const template = blockAfterTip(node, ctx)
+      const block = { ...template, header: { ...template.header, time, nonce } }
+      const nowSeconds = secondsAt(ctx.nowMs, ctx.options.blockIntervalMs)
+      // A solution is stale if the tip or the mempool has changed since the miner built its header.
+      const added = addBlock(node.blockchain, block, nowSeconds, ctx.options.parameters)
+      if (typeof added === 'string') return ctx.refuse(requestId, added)
+      foundBlock(node, block, ctx)
+      ctx.respond(requestId, undefined)
+    },
   },
 }
 

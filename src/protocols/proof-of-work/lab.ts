@@ -79,6 +79,7 @@ export default defineLab({
     confirmed: 'payment is safe enough',
     isSelfish: 'keeps blocks secret',
     mine: 'find a block now',
+    submitNonce: 'submit a nonce',
     foundBlock: 'found a block',
     reorganised: 'moved to another branch',
     rejectedBlock: 'rejected a block',

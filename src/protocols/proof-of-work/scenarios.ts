@@ -221,7 +221,8 @@ const fees: Scenario<ProofOfWork, ProofOfWorkOptions> = {
   durationMs: 9_000,
   options: { hashesPerSecond: 0, waitingPaymentsMax: 2 },
   script: [
-    mineAt(500, n1),
+    // An external miner found the first block. This is the lowest valid nonce for its header.
+    { atMs: 500, node: n1, request: { type: 'submitNonce', time: 30, nonce: 1258 } },
     mineAt(1_000, n2),
     mineAt(1_500, n3),
     payWithFee(3_000, n1, 'Ben', 2),

@@ -6,6 +6,7 @@ import {
   empty,
   enumOf,
   type Infer,
+  intBetween,
   list,
   mapOf,
   type ProtocolSchema,
@@ -30,6 +31,7 @@ const unspentOutputsMax = 50_000
 /** A locator has ten recent blocks, then one at twice the distance of the last, and so on. */
 const locatorLengthMax = 64
 
+const uint32 = intBetween(0, 0xffff_ffff)
 const block = record({ header: blockHeader, coinbase, payments: list(payment, paymentsPerBlockMax) })
 /** Without the payments: most nodes have heard of them already (BIP 152). */
 const compactBlock = record({ header: blockHeader, coinbase, paymentIds: list(blockHash, paymentsPerBlockMax) })
@@ -118,6 +120,8 @@ export const schema = {
     mineSelfishly: { request: { isSelfish: bool }, response: empty },
     /** Finds the next block at once, as `generate` does in Bitcoin's test network. */
     mine: { request: {}, response: empty },
+    /** Completes the node's next block with a solution from an external miner, like `mining.submit` in Stratum. */
+    submitNonce: { request: { time: uint32, nonce: uint32 }, response: empty },
   },
   events: {
     paid: { payer: owner, payee: owner, amount },

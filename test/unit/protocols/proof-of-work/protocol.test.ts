@@ -10,6 +10,18 @@ import type { Block, ProofOfWork } from '../../../../src/protocols/proof-of-work
 
 import { mine, type Node, n1, n2, nodeOf, pay, send, tipOf } from './test-node.ts'
 
+test('a node accepts a submitted nonce only for the block that it would mine next', () => {
+  const [node, twin] = [nodeOf(n1, { initialWork: 2 ** 10 }), nodeOf(n1, { initialWork: 2 ** 10 })]
+  const { header } = mine(twin)
+  node.request({ type: 'submitNonce', time: header.time, nonce: header.nonce + 1 })
+  expect(node.refusal).toBe('too-little-work')
+  node.request({ type: 'submitNonce', time: header.time, nonce: header.nonce })
+  expect(tipOf(node).block.header).toEqual(header)
+  node.request({ type: 'submitNonce', time: header.time, nonce: header.nonce })
+  expect(node.refusal).toBe('too-little-work')
+  expect(tipOf(node).height).toBe(1)
+})
+
 describe('a block without its parent', () => {
   const miner = nodeOf(n2)
   const blocks = Array.from({ length: 30 }, () => mine(miner))
