@@ -17,8 +17,8 @@ const widgets: Readonly<Record<string, Widget>> = {
   gossip: { title: msg('Gossip'), lab: 'gossip' },
   dht: { title: msg('DHT lookup'), lab: 'kademlia' },
   document: { title: msg('Shared document'), lab: 'crdt' },
-  // 'proof-of-work': { title: msg('Proof of work'), lab: 'proof-of-work' },
-  // 'proof-of-stake': { title: msg('Proof of stake'), lab: 'proof-of-stake' },
+  'proof-of-work': { title: msg('Proof of work'), lab: 'proof-of-work' },
+  'proof-of-stake': { title: msg('Proof of stake'), lab: 'proof-of-stake' },
   // vote: { title: msg('Byzantine vote'), lab: 'pbft' },
 }
 

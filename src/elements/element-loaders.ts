@@ -20,6 +20,8 @@ const elementLoaders: Readonly<Record<string, () => Promise<CustomElementConstru
   'swarm-shard-keys': () => import('./shard-keys/swarm-shard-keys.ts').then(module => module.SwarmShardKeys),
   'swarm-event-log': () => import('./event-log/swarm-event-log.ts').then(module => module.SwarmEventLog),
   'swarm-live-cluster': () => import('./live-cluster/swarm-live-cluster.ts').then(module => module.SwarmLiveCluster),
+  'swarm-proof-of-work': () => import('./chains/swarm-proof-of-work.ts').then(module => module.SwarmProofOfWork),
+  'swarm-proof-of-stake': () => import('./chains/swarm-proof-of-stake.ts').then(module => module.SwarmProofOfStake),
   'swarm-wallet': () => import('./wallet/swarm-wallet.ts').then(module => module.SwarmWallet),
   'swarm-gossip': () => import('./gossip/swarm-gossip.ts').then(module => module.SwarmGossip),
   'swarm-dht': () => import('./dht/swarm-dht.ts').then(module => module.SwarmDht),

@@ -13,8 +13,11 @@ export interface Account {
 export interface Wallet<Node = any, Request = any> {
   /** As this node sees them. */
   accountsIn(node: Node): readonly Account[]
-  /** Answered with the id of the payment. */
+  /** Answered with the payment's ID, or, on a chain with finality, once the payment is final. */
   requestFor(order: PaymentOrder): Request
-  /** How many blocks confirm the payment. 0 while it waits for the first one; null if it will never get there. */
-  confirmationsOf(node: Node, payment: BlockHash): number | null
+  /**
+   * How many blocks confirm the payment: 0 while it is in the mempool, and null if it can no longer be included. A chain
+   * with finality leaves this out.
+   */
+  confirmationsOf?(node: Node, payment: BlockHash): number | null
 }

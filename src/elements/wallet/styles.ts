@@ -18,5 +18,12 @@ export const walletStyles = css`
   label { display: grid; gap: var(--space-1); font-size: var(--small); }
   input, select { min-block-size: 2.25rem; min-inline-size: 0; max-inline-size: 16rem; padding: 0 var(--space-2); border: 1px solid var(--field); border-radius: var(--radius-cell); background: var(--ground); }
   input { inline-size: 6rem; }
+  .compact { font-size: calc(0.9375 * var(--text)); }
+  .compact .balance { font-weight: 600; }
+  .compact .row { align-items: center; gap: var(--space-2); }
+  .compact label { position: relative; display: flex; gap: var(--space-2); align-items: center; font-size: inherit; }
+  .compact select { max-inline-size: 8rem; }
+  .compact input { inline-size: 4.5rem; }
+  .compact .payments { font-size: var(--small); }
   .payments li { overflow-wrap: anywhere; }
 `

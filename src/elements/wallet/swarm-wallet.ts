@@ -5,6 +5,7 @@ import { repeat } from 'lit/directives/repeat.js'
 import type { BlockHash } from '../../algorithms/blockchain/block-hash.ts'
 import type { Account, Wallet } from '../../algorithms/blockchain/wallet.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
+import type { Outcome } from '../../engine/core/request-outcome.ts'
 import type { RoomCluster } from '../../services/cluster/cluster.ts'
 import { pageMiner } from '../../services/mining/page-miner.ts'
 import { baseStyles } from '../base-styles.ts'
@@ -20,15 +21,16 @@ interface Payer {
 interface SentPayment {
   readonly payee: PeerId
   readonly amount: number
-  /** Null if the payment was refused. */
-  readonly id: BlockHash | null
+  /** Null until the node has answered. */
+  outcome: Outcome | null
 }
 
 const redrawIntervalMs = 1_000
 const paymentsShownMax = 5
 
 /**
- * Lets the user mine and pay in a live cluster, and shows each participant's share of the work.
+ * Lets the user mine and pay in a live cluster, and shows each participant's share of the work. The blockchain widgets
+ * put a compact one on each peer's card.
  *
  * @tag swarm-wallet
  * @csspart wallet
@@ -40,6 +42,7 @@ export class SwarmWallet extends LitElement {
     wallet: { attribute: false },
     names: { attribute: false },
     mayMine: { attribute: false },
+    compact: { type: Boolean },
     payments: { state: true },
   }
 
@@ -50,6 +53,8 @@ export class SwarmWallet extends LitElement {
   declare names: ReadonlyMap<PeerId, string>
   /** False for a participant who only pays. */
   declare mayMine: boolean
+  /** Shows only the balance, the payment form and the last payment. The parent element decides when to redraw. */
+  declare compact: boolean
   declare private payments: readonly SentPayment[]
   readonly #language = new LocalizeController(this)
   /** The value of the list of payees; null until it is shown. */
@@ -62,12 +67,13 @@ export class SwarmWallet extends LitElement {
     this.cluster = this.wallet = null
     this.names = new Map()
     this.mayMine = true
+    this.compact = false
     this.payments = []
   }
 
   override connectedCallback(): void {
     super.connectedCallback()
-    this.#redrawTimer = setInterval(() => this.#measureAndRedraw(), redrawIntervalMs)
+    if (!this.compact) this.#redrawTimer = setInterval(() => this.#measureAndRedraw(), redrawIntervalMs)
   }
 
   override disconnectedCallback(): void {
@@ -103,6 +109,7 @@ export class SwarmWallet extends LitElement {
     // The first node that is up on this page: its own, or else one of its bots.
     const self = cluster.members.find(member => cluster.node(member) !== undefined)
     const node = self && cluster.node(self)
+    if (this.compact) return self && node ? this.#renderCompact({ cluster, wallet, self }, node) : nothing
     // Whatever others make of the run, the user sees a miner that runs, and can stop it.
     const showsMiner = this.mayMine && (self !== undefined || pageMiner.hasSearches)
     return html`<section part="wallet" aria-labelledby="title">
@@ -110,6 +117,14 @@ export class SwarmWallet extends LitElement {
       ${showsMiner ? this.#renderMiner() : nothing}
       ${self && node ? [this.#renderAccounts(cluster.members, self, wallet.accountsIn(node)), this.#renderPaymentForm(cluster, wallet, self), this.#renderPayments(wallet, node)] : html`<p role="status">${t('Your miner starts in a moment.')}</p>`}
     </section>`
+  }
+
+  #renderCompact({ cluster, wallet, self }: Payer, node: unknown): TemplateResult {
+    const coins = wallet.accountsIn(node).find(({ owner }) => owner === self)?.amount ?? 0
+    return html`<div class="compact" part="wallet">
+      <p class="balance number">${this.#language.t('{coins, plural, one {Balance: # coin} other {Balance: # coins}}', { coins })}</p>
+      ${this.#renderPaymentForm(cluster, wallet, self)}${this.#renderPayments(wallet, node)}
+    </div>`
   }
 
   #renderMiner(): TemplateResult {
@@ -149,39 +164,38 @@ export class SwarmWallet extends LitElement {
 
   #renderPaymentForm(cluster: RoomCluster, wallet: Wallet, self: PeerId): TemplateResult | typeof nothing {
     const { t } = this.#language
-    const payees = cluster.members.filter(node => node !== self)
+    const payees = (this.compact ? [...this.names.keys()] : cluster.members).filter(node => node !== self)
     if (payees.length === 0) return nothing
     const choose = (event: Event) => {
       this.#payee = (event.target as HTMLSelectElement).value
     }
     return html`<form class="row" @submit=${(event: SubmitEvent) => this.#pay(event, { cluster, wallet, self })}>
-      <label>${t('Pay to')}
+      <label><span>${t('Pay to')}</span>
         <select name="payee" required @change=${choose}>${repeat(
           payees,
           node => node,
           node => html`<option value=${node}>${this.#nameOf(node)}</option>`,
         )}</select></label>
-      <label>${t('Coins')}
+      <label><span class=${this.compact ? 'unseen' : ''}>${t('Coins')}</span>
         <input name="amount" type="number" min="1" step="1" value="10" required /></label>
-      <button type="submit" class="primary">${t('Pay')}</button>
+      <button type="submit" class=${this.compact ? '' : 'primary'}>${t('Pay')}</button>
     </form>`
   }
 
   #renderPayments(wallet: Wallet, node: unknown): TemplateResult {
     const { t } = this.#language
-    const stateOf = (id: BlockHash | null) => {
-      if (id === null) return t('Not paid: you have too few coins.')
-      const confirmations = wallet.confirmationsOf(node, id)
-      if (confirmations === null) return t('never happened: the coins are spent otherwise')
-      return confirmations === 0
-        ? t('waits for a block')
-        : t('{blocks, plural, one {in the newest block} other {confirmed by {blocks} blocks}}', {
-            blocks: confirmations,
-          })
+    const stateOf = (outcome: Outcome | null) => {
+      if (outcome === null) return t('pending')
+      if (outcome.type === 'refused') return t('rejected (not enough coins, or too many pending payments)')
+      if (outcome.type === 'unknown') return t('timed out, but it may still go through')
+      if (wallet.confirmationsOf === undefined) return t('finalized')
+      const count = wallet.confirmationsOf(node, outcome.response as BlockHash)
+      if (count === null) return t('dropped, because its coins are not available on this branch')
+      return count === 0 ? t('pending') : t('{count, plural, one {# confirmation} other {# confirmations}}', { count })
     }
     return html`<div role="status"><ul class="payments">${this.payments.map(
-      ({ payee, amount, id }) =>
-        html`<li>${t('{amount} to {payee}', { amount: this.#number(amount), payee: this.#nameOf(payee) })}: ${stateOf(id)}</li>`,
+      ({ payee, amount, outcome }) =>
+        html`<li>${t('{amount} to {payee}', { amount: this.#number(amount), payee: this.#nameOf(payee) })}: ${stateOf(outcome)}</li>`,
     )}</ul></div>`
   }
 
@@ -190,15 +204,18 @@ export class SwarmWallet extends LitElement {
     const fields = new FormData(event.target as HTMLFormElement)
     const [payee, amount] = [fields.get('payee') as PeerId, Number(fields.get('amount'))]
     const request = wallet.requestFor({ payer: self, payee, amount, fee: 0 })
+    const payment: SentPayment = { payee, amount, outcome: null }
+    this.payments = [payment, ...this.payments].slice(0, this.compact ? 1 : paymentsShownMax)
     void cluster.request(self, request).then(outcome => {
-      if (cluster !== this.cluster || outcome.type === 'unknown') return
-      const id = outcome.type === 'answered' ? (outcome.response as BlockHash) : null
-      this.payments = [{ payee, amount, id }, ...this.payments].slice(0, paymentsShownMax)
+      payment.outcome = outcome
+      this.requestUpdate()
     })
   }
 
+  /** Labs name nodes in their diagrams, so the full wallet shows both names. */
   #nameOf(node: PeerId): string {
-    return `${this.names.get(node) ?? this.#language.t('away')} · ${node}`
+    const name = this.names.get(node) ?? this.#language.t('away')
+    return this.compact ? name : `${name} · ${node}`
   }
 
   #number(value: number): string {

@@ -10,7 +10,7 @@ import type { ProofOfWork } from './schemas.ts'
 /** Enough to see who has how much power, and few enough to see soon that somebody has left. */
 const latestBlocks = 50
 
-export const wallet: Wallet<FullNode | LightClient, Request<ProofOfWork>> = {
+export const wallet: Required<Wallet<FullNode | LightClient, Request<ProofOfWork>>> = {
   accountsIn(node) {
     if (node.role === 'lightClient') return []
     const accounts = new Map<string, Account>()

@@ -114,9 +114,9 @@ test('three miners agree, write two histories while they are partitioned, and ag
   const payer = right[coins.findIndex(text => text !== '0')]!.locator('swarm-wallet')
   await payer.getByLabel('Pay to').selectOption({ index: 0 })
   await payer.getByRole('button', { name: 'Pay' }).click()
-  await expect(payer.locator('.payments')).toContainText('10 to Ann · n1: waits for a block')
+  await expect(payer.locator('.payments')).toContainText('10 to Ann · n1: pending')
   await mineTogether(pages, 1)
-  await expect(payer.locator('.payments')).toContainText(/10 to Ann · n1: confirmed by \d+ blocks/)
+  await expect(payer.locator('.payments')).toContainText(/10 to Ann · n1: \d+ confirmations/)
 
   const before = await Promise.all(pages.map(minerOf))
   await Promise.all(pages.map(page => page.close()))

@@ -1,0 +1,156 @@
+// One peer of a proof-of-stake chain runs a validator, which can be told to equivocate.
+
+import type { PeerId } from '../../engine/core/ids.ts'
+import { branchTo } from '../../protocols/proof-of-stake/block-tree.ts'
+import {
+  activeStakes,
+  type ConsensusParameters,
+  enterSlot,
+  proposerOf,
+  sumOfStakes,
+} from '../../protocols/proof-of-stake/chain-state.ts'
+import { newestVote } from '../../protocols/proof-of-stake/fork-choice.ts'
+import { stateOf } from '../../protocols/proof-of-stake/local-chain.ts'
+import type { ProofOfStakeNode } from '../../protocols/proof-of-stake/node-state.ts'
+import { proofOfStake } from '../../protocols/proof-of-stake/protocol.ts'
+import type { ProofOfStake } from '../../protocols/proof-of-stake/schemas.ts'
+import { wallet } from '../../protocols/proof-of-stake/wallet.ts'
+import type { RoomCluster } from '../cluster/cluster.ts'
+import { type BlockSummary, ChainSession, type ChainSessionOptions, openChainCluster } from './chain-session.ts'
+
+/** With one slot per epoch, every validator attests to every block, and a block is final two slots later. */
+const protocol = proofOfStake({ slotMs: 2000, slotsPerEpoch: 1, lockedEpochs: 15, leakAfterEpochs: 15 })
+const { parameters } = protocol.options as { readonly parameters: ConsensusParameters }
+
+/** The block that an equivocating validator's second vote is for. It does not have to exist. */
+const conflictingHead = 'f'.repeat(64)
+const recentBlocksMax = 6
+
+export interface ValidatorSummary {
+  readonly node: PeerId
+  /** Zero once a slashed validator's remaining stake has been returned to its balance. */
+  readonly stake: number
+  /** `caught` means that the evidence is known, but not yet in a block. */
+  readonly status: 'active' | 'caught' | 'slashed'
+  /** Null unless the validator is slashed and its stake is still locked. */
+  readonly penalty: number | null
+  readonly attestedSlot: number | null
+}
+
+export interface StakeBlock extends BlockSummary {
+  readonly finality: 'proposed' | 'justified' | 'finalized'
+  /** The validators whose vote names this block as the head. */
+  readonly attestationCount: number
+}
+
+/** The chain as one node sees it. */
+export interface StakeSummary {
+  readonly slot: number
+  readonly proposer: string | null
+  readonly finalizedSlot: number
+  readonly validators: readonly ValidatorSummary[]
+  readonly blocks: readonly StakeBlock[]
+  /** Whether the reachable validators hold enough stake to finalize blocks. */
+  readonly hasQuorum: boolean
+}
+
+export class ValidatorSession extends ChainSession<ProofOfStake, ProofOfStakeNode> {
+  readonly wallet = wallet
+  /** The validator will sign two votes in the next slot. */
+  isEquivocating = false
+
+  /** A run does not accept joins, because the genesis block assigns all the coins. A newcomer restarts it instead. */
+  static async open(options: ChainSessionOptions): Promise<ValidatorSession> {
+    return new ValidatorSession(await openChainCluster(protocol, options, false), options)
+  }
+
+  private constructor(cluster: RoomCluster<ProofOfStake, ProofOfStakeNode>, options: ChainSessionOptions) {
+    super(cluster, options, 'block')
+    cluster.on('run', () => (this.isEquivocating = false))
+    cluster.watch(event => {
+      if (event.type !== 'step' || this.node === undefined) return
+      if (this.isEquivocating && this.node.votes.evidence.has(event.node)) this.#setEquivocating(false)
+      if (event.input.type === 'timer') this.#trustCheckpointIfBehind(event.node, this.node)
+    })
+  }
+
+  get ownValidator(): ValidatorSummary | null {
+    return this.node === undefined ? null : summarizeValidator(this.node, this.cluster.ownNode!)
+  }
+
+  get summary(): StakeSummary | null {
+    const { node, cluster } = this
+    if (node === undefined) return null
+    const head = stateOf(node)
+    const branch = branchTo(node.tree, node.head)
+    const state = enterSlot(head, Math.max(node.slot, head.slot), parameters)
+    const stakes = activeStakes(state, parameters)
+    const reachable = new Set<string>(cluster.nodes.filter(({ isReachable }) => isReachable).map(({ id }) => id))
+    const reachableStake = sumOfStakes(stakes.filter(([name]) => reachable.has(name)))
+    return {
+      slot: state.slot,
+      proposer: head.slot === state.slot ? (branch.at(-1)!.block?.proposer ?? null) : proposerOf(state, parameters),
+      finalizedSlot: node.finalized.epoch,
+      validators: cluster.members.map(member => summarizeValidator(node, member)),
+      blocks: branch.slice(-recentBlocksMax).map(({ hash }) => summarizeBlock(node, hash)),
+      hasQuorum: reachableStake > 0 && parameters.decisions.isEnough(reachableStake, sumOfStakes(stakes)),
+    }
+  }
+
+  /** Makes the node Byzantine: it sends its next vote twice, for different blocks, and signs both copies. */
+  equivocate(): void {
+    this.#setEquivocating(true)
+  }
+
+  protected override isVisibleStep(): boolean {
+    return true // Slots and votes change what is shown, even when the node saves and emits nothing.
+  }
+
+  #setEquivocating(isEquivocating: boolean): void {
+    const { ownNode } = this.cluster
+    if (ownNode === null) return
+    const votes = { message: 'votes', to: null } as const
+    const actions = [
+      { type: 'claim', ...votes, field: 'votes.0.head', value: conflictingHead },
+      { type: 'addOriginal', ...votes },
+    ] as const
+    this.isEquivocating = isEquivocating
+    this.cluster.injectFault({ type: 'byzantine', node: ownNode, actions: isEquivocating ? actions : [] })
+    this.options.onChange()
+  }
+
+  /**
+   * After a long absence, the other nodes have pruned every block that this node knows, and can only offer it a
+   * checkpoint. Which one to trust is the user's decision (weak subjectivity). A demo trusts any peer that is ahead.
+   */
+  #trustCheckpointIfBehind(self: PeerId, { checkpoints, votes, justified }: ProofOfStakeNode): void {
+    const isAhead = (peer: PeerId) => (newestVote(votes.votes.get(peer) ?? [])?.source.epoch ?? 0) > justified.epoch + 1
+    const peer = this.cluster.nodes.find(({ id, isReachable }) => isReachable && checkpoints.has(id) && isAhead(id))?.id
+    if (peer !== undefined) void this.cluster.request(self, { type: 'trust', peer })
+  }
+}
+
+function summarizeValidator(node: ProofOfStakeNode, id: PeerId): ValidatorSummary {
+  // Nobody exits voluntarily here, so a validator that is missing from the state was slashed earlier.
+  const { stake = 0, slashedStake } = stateOf(node).validators.get(id) ?? {}
+  return {
+    node: id,
+    stake,
+    status: slashedStake !== null ? 'slashed' : node.votes.evidence.has(id) ? 'caught' : 'active',
+    penalty: typeof slashedStake === 'number' ? slashedStake - stake : null,
+    attestedSlot: newestVote(node.votes.votes.get(id) ?? [])?.slot ?? null,
+  }
+}
+
+function summarizeBlock({ tree, votes, justified, finalized }: ProofOfStakeNode, hash: string): StakeBlock {
+  const { block, state } = tree.get(hash)!
+  return {
+    hash,
+    parent: block?.parent ?? '',
+    number: state.slot,
+    producer: block?.proposer ?? '',
+    paymentCount: block?.transactions.length ?? 0,
+    finality: state.slot <= finalized.epoch ? 'finalized' : state.slot <= justified.epoch ? 'justified' : 'proposed',
+    attestationCount: [...votes.votes.values()].filter(signed => signed.some(({ head }) => head === hash)).length,
+  }
+}
