@@ -7,7 +7,7 @@ import type { Lesson } from '../../../../src/services/classroom/lesson.ts'
 import { clusterRequest, clusterResponse } from '../../../../src/services/cluster/messages.ts'
 import { pageMiner } from '../../../../src/services/mining/page-miner.ts'
 import { advanceTimeUntilSettled } from '../../network/simulated-time.ts'
-import { ann, bob, InMemoryClass } from './in-memory-class.ts'
+import { ann, bob, InMemoryClass, runId } from './in-memory-class.ts'
 
 let theClass: InMemoryClass
 afterEach(async () => {
@@ -49,9 +49,10 @@ it('does not report a host ready before it has met the other hosts, whose messag
   vi.useFakeTimers()
   const instructor = theClass.pages.join('lecturer')
   const channel = instructor.channel('cluster class', { request: clusterRequest, response: clusterResponse })
+  const probe = { type: 'nodeMessage', runId, from: ann, to: ann, cause: 0, bytes: new Uint8Array() } as const
   const isAnnAnswering = async () => {
     await vi.advanceTimersByTimeAsync(1000)
-    return advanceTimeUntilSettled(channel.request(ann, { type: 'time' }).then(Boolean, () => false))
+    return advanceTimeUntilSettled(channel.request(ann, probe).then(Boolean, () => false))
   }
   theClass.open(theClass.pages.join(ann)).catch(() => {}) // The run never starts.
   expect(await isAnnAnswering()).toBe(false)
