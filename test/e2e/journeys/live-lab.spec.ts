@@ -43,7 +43,7 @@ test('run Raft in three tabs, close the leader’s tab and see a new leader', as
   }
   const last = tabs.get('Cleo')!
   await expect(participantsOn(last).filter({ hasText: /^(Ann|Bob|Cleo).*n\d/s })).toHaveCount(3)
-  await expect(last.locator('swarm-diagram').getByText('You', { exact: true })).toBeVisible()
+  await expect(last.locator('swarm-diagram').getByText('You', { exact: true }).first()).toBeVisible()
 
   let leader: string | null = null
   await expect.poll(async () => (leader = await leaderOn(last))).not.toBeNull()
