@@ -34,14 +34,17 @@ const verdictSigns = { holds: '✓', broken: '✗', unknown: '?' }
 const verdictMessages = { holds: msg('holds so far'), broken: msg('violated'), unknown: msg('not decided yet') }
 
 export function renderRunSummary(options: RunSummaryViewOptions): TemplateResult {
-  const { summary, ownNode, lab, labTexts, t } = options
+  const { summary, ownNode, self, lab, labTexts, t } = options
   void loadElement('swarm-diagram')
   const formatter = new LocalizedFormatter(displayNamesOf(lab), labTexts.t)
+  const ownerOf = ({ peer, name, isBot }: SummaryNode) =>
+    isBot ? t('Bot') : peer === self ? t('You') : name || t('Instructor')
+  const owners = new Map(summary.nodes.map(node => [node.id, ownerOf(node)]))
   const groups = summary.partitions.map(group => group.join(', ')).join(' | ')
   return html`<section class="run-summary" aria-labelledby="run-title">
     <h2 id="run-title">${labTexts.title}</h2>
     ${ownNode === null ? nothing : renderOwnNode(ownNode, formatter, t)}
-    <swarm-diagram lang=${summary.language} .t=${t} .selected=${ownNode?.id ?? null}
+    <swarm-diagram lang=${summary.language} .t=${t} .labels=${{ owners }} .selected=${ownNode?.id ?? null}
       .diagram=${guard([summary.diagram], () => parseDiagram(summary.diagram))}></swarm-diagram>
     ${groups === '' ? nothing : html`<p>${t('The network is partitioned: {groups}', { groups })}</p>`}
     ${renderNodes(options, formatter)}
