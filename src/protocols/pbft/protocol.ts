@@ -41,7 +41,7 @@ export const pbft = defineProtocol({
   signAgain: (message, sender, { signer }) => signAgain(signer, message, sender),
 
   start(ctx, durable): PbftNode {
-    const replicas = [...(ctx.options.replicas ?? ctx.initialMembers)].sort(compareMembers)
+    const replicas = ctx.options.replicas ?? [...ctx.initialMembers].sort(compareMembers)
     const node = createNode(replicas, durable, ctx.options.machine)
     if (durable === undefined) ctx.save(node.durable)
     repeatVotes(node, ctx)

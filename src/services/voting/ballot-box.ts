@@ -20,11 +20,11 @@ import {
 import { deepEqual } from '../../engine/core/state-value.ts'
 import { replicaDecisions } from '../../protocols/shared/byzantine-replicas/decision-functions.ts'
 import {
-  cachedSignatureCheck,
   committeeOf,
   type Election,
   electionIdOf,
   hash,
+  isSignedByCached,
   isVoterOf,
   type SignedElection,
   signStatement,
@@ -82,8 +82,6 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
   readonly election: Election
   readonly electionId: string
   readonly committee: readonly PeerId[]
-  /** Each state contains all earlier ballots. */
-  readonly #isSignedBy = cachedSignatureCheck()
 
   constructor(signed: SignedElection) {
     this.election = signed.election
@@ -190,7 +188,7 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
   #isGenuineBallot(state: BallotBoxState, ballot: Ballot): boolean {
     const { commitment, signature, opening } = ballot
     const statement = { electionId: this.electionId, purpose: 'ballot', content: utf8Encode(commitment) } as const
-    const isSigned = this.#isSignedBy(this.#publicKeyOf(state, ballot.voter), statement, signature)
+    const isSigned = isSignedByCached(this.#publicKeyOf(state, ballot.voter), statement, signature)
     return isSigned && (opening === null || this.#isOpeningOf(ballot, opening))
   }
 
@@ -201,12 +199,12 @@ export class BallotBox implements ReplicatedStateMachine<BallotBoxState, VoteCom
   #isAdmission(latecomer: Voter, signature: Uint8Array): boolean {
     const statement = { electionId: this.electionId, purpose: 'admission', content: encode(voter, latecomer) } as const
     const chairsKey = this.#publicKeyOf(emptyBallotBox, this.election.chair)
-    return isVoterOf(latecomer, latecomer.id) && this.#isSignedBy(chairsKey, statement, signature)
+    return isVoterOf(latecomer, latecomer.id) && isSignedByCached(chairsKey, statement, signature)
   }
 
   #isGenuineEnding(state: BallotBoxState, { by, phase, signature }: BallotBoxState['endings'][number]): boolean {
     const statement = { electionId: this.electionId, purpose: 'ending', content: utf8Encode(phase) } as const
-    return this.#isSignedBy(this.#publicKeyOf(state, by), statement, signature)
+    return isSignedByCached(this.#publicKeyOf(state, by), statement, signature)
   }
 
   /** A non-voter gets an empty key, for which no signature is valid. */

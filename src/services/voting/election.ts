@@ -91,6 +91,9 @@ export function cachedSignatureCheck(): typeof isSignedBy {
   }
 }
 
+/** All voters and replicas on a page share one cache, since they verify the same signatures. */
+export const isSignedByCached = cachedSignatureCheck()
+
 /** A voter with its secrets. */
 export const ownVoter = record({ voter, secretKey: bytesOf(secretKeyBytes), draw: bytesOf(drawBytes) })
 export type OwnVoter = Infer<typeof ownVoter>
@@ -164,7 +167,7 @@ export const isAcceptedBy = (
   value: Election,
   { publicKey, drawHash }: Voter,
   { draw, signature }: Acceptance,
-): boolean => sha256Hex(draw) === drawHash && isSignedBy(publicKey, rollStatement(value), signature)
+): boolean => sha256Hex(draw) === drawHash && isSignedByCached(publicKey, rollStatement(value), signature)
 
 export const isSignedElection = ({ election, acceptances }: SignedElection): boolean =>
   isPossibleElection(election) &&

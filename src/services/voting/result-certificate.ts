@@ -6,16 +6,17 @@ import { accepts, encode } from '../../engine/core/codec.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import { type Infer, list, peer, record } from '../../engine/core/schema.ts'
 import { encodeWithSchema } from '../../network/encoding/schema-codec.ts'
+import { setAsLatest } from '../../network/limits/least-recently-used.ts'
 import { stableCheckpoint } from '../../protocols/pbft/schemas.ts'
 import { pbftDecisions } from '../../protocols/pbft/server/decision-functions.ts'
 import { createSigner } from '../../protocols/pbft/server/signatures.ts'
 import { isEndorsed, replicatedState } from '../../protocols/shared/byzantine-replicas/signed-requests.ts'
 import { BallotBox, type BallotBoxState, emptyBallotBox } from './ballot-box.ts'
 import {
-  cachedSignatureCheck,
   committeeMax,
   type Election,
   electionIdOf,
+  isSignedByCached,
   isSignedElection,
   type SignedElection,
   signedElection,
@@ -73,15 +74,23 @@ export class StateVerifier {
   }
 }
 
+const ownSignaturesMax = 64
+
 /** Signs PBFT messages with the voting keys. Pass null as `secretKey` to verify only. */
 export function agreementSignatures(election: Election, secretKey: Uint8Array | null): SignatureScheme {
   const keys = new Map(election.voters.map(({ id, publicKey }) => [id as string, publicKey]))
   const electionId = electionIdOf(election)
   const statement = (content: Uint8Array) => ({ electionId, purpose: 'agreement', content }) as const
-  const isSignedBy = cachedSignatureCheck() // PBFT repeats messages that may be lost
+  const signatures = new Map<string, Uint8Array>() // PBFT signs a message again whenever it retransmits it
   return {
-    sign: (_self, message) => signStatement(secretKey!, statement(message)),
-    verify: (by, message, signature) => isSignedBy(keys.get(by) ?? Uint8Array.of(), statement(message), signature),
+    sign(_self, message) {
+      const key = sha256Hex(message)
+      const signature = signatures.get(key) ?? signStatement(secretKey!, statement(message))
+      setAsLatest(signatures, key, signature, ownSignaturesMax)
+      return signature
+    },
+    verify: (by, message, signature) =>
+      isSignedByCached(keys.get(by) ?? Uint8Array.of(), statement(message), signature),
   }
 }
 

@@ -4,12 +4,26 @@
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Message } from '../../engine/core/protocol.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
+import { faultyMax, replicaDecisions } from '../../protocols/shared/byzantine-replicas/decision-functions.ts'
 import { BallotBox, type VoteCommand, VoterCommands } from './ballot-box.ts'
 import { type Replica, VoteReplica, type VoteReplicaOptions } from './vote-replica.ts'
 
 export interface TwoFacedReplicaOptions extends VoteReplicaOptions {
   /** Sends a message to the same face of another traitor. */
   readonly conspire: (to: PeerId, face: number, message: Message<Pbft>) => void
+}
+
+/** Two quorums overlap in this many replicas. It takes as many traitors to get two conflicting results signed. */
+export const quorumOverlapOf = (replicas: number): number => 2 * replicaDecisions.quorum(replicas) - replicas
+
+/**
+ * Whether the traitors stay silent. More than f of them can always block a quorum, and they do so if they are still too
+ * few to split the honest replicas, as two of five are. A committee that tolerates no fault has no threshold to show.
+ */
+export function areTraitorsSilent(committee: readonly PeerId[], traitors: readonly PeerId[]): boolean {
+  const count = committee.filter(id => traitors.includes(id)).length
+  const tolerated = faultyMax(committee.length)
+  return tolerated > 0 && count > tolerated && count < quorumOverlapOf(committee.length)
 }
 
 export class TwoFacedReplica implements Replica {
@@ -25,12 +39,15 @@ export class TwoFacedReplica implements Replica {
     this.#self = self
     this.#honest = voters.map(({ id }) => id).filter(id => !traitors.includes(id))
     this.#optionCount = signed.election.options.length
-    this.#commands = new VoterCommands(new BallotBox(signed), self, secretKey)
+    const box = new BallotBox(signed)
+    const isSilent = areTraitorsSilent(box.committee, traitors)
+    this.#commands = new VoterCommands(box, self, secretKey)
     this.#faces = [0, 1].map(
       face =>
         new VoteReplica({
           ...options,
           send: (to, message) => {
+            if (isSilent) return
             if (traitors.includes(to)) conspire(to, face, message)
             else if (this.#faceFor(to) === face) send(to, message)
           },

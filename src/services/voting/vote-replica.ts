@@ -1,5 +1,6 @@
 // A voter's PBFT node. It is a replica if the voter is on the committee, and otherwise only a client.
 
+import { compareMembers } from '../../algorithms/member-order.ts'
 import { MemberList } from '../../engine/core/cluster-members.ts'
 import type { PeerId } from '../../engine/core/ids.ts'
 import type { Durable, Message } from '../../engine/core/protocol.ts'
@@ -56,7 +57,7 @@ export class VoteReplica implements Replica {
     const protocol = pbft({
       machine,
       signer: createSigner(agreementSignatures(signed.election, secretKey)),
-      replicas: machine.committee,
+      replicas: primaryOrderOf(machine.committee, signed.election.traitors),
       checkpointInterval: 1, // so that a quorum signs each state
       ...timeouts,
     })
@@ -109,6 +110,13 @@ export class VoteReplica implements Replica {
   #reportCertifiedState({ stable, state }: Durable<Pbft>): void {
     if (stable.checkpoint.sequenceNumber > 0) this.#options.certified({ stable, state })
   }
+}
+
+/** The order in which replicas become primary. A practice vote starts with the worst case, a traitor as primary. */
+export function primaryOrderOf(committee: readonly PeerId[], traitors: readonly PeerId[]): readonly PeerId[] {
+  const [first] = committee.filter(id => traitors.includes(id))
+  const others = committee.filter(id => id !== first).sort(compareMembers)
+  return first === undefined ? others : [first, ...others]
 }
 
 /** The ballot box accepts only one of the commands that have the same key. */

@@ -8,12 +8,10 @@ import { startInterval } from '../../network/async/unthrottled-timers.ts'
 import { RequestError } from '../../network/messaging/request-response.ts'
 import type { Room } from '../../network/room/room.ts'
 import type { Pbft } from '../../protocols/pbft/schemas.ts'
-import { faultyMax } from '../../protocols/shared/byzantine-replicas/decision-functions.ts'
 import { browserClusterStore, type ClusterStore, memoryClusterStore } from '../cluster/hosting/durable-store.ts'
 import { CurrentVote } from './current-vote.ts'
 import {
   cleanText,
-  committeeMax,
   createVoter,
   type Election,
   electionIdOf,
@@ -45,10 +43,19 @@ const tickIntervalMs = 1_000
 /** Spectators ignore a vote dated further ahead than this, because it would hide every vote until that time. */
 const clockErrorMsMax = 600_000
 
+export interface ObservedMessage {
+  readonly vote: CurrentVote
+  readonly from: PeerId
+  readonly to: PeerId
+  readonly message: Message<Pbft>
+}
+
 export interface VoteSessionOptions {
   /** Only pages with the same question vote together. Empty if the members ask their own questions. */
   readonly question: string
   readonly changed: () => void
+  /** Called with every PBFT message that this page sends or receives. A received one has not been verified yet. */
+  readonly observe?: (observed: ObservedMessage) => void
   readonly store?: ClusterStore
 }
 
@@ -108,11 +115,6 @@ export class VoteSession {
     return this.#vote
   }
 
-  /** How many faulty replicas a vote among all present members would tolerate. */
-  get traitorsMax(): number {
-    return faultyMax(Math.min(this.#room.peers.size + 1, committeeMax))
-  }
-
   /** The members waiting for this page, as the chair, to admit them. */
   get latecomers(): readonly Voter[] {
     return this.#latecomers.notAmong(this.#vote?.voters ?? [])
@@ -170,9 +172,12 @@ export class VoteSession {
     this.#records.withdraw()
   }
 
-  /** A chair can replace its own open vote. In a secret vote, the other voters still need this page to count their ballots. */
+  /**
+   * A chair can replace its own open vote, and anyone can replace a practice vote, which may never end. In a secret vote,
+   * the other voters still need this page to count their ballots.
+   */
   #isFree(chair: PeerId): boolean {
-    if (this.#vote?.isParticipating !== true) return true
+    if (this.#vote?.isParticipating !== true || this.#vote.election.traitors.length > 0) return true
     return this.#vote.election.chair === chair && (this.#vote.isChair || !this.#vote.election.isSecret)
   }
 
@@ -250,7 +255,11 @@ export class VoteSession {
     this.#vote = vote
     if (own !== null && durable !== 'unreadable' && signed.election.voters.some(({ id }) => id === self)) {
       const save = (state: Durable<Pbft>) => this.#saved.saveReplica(signed, state)
-      this.#replica = createReplica({ vote, self, secretKey: own.secretKey, channel: this.#channel, durable, save })
+      const send = (to: PeerId, sent: ReplicaMessage) => {
+        this.#options.observe?.({ vote, from: self, to, message: sent.message })
+        void this.#channel.send(to, sent)
+      }
+      this.#replica = createReplica({ vote, self, secretKey: own.secretKey, send, durable, save })
     }
     this.#options.changed()
   }
@@ -298,9 +307,10 @@ export class VoteSession {
   #receive(from: PeerId, message: VoteMessage): void {
     const vote = this.#vote
     if (message.electionId !== vote?.id) return
-    if (message.type === 'opening') vote.handleOpening(from, message.opening)
-    else if (!isForReplica(from, message.message, vote.election)) return
-    else if (message.type === 'agreement') this.#replica?.receive(from, message.message)
+    if (message.type === 'opening') return vote.handleOpening(from, message.opening)
+    if (!isForReplica(from, message.message, vote.election)) return
+    this.#options.observe?.({ vote, from, to: this.#room.self, message: message.message })
+    if (message.type === 'agreement') this.#replica?.receive(from, message.message)
     else if (this.#replica instanceof TwoFacedReplica)
       this.#replica.receiveFromTraitor(from, message.face, message.message)
   }
@@ -311,23 +321,25 @@ const isForReplica = (from: PeerId, message: Message<Pbft>, { voters }: Election
   voters.some(({ id }) => id === from) &&
   (message.type !== 'state' || message.offset + message.bytes.length <= certifiedBytesMax)
 
+type ReplicaMessage = Exclude<VoteMessage, { readonly type: 'opening' }>
+
 interface CreateReplicaOptions extends Pick<VoteReplicaOptions, 'self' | 'secretKey' | 'durable' | 'save'> {
   readonly vote: CurrentVote
-  readonly channel: VoteChannel
+  readonly send: (to: PeerId, message: ReplicaMessage) => void
 }
 
-function createReplica({ vote, channel, ...node }: CreateReplicaOptions): Replica {
+function createReplica({ vote, send, ...node }: CreateReplicaOptions): Replica {
   const { signed, id: electionId } = vote
   const options: VoteReplicaOptions = {
     ...node,
     signed,
-    send: (to, message) => void channel.send(to, { type: 'agreement', electionId, message }),
+    send: (to, message) => send(to, { type: 'agreement', electionId, message }),
     certified: certified => vote.handleCertifiedState(certified, true),
   }
   if (!signed.election.traitors.includes(node.self)) return new VoteReplica(options)
   return new TwoFacedReplica({
     ...options,
-    conspire: (to, face, message) => void channel.send(to, { type: 'conspiracy', electionId, face, message }),
+    conspire: (to, face, message) => send(to, { type: 'conspiracy', electionId, face, message }),
   })
 }
 

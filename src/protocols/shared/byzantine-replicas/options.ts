@@ -6,7 +6,7 @@ import { replicasMax } from './signed-requests.ts'
 export const duration = intBetween(1, 60_000)
 
 export const replicaOptions = {
-  /** Null: all nodes with which the cluster starts. */
+  /** Null means all of the cluster's initial nodes. In PBFT, they become primary in this order. */
   replicas: [nullable(list(peer, replicasMax)), null],
   /** How long a request may take before a replica asks for the next view; doubled for each view that fails. */
   viewChangeTimeoutMs: [duration, 300],
